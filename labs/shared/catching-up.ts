@@ -10,18 +10,18 @@ export type Absence = "disconnect" | "crash";
  */
 export async function catchingUp(stage: ScenarioContext, absence: Absence, rounds: number): Promise<void> {
   const { cluster, demands } = stage;
-  await demands.agree("before");
+  await demands.agree("set p");
   for (let round = 0; round < rounds; round++) {
     const leader = await demands.leader();
     const victim = round % 3 === 1 ? leader : cluster.dice.pick(cluster.except(leader));
     leave(stage, victim, absence);
-    await demands.agree("while one is away");
+    await demands.agree("set q");
     const sender = await demands.leader();
     const many = cluster.dice.int(SNAPSHOT_EVERY / 2, SNAPSHOT_EVERY + SNAPSHOT_EVERY / 2);
-    for (let i = 0; i < many; i++) await demands.tryAt(sender, cluster.command("while one is away"));
-    await demands.agree("while one is still away");
+    for (let i = 0; i < many; i++) await demands.tryAt(sender, cluster.command("set q"));
+    await demands.agree("set r");
     await comeBack(stage, victim, absence);
-    await demands.agree("back again");
+    await demands.agree("set s");
   }
   await twoSnapshots(stage);
   await smallAtRest(stage);

@@ -11,11 +11,11 @@ export async function anotherLeads({ cluster, demands }: ScenarioContext): Promi
 
 /** Disconnects the leader. The next leader must have all committed entries, and append new ones after them (Raft §5.4.3). */
 export async function anotherGoesOn({ cluster, demands }: ScenarioContext): Promise<void> {
-  const command = cluster.command("handed on");
-  const index = await demands.agree("handed on", { command });
+  const command = cluster.command("set t");
+  const index = await demands.agree("set t", { command });
   const leader = await demands.leader();
   cluster.disconnect(leader);
-  const next = await demands.agree("by another leader");
+  const next = await demands.agree("set u");
   if (next <= index) demands.at(index + 1, next);
   demands.holds(index, command);
   cluster.reconnect(leader);
@@ -26,12 +26,12 @@ export async function anotherServes({ cluster, demands, clients }: ScenarioConte
   // A new leader may back up over a long log one entry at a time (Raft §5.3). With lost messages, it would be deposed before it
   // finishes.
   if (cluster.isLossy) cluster.become(reliable);
-  await clients.append(clerk, "handed on", "(by one leader)");
+  await clients.append(clerk, "k9", "(v1)");
   const leader = await demands.leader();
   cluster.disconnect(leader);
   // Sometimes the read comes before the new leader's first write.
-  if (cluster.dice.chance(500_000)) await clients.get(clerk, "handed on");
-  await clients.append(clerk, "handed on", "(by another)");
-  await clients.get(clerk, "handed on");
+  if (cluster.dice.chance(500_000)) await clients.get(clerk, "k9");
+  await clients.append(clerk, "k9", "(v2)");
+  await clients.get(clerk, "k9");
   cluster.reconnect(leader);
 }

@@ -39,7 +39,7 @@ export async function churn(stage: ScenarioContext): Promise<void> {
   cluster.heal();
   await cluster.restart(...cluster.servers);
   cluster.become(reliable);
-  await demands.agree("by all");
+  await demands.agree("set x");
   await everyoneRestarts(stage);
   for (const { index, command } of committed) demands.holds(index, command);
 }
@@ -48,7 +48,7 @@ export async function churn(stage: ScenarioContext): Promise<void> {
 async function client({ cluster, demands }: ScenarioContext, isOver: () => boolean): Promise<Committed[]> {
   const committed: Committed[] = [];
   while (!isOver()) {
-    const command = cluster.command("churn");
+    const command = cluster.command("set p");
     let index: number | undefined;
     for (const id of cluster.servers) index = (await demands.tryAt(id, command))?.index ?? index;
     const isThere = (): boolean =>

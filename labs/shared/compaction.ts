@@ -22,19 +22,19 @@ const PIECE_CHARS = 500;
 const COMMAND_BYTES = 60;
 
 /** The label of the last command of a {@link burst}. */
-export const AFTER_A_BURST = "after a burst";
+export const AFTER_A_BURST = "set z";
 
 /** Submits `count` commands at once, and waits for agreement on one more. Returns the last command's index. */
 export async function burst({ cluster, demands }: ScenarioContext, count: number, sizeBytes?: number): Promise<number> {
   const leader = await demands.leader();
-  for (let i = 0; i < count; i++) await demands.tryAt(leader, cluster.command("burst", sizeBytes));
+  for (let i = 0; i < count; i++) await demands.tryAt(leader, cluster.command("set q", sizeBytes));
   return demands.agree(AFTER_A_BURST, { sizeBytes });
 }
 
 /** Commits one command after another until the log reaches `index`. Returns the last index. */
 export async function fill({ demands }: ScenarioContext, index: number): Promise<number> {
   let last = 0;
-  while (last < index) last = await demands.agree("filling");
+  while (last < index) last = await demands.agree("set r");
   return last;
 }
 

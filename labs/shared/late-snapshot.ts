@@ -30,14 +30,14 @@ export async function lateSnapshot(stage: ScenarioContext, covered: Knowledge): 
 /** @param count the number of snapshots that come due while the entries are in flight */
 async function sendLate(stage: ScenarioContext, covered: Knowledge, count: number): Promise<void> {
   const { cluster, demands } = stage;
-  let last = await demands.agree("filling");
-  while (last % SNAPSHOT_EVERY < SNAPSHOT_EVERY - 3) last = await demands.agree("filling");
+  let last = await demands.agree("set s");
+  while (last % SNAPSHOT_EVERY < SNAPSHOT_EVERY - 3) last = await demands.agree("set s");
   const within = count * SNAPSHOT_EVERY - (last % SNAPSHOT_EVERY);
   const leader = await demands.leader();
   const [late, other] = cluster.dice.shuffle(cluster.except(leader));
 
   // Hold the entries around a snapshot for one follower. The other follower gets only those that the snapshot covers.
-  const commands = Array.from({ length: within + 2 }, () => cluster.command("around it"));
+  const commands = Array.from({ length: within + 2 }, () => cluster.command("set t"));
   const toLate = { from: leader, to: late, part: "request" } as const;
   const entries = cluster.hold({ ...toLate, where: carriesOneOf(commands) });
   const after = cluster.hold({ ...toLate, to: other, where: carriesOneOf(commands.slice(within)) });
@@ -72,9 +72,9 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   cluster.disconnect(leader);
   cluster.release(repairs);
   cluster.reconnect(other);
-  await demands.agree("without the leader");
+  await demands.agree("set u");
   cluster.heal();
-  await demands.agree("by all");
+  await demands.agree("set v");
 }
 
 /**
@@ -96,7 +96,7 @@ async function overtake(stage: ScenarioContext, extra: number): Promise<boolean>
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
   const leader = await demands.leader();
   const late = cluster.dice.pick(cluster.except(leader));
-  const commands = Array.from({ length: extra + cluster.dice.int(3, 5) }, () => cluster.command("before the snapshot"));
+  const commands = Array.from({ length: extra + cluster.dice.int(3, 5) }, () => cluster.command("set w"));
   const end = last + commands.length;
   const sleeper = new Sleeper(stage, leader, late, commands);
   for (const command of commands) await demands.tryAt(leader, command);
@@ -112,7 +112,7 @@ async function overtake(stage: ScenarioContext, extra: number): Promise<boolean>
   const isSent = await sleeper.untilSnapshot();
   await cluster.sleep(TOLD_WITHIN_MS);
   cluster.resume(late);
-  await demands.agree("by all");
+  await demands.agree("set v");
   return isSent;
 }
 
@@ -134,7 +134,7 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
   const last = await fill(stage, 1);
   const leader = await demands.leader();
   const [late, other] = cluster.dice.shuffle(cluster.except(leader));
-  const commands = Array.from({ length: extra + 4 }, () => cluster.command("around it"));
+  const commands = Array.from({ length: extra + 4 }, () => cluster.command("set t"));
   // The waits are short, because a leader may step down if it gets no replies.
   const start = async (some: readonly string[], to: NodeId): Promise<void> => {
     const sent = cluster.capture({ from: leader, to, where: carriesOneOf(some.slice(-1)) });
@@ -171,9 +171,9 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
   );
   cluster.disconnect(leader);
   cluster.resume(other);
-  await demands.agree("without the leader");
+  await demands.agree("set u");
   cluster.heal();
-  await demands.agree("by all");
+  await demands.agree("set v");
   return isSent;
 }
 
@@ -188,12 +188,7 @@ export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent:
   await untilInstalled(cluster, absent);
   const answers = cluster.hold({ from: absent, to: leader });
   cluster.cut(leader, absent);
-  await committed(
-    cluster,
-    leader,
-    await demands.tryAt(leader, cluster.command("in the next snapshot")),
-    TOLD_WITHIN_MS,
-  );
+  await committed(cluster, leader, await demands.tryAt(leader, cluster.command("set x")), TOLD_WITHIN_MS);
   await cluster.snapshot(leader);
   const sent = cluster.capture(pieces(stage, leader, absent));
   await cluster.waitUpTo(waitMs, () => sent.seen.length > 0);

@@ -12,7 +12,7 @@ const EACH_MS = 33.3;
 export async function oneAfterTheOther(stage: ScenarioContext, operations: number): Promise<void> {
   const { cluster, demands, clients } = stage;
   const clerk = await clients.clerk();
-  await clients.append(clerk, "x", "first");
+  await clients.append(clerk, "x", "v0");
   await demands.leader();
   const beganAtMs = cluster.nowMs;
   for (let i = 0; i < operations; i++) await clients.append(clerk, "x", ` ${i}`);

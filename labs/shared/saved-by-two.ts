@@ -5,7 +5,7 @@ import { SAVED_MS, type NodeId, type ScenarioContext, type Started } from "raftl
 export const HEARTBEAT_WITHIN_MS = 1_200;
 
 /** The label of the command that replaces the first entry of an old tail. */
-const REPLACING = "in their place";
+const REPLACING = "set y";
 
 /** The servers' roles: the leader, the one follower that it can reach, and the server that never gets the entries. */
 export interface Cast {
@@ -33,7 +33,7 @@ export async function savedByTwo(
   { commands: count, comesBack }: Entries,
   meanwhile?: (commands: readonly string[]) => Promise<void>,
 ): Promise<void> {
-  const commands = Array.from({ length: count }, () => cluster.command("saved by two"));
+  const commands = Array.from({ length: count }, () => cluster.command("set p"));
   const taken: (Started | undefined)[] = [];
   for (const command of commands) taken.push(await demands.tryAt(leader, command));
   await meanwhile?.(commands);
@@ -45,10 +45,10 @@ export async function savedByTwo(
   cluster.disconnect(gone);
   await cluster.restart(back);
   cluster.reconnect(absent);
-  await demands.agree("by the two others");
+  await demands.agree("set q");
   if (committed) for (const [i, command] of commands.entries()) demands.holds(taken[i]!.index, command);
   cluster.heal();
-  await demands.agree("by all");
+  await demands.agree("set r");
 }
 
 /**
@@ -58,7 +58,7 @@ export async function savedByTwo(
 export async function withAnOldTail({ cluster, demands }: ScenarioContext, length: number): Promise<Cast> {
   const holder = await demands.leader();
   cluster.disconnect(holder);
-  for (let i = 0; i < length; i++) await demands.tryAt(holder, cluster.command("replaced later"));
+  for (let i = 0; i < length; i++) await demands.tryAt(holder, cluster.command("set s"));
   await demands.agree(REPLACING);
   const leader = await demands.leader();
   const absent = cluster.except(leader, holder)[0]!;
@@ -82,5 +82,5 @@ export async function replacedOnDisk(stage: ScenarioContext, justBefore: (holder
   cluster.callOffCrashes();
   cluster.crash(holder);
   await cluster.restart(holder);
-  await demands.agree("by all");
+  await demands.agree("set r");
 }

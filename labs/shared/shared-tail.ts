@@ -20,7 +20,7 @@ export async function shareTail({ cluster, demands }: ScenarioContext, count: nu
   const former = await demands.leader();
   const [companion, ...others] = cluster.dice.shuffle(cluster.except(former)) as [NodeId, ...NodeId[]];
   cluster.partition([former, companion], others);
-  for (let i = 0; i < count; i++) await demands.tryAt(former, cluster.command("replaced later"));
+  for (let i = 0; i < count; i++) await demands.tryAt(former, cluster.command("set t"));
   const { term } = cluster.server(former);
   for (let restarts = 0; restarts < 3; restarts++) {
     await cluster.sleep(HEARTBEAT_MS);

@@ -30,7 +30,7 @@ export async function appendUntilSnapshot(
   const before = servers.map((id) => cluster.server(id).disk.snapshot);
   const isCovered = (): boolean => servers.every((id, i) => cluster.server(id).disk.snapshot !== before[i]);
   for (let i = 0; i < APPENDS_AT_MOST && !isCovered(); i++) {
-    await clients.append(clerk, cluster.dice.pick(["x", "y"]), `(${cluster.command("more")})`);
+    await clients.append(clerk, cluster.dice.pick(["x", "y"]), `(${cluster.command("item")})`);
     if (apartMs > 0) await cluster.sleep(apartMs);
   }
   cluster.mark("the appends trigger a new snapshot", isCovered());

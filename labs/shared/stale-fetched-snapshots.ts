@@ -24,7 +24,7 @@ export default scenario(
     const { cluster, demands } = stage;
     const aFewEntries = (): Promise<unknown> => burst(stage, 2);
     for (const goOn of [aFewEntries, twoSnapshots, anotherGoesOn]) {
-      await demands.agree("before");
+      await demands.agree("set u");
       const absent = cluster.dice.pick(cluster.except(await demands.leader()));
       cluster.disconnect(absent);
       await twoSnapshots(stage);
@@ -35,10 +35,10 @@ export default scenario(
       if (await cluster.reach("another snapshot overtakes the held one", hasCaughtUp, SETTLE_MS)) await goOn(stage);
       cluster.release(stale);
       await cluster.sleep(HANDLED_MS);
-      await demands.agree("after the stale snapshot");
+      await demands.agree("set v");
     }
     await anotherGoesOn(stage);
-    await demands.agree("by all");
+    await demands.agree("set w");
     await smallAtRest(stage);
   },
 );

@@ -11,8 +11,8 @@ const STEPS = 30;
 export async function swarmThenAgreement(stage: ScenarioContext, faults: { crashes: boolean }): Promise<void> {
   const { cluster, demands } = stage;
   await swarm(cluster, { steps: STEPS, commands: true, ...faults });
-  await demands.agree("by a majority");
+  await demands.agree("set x");
   cluster.heal();
-  await demands.agree("by all");
+  await demands.agree("set p");
   await anotherGoesOn(stage);
 }

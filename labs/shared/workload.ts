@@ -74,7 +74,7 @@ class ClientWork {
     private readonly number: number,
   ) {
     const { keys, operations } = work;
-    this.keys = keys === "own" ? [`own ${number}`] : Array.from({ length: keys }, (_, i) => `key ${i}`);
+    this.keys = keys === "own" ? [`key-${number}`] : Array.from({ length: keys }, (_, i) => `key-${i}`);
     this.steps = Array.from({ length: operations }, () => this.draw());
   }
 

@@ -19,7 +19,7 @@ export default scenario(
       "\u2028 é 😀",
       1e21,
     ];
-    for (const command of commands) await demands.agree("any JSON", { command });
+    for (const command of commands) await demands.agree("set a", { command });
     await anotherGoesOn(stage);
   },
 );

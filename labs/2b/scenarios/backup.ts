@@ -13,37 +13,37 @@ export default scenario(
     promises: ["disconnect", "partition"],
   },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     const many = async (leader: number, label: string): Promise<void> => {
       for (let i = 0; i < 50; i++) await demands.tryAt(leader, cluster.command(label));
     };
     const first = await demands.leader();
     const [mate, ...others] = cluster.dice.shuffle(cluster.except(first));
     cluster.partition([first, mate], others);
-    await many(first, "lost");
+    await many(first, "set b");
     await cluster.sleep(500);
 
     cluster.disconnect(first, mate);
     const second = await demands.leader();
-    await many(second, "kept");
-    await demands.agree("kept");
+    await many(second, "set c");
+    await demands.agree("set c");
 
     const other = others.find((server) => server !== second)!;
     const third = others.find((server) => server !== second && server !== other)!;
     const lead = await demands.leader();
     const left = lead === third ? other : third;
     cluster.disconnect(left);
-    await many(lead, "lost too");
+    await many(lead, "set d");
     await cluster.sleep(500);
 
     cluster.heal();
     cluster.disconnect(...cluster.servers);
     cluster.reconnect(first, mate, left);
     const fourth = await demands.leader();
-    await many(fourth, "kept too");
-    await demands.agree("kept too");
+    await many(fourth, "set e");
+    await demands.agree("set e");
 
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set f");
   },
 );

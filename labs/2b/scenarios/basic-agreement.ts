@@ -18,7 +18,7 @@ export default scenario(
     const { demands } = stage;
     for (let index = 1; index <= 3; index++) {
       await demands.notCommitted(index, 0);
-      demands.at(index, await demands.agree("basic"));
+      demands.at(index, await demands.agree("set a"));
     }
     await anotherGoesOn(stage);
   },

@@ -7,17 +7,17 @@ export default scenario(
   { points: 3, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("before");
+    await demands.agree("set a");
     for (let round = 0; round < 3; round++) {
       const leader = await demands.leader();
       const slow = cluster.dice.pick(cluster.except(leader));
       const hold = cluster.hold({ from: [leader, slow], to: [leader, slow] });
       for (let i = 0; i < 4; i++) {
-        await demands.tryAt(leader, cluster.command("clogged"));
+        await demands.tryAt(leader, cluster.command("set b"));
         await cluster.sleep(cluster.dice.int(1, 250));
       }
       cluster.release(hold, (caught) => (cluster.dice.chance(500_000) ? caught : caught.reverse()));
-      await demands.agree("after the burst");
+      await demands.agree("set c");
     }
     await anotherGoesOn(stage);
   },

@@ -15,18 +15,18 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     for (let round = 0; round < 3; round++) {
-      await demands.agree("before");
+      await demands.agree("set a");
       const leader = await demands.leader();
       const early = await nextCandidate(cluster, leader);
       cluster.disconnect(early);
       cluster.reconnect(leader);
-      for (let i = cluster.dice.int(1, 3); i > 0; i--) await demands.agree("without the candidate");
+      for (let i = cluster.dice.int(1, 3); i > 0; i--) await demands.agree("set b");
 
       if (cluster.dice.chance(500_000)) cluster.disconnect(await demands.leader());
       cluster.reconnect(early);
-      await demands.agree("with the candidate");
+      await demands.agree("set c");
       cluster.heal();
-      await demands.agree("by all");
+      await demands.agree("set d");
     }
     await longerLogInAnOlderTerm(stage);
     await severalTermsBehind(stage);
@@ -37,23 +37,23 @@ export default scenario(
 async function longerLogInAnOlderTerm({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();
   cluster.disconnect(old);
-  await demands.tryAt(old, cluster.command("at one server"));
+  await demands.tryAt(old, cluster.command("set e"));
   await cluster.waitUpTo(ALONE_MS, () => !cluster.server(old).isLeader);
   cluster.disconnect(await demands.leader());
   cluster.reconnect(old);
-  await demands.agree("by the two");
+  await demands.agree("set f");
 }
 
 /** A server misses several terms, and then its vote is needed. It must learn the current term from another server (Raft §5.1). */
 async function severalTermsBehind({ cluster, demands }: ScenarioContext): Promise<void> {
   cluster.heal();
-  await demands.agree("by all");
+  await demands.agree("set d");
   const leader = await demands.leader();
   const [behind, other] = cluster.dice.shuffle(cluster.except(leader));
   cluster.disconnect(behind);
   for (const id of [other, leader]) await elect(cluster, id);
-  await demands.agree("terms later");
+  await demands.agree("set g");
   cluster.disconnect(await demands.leader());
   cluster.reconnect(behind);
-  await demands.agree("with the one that was behind");
+  await demands.agree("set h");
 }

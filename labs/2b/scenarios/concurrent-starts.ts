@@ -14,9 +14,9 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("before");
+    await demands.agree("set a");
     const leader = await demands.calm(SETTLE_MS);
-    const commands = Array.from({ length: 6 }, (_, i) => cluster.command(`together ${i}`));
+    const commands = Array.from({ length: 6 }, () => cluster.command("set b"));
     const answers = await Promise.all(commands.map((command) => demands.tryAt(leader, command)));
     await demands.applied(Math.max(...answers.map((answer) => answer?.index ?? 0)));
     for (const [i, answer] of answers.entries()) {

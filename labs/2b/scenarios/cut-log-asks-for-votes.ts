@@ -16,24 +16,24 @@ export default scenario(
     promises: ["disconnect", "pause"],
   },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     const old = await demands.leader();
     cluster.disconnect(old);
-    for (let i = cluster.dice.int(6, 12); i > 0; i--) await demands.tryAt(old, cluster.command("cut later"));
-    await demands.agree("in their place");
+    for (let i = cluster.dice.int(6, 12); i > 0; i--) await demands.tryAt(old, cluster.command("set b"));
+    await demands.agree("set c");
     cluster.reconnect(old);
-    await demands.agree("by all");
+    await demands.agree("set d");
 
     cluster.disconnect(old);
-    const command = cluster.command("without it");
-    const index = await demands.agree("without it", { command });
+    const command = cluster.command("set e");
+    const index = await demands.agree("set e", { command });
     const leader = await demands.leader();
     cluster.disconnect(leader);
     cluster.reconnect(old);
     await elect(cluster, old);
-    await demands.agree("with it");
+    await demands.agree("set f");
     demands.holds(index, command);
     cluster.heal();
-    await demands.agree("healed");
+    await demands.agree("set g");
   },
 );

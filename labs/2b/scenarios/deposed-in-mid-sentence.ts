@@ -33,19 +33,19 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("before");
+    await demands.agree("set a");
     for (let round = 0; round < 3; round++) {
       const old = await demands.calm(SETTLE_MS);
       cluster.disconnect(old);
-      for (let i = cluster.dice.int(0, 1); i > 0; i--) await demands.tryAt(old, cluster.command("lost"));
-      await demands.agree("committed");
-      await demands.agree("committed");
+      for (let i = cluster.dice.int(0, 1); i > 0; i--) await demands.tryAt(old, cluster.command("set b"));
+      await demands.agree("set c");
+      await demands.agree("set c");
       const leader = await demands.leader();
       cluster.heal();
-      await (round === 0 ? takenAsItIsRefused(stage, old) : demands.tryAt(old, cluster.command("too late")));
+      await (round === 0 ? takenAsItIsRefused(stage, old) : demands.tryAt(old, cluster.command("set d")));
       await cluster.sleep(cluster.dice.int(0, 1));
-      await demands.tryAt(leader, cluster.command("in time"));
-      await Promise.all([leadsOn(stage, leader), demands.agree("after")]);
+      await demands.tryAt(leader, cluster.command("set e"));
+      await Promise.all([leadsOn(stage, leader), demands.agree("set f")]);
     }
     await deposedAtOnce(stage);
     await askedWhileStoring(stage);
@@ -61,7 +61,7 @@ async function takenAsItIsRefused({ cluster, demands }: ScenarioContext, old: No
     () => refusals.caught.length > 0 || !cluster.server(old).isLeader,
     SETTLE_MS,
   );
-  await demands.tryAt(old, cluster.command("too late"));
+  await demands.tryAt(old, cluster.command("set d"));
   cluster.release(refusals);
   news.drop();
 }
@@ -74,7 +74,7 @@ async function deposedAtOnce({ cluster, demands }: ScenarioContext): Promise<voi
   const old = await demands.leader();
   const absent = cluster.dice.pick(cluster.except(old));
   cluster.disconnect(absent);
-  const command = cluster.command("committed by the one before");
+  const command = cluster.command("set g");
   const taken = await demands.tryAt(old, command);
   const agreed = await committed(cluster, old, taken, COMMIT_WITHIN_MS);
   cluster.disconnect(old);
@@ -90,17 +90,17 @@ async function deposedAtOnce({ cluster, demands }: ScenarioContext): Promise<voi
     );
     cluster.mend(heir, absent);
   }
-  await demands.agree("by the two");
+  await demands.agree("set h");
   if (agreed !== undefined) demands.holds(agreed.index, command);
   cluster.heal();
-  await demands.agree("by all");
+  await demands.agree("set i");
 }
 
 /** A follower gets an entry, and then immediately two copies of a vote request. Its term ends while it may still be saving. */
 async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const { voter, requests, release } = await holdVote(cluster, leader);
-  const command = cluster.command("at the end of the term");
+  const command = cluster.command("set j");
   const entry = cluster.hold({ from: leader, to: voter, where: ({ text }) => text.includes(command) });
   await demands.tryAt(leader, command);
   await cluster.reach("the entry for the voter is held", () => entry.caught.length > 0, SETTLE_MS);
@@ -109,7 +109,7 @@ async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise
   release();
   await cluster.deliverAgain(again, { thenWaitMs: CORRECTED_MS });
   cluster.heal();
-  await demands.agree("in the next term");
+  await demands.agree("set k");
 }
 
 /** Checks that a healthy leader steps down only for a higher term. The old leader may cause one by starting an election. */

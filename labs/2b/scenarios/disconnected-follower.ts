@@ -17,21 +17,21 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("before");
+    await demands.agree("set a");
 
     const leader = await demands.leader();
     const absent = cluster.dice.pick(cluster.except(leader));
     cluster.disconnect(absent);
-    await demands.agree("while away");
-    await demands.agree("while away");
+    await demands.agree("set b");
+    await demands.agree("set b");
     await cluster.sleep(SETTLE_MS); // an unnecessary election would happen now
-    await demands.agree("still away");
-    await demands.agree("still away");
+    await demands.agree("set c");
+    await demands.agree("set c");
 
     cluster.reconnect(absent);
-    await demands.agree("back");
+    await demands.agree("set d");
     await cluster.sleep(SETTLE_MS);
-    await demands.agree("settled");
+    await demands.agree("set e");
     await anotherGoesOn(stage);
   },
 );

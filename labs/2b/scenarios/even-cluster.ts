@@ -7,17 +7,17 @@ export default scenario(
   "an even cluster split in half",
   { points: 3, shows: ["succession"], servers: 4, network: reliable, promises: ["disconnect", "partition"] },
   async ({ cluster, demands }) => {
-    const before = await demands.agree("before");
+    const before = await demands.agree("set a");
     const leader = await demands.leader();
     const [mate, ...others] = cluster.dice.shuffle(cluster.except(leader));
     cluster.partition([leader, mate], others);
-    await demands.tryAt(leader, cluster.command("in one half"));
+    await demands.tryAt(leader, cluster.command("set b"));
     await demands.notCommitted(before + 1, ELECTION_GRACE_MS);
     cluster.heal();
-    await demands.agree("whole again");
+    await demands.agree("set c");
     cluster.disconnect(await demands.leader());
-    await demands.agree("three of four");
+    await demands.agree("set d");
     cluster.heal();
-    await demands.agree("whole again");
+    await demands.agree("set c");
   },
 );

@@ -15,21 +15,21 @@ export default scenario(
     promises: ["disconnect", "partition"],
   },
   async ({ cluster, demands }) => {
-    await demands.agree("term one");
+    await demands.agree("set a");
     for (let round = 0; round < 4; round++) {
       const leader = await demands.leader();
       // The leader's next entries reach a few random servers, too few to commit. Then another server takes over.
       const few = cluster.dice.sample(cluster.except(leader), cluster.dice.int(0, 2));
       cluster.partition([leader, ...few], cluster.except(leader, ...few));
-      for (let i = cluster.dice.int(1, 3); i > 0; i--) await demands.tryAt(leader, cluster.command("uncommitted"));
+      for (let i = cluster.dice.int(1, 3); i > 0; i--) await demands.tryAt(leader, cluster.command("set b"));
       await cluster.sleep(cluster.dice.int(20, 400));
       cluster.heal();
       cluster.disconnect(leader);
       const absent = cluster.dice.sample(cluster.except(leader), cluster.dice.int(0, 2));
       cluster.disconnect(...absent);
-      await demands.agree("committed");
+      await demands.agree("set c");
       cluster.heal();
     }
-    await demands.agree("all logs equal");
+    await demands.agree("set d");
   },
 );

@@ -8,12 +8,12 @@ export default scenario(
   "figure 8: an older term's entry",
   { points: 4, shows: ["succession"], servers: 5, network: reliable, promises: ["disconnect", "partition"] },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     // (a) An entry of the first leader reaches one other server.
     const first = await demands.leader();
     const [mate, ...others] = cluster.dice.shuffle(cluster.except(first));
     cluster.partition([first, mate], others);
-    await demands.tryAt(first, cluster.command("older term"));
+    await demands.tryAt(first, cluster.command("set b"));
     await cluster.sleep(500);
 
     // (b) Another leader accepts an entry that reaches no other server.
@@ -21,7 +21,7 @@ export default scenario(
     const rival = await demands.leader();
     const rest = others.filter((server) => server !== rival);
     cluster.partition([first, mate], [rival], rest);
-    await demands.tryAt(rival, cluster.command("newer term"));
+    await demands.tryAt(rival, cluster.command("set c"));
 
     // (c) One of the first two servers becomes leader, and copies the old entry to a majority. It gets no new command.
     cluster.heal();
@@ -39,8 +39,8 @@ export default scenario(
     // (d) The rival has the newest entry, so it can win the election and replace the old entry.
     cluster.heal();
     cluster.disconnect(again, again === first ? mate : first);
-    await demands.agree("by the rival");
+    await demands.agree("set d");
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set e");
   },
 );

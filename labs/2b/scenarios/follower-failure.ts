@@ -16,22 +16,22 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("all here");
+    await demands.agree("set a");
     const leader = await demands.leader();
     const one = cluster.dice.pick(cluster.except(leader));
     cluster.disconnect(one);
-    await demands.agree("one away");
+    await demands.agree("set b");
     await cluster.sleep(SETTLE_MS);
-    await demands.agree("still one away");
+    await demands.agree("set c");
 
     // The leader may have changed in the meantime.
     const remaining = await demands.leader();
     cluster.disconnect(...cluster.except(one));
     cluster.reconnect(remaining);
-    const started = await demands.tryAt(remaining, cluster.command("alone"));
+    const started = await demands.tryAt(remaining, cluster.command("set d"));
     if (started !== undefined) await demands.notCommitted(started.index, ELECTION_GRACE_MS);
     // Some server is a candidate now, and must not claim to be leader.
-    for (const server of cluster.servers) await demands.tryAt(server, cluster.command("at a candidate"));
+    for (const server of cluster.servers) await demands.tryAt(server, cluster.command("set e"));
     cluster.heal();
     await anotherGoesOn(stage);
   },

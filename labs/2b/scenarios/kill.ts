@@ -17,9 +17,9 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     await anotherGoesOn(stage);
-    await demands.agree("before");
+    await demands.agree("set a");
     const leader = await demands.leader();
-    await demands.tryAt(leader, cluster.command("in flight"));
+    await demands.tryAt(leader, cluster.command("set b"));
     cluster.kill(...cluster.servers);
     await cluster.sleep(KILL_GRACE_MS + ELECTION_GRACE_MS);
   },

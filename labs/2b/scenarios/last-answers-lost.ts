@@ -59,7 +59,7 @@ export default scenario(
 
 async function loseTheLast(stage: ScenarioContext, { loses, commands, isNewLeader }: Round): Promise<void> {
   const { cluster, demands } = stage;
-  await demands.agree("before");
+  await demands.agree("set a");
   const leader = isNewLeader ? await newLeader(stage) : await demands.leader();
   const followers = cluster.except(leader);
   // If all replies are lost, nothing is committed. If one follower misses the commands, it must catch up.
@@ -70,7 +70,7 @@ async function loseTheLast(stage: ScenarioContext, { loses, commands, isNewLeade
   for (const [from, to] of links) cluster.cut(from, to);
   let taken: Started | undefined;
   for (let i = 0; i < commands; i++) {
-    taken = await demands.tryAt(leader, cluster.command("the last one", i % LARGE.every === 1 ? LARGE.bytes : 0));
+    taken = await demands.tryAt(leader, cluster.command("set b", i % LARGE.every === 1 ? LARGE.bytes : 0));
     await cluster.sleep(APART_MS);
   }
   const [least, most] = loses === "answers" ? SILENT_MS : DEAF_MS;
@@ -82,9 +82,9 @@ async function loseTheLast(stage: ScenarioContext, { loses, commands, isNewLeade
 
 /** The followers have the last entry, but miss the first message that says it is committed. */
 async function loseTheCommit({ cluster, demands }: ScenarioContext): Promise<void> {
-  await demands.agree("before");
+  await demands.agree("set a");
   const leader = await demands.leader();
-  const taken = await demands.tryAt(leader, cluster.command("its commit is lost"));
+  const taken = await demands.tryAt(leader, cluster.command("set c"));
   await committed(cluster, leader, taken, SETTLE_MS);
   for (const id of cluster.except(leader)) cluster.cut(leader, id);
   await cluster.sleep(DEAF_MS[1]);
@@ -94,14 +94,14 @@ async function loseTheCommit({ cluster, demands }: ScenarioContext): Promise<voi
 
 /** Loses one follower's replies for a long time. The follower still gets heartbeats, so no election resets the leader's state. */
 async function loseForLong({ cluster, demands }: ScenarioContext): Promise<void> {
-  await demands.agree("before");
+  await demands.agree("set a");
   const leader = await demands.leader();
   const silent = cluster.dice.pick(cluster.except(leader));
   cluster.cut(silent, leader);
-  await demands.tryAt(leader, cluster.command("without an answer"));
+  await demands.tryAt(leader, cluster.command("set d"));
   await cluster.sleep(cluster.dice.int(...LONG_SILENCE_MS));
   cluster.mend(silent, leader);
-  await demands.agree("after a long silence");
+  await demands.agree("set e");
 }
 
 async function newLeader({ cluster, demands }: ScenarioContext): Promise<NodeId> {

@@ -25,12 +25,12 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     await toAnEmptyLog(stage);
-    await demands.agree("before");
+    await demands.agree("set a");
     await cluster.sleep(QUIET_MS);
     const leader = await demands.leader();
     const followers = cluster.except(leader);
     // Hold the first message that carries the entry to each follower, so that all later messages overtake it.
-    const command = cluster.command("overtaken");
+    const command = cluster.command("set b");
     const isFirst = (caught: readonly { to: number }[], to: number): boolean =>
       caught.every((other) => other.to !== to);
     const hold = cluster.hold({
@@ -47,10 +47,10 @@ export default scenario(
     const unheard = await commitUnheard(stage, leader);
     // Act now, before the leader's next heartbeat tells the followers about the commit.
     await arriveLast(cluster, hold, leader);
-    await demands.agree("by the followers");
+    await demands.agree("set c");
     if (unheard !== undefined) demands.holds(unheard.index, unheard.command);
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set d");
     await ofTheTermBefore(stage);
     await afterAGap(stage);
   },
@@ -61,7 +61,7 @@ async function toAnEmptyLog({ cluster, demands }: ScenarioContext): Promise<void
   const old = await demands.leader();
   const empty = cluster.dice.pick(cluster.except(old));
   cluster.disconnect(empty);
-  await demands.agree("the first");
+  await demands.agree("set e");
   cluster.disconnect(old);
   cluster.reconnect(empty);
   const leader = await demands.leader();
@@ -94,8 +94,8 @@ async function ofTheTermBefore({ cluster, demands }: ScenarioContext): Promise<v
   const old = await demands.leader();
   const absent = cluster.dice.pick(cluster.except(old));
   cluster.disconnect(absent);
-  const command = cluster.command("of the term before");
-  await demands.agree("of the term before", { command });
+  const command = cluster.command("set f");
+  await demands.agree("set f", { command });
   const hold = cluster.hold({
     from: cluster.except(old, absent),
     to: absent,
@@ -106,15 +106,15 @@ async function ofTheTermBefore({ cluster, demands }: ScenarioContext): Promise<v
   cluster.reconnect(absent);
   const leader = await demands.leader();
   await cluster.reach("an entry from the previous term is held", () => hold.caught.length > 0, COMMIT_WITHIN_MS);
-  const next = cluster.command("of the new term");
+  const next = cluster.command("set g");
   const taken = await demands.tryAt(leader, next);
   const agreed = await committed(cluster, leader, taken, COMMIT_WITHIN_MS, "an entry from the new term is committed");
   await arriveLast(cluster, hold, leader);
   cluster.reconnect(old);
-  await demands.agree("without the new leader");
+  await demands.agree("set h");
   if (agreed !== undefined) demands.holds(agreed.index, next);
   cluster.heal();
-  await demands.agree("by all again");
+  await demands.agree("set i");
 }
 
 /**
@@ -128,7 +128,7 @@ async function commitUnheard(
   let last: { index: number; command: string } | undefined;
   const hold = cluster.hold({ from: leader, part: "request" });
   for (let i = 0; i < 3; i++) {
-    const command = cluster.command("later");
+    const command = cluster.command("set j");
     const taken = await demands.tryAt(leader, command);
     if (taken !== undefined) last = { index: taken.index, command };
   }
@@ -145,10 +145,10 @@ async function afterAGap({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const [follower, absent] = cluster.dice.shuffle(cluster.except(leader));
   cluster.disconnect(absent);
-  const taken = await demands.tryAt(leader, cluster.command("before the gap"));
+  const taken = await demands.tryAt(leader, cluster.command("set k"));
   await committed(cluster, leader, taken, COMMIT_WITHIN_MS, "the entry before the gap is committed");
   const gap = cluster.hold({ from: leader, to: follower });
-  for (const label of ["in the gap", "after the gap"]) {
+  for (const label of ["set l", "set m"]) {
     await demands.tryAt(leader, cluster.command(label));
     await cluster.sleep(ARRIVAL_MS);
   }
@@ -158,8 +158,8 @@ async function afterAGap({ cluster, demands }: ScenarioContext): Promise<void> {
   await cluster.reach("the retry after the gap is held", () => retries.caught.length > 0, QUIET_MS);
   cluster.disconnect(leader);
   cluster.reconnect(absent);
-  await demands.agree("in place of the gap");
+  await demands.agree("set n");
   cluster.reconnect(leader);
   cluster.release(retries);
-  await demands.agree("after the second try");
+  await demands.agree("set o");
 }

@@ -15,18 +15,18 @@ export default scenario(
     promises: ["disconnect"],
   },
   async ({ cluster, demands }) => {
-    await demands.agree("all here");
+    await demands.agree("set a");
     const first = await demands.leader();
     cluster.disconnect(first);
-    await demands.agree("first leader away");
+    await demands.agree("set b");
     await cluster.sleep(SETTLE_MS);
-    const index = await demands.agree("still away");
+    const index = await demands.agree("set c");
 
     const second = await demands.leader();
     cluster.disconnect(second);
-    for (const server of cluster.servers) await demands.tryAt(server, cluster.command("no majority"));
+    for (const server of cluster.servers) await demands.tryAt(server, cluster.command("set d"));
     await demands.notCommitted(index + 1, ELECTION_GRACE_MS);
     // Some server is a candidate now, and must not claim to be leader.
-    for (const server of cluster.servers) await demands.tryAt(server, cluster.command("at a candidate"));
+    for (const server of cluster.servers) await demands.tryAt(server, cluster.command("set e"));
   },
 );

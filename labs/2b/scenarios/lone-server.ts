@@ -5,6 +5,6 @@ export default scenario(
   "a cluster of one commits on its own",
   { points: 2, shows: ["agreement"], servers: 1, network: reliable },
   async ({ demands }) => {
-    for (let index = 1; index <= 5; index++) demands.at(index, await demands.agree("alone"));
+    for (let index = 1; index <= 5; index++) demands.at(index, await demands.agree("set a"));
   },
 );

@@ -21,11 +21,11 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("before");
+    await demands.agree("set a");
     const leader = await demands.leader();
     const absent = cluster.dice.pick(cluster.except(leader));
     cluster.disconnect(absent);
-    await demands.agree("while away");
+    await demands.agree("set b");
     await cluster.sleep(ABSENCE_MS);
     const now = await demands.leader();
     const seconds = 3;
@@ -39,7 +39,7 @@ export default scenario(
       "that allows for the heartbeats and as many retries, each after a delay",
     );
     cluster.reconnect(absent);
-    await demands.agree("back");
+    await demands.agree("set c");
     await anotherGoesOn(stage);
   },
 );

@@ -12,20 +12,20 @@ export default scenario(
   { points: 3, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
   async ({ cluster, demands }) => {
     const first = await demands.leader();
-    for (let i = 1; i < MANY; i++) await demands.tryAt(first, cluster.command("before"));
-    await demands.agree("before");
+    for (let i = 1; i < MANY; i++) await demands.tryAt(first, cluster.command("set a"));
+    await demands.agree("set a");
     const old = await demands.leader();
     cluster.disconnect(old);
-    for (let i = 0; i < 6; i++) await demands.tryAt(old, cluster.command("never committed"));
-    await demands.agree("newer");
-    await demands.agree("newer");
+    for (let i = 0; i < 6; i++) await demands.tryAt(old, cluster.command("set b"));
+    await demands.agree("set c");
+    await demands.agree("set c");
     const leader = await demands.leader();
     await cluster.sleep(cluster.dice.int(0, 500));
 
     cluster.disconnect(leader);
     cluster.reconnect(old);
-    await demands.agree("with the old one");
+    await demands.agree("set d");
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set e");
   },
 );

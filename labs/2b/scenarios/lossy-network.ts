@@ -13,14 +13,14 @@ export default scenario(
   },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 4; round++) {
-      await demands.agree("under loss");
+      await demands.agree("set a");
       const leader = await demands.leader();
-      for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("at once"));
+      for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("set b"));
       cluster.disconnect(leader);
-      await demands.agree("without the leader");
+      await demands.agree("set c");
       cluster.reconnect(leader);
     }
     cluster.become(reliable);
-    await demands.agree("reliable again");
+    await demands.agree("set d");
   },
 );

@@ -17,17 +17,17 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    const before = await demands.agree("before");
+    const before = await demands.agree("set a");
     const leader = await demands.leader();
     const absent = cluster.dice.sample(cluster.except(leader), 3);
     cluster.disconnect(...absent);
-    const lonely = await demands.tryAt(leader, cluster.command("too few"));
+    const lonely = await demands.tryAt(leader, cluster.command("set b"));
     if (lonely !== undefined) {
       demands.at(before + 1, lonely.index);
       await demands.notCommitted(lonely.index, ELECTION_GRACE_MS);
     }
     cluster.reconnect(...absent);
-    const after = await demands.agree("many again");
+    const after = await demands.agree("set c");
     if (after > before + 2) demands.at(before + 2, after);
     await anotherGoesOn(stage);
   },

@@ -16,17 +16,17 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("before");
+    await demands.agree("set a");
     for (let round = 0; round < 15; round++) {
       const [from, to] = cluster.dice.sample(cluster.servers, 2);
       cluster.cut(from, to);
       const leader = cluster.claimant();
-      if (leader !== undefined) await demands.tryAt(leader, cluster.command("one way"));
+      if (leader !== undefined) await demands.tryAt(leader, cluster.command("set b"));
       await cluster.sleep(cluster.dice.int(20, 400));
       if (cluster.dice.chance(400_000)) cluster.mend(from, to);
     }
     cluster.heal();
-    await demands.agree("healed");
+    await demands.agree("set c");
     await anotherGoesOn(stage);
   },
 );

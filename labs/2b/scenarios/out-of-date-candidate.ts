@@ -23,12 +23,12 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("before");
+    await demands.agree("set a");
     const leader = await demands.leader();
     const [current, behind] = cluster.dice.shuffle(cluster.except(leader));
     cluster.disconnect(behind);
-    await demands.agree("not by the one behind");
-    await demands.agree("not by the one behind");
+    await demands.agree("set b");
+    await demands.agree("set b");
     await cluster.sleep(cluster.dice.int(0, 3_000));
 
     cluster.disconnect(leader);
@@ -42,9 +42,9 @@ export default scenario(
     cluster.resume(current);
     const echoing = cluster.deliverAgain(capture.seen, { everyMs: 50, forMs: 2 * AGREE_WITHIN_MS, until: led });
     await demands.leader();
-    await demands.agree("by the two");
+    await demands.agree("set c");
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set d");
     await echoing;
     await onlyTheFormerLeader(stage);
   },
@@ -56,8 +56,8 @@ export default scenario(
 async function onlyTheFormerLeader({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   cluster.disconnect(leader, cluster.dice.pick(cluster.except(leader)));
-  await demands.tryAt(leader, cluster.command("at the leader alone"));
+  await demands.tryAt(leader, cluster.command("set e"));
   await cluster.sleep(ELECTION_GRACE_MS);
   cluster.reconnect(leader);
-  await demands.agree("by the former leader");
+  await demands.agree("set f");
 }

@@ -9,17 +9,17 @@ export default scenario(
   { points: 4, shows: ["succession"], servers: 5, network: reliable, promises: ["pause", "partition", "cut"] },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("before");
+    await demands.agree("set a");
     for (let round = 0; round < 2; round++) {
       const leader = await demands.leader();
-      for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("in flight"));
+      for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("set b"));
       await cluster.sleep(cluster.dice.int(0, 3));
       cluster.pause(leader);
-      await demands.agree("without it");
+      await demands.agree("set c");
       cluster.resume(leader);
       await cluster.sleep(cluster.dice.int(0, 30));
-      await demands.tryAt(leader, cluster.command("just back"));
-      await demands.agree("with it");
+      await demands.tryAt(leader, cluster.command("set d"));
+      await demands.agree("set e");
     }
     await twoLeadersAtOnce(stage);
   },
@@ -34,15 +34,15 @@ async function twoLeadersAtOnce({ cluster, demands }: ScenarioContext): Promise<
   const follower = cluster.dice.pick(cluster.except(old));
   cluster.pause(follower);
   cluster.partition([old, follower], cluster.except(old, follower));
-  for (let i = 0; i < 2; i++) await demands.tryAt(old, cluster.command("of the first leader"));
+  for (let i = 0; i < 2; i++) await demands.tryAt(old, cluster.command("set f"));
   await cluster.sleep(SENT_WITHIN_MS);
   cluster.partition([old], cluster.except(old));
   const leader = await demands.leader();
   await cluster.sleep(SENT_WITHIN_MS);
   for (const id of [follower, cluster.dice.pick(cluster.except(old, follower, leader))]) cluster.cut(leader, id);
-  await demands.tryAt(leader, cluster.command("on two of five"));
+  await demands.tryAt(leader, cluster.command("set g"));
   cluster.resume(follower);
   await cluster.sleep(SENT_WITHIN_MS);
   cluster.heal();
-  await demands.agree("by all");
+  await demands.agree("set h");
 }

@@ -15,19 +15,19 @@ export default scenario(
     promises: ["disconnect"],
   },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     const first = await demands.leader();
     cluster.disconnect(first);
-    for (let i = 0; i < 3; i++) await demands.tryAt(first, cluster.command("lost"));
-    await demands.agree("by the others");
+    for (let i = 0; i < 3; i++) await demands.tryAt(first, cluster.command("set b"));
+    await demands.agree("set c");
 
     const second = await demands.leader();
     cluster.disconnect(second);
     cluster.reconnect(first);
-    await demands.agree("by the old one and another");
+    await demands.agree("set d");
 
     cluster.reconnect(second);
-    await demands.agree("by all");
-    await demands.agree("by all");
+    await demands.agree("set e");
+    await demands.agree("set e");
   },
 );

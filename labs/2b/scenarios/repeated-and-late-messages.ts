@@ -17,7 +17,7 @@ export default scenario(
     const { cluster, demands } = stage;
     await storm(cluster, demands, 6);
     cluster.become(reliable);
-    await demands.agree("reliable again");
+    await demands.agree("set a");
     await anotherGoesOn(stage);
   },
 );

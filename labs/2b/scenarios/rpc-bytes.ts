@@ -30,10 +30,10 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("first");
+    await demands.agree("set a");
     const before = cluster.bytes;
     for (let i = 0; i < COMMANDS; i++) {
-      await demands.agree("large", { sizeBytes: COMMAND_BYTES });
+      await demands.agree("set b", { sizeBytes: COMMAND_BYTES });
       await cluster.sleep(ACKNOWLEDGED_MS);
     }
     const limit = cluster.size * COPIES * COMMANDS * COMMAND_BYTES + REST_BYTES;

@@ -37,7 +37,7 @@ export default scenario(
     await demands.calm(SETTLE_MS);
     const sent = countLinks(stage);
     const startedMs = cluster.nowMs;
-    const commands = Array.from({ length: COMMANDS }, (_, i) => cluster.command(`counted ${i}`));
+    const commands = Array.from({ length: COMMANDS }, () => cluster.command("set a"));
     const answers = await Promise.all(commands.map((command) => demands.tryAt(leader, command)));
     await demands.applied(Math.max(...answers.map((answer) => answer?.index ?? 0)));
     const limit = COMMANDS * MESSAGES_A_COMMAND + heartbeatsIn((cluster.nowMs - startedMs) / 1_000);

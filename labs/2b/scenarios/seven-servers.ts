@@ -14,15 +14,15 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("before");
+    await demands.agree("set a");
     for (let round = 0; round < 3; round++) {
       const leader = await demands.leader();
-      await demands.tryAt(leader, cluster.command("in flight"));
+      await demands.tryAt(leader, cluster.command("set b"));
       const absent = cluster.dice.sample(cluster.servers, 3);
       cluster.disconnect(...absent);
-      await demands.agree("by four");
+      await demands.agree("set c");
       cluster.reconnect(...absent);
-      await demands.agree("by seven");
+      await demands.agree("set d");
     }
     await anotherGoesOn(stage);
   },

@@ -25,29 +25,29 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("before");
+    await demands.agree("set a");
     const leader = await demands.leader();
     const [mate, helper, ...others] = cluster.dice.shuffle(cluster.except(leader));
 
     // The entries reach one follower. Only its reply to the last entry is held.
     cluster.partition([leader, mate], [helper, ...others]);
     for (let i = 1; i < STORED; i++) {
-      await demands.tryAt(leader, cluster.command("replaced later"));
+      await demands.tryAt(leader, cluster.command("set b"));
       await cluster.sleep(APART_MS);
     }
     await cluster.sleep(SAVED_MS);
     const hold = cluster.hold({ from: mate, to: leader, part: "answer" });
     const requests = cluster.hold({ from: leader, to: helper, part: "request" });
-    const last = await demands.tryAt(leader, cluster.command("replaced later"));
+    const last = await demands.tryAt(leader, cluster.command("set b"));
     await cluster.reach("the reply to the last entry is held", () => hold.caught.length > 0, SETTLE_MS);
     hold.close();
     requests.close();
 
     // The others commit different entries at those indices, two fewer in total, and all servers adopt them.
     cluster.disconnect(leader, mate);
-    let index = await demands.agree("in its place");
+    let index = await demands.agree("set c");
     cluster.heal();
-    while (last !== undefined && index < last.index - 2) index = await demands.agree("by all");
+    while (last !== undefined && index < last.index - 2) index = await demands.agree("set d");
 
     // The same server becomes leader again, and stores two more entries on two of five servers. Then the old reply arrives.
     const leadsAgain = await elect(cluster, leader);
@@ -56,8 +56,8 @@ export default scenario(
     if (!leadsAgain) return;
     await cluster.sleep(APART_MS);
     cluster.partition([leader, helper], [mate, ...others]);
-    const started = await demands.tryAt(leader, cluster.command("on two of five"));
-    await demands.tryAt(leader, cluster.command("on two of five"));
+    const started = await demands.tryAt(leader, cluster.command("set e"));
+    await demands.tryAt(leader, cluster.command("set e"));
     if (started !== undefined) await demands.notCommitted(Math.max(started.index, index + 1), COUNTED_MS);
     cluster.heal();
     for (const id of [mate, ...others]) cluster.cut(leader, id);
@@ -65,7 +65,7 @@ export default scenario(
     cluster.release(hold);
     if (started !== undefined) await demands.notCommitted(Math.max(started.index, index + 1), COUNTED_MS);
     cluster.heal();
-    await demands.agree("healed");
+    await demands.agree("set f");
     await cutBeforeItsOwnEntries(stage);
   },
 );
@@ -78,14 +78,14 @@ async function cutBeforeItsOwnEntries({ cluster, demands }: ScenarioContext): Pr
   const old = await demands.leader();
   const heir = cluster.dice.pick(cluster.except(old));
   cluster.partition([old, heir], cluster.except(old, heir));
-  await demands.tryAt(old, cluster.command("inherited"));
+  await demands.tryAt(old, cluster.command("set g"));
   await cluster.sleep(COUNTED_MS);
   cluster.partition([old], cluster.except(old));
   const leads = cluster.reach("the successor becomes leader", () => cluster.server(heir).isLeader, LEADER_WITHIN_MS);
   await Promise.all([elect(cluster, heir), leads.then(() => cluster.disconnect(heir))]);
-  for (let i = 0; i < 2; i++) await demands.tryAt(heir, cluster.command("its own"));
-  await demands.agree("in their place");
-  const index = await demands.agree("in their place");
+  for (let i = 0; i < 2; i++) await demands.tryAt(heir, cluster.command("set h"));
+  await demands.agree("set i");
+  const index = await demands.agree("set i");
   cluster.heal();
   cluster.disconnect(old);
   await cluster.reach(
@@ -95,5 +95,5 @@ async function cutBeforeItsOwnEntries({ cluster, demands }: ScenarioContext): Pr
   );
   await elect(cluster, heir);
   cluster.reconnect(old);
-  await demands.agree("after the cut");
+  await demands.agree("set j");
 }

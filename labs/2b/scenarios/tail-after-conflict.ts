@@ -11,15 +11,15 @@ export default scenario(
     // The very first entry of a log can conflict, too.
     const first = await demands.leader();
     cluster.disconnect(first);
-    await demands.tryAt(first, cluster.command("replaced"));
-    await demands.agree("the first");
+    await demands.tryAt(first, cluster.command("set a"));
+    await demands.agree("set b");
     cluster.reconnect(first);
 
-    await demands.agree("before");
+    await demands.agree("set c");
     const old = await demands.leader();
     const [follower, ...others] = cluster.dice.shuffle(cluster.except(old));
     cluster.partition([old, follower], others);
-    for (let i = 0; i < 3; i++) await demands.tryAt(old, cluster.command("replaced"));
+    for (let i = 0; i < 3; i++) await demands.tryAt(old, cluster.command("set a"));
     await cluster.sleep(300);
 
     // The others elect a leader, which replaces the follower's three entries with one. One server gets none of these entries.
@@ -28,11 +28,11 @@ export default scenario(
     const [present, absent] = cluster.dice.shuffle(others.filter((server) => server !== leader));
     cluster.heal();
     cluster.partition([leader, present, follower], [old], [absent]);
-    await demands.agree("in their place");
+    await demands.agree("set d");
 
     cluster.partition([follower, old, absent], [leader], [present]);
-    await demands.agree("by those who were left out");
+    await demands.agree("set e");
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set f");
   },
 );

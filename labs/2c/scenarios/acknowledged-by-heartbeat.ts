@@ -65,7 +65,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     for (const round of ROUNDS) {
-      await demands.agree("before");
+      await demands.agree("set a");
       const { replaces, isAtWork, arrivesWith } = round;
       const cast = await (replaces ? withAnOldTail(stage, cluster.dice.int(...REPLACED)) : beforeAHeartbeat(stage));
       await savedByTwo(stage, cast, round, async ([command]) => {
@@ -121,7 +121,7 @@ async function beforeAHeartbeat({ cluster, demands }: ScenarioContext): Promise<
 /** Extends the follower's old tail just before a heartbeat, so that its last entry is replaced while it is being saved. */
 async function growOldTail({ cluster, demands }: ScenarioContext, { leader, holder }: Cast): Promise<void> {
   await untilNextHeartbeat(cluster, leader, holder);
-  await demands.tryAt(holder, cluster.command("replaced at once"));
+  await demands.tryAt(holder, cluster.command("set b"));
 }
 
 /** Measures an idle leader's heartbeat interval, and waits until just before the next heartbeat. */

@@ -19,11 +19,11 @@ export default scenario(
   },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 3; round++) {
-      await demands.agree("before");
+      await demands.agree("set a");
       const leader = await demands.leader();
       const [holder, absent] = cluster.dice.shuffle(cluster.except(leader));
       cluster.disconnect(absent);
-      const command = cluster.command("by two of three");
+      const command = cluster.command("set b");
       const hold = cluster.hold({
         from: leader,
         to: holder,
@@ -45,10 +45,10 @@ export default scenario(
       await cluster.sleep(cluster.dice.int(0, 100));
       await cluster.restart(...crashing);
       cluster.reconnect(absent);
-      await demands.agree("by the third and one of the two");
+      await demands.agree("set c");
       if (agreed !== undefined) demands.holds(agreed.index, command);
       cluster.heal();
-      await demands.agree("by all");
+      await demands.agree("set d");
     }
   },
 );

@@ -17,13 +17,13 @@ export default scenario(
     const { cluster, demands } = stage;
     for (let round = 0; round < 6; round++) {
       const { dice } = cluster;
-      const command = cluster.command("committed");
-      const index = await demands.agree("committed", { command });
+      const command = cluster.command("set a");
+      const index = await demands.agree("set a", { command });
       const leader = await demands.leader();
       const victims = dice.sample(cluster.servers, dice.int(1, cluster.size));
       for (const id of victims) cluster.crashWithin(id, drawCrash(dice));
       for (let i = dice.int(1, 4); i > 0; i--) {
-        await demands.tryAt(leader, cluster.command("in flight"));
+        await demands.tryAt(leader, cluster.command("set b"));
         await cluster.sleep(dice.int(0, 5));
       }
       await cluster.sleep(dice.int(0, 500));
@@ -32,7 +32,7 @@ export default scenario(
       await cluster.sleep(dice.int(0, 200));
       cluster.callOffCrashes();
       await cluster.restart(...cluster.servers);
-      await demands.agree("by all");
+      await demands.agree("set c");
       demands.holds(index, command);
     }
     await everyoneRestarts(stage);

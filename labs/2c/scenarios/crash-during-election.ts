@@ -19,7 +19,7 @@ export default scenario(
     const { dice } = cluster;
     for (let round = 0; round < 5; round++) {
       const leader = await demands.leader();
-      await demands.tryAt(leader, cluster.command("in flight"));
+      await demands.tryAt(leader, cluster.command("set a"));
       cluster.crash(leader);
       for (const id of dice.sample(cluster.except(leader), dice.int(1, 4))) cluster.crashWithin(id, drawCrash(dice));
       for (let i = 0; i < 3; i++) {
@@ -29,7 +29,7 @@ export default scenario(
       }
       cluster.callOffCrashes();
       await cluster.restart(...cluster.servers);
-      await demands.agree("by all");
+      await demands.agree("set b");
     }
     await everyoneRestarts(stage);
   },

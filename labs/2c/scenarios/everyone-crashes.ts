@@ -6,17 +6,17 @@ export default scenario(
   { points: 5, shows: ["recovery"], servers: 3, network: reliable, quick: 2, promises: ["crash", "restart"] },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 6; round++) {
-      const command = cluster.command("committed");
-      const index = await demands.agree("committed", { command });
+      const command = cluster.command("set a");
+      const index = await demands.agree("set a", { command });
       const leader = await demands.leader();
-      for (let i = cluster.dice.int(0, 3); i > 0; i--) await demands.tryAt(leader, cluster.command("in flight"));
+      for (let i = cluster.dice.int(0, 3); i > 0; i--) await demands.tryAt(leader, cluster.command("set b"));
       await cluster.sleep(cluster.dice.int(0, 6));
       for (const id of cluster.servers) cluster.crash(id);
       for (const id of cluster.dice.shuffle(cluster.servers)) {
         await cluster.sleep(cluster.dice.int(0, 200));
         await cluster.restart(id);
       }
-      await demands.agree("after it");
+      await demands.agree("set c");
       demands.holds(index, command);
     }
   },

@@ -32,7 +32,7 @@ export default scenario(
       if (round === ROUNDS / 4) cluster.become(longReordering);
       let leader: number | undefined;
       for (const id of cluster.servers) {
-        const taken = await demands.tryAt(id, cluster.command("figure 8"));
+        const taken = await demands.tryAt(id, cluster.command("set a"));
         if (taken !== undefined && !away.has(id)) leader = id;
       }
       await cluster.sleep(dice.chance(100_000) ? dice.int(0, 499) : dice.int(0, 12));
@@ -48,7 +48,7 @@ export default scenario(
     }
     cluster.heal();
     cluster.become(reliable);
-    await demands.agree("by all");
+    await demands.agree("set b");
     await anotherGoesOn(stage);
   },
 );

@@ -24,7 +24,7 @@ export default scenario(
     for (let round = 0; round < ROUNDS; round++) {
       let leader: number | undefined;
       for (const id of cluster.servers) {
-        if ((await demands.tryAt(id, cluster.command("figure 8"))) !== undefined) leader = id;
+        if ((await demands.tryAt(id, cluster.command("set a"))) !== undefined) leader = id;
       }
       await cluster.sleep(dice.chance(100_000) ? dice.int(0, 499) : dice.int(0, 12));
       if (leader !== undefined) cluster.crash(leader);
@@ -32,7 +32,7 @@ export default scenario(
       if (cluster.size - down.length < cluster.majority) await cluster.restart(dice.pick(down));
     }
     await cluster.restart(...cluster.servers);
-    await demands.agree("by all");
+    await demands.agree("set b");
     await everyoneRestarts(stage);
   },
 );

@@ -38,7 +38,7 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("before");
+    await demands.agree("set a");
     for (const crashInTheNextTerm of [asACandidate, whenAsked]) {
       const duel = await Duel.begin(cluster, await demands.leader());
       await duel.ask(duel.first, duel.voter);
@@ -48,7 +48,7 @@ export default scenario(
         await duel.tryAgain(duel.voter);
       }
       await duel.end();
-      await demands.agree("after the duel");
+      await demands.agree("set b");
     }
     await whileAppending(stage);
     await everyoneRestarts(stage);
@@ -87,7 +87,7 @@ async function whenAsked(cluster: Cluster, { first, second, voter }: Duel): Prom
 async function whileAppending({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const [holder, absent] = cluster.dice.shuffle(cluster.except(leader));
-  const [first, second] = [cluster.command("sent twice"), cluster.command("sent with it")];
+  const [first, second] = [cluster.command("set c"), cluster.command("set d")];
   cluster.disconnect(absent);
   // The first entry is delayed, so the leader resends it with the second.
   const withFirst = (hasSecond: boolean): Hold =>
@@ -111,7 +111,7 @@ async function whileAppending({ cluster, demands }: ScenarioContext): Promise<vo
   cluster.disconnect(leader);
   await cluster.restart(holder);
   cluster.reconnect(absent);
-  await demands.agree("by the two others");
+  await demands.agree("set e");
   if (agreed !== undefined) demands.holds(agreed.index, first);
   cluster.heal();
 }

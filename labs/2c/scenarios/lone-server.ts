@@ -8,8 +8,8 @@ export default scenario(
     const committed = new Map<number, string>();
     for (let round = 0; round < 5; round++) {
       for (let i = cluster.dice.int(1, 3); i > 0; i--) {
-        const command = cluster.command("alone");
-        const index = await demands.agree("alone", { command });
+        const command = cluster.command("set a");
+        const index = await demands.agree("set a", { command });
         committed.set(index, command);
         demands.at(committed.size, index);
       }
@@ -17,7 +17,7 @@ export default scenario(
       await cluster.sleep(cluster.dice.int(0, 300));
       await cluster.restart(0);
     }
-    await demands.agree("at last");
+    await demands.agree("set b");
     for (const [index, command] of committed) demands.holds(index, command);
   },
 );

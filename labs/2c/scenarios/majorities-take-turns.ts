@@ -17,20 +17,20 @@ export default scenario(
   },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 4; round++) {
-      await demands.agree("all five");
+      await demands.agree("set a");
       const leader = await demands.leader();
       const [a, b, ...followers] = cluster.dice.shuffle(cluster.except(leader));
       const three = [leader, ...followers];
       for (const id of [a, b]) cluster.crash(id);
-      await demands.agree("without two");
+      await demands.agree("set b");
 
       for (const id of three) cluster.crash(id);
       await cluster.restart(a, b);
       await cluster.sleep(1_000);
       await cluster.restart(cluster.dice.pick(three));
-      await demands.agree("the two, and one of the three");
+      await demands.agree("set c");
       await cluster.restart(...three);
     }
-    await demands.agree("all five");
+    await demands.agree("set a");
   },
 );

@@ -18,26 +18,26 @@ export default scenario(
     promises: ["hold", "pause", "crash", "restart"],
   },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     const leader = await demands.leader();
     const requests = cluster.hold({ from: leader, part: "request" });
     const replies = cluster.hold({ to: leader, part: "answer" });
-    for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("in flight"));
+    for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("set b"));
     await cluster.sleep(cluster.dice.int(0, SENT_MS));
     cluster.crash(leader);
     // Don't hold the messages of the restarted server, which may need them to catch up.
     requests.close();
     replies.close();
-    const index = await demands.agree("by the others");
+    const index = await demands.agree("set c");
     await cluster.restart(leader);
     await demands.applied(index);
     cluster.release(requests, (caught) => cluster.dice.shuffle(caught));
     if (cluster.dice.chance(500_000)) await elect(cluster, leader);
     cluster.release(replies);
     await cluster.sleep(5);
-    await demands.agree("by all");
+    await demands.agree("set d");
     cluster.crash(leader);
     await cluster.restart(leader);
-    await demands.agree("and once more");
+    await demands.agree("set e");
   },
 );

@@ -19,7 +19,7 @@ export default scenario(
   },
   async ({ cluster, demands }) => {
     for (const isLeader of [true, true, false]) {
-      await demands.agree("before");
+      await demands.agree("set a");
       const leader = await demands.leader();
       if (!isLeader) {
         // The restart lets the leader run as a candidate. The other candidate voted for it in the previous term.
@@ -38,7 +38,7 @@ export default scenario(
         await duel.tryAgain(first);
       }
       await duel.end();
-      await demands.agree("after the duel");
+      await demands.agree("set b");
     }
   },
 );

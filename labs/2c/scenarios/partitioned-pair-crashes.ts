@@ -15,19 +15,19 @@ export default scenario(
     promises: ["disconnect", "crash", "restart"],
   },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     const leader = await demands.leader();
     const [mate, lagging] = cluster.dice.shuffle(cluster.except(leader));
     cluster.disconnect(lagging);
-    const index = await demands.agree("by two");
+    const index = await demands.agree("set b");
 
     for (const id of [leader, mate]) cluster.crash(id);
     cluster.reconnect(lagging);
     await cluster.restart(cluster.dice.pick([leader, mate]));
-    await demands.agree("by one of the two and the third");
+    await demands.agree("set c");
     await demands.applied(index);
 
     await cluster.restart(leader, mate);
-    await demands.agree("by all");
+    await demands.agree("set d");
   },
 );

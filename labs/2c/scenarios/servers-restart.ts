@@ -15,28 +15,28 @@ export default scenario(
     promises: ["crash", "restart"],
   },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     for (const id of cluster.servers) cluster.crash(id);
     await cluster.restart(...cluster.servers);
-    await demands.agree("after all restarted");
+    await demands.agree("set b");
 
     const first = await demands.leader();
     cluster.crash(first);
     await cluster.restart(first);
-    await demands.agree("after the leader restarted");
+    await demands.agree("set c");
 
     const second = await demands.leader();
     cluster.crash(second);
-    await demands.agree("without the leader");
+    await demands.agree("set d");
     await cluster.restart(second);
-    const index = await demands.agree("with it again");
+    const index = await demands.agree("set e");
 
     const third = await demands.leader();
     const follower = cluster.dice.pick(cluster.except(third));
     cluster.crash(follower);
-    await demands.agree("without a follower");
+    await demands.agree("set f");
     await cluster.restart(follower);
     await demands.applied(index + 1);
-    await demands.agree("with all of them");
+    await demands.agree("set g");
   },
 );

@@ -23,7 +23,7 @@ export default scenario(
     promises: ["disconnect", "hold", "crash", "restart"],
   },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     const former = await demands.leader();
     const away = cluster.dice.pick(cluster.except(former));
     cluster.crash(away);
@@ -34,11 +34,11 @@ export default scenario(
     await demands.calm(SPOKEN_MS);
     for (const id of [former, away]) cluster.crash(id);
     await cluster.restart(former, away);
-    await demands.agree("by all");
+    await demands.agree("set b");
 
     const [behind, voter] = cluster.dice.shuffle(cluster.except(await demands.leader()));
     cluster.disconnect(behind);
-    await demands.agree("not by the candidate");
+    await demands.agree("set c");
     await cluster.sleep(SPOKEN_MS);
     // The candidate can exchange messages only with the voter.
     const others = cluster.except(behind, voter);
@@ -50,6 +50,6 @@ export default scenario(
     cluster.crash(voter);
     for (const held of unheard) cluster.release(held);
     await cluster.restart(voter);
-    await demands.agree("after the refusal");
+    await demands.agree("set d");
   },
 );

@@ -21,11 +21,11 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("before");
+    await demands.agree("set a");
     const former = await demands.leader();
     const [one, other] = cluster.except(former);
     cluster.disconnect(former);
-    for (let i = 0; i < 3; i++) await demands.tryAt(former, cluster.command("replaced later"));
+    for (let i = 0; i < 3; i++) await demands.tryAt(former, cluster.command("set b"));
 
     // The former leader rejoins in place of one of the others, and its tail is replaced.
     const leader = await demands.leader();
@@ -34,7 +34,7 @@ export default scenario(
     cluster.reconnect(former);
     let last = 0;
     for (let i = cluster.dice.pick([1, 1, 2, 3]); i > 0; i--) {
-      last = (await demands.tryAt(leader, cluster.command("in its place")))?.index ?? last;
+      last = (await demands.tryAt(leader, cluster.command("set c")))?.index ?? last;
     }
     await cluster.reach(
       "the replacement entries are committed",
@@ -48,9 +48,9 @@ export default scenario(
     cluster.disconnect(leader);
     await cluster.restart(former);
     cluster.reconnect(lagging);
-    await demands.agree("by the two others");
+    await demands.agree("set d");
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set e");
     await afterALongTerm(stage);
   },
 );
@@ -62,16 +62,16 @@ export default scenario(
  */
 async function afterALongTerm({ cluster, demands }: ScenarioContext): Promise<void> {
   const former = await demands.leader();
-  for (let i = 0; i < MANY; i++) await demands.tryAt(former, cluster.command("long"));
-  await demands.agree("at its end");
+  for (let i = 0; i < MANY; i++) await demands.tryAt(former, cluster.command("set f"));
+  await demands.agree("set g");
   cluster.disconnect(former);
-  await demands.tryAt(former, cluster.command("replaced later"));
-  await demands.agree("in its place");
+  await demands.tryAt(former, cluster.command("set b"));
+  await demands.agree("set c");
   // The next leader starts from the end of its log, where the terms differ.
   const leader = await demands.leader();
   for (const id of [former, leader]) cluster.crash(id);
   await cluster.restart(former, leader);
-  await demands.agree("in a later term");
+  await demands.agree("set h");
   cluster.reconnect(former);
-  await demands.agree("by all");
+  await demands.agree("set e");
 }

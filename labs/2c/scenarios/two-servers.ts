@@ -15,21 +15,21 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     for (let round = 0; round < 3; round++) {
-      const command = cluster.command("by both");
-      const index = await demands.agree("by both", { command });
+      const command = cluster.command("set a");
+      const index = await demands.agree("set a", { command });
       const leader = await demands.leader();
       const victim = cluster.dice.pick(cluster.servers);
       cluster.crash(victim);
-      const lonely = victim === leader ? undefined : await demands.tryAt(leader, cluster.command("by one"));
+      const lonely = victim === leader ? undefined : await demands.tryAt(leader, cluster.command("set b"));
       if (lonely !== undefined) await demands.notCommitted(lonely.index, ELECTION_GRACE_MS);
       await cluster.restart(victim);
-      await demands.agree("by both again");
+      await demands.agree("set c");
       demands.holds(index, command);
     }
     await restartWhileIdle(stage);
     for (const id of cluster.servers) cluster.crash(id);
     await cluster.restart(...cluster.servers);
-    await demands.agree("at last");
+    await demands.agree("set d");
   },
 );
 
@@ -38,7 +38,7 @@ export default scenario(
  */
 async function restartWhileIdle({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
-  const taken = await demands.tryAt(leader, cluster.command("the last one for a while"));
+  const taken = await demands.tryAt(leader, cluster.command("set e"));
   await cluster.sleep(SETTLE_MS);
   const [follower] = cluster.except(leader);
   cluster.crash(follower);

@@ -29,17 +29,17 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    const before = await demands.agree("before");
+    const before = await demands.agree("set a");
     const leader = await demands.leader();
     cluster.disconnect(leader);
-    for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("by one"));
+    for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("set b"));
     await cluster.sleep(cluster.dice.int(0, 200));
     cluster.crash(leader);
     await cluster.restart(leader);
     await demands.notCommitted(before + 1, ELECTION_GRACE_MS);
-    for (let i = cluster.dice.int(1, 4); i > 0; i--) await demands.agree("by the others");
+    for (let i = cluster.dice.int(1, 4); i > 0; i--) await demands.agree("set c");
     cluster.reconnect(leader);
-    await demands.agree("by all");
+    await demands.agree("set d");
     await halfReplaced(stage);
     await everyoneRestarts(stage);
   },
@@ -60,7 +60,7 @@ async function halfReplaced(stage: ScenarioContext): Promise<void> {
     SAVED_WITHIN_MS,
   );
   cluster.crashWithin(companion, firstOf(betweenSaves, afterSave));
-  await demands.tryAt(leader, cluster.command("in its place"));
+  await demands.tryAt(leader, cluster.command("set e"));
   await cluster.reach(
     "the follower crashes while it replaces its old tail",
     () => !cluster.server(companion).isUp,
@@ -69,7 +69,7 @@ async function halfReplaced(stage: ScenarioContext): Promise<void> {
   cluster.callOffCrashes();
   await cluster.restart(companion);
   cluster.partition([leader], [former, companion, ...others]);
-  await demands.agree("without the new leader");
+  await demands.agree("set f");
   cluster.heal();
-  await demands.agree("by all again");
+  await demands.agree("set g");
 }

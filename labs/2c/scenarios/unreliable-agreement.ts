@@ -17,11 +17,11 @@ export default scenario(
     const { cluster, demands } = stage;
     for (let round = 0; round < 10; round++) {
       const leader = await demands.leader();
-      for (let i = 0; i < 4; i++) await demands.tryAt(leader, cluster.command("at once"));
-      await demands.agree("one more", { by: "majority" });
+      for (let i = 0; i < 4; i++) await demands.tryAt(leader, cluster.command("set a"));
+      await demands.agree("set b", { by: "majority" });
     }
     cluster.become(reliable);
-    await demands.agree("by all");
+    await demands.agree("set c");
     await anotherGoesOn(stage);
   },
 );

@@ -26,11 +26,11 @@ export default scenario(
     const { cluster, demands } = stage;
     const { dice } = cluster;
     for (let round = 0; round < 3; round++) {
-      await demands.agree("before");
+      await demands.agree("set a");
       const leader = await demands.leader();
       const voter = dice.pick(cluster.except(leader));
       const entries = cluster.hold({ from: leader, to: voter, part: "request" });
-      const taken = await demands.tryAt(leader, cluster.command("long on its way"));
+      const taken = await demands.tryAt(leader, cluster.command("set b"));
       await cluster.reach(
         "the entry is committed without the voter",
         () => cluster.server(leader).applied >= (taken?.index ?? 0),
@@ -51,7 +51,7 @@ export default scenario(
         await duel.tryAgain(voter);
       }
       await duel.end();
-      await demands.agree("after the duel");
+      await demands.agree("set c");
     }
     await everyoneRestarts(stage);
   },

@@ -18,7 +18,7 @@ export default scenario(
   async ({ cluster, demands }) => {
     // The voter either learns the new term from the vote request, or has saved that term earlier.
     for (const [round, begin] of [Duel.begin, Duel.begin, Duel.beginWithLeader].entries()) {
-      await demands.agree("before");
+      await demands.agree("set a");
       const duel = await begin(cluster, await demands.leader());
       const { first, voter } = duel;
       // The voter crashes either right after it replies, or after its candidate has become leader.
@@ -31,7 +31,7 @@ export default scenario(
         await duel.tryAgain(voter);
       }
       await duel.end();
-      await demands.agree("after the duel");
+      await demands.agree("set b");
     }
   },
 );

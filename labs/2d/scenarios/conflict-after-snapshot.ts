@@ -26,15 +26,15 @@ export default scenario(
       // These entries are too few to trigger a snapshot, so the former leader will be sent entries.
       const count = cluster.dice.int(1, 3);
       const own = count + cluster.dice.int(0, 2);
-      for (let i = 0; i < own; i++) await demands.tryAt(former, cluster.command("replaced later"));
-      for (let i = 0; i < count; i++) await demands.agree("without it");
+      for (let i = 0; i < own; i++) await demands.tryAt(former, cluster.command("set a"));
+      for (let i = 0; i < count; i++) await demands.agree("set b");
       // A new leader starts from the end of its log, where the former leader has an entry from a different term.
       const next = cluster.dice.pick(cluster.except(former));
       if (cluster.dice.chance(500_000)) await elect(cluster, next);
       cluster.reconnect(former);
-      await demands.agree("by all");
+      await demands.agree("set c");
       await elect(cluster, former);
-      await demands.agree("under the former leader");
+      await demands.agree("set d");
       await twoSnapshots(stage);
     }
   },

@@ -20,7 +20,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     await passedOn(stage);
-    const before = (await demands.agree("before")) % SNAPSHOT_EVERY;
+    const before = (await demands.agree("set a")) % SNAPSHOT_EVERY;
     const former = await demands.leader();
     const laggard = cluster.dice.pick(cluster.except(former));
     cluster.disconnect(former);
@@ -28,13 +28,13 @@ export default scenario(
     cluster.crash(laggard);
     // The tail ends at the snapshot's last entry, or after it.
     const tail = cluster.dice.pick([SNAPSHOT_EVERY - 1, SNAPSHOT_EVERY + 5]);
-    for (let i = 0; i < tail; i++) await demands.tryAt(former, cluster.command("replaced later"));
+    for (let i = 0; i < tail; i++) await demands.tryAt(former, cluster.command("set b"));
     // In half of the runs, the others have no entries after the snapshot.
     const more = cluster.dice.chance(500_000) ? 0 : cluster.dice.int(1, 6);
     await burst(stage, SNAPSHOT_EVERY - before - 1 + more);
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
     cluster.reconnect(former);
-    const index = await demands.agree("by all");
+    const index = await demands.agree("set c");
 
     if (cluster.dice.chance(500_000)) {
       cluster.crash(former);
@@ -43,9 +43,9 @@ export default scenario(
     // The former leader must now send the lagging server either the snapshot or entries that follow it.
     await elect(cluster, former);
     await cluster.restart(laggard);
-    await demands.agree("with the one that was away");
+    await demands.agree("set d");
     cluster.disconnect(await demands.leader());
-    await demands.agree("without the leader");
+    await demands.agree("set e");
     cluster.heal();
     await demands.applied(index);
     await replacedUpToSnapshot(stage);
@@ -65,7 +65,7 @@ async function passedOn(stage: ScenarioContext): Promise<void> {
   await burst(stage, SNAPSHOT_EVERY);
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
   await cluster.restart(first);
-  await demands.agree("with the first");
+  await demands.agree("set f");
   await elect(cluster, first);
   await cluster.restart(second);
   await fill(stage, 2 * SNAPSHOT_EVERY);
@@ -85,14 +85,14 @@ async function replacedUpToSnapshot(stage: ScenarioContext): Promise<void> {
   let last: number;
   let command: string;
   do {
-    command = cluster.command("in its place");
-    last = await demands.agree("in its place", { command });
+    command = cluster.command("set g");
+    last = await demands.agree("set g", { command });
   } while (last % SNAPSHOT_EVERY > 0);
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
   cluster.crash(companion);
   await cluster.restart(companion, late);
   cluster.partition([former, companion, late], [leader, helper]);
-  await demands.agree("by the one that was late, too");
+  await demands.agree("set h");
   demands.holds(last, command);
   cluster.heal();
 }

@@ -18,7 +18,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     const { dice } = cluster;
-    await demands.agree("before");
+    await demands.agree("set a");
     for (let round = 0; round < 4; round++) {
       const leader = await demands.leader();
       const absent = dice.pick(cluster.except(leader));
@@ -26,7 +26,7 @@ export default scenario(
       const halves = dice.chance(600_000);
       for (const id of cluster.servers) if (halves || dice.chance(300_000)) cluster.crashWithin(id, plan(halves));
       for (let i = dice.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5); i > 0; i--) {
-        await demands.tryAt(leader, cluster.command("in flight"));
+        await demands.tryAt(leader, cluster.command("set b"));
       }
       await cluster.sleep(dice.int(5, 400));
       // Servers that were down or disconnected have a lot to catch up on, and may crash while they do.
@@ -36,7 +36,7 @@ export default scenario(
       await cluster.sleep(dice.int(5, 600));
       cluster.callOffCrashes();
       await cluster.restart(...cluster.servers);
-      await demands.agree("by all");
+      await demands.agree("set c");
     }
     await twoSnapshots(stage);
     await smallAtRest(stage);

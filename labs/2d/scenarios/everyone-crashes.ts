@@ -21,7 +21,7 @@ export default scenario(
       await cluster.sleep(cluster.dice.int(0, 10));
       for (const id of cluster.servers) cluster.crash(id);
       await cluster.restart(...cluster.servers);
-      const next = await demands.agree("after it");
+      const next = await demands.agree("set a");
       if (next <= last) demands.at(last + 1, next);
     }
     await twoSnapshots(stage);

@@ -46,7 +46,7 @@ export default scenario(
     const [absent, keeper] = dice.shuffle(cluster.except(leader));
     cluster.disconnect(absent);
     for (let i = SNAPSHOT_EVERY + dice.int(0, 3) - last; i > 0; i--) {
-      last = (await demands.tryAt(leader, cluster.command("while one is away")))?.index ?? last;
+      last = (await demands.tryAt(leader, cluster.command("set a")))?.index ?? last;
     }
     await cluster.reach(
       "the entries are committed without the disconnected server",
@@ -72,9 +72,9 @@ export default scenario(
     // If the server saved the snapshot, it continues without the leader. If it didn't, the leader must notice that.
     if (cluster.server(absent).disk.snapshot !== undefined) cluster.disconnect(leader);
     await cluster.restart(absent, keeper);
-    await demands.agree("by those who are there");
+    await demands.agree("set b");
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set c");
     // The next entry has the index of an old entry that was saved. The new entry must be saved too.
     await savedByTwo(stage, await overALongerLog(stage), { commands: 1, comesBack: "holder" });
     await replacedOnDisk(stage, (holder) => cluster.snapshot(holder));
@@ -94,14 +94,14 @@ async function shortenedLogLeads(stage: ScenarioContext): Promise<void> {
 
 /** The leader takes a snapshot while it may still be saving an entry. That save must not bring the old log back. */
 async function snapshotWhileSaving({ cluster, demands }: ScenarioContext): Promise<void> {
-  await demands.agree("before");
+  await demands.agree("set d");
   const leader = await demands.leader();
-  await demands.tryAt(leader, cluster.command("being saved"));
+  await demands.tryAt(leader, cluster.command("set e"));
   await cluster.snapshot(leader);
   await cluster.sleep(SAVED_MS);
   cluster.crash(leader);
   await cluster.restart(leader);
-  await demands.agree("by all");
+  await demands.agree("set c");
 }
 
 /** Replaces the holder's longer log with a snapshot. */

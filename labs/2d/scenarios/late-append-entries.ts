@@ -19,7 +19,7 @@ export default scenario(
     const { cluster, demands } = stage;
     await burst(stage, cluster.dice.int(SNAPSHOT_EVERY - 7, SNAPSHOT_EVERY - 3));
     const leader = await demands.leader();
-    const labels = Array.from({ length: cluster.dice.int(2, 8) }, () => cluster.command("around it"));
+    const labels = Array.from({ length: cluster.dice.int(2, 8) }, () => cluster.command("set a"));
     const sent = cluster.capture({
       from: leader,
       part: "request",
@@ -32,13 +32,13 @@ export default scenario(
     // A program may keep some entries from before its snapshot. Two more snapshots remove those too.
     await twoSnapshots(stage);
     await cluster.deliverAgain(cluster.dice.shuffle(sent.seen), { everyMs: 20, forMs: 40 });
-    await demands.agree("after them");
+    await demands.agree("set b");
 
     cluster.disconnect(leader);
-    await demands.agree("by the followers");
+    await demands.agree("set c");
     cluster.heal();
     for (const id of cluster.servers) cluster.crash(id);
     await cluster.restart(...cluster.servers);
-    await demands.agree("by all");
+    await demands.agree("set d");
   },
 );

@@ -19,7 +19,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     const { dice } = cluster;
-    await demands.agree("before");
+    await demands.agree("set a");
     for (let round = 0; round < 3; round++) {
       const leader = await demands.leader();
       const absent = dice.pick(cluster.except(leader));
@@ -36,10 +36,10 @@ export default scenario(
         await cluster.restart(absent);
       }
       cluster.release(hold, (caught) => dice.shuffle(caught));
-      await demands.agree("without the leader");
+      await demands.agree("set b");
       cluster.heal();
       await cluster.restart(leader);
-      await demands.agree("by all");
+      await demands.agree("set c");
     }
     await twoSnapshots(stage);
     await smallAtRest(stage);

@@ -31,12 +31,12 @@ export default scenario(
     const first = await demands.leader();
     const lacking = cluster.dice.pick(cluster.except(first));
     cluster.disconnect(lacking);
-    await demands.agree("the last that is covered");
+    await demands.agree("set a");
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
     cluster.disconnect(first);
     cluster.reconnect(lacking);
     await elect(cluster, lacking);
-    const last = await demands.agree("with the one that lacked it");
+    const last = await demands.agree("set b");
     cluster.heal();
 
     // All servers have only the next snapshot, which is from a later term, and restart from it.
@@ -50,7 +50,7 @@ export default scenario(
     const leader = await demands.leader();
     const behind = cluster.dice.pick(cluster.except(leader));
     cluster.disconnect(behind);
-    await demands.agree("without it");
+    await demands.agree("set c");
     if (cluster.dice.chance(500_000)) {
       cluster.crash(behind);
       await cluster.restart(behind);
@@ -58,7 +58,7 @@ export default scenario(
     await cluster.sleep(cluster.dice.int(0, CAMPAIGNS_MS));
     cluster.disconnect(leader);
     cluster.reconnect(behind);
-    await demands.agree("with it");
+    await demands.agree("set d");
     cluster.heal();
     await snapshotsPassALaggard(stage);
     await twoSnapshots(stage);
@@ -70,20 +70,20 @@ export default scenario(
  * command. At some point its log therefore starts exactly at those entries, even if it keeps up to one interval of old entries.
  */
 async function snapshotsPassALaggard({ cluster, demands }: ScenarioContext): Promise<void> {
-  await demands.agree("by all");
+  await demands.agree("set e");
   const [laggard, next] = cluster.dice.shuffle(cluster.except(await demands.leader()));
   cluster.crash(laggard);
-  await demands.agree("without the laggard");
+  await demands.agree("set f");
   await elect(cluster, next);
   cluster.cut(laggard, next);
   await cluster.restart(laggard);
   const { restored } = cluster.server(laggard);
   for (let i = 0; i <= SNAPSHOT_EVERY && cluster.server(laggard).restored === restored; i++) {
-    const command = cluster.command("before a snapshot");
+    const command = cluster.command("set g");
     await committed(cluster, next, await demands.tryAt(next, command), RETRY_MS);
     await cluster.snapshot(next);
     await cluster.sleep(RETRY_MS);
   }
   cluster.heal();
-  await demands.agree("with the laggard");
+  await demands.agree("set h");
 }

@@ -21,7 +21,7 @@ export default scenario(
   },
   async (stage) => {
     const { cluster } = stage;
-    await stage.demands.agree("before");
+    await stage.demands.agree("set a");
     for (let round = 0; round < 3; round++) {
       const absent = cluster.dice.pick(cluster.servers);
       cluster.disconnect(absent);

@@ -23,7 +23,7 @@ export default scenario(
       cluster.crash(0);
       await cluster.restart(0);
     }
-    await demands.agree("at last");
+    await demands.agree("set a");
     await twoSnapshots(stage);
     await smallAtRest(stage);
   },

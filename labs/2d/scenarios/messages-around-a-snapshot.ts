@@ -60,12 +60,12 @@ export default scenario(
       lateAnswer,
       restartAfter,
     ])) {
-      await demands.agree("before");
+      await demands.agree("set a");
       const leader = await demands.leader();
       const absent = cluster.dice.pick(cluster.except(leader));
       await misses(context, absent, cluster.dice.int(SNAPSHOT_EVERY, 2 * SNAPSHOT_EVERY));
       await trouble(context, leader, absent);
-      await demands.agree("caught up");
+      await demands.agree("set b");
     }
     await entriesBetweenPieces(context);
     await entryAfterTheLastPiece(context);
@@ -79,7 +79,7 @@ export default scenario(
 async function firstEntryAgain(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
   const first = cluster.capture({ part: "request" });
-  await demands.agree("the first");
+  await demands.agree("set c");
   first.close();
   await burst(stage, SNAPSHOT_EVERY - 2);
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
@@ -113,7 +113,7 @@ const anotherSnapshot: Trouble = async (stage, leader, absent) => {
 const ofAnotherLeader: Trouble = async (stage, leader, absent) => {
   await anotherSnapshot(stage, leader, absent);
   stage.cluster.disconnect(leader);
-  await stage.demands.agree("with another sender");
+  await stage.demands.agree("set d");
   stage.cluster.reconnect(leader);
 };
 
@@ -154,7 +154,7 @@ const withoutSender: Trouble = async (stage, leader, absent) => {
   const { cluster, demands } = stage;
   await secondPiece(stage, leader, absent);
   cluster.disconnect(leader);
-  await demands.agree("without the sender");
+  await demands.agree("set e");
   cluster.reconnect(leader);
 };
 
@@ -167,14 +167,14 @@ const lostAnswers: Trouble = async ({ cluster, demands }, leader, absent) => {
   for (const meanwhile of [0, 3, 1]) {
     cluster.cut(absent, leader);
     cluster.reconnect(absent);
-    for (let i = 0; i < meanwhile; i++) await demands.tryAt(leader, cluster.command("its answer is lost"));
+    for (let i = 0; i < meanwhile; i++) await demands.tryAt(leader, cluster.command("set f"));
     await cluster.sleep(cluster.dice.int(...SILENT_MS));
     if (meanwhile > 0) await cluster.snapshot(absent);
     cluster.mend(absent, leader);
     cluster.disconnect(...third);
-    await demands.agree("with its help");
+    await demands.agree("set g");
     cluster.reconnect(...third);
-    await demands.agree("by all");
+    await demands.agree("set h");
   }
 };
 
@@ -257,7 +257,7 @@ async function misses(stage: ScenarioContext, absent: NodeId, count: number): Pr
 /** Picks a follower right after all servers have taken a snapshot, when the next snapshot is furthest away. */
 async function afterASnapshot(stage: ScenarioContext): Promise<{ leader: NodeId; absent: NodeId }> {
   const { cluster, demands } = stage;
-  await fill(stage, SNAPSHOT_EVERY * Math.ceil((await demands.agree("before")) / SNAPSHOT_EVERY));
+  await fill(stage, SNAPSHOT_EVERY * Math.ceil((await demands.agree("set a")) / SNAPSHOT_EVERY));
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
   const leader = await demands.leader();
   return { leader, absent: cluster.dice.pick(cluster.except(leader)) };

@@ -16,7 +16,7 @@ export default scenario(
     classic: true,
   },
   async (stage) => {
-    await stage.demands.agree("before");
+    await stage.demands.agree("set a");
     for (let round = 0; round < 4; round++) await burst(stage, stage.cluster.dice.int(5, 14));
     await twoSnapshots(stage);
     await smallAtRest(stage);

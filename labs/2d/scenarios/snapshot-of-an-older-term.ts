@@ -25,7 +25,7 @@ export default scenario(
     const [next, ending] = cluster.dice.shuffle(cluster.except(former));
 
     // All servers get the entry that triggers a snapshot, but `next` doesn't learn that it is committed.
-    const index = (await demands.tryAt(former, cluster.command("in the older term")))?.index ?? 0;
+    const index = (await demands.tryAt(former, cluster.command("set a")))?.index ?? 0;
     await cluster.reach(
       "the leader commits the entry",
       () => cluster.server(former).applied >= index,
@@ -44,12 +44,12 @@ export default scenario(
     cluster.disconnect(ending);
     cluster.reconnect(next);
     await elect(cluster, next);
-    await demands.agree("in the newer term");
+    await demands.agree("set b");
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set c");
     cluster.disconnect(await demands.leader());
-    await demands.agree("by another leader");
+    await demands.agree("set d");
     await twoSnapshots(stage);
   },
 );

@@ -24,15 +24,15 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("before");
+    await demands.agree("set a");
     const leader = await demands.leader();
-    const [absent, other] = cluster.dice.shuffle(cluster.except(leader));
+    const [absent] = cluster.dice.shuffle(cluster.except(leader));
     const sent = cluster.capture(pieces(stage, leader, absent));
     cluster.disconnect(absent);
     await burst(stage, cluster.dice.int(SNAPSHOT_EVERY, 2 * SNAPSHOT_EVERY));
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
     await lateAnswer(stage, leader, absent, USUAL_HEARTBEAT_MS);
-    await demands.agree("caught up");
+    await demands.agree("set b");
 
     const again = (): Promise<void> => cluster.deliverAgain(sent.seen, { everyMs: EVERY_MS, forMs: FOR_MS });
     await Promise.all([again(), burst(stage, SNAPSHOT_EVERY)]);
@@ -41,16 +41,16 @@ export default scenario(
     await elect(cluster, absent);
     await demands.leader();
     cluster.reconnect(leader);
-    await demands.agree("in a later term");
+    await demands.agree("set c");
     // A deposed leader may start an election immediately.
     const now = await demands.leader();
-    await Promise.all([again(), now === absent ? demands.keeps(absent, FOR_MS) : demands.agree("undisturbed")]);
+    await Promise.all([again(), now === absent ? demands.keeps(absent, FOR_MS) : demands.agree("set d")]);
     // The old snapshot must not keep the followers from starting an election.
     cluster.disconnect(await demands.leader());
     cluster.reconnect(absent);
-    await Promise.all([again(), demands.agree("elected all the same")]);
+    await Promise.all([again(), demands.agree("set e")]);
     cluster.heal();
-    await demands.agree(`with ${cluster.name(other)}`);
+    await demands.agree("set f");
     await twoSnapshots(stage);
     await smallAtRest(stage);
   },

@@ -22,7 +22,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     for (const whose of ["its own", "its leader's"]) {
-      await demands.agree("before");
+      await demands.agree("set a");
       const leader = await demands.leader();
       const voter = whose === "its own" ? leader : cluster.dice.pick(cluster.except(leader));
       if (voter !== leader) {
@@ -55,7 +55,7 @@ export default scenario(
         await duel.tryAgain(voter);
       }
       await duel.end();
-      await demands.agree("after the duel");
+      await demands.agree("set b");
     }
   },
 );

@@ -21,22 +21,22 @@ export default scenario(
   async (stage) => {
     const { cluster, demands, clients } = stage;
     const [clerk, other] = await clients.several(2);
-    await clients.append(clerk, "shared", "(begin)");
+    await clients.append(clerk, "k1", "(a0)");
     for (let round = 0; round < 4; round++) {
       const leader = await demands.leader();
       cluster.crashWithin(leader, beforeAnswer());
-      void clerk.append("shared", `(${round})`);
+      void clerk.append("k1", `(${round})`);
       await cluster.reach("the leader crashes between commit and reply", () => !cluster.server(leader).isUp, 1_500);
       cluster.callOffCrashes();
       // Either the other two elect a leader that has the entry, or the old leader restarts before they can.
       if (cluster.dice.chance(600_000)) await demands.leader();
-      if (cluster.dice.chance(500_000)) void other.append("shared", `(other ${round})`);
+      if (cluster.dice.chance(500_000)) void other.append("k1", `(b${round})`);
       await cluster.restart(leader);
       await clients.answered(clerk, other);
     }
     await leadsAgain(stage, clerk);
     await anotherServes(stage, clerk);
-    await clients.get(clerk, "shared");
+    await clients.get(clerk, "k1");
   },
 );
 
@@ -51,7 +51,7 @@ async function leadsAgain({ cluster, demands, clients }: ScenarioContext, clerk:
     cluster.crash(leader);
     await cluster.restart(leader);
     await elect(cluster, leader);
-    await clients.get(clerk, "shared");
-    await clients.append(clerk, "shared", `(life ${life})`);
+    await clients.get(clerk, "k1");
+    await clients.append(clerk, "k1", `(c${life})`);
   }
 }

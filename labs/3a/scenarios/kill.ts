@@ -16,12 +16,12 @@ export default scenario(
   },
   async ({ cluster, demands, clients }) => {
     const clerk = await clients.clerk();
-    await clients.put(clerk, "x", "before");
+    await clients.put(clerk, "x", "v1");
     // The followers learn of the commit from the next heartbeat.
     await cluster.sleep(SETTLE_MS);
     const leader = await demands.leader();
     cluster.partition([leader, clerk.id], cluster.except(leader));
-    void clerk.append("x", "in flight");
+    void clerk.append("x", "v2");
     await cluster.sleep(cluster.dice.int(5, 300));
     cluster.disconnect(clerk.id);
     cluster.kill(...cluster.servers);

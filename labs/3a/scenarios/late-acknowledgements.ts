@@ -70,7 +70,7 @@ async function atAnOldLeader(
   followers: number,
 ): Promise<void> {
   const { cluster, demands, clients } = stage;
-  await clients.put(writer, "x", `old ${followers}`);
+  await clients.put(writer, "x", `a${followers}`);
   for (const reader of readers) await clients.get(reader, "x");
   const old = await demands.leader();
   const others = cluster.except(old);
@@ -79,7 +79,7 @@ async function atAnOldLeader(
 
   cluster.partition([old, ...readers.map(({ id }) => id)], [...others, writer.id]);
   await demands.leader();
-  await clients.put(writer, "x", `new ${followers}`);
+  await clients.put(writer, "x", `b${followers}`);
 
   // The old leader receives the old replies and nothing else. One read arrives before them, and one after.
   cluster.heal();
@@ -142,7 +142,7 @@ async function duringARead(
  */
 async function atALaggard({ cluster, demands, clients }: ScenarioContext, clerks: Clerks, lag: Lag): Promise<void> {
   const { writer, early, late } = clerks;
-  await clients.put(writer, "x", cluster.command("before the lag"));
+  await clients.put(writer, "x", cluster.command("v"));
   const leader = await demands.leader();
   const laggard = cluster.dice.pick(cluster.except(leader));
   await Promise.all([early, late].map((clerk) => readAt(cluster, laggard, clerk, ASKED_WITHIN_MS)));
@@ -160,7 +160,7 @@ async function atALaggard({ cluster, demands, clients }: ScenarioContext, clerks
 const slowToConfirm: Lag = async (cluster, leader, laggard, { writer, early, late }) => {
   const other = cluster.except(leader, laggard);
   const ofTheWrite = cluster.hold({ from: other, to: leader });
-  void writer.put("x", cluster.command("during the lag"));
+  void writer.put("x", cluster.command("w"));
   await cluster.sleep(2 * ASKING_MS);
   ofTheWrite.close();
   const { nowUs } = cluster;
@@ -181,7 +181,7 @@ const slowToConfirm: Lag = async (cluster, leader, laggard, { writer, early, lat
 const slowToAnswer: Lag = async (cluster, leader, laggard, { writer, early, late }) => {
   const answers = cluster.hold({ from: leader, to: laggard, part: "reply" });
   await readAt(cluster, laggard, early, 2 * ASKING_MS);
-  void writer.put("x", cluster.command("during the lag"));
+  void writer.put("x", cluster.command("w"));
   await cluster.reach(
     "the write completes while the reply to a read is held",
     () => writer.open === undefined,

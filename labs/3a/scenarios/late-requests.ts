@@ -30,7 +30,7 @@ export default scenario(
 
     const reader = await clients.clerk();
     cluster.become(reliable);
-    await clients.get(reader, "key 0");
+    await clients.get(reader, "key-0");
     // A duplicate goes to its original recipient, which must be leader to accept it.
     const receiver = mostAsked(asked.seen);
     const applied = Math.max(...cluster.servers.map((id) => cluster.server(id).applied));
@@ -40,10 +40,10 @@ export default scenario(
       CAUGHT_UP_WITHIN_MS,
     );
     await elect(cluster, receiver);
-    await clients.get(reader, "key 0");
+    await clients.get(reader, "key-0");
     const late = cluster.dice.shuffle(asked.seen.filter(({ to }) => to === receiver));
     await cluster.deliverAgain(late, { thenWaitMs: LATE_MS });
-    await clients.get(reader, "key 0");
+    await clients.get(reader, "key-0");
   },
 );
 

@@ -18,7 +18,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands, clients } = stage;
     const [reader, writer, before] = await clients.several(3);
-    await clients.put(before, "x", "old");
+    await clients.put(before, "x", "v1");
     for (const clerk of [reader, writer]) await clients.get(clerk, "x");
     const leader = await demands.leader();
     const others = cluster.except(leader);
@@ -30,7 +30,7 @@ export default scenario(
     }
     await cluster.sleep(ELECTION_GRACE_MS);
     void reader.get("x");
-    void writer.append("x", " and more");
+    void writer.append("x", "(v2)");
     await clients.unanswered([reader, writer], 1_000);
 
     cluster.heal();

@@ -27,13 +27,13 @@ export default scenario(
   async (stage) => {
     const { cluster, demands, clients } = stage;
     const [first, second, other] = await clients.several(3);
-    for (const clerk of [first, second, other]) await clients.append(clerk, "shared", `(${clerk.id})`);
+    for (const clerk of [first, second, other]) await clients.append(clerk, "k1", `(${clerk.id})`);
     for (let round = 0; round < ROUNDS; round++) {
       for (const id of cluster.servers) for (const clerk of [first, second]) cluster.cut(id, clerk.id);
-      void first.append("shared", `(first ${round})`);
-      void second.append(cluster.dice.pick(["shared", "own"]), `(second ${round})`);
+      void first.append("k1", `(a${round})`);
+      void second.append(cluster.dice.pick(["k1", "k2"]), `(b${round})`);
       await cluster.sleep(cluster.dice.int(5, 50));
-      await clients.append(other, "shared", `(other ${round})`);
+      await clients.append(other, "k1", `(c${round})`);
       await cluster.sleep(cluster.dice.int(0, SILENT_MS));
       if (round === ROUNDS - 1) {
         cluster.disconnect(first.id, second.id);
@@ -47,13 +47,13 @@ export default scenario(
       if (isDeposed) {
         cluster.disconnect(leader);
         await demands.leader();
-        await clients.append(other, "shared", `(meanwhile ${round})`);
+        await clients.append(other, "k1", `(d${round})`);
       }
       cluster.heal();
       await clients.answered(first, second);
-      await clients.get(first, "shared");
+      await clients.get(first, "k1");
     }
     await anotherServes(stage, second);
-    await clients.get(second, "own");
+    await clients.get(second, "k2");
   },
 );

@@ -22,23 +22,23 @@ export default scenario(
   async (stage) => {
     const { cluster, clients } = stage;
     const patient = await clients.clerk();
-    await clients.append(patient, "shared", "(first)");
+    await clients.append(patient, "k1", "(v1)");
     for (const server of cluster.servers) cluster.cut(server, patient.id);
-    void patient.append("shared", "(once)");
+    void patient.append("k1", "(v2)");
     await cluster.sleep(ARRIVAL_MS);
     cluster.disconnect(patient.id);
 
     for (let round = 0; round < 8; round++) {
       const crowd = await clients.several(4);
-      for (const clerk of crowd) void clerk.append("shared", `(${clerk.id}.1)`);
+      for (const clerk of crowd) void clerk.append("k1", `(${clerk.id}.1)`);
       await clients.answered(...crowd);
       const [again] = crowd;
-      await clients.append(again, "shared", `(${again.id}.2)`);
+      await clients.append(again, "k1", `(${again.id}.2)`);
     }
     cluster.heal();
     await clients.answered(patient);
     const last = await clients.clerk();
     await anotherServes(stage, last);
-    await clients.get(last, "shared");
+    await clients.get(last, "k1");
   },
 );

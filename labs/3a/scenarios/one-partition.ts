@@ -19,7 +19,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands, clients } = stage;
     const [writer, reader, free] = await clients.several(3);
-    for (const clerk of [writer, reader, free]) await clients.put(clerk, "shared", `before, by ${clerk.id}`);
+    for (const clerk of [writer, reader, free]) await clients.put(clerk, "k1", `a${clerk.id}`);
 
     const leader = await demands.leader();
     const others = cluster.dice.shuffle(cluster.except(leader));
@@ -29,16 +29,16 @@ export default scenario(
     // Wait until any read lease of the old leader has expired.
     await cluster.sleep(ELECTION_GRACE_MS);
 
-    void writer.put("shared", "by the minority");
-    void reader.get("shared");
+    void writer.put("k1", "b0");
+    void reader.get("k1");
     const silence = clients.unanswered([writer, reader], 1_500);
-    for (let i = 0; i < 5; i++) await clients.append(free, "shared", ` (majority ${i})`);
-    await clients.get(free, "shared");
+    for (let i = 0; i < 5; i++) await clients.append(free, "k1", `(c${i})`);
+    await clients.get(free, "k1");
     await silence;
 
     cluster.heal();
     await clients.answered(writer, reader);
-    for (const clerk of [reader, writer, free]) await clients.get(clerk, "shared");
+    for (const clerk of [reader, writer, free]) await clients.get(clerk, "k1");
     await anotherServes(stage, free);
     demands.noSnapshot();
   },

@@ -42,7 +42,7 @@ export default scenario(
     await beforeItsFirstCommit(stage, writer, [reader, second]);
     for (let i = 0; i < MANY_READS; i++) await clients.get(reader, "x");
     for (const [round, aboutToVote] of cluster.dice.shuffle([afterHearing, afterRestart]).entries()) {
-      await clients.put(writer, "x", `old ${round}`);
+      await clients.put(writer, "x", `a${round}`);
       for (const clerk of [reader, second, writer]) await clients.get(clerk, "x");
       const old = await demands.leader();
       const release = await aboutToVote(cluster, old);
@@ -50,7 +50,7 @@ export default scenario(
       cluster.partition([old, reader.id, second.id], [...cluster.except(old), writer.id]);
       release();
       void reader.get("x");
-      void writer.put("x", `new ${round}`);
+      void writer.put("x", `b${round}`);
       await cluster.reach("the next leader answers the write", () => writer.open === undefined, 2 * LEADER_WITHIN_MS);
       for (const clerk of [reader, second]) if (clerk.open === undefined) void clerk.get("x");
       await cluster.sleep(READING_MS);
@@ -71,11 +71,11 @@ async function beforeItsFirstCommit(
   writer: Clerk,
   readers: readonly Clerk[],
 ): Promise<void> {
-  await clients.put(writer, "x", "known to all");
+  await clients.put(writer, "x", "v1");
   const old = await demands.leader();
   const others = cluster.except(old);
   const { applied } = cluster.server(old);
-  void writer.put("x", "known to the old leader");
+  void writer.put("x", "v2");
   await cluster.reach("the old leader commits the write", () => cluster.server(old).applied > applied, SETTLE_MS);
   cluster.partition([old], others);
   const leader = await demands.leader();

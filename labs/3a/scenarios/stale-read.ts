@@ -32,7 +32,7 @@ async function readAtTheDeposed(stage: ScenarioContext, then?: typeof pastTheMin
   const { cluster, demands, clients } = stage;
   const [reader, writer] = await clients.several(2);
   for (const standsStill of [false, true]) {
-    await clients.put(writer, "x", "old");
+    await clients.put(writer, "x", "v1");
     await clients.get(reader, "x");
     const deposed = await demands.leader();
 
@@ -41,7 +41,7 @@ async function readAtTheDeposed(stage: ScenarioContext, then?: typeof pastTheMin
     cluster.partition([deposed, ...mates, reader.id], [...cluster.except(deposed, ...mates), writer.id]);
     if (standsStill) cluster.pause(deposed);
     await demands.leader();
-    await clients.put(writer, "x", "new");
+    await clients.put(writer, "x", "v2");
     await clients.get(writer, "x");
     if (standsStill) {
       const asked = cluster.capture({ from: reader.id, to: deposed });
@@ -69,17 +69,17 @@ async function pastTheMinority(
   reader: Clerk,
   writer: Clerk,
 ): Promise<void> {
-  await clients.put(writer, "x", "old");
+  await clients.put(writer, "x", "v1");
   const deposed = await demands.leader();
   const minority = [deposed, (deposed + 1) % cluster.size];
   cluster.partition(minority, cluster.except(...minority));
   void reader.get("x");
-  void writer.put("x", "new");
+  void writer.put("x", "v2");
   await demands.leader();
-  await clients.put(await clients.clerk(), "y", "in their place");
+  await clients.put(await clients.clerk(), "y", "v3");
   await clients.answered(reader, writer);
   // Those two servers have entries that must never be applied, and the first thing they get from the new leader is a read.
   cluster.heal();
   await clients.get(writer, "x");
-  await clients.put(writer, "x", "together");
+  await clients.put(writer, "x", "v4");
 }

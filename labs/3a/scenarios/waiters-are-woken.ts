@@ -46,11 +46,11 @@ async function depose(stage: ScenarioContext, { isTimed }: { isTimed: boolean })
   const deposed = await demands.leader();
   cluster.partition([deposed, writer.id, reader.id], [...cluster.except(deposed), other.id]);
   const beganAtMs = cluster.nowMs;
-  void writer.append("x", "(in flight)");
+  void writer.append("x", "(v1)");
   void reader.get("x");
   await cluster.sleep(10);
   await demands.leader();
-  if (cluster.dice.chance(MEANWHILE_PPM)) await clients.append(other, "y", "(meanwhile)");
+  if (cluster.dice.chance(MEANWHILE_PPM)) await clients.append(other, "y", "(v2)");
   if (cluster.dice.chance(500_000)) await cluster.sleep(IMPATIENCE_MS);
 
   cluster.heal();
@@ -72,10 +72,10 @@ async function depose(stage: ScenarioContext, { isTimed }: { isTimed: boolean })
 
 /** No other server can serve the client, and the same server is re-elected. It gets the same request again in a later term. */
 async function leadsAgain({ cluster, demands, clients }: ScenarioContext, writer: Clerk): Promise<void> {
-  await clients.append(writer, "x", "(before)");
+  await clients.append(writer, "x", "(v3)");
   const leader = await demands.leader();
   cluster.partition(...cluster.servers.map((id) => [id]));
-  void writer.append("x", "(in two terms)");
+  void writer.append("x", "(v4)");
   await cluster.sleep(IMPATIENCE_MS);
   cluster.heal();
   await cluster.reach("the leader steps down", () => !cluster.server(leader).isLeader, SETTLE_MS);
@@ -92,11 +92,11 @@ async function replacedAndLeadsAgain(
   const old = await demands.leader();
   const others = cluster.except(old);
   cluster.partition([old, writer.id], [...others, other.id]);
-  void writer.append("x", "(replaced, and asked again)");
-  await clients.append(other, "x", "(in its place)");
+  void writer.append("x", "(v5)");
+  await clients.append(other, "x", "(v6)");
   cluster.heal();
   for (const id of others) cluster.cut(writer.id, id);
-  await clients.append(other, "x", "(at all servers)");
+  await clients.append(other, "x", "(v7)");
   await elect(cluster, old);
   cluster.heal();
   await clients.answered(writer);
@@ -112,8 +112,8 @@ async function replacedAtOnce(
   const others = cluster.except(old);
   cluster.partition([old, writer.id], [...others, other.id]);
   const news = cluster.hold({ from: others, to: old });
-  for (let i = 0; i < 2; i++) await clients.append(other, "x", `(in its place ${i})`);
-  void writer.append("x", "(replaced)");
+  for (let i = 0; i < 2; i++) await clients.append(other, "x", `(w${i})`);
+  void writer.append("x", "(v8)");
   await cluster.sleep(ARRIVAL_MS);
   cluster.heal();
   cluster.release(news);

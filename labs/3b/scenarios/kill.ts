@@ -18,7 +18,7 @@ export default scenario(
     const clerk = await clients.clerk();
     for (let i = cluster.dice.int(30, 50); i > 0; i--) await clients.append(clerk, "x", `(${i})`);
     await smallStateAtRest(stage);
-    void clerk.append("x", "(in flight)");
+    void clerk.append("x", "(v1)");
     await cluster.sleep(cluster.dice.int(0, 5));
     cluster.disconnect(clerk.id);
     cluster.kill(...cluster.servers);

@@ -37,11 +37,11 @@ export default scenario(
 
     // Make entries follow the snapshot immediately, however short the leader's log is.
     await untilInstalled(cluster, laggard);
-    await clients.append(writer, "z", "(again together)");
+    await clients.append(writer, "z", "(v1)");
     await cluster.sleep(600);
     await elect(cluster, laggard);
     await getAt(stage, laggard, reader, ["x", "y", "z"]);
-    for (let i = 0; i < 8; i++) await clients.append(writer, "z", `(after ${i})`);
+    for (let i = 0; i < 8; i++) await clients.append(writer, "z", `(w${i})`);
     for (const key of ["z", "x"]) await clients.get(reader, key);
     await readAtOnce(stage, reader, writer);
     await twoSnapshotsAtOnce(stage, writer);
@@ -57,7 +57,7 @@ async function readAtOnce(stage: ScenarioContext, reader: Clerk, writer: Clerk):
   await readAt(cluster, laggard, reader, ASKED_WITHIN_MS);
   if (reader.open === undefined) {
     cluster.disconnect(laggard);
-    await clients.append(writer, "x", "(only in the snapshot)");
+    await clients.append(writer, "x", "(v2)");
     await appendUntilSnapshot(stage, writer, [leader]);
     cluster.reconnect(laggard);
     await untilInstalled(cluster, laggard);

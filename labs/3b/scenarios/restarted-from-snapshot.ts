@@ -32,7 +32,7 @@ export default scenario(
       }
       await cluster.sleep(cluster.dice.int(0, 300));
       cluster.crash(restarted);
-      if (cluster.dice.chance(500_000)) await clients.append(writer, "x", `(without S${restarted})`);
+      if (cluster.dice.chance(500_000)) await clients.append(writer, "x", `(v${restarted})`);
       await cluster.restart(restarted);
       await elect(cluster, restarted);
       await getAt(stage, restarted, reader, ["x", "y"]);
@@ -51,7 +51,7 @@ async function crashWhileSaving({ cluster, demands, clients }: ScenarioContext, 
   const clerks = [clerk, ...(await clients.several(3))];
   const areDone = (): boolean => clerks.every(({ open }) => open === undefined);
   for (let i = 0; i < APPENDS_AT_MOST && server.isUp && areDone(); i++) {
-    for (const each of clerks) void each.append("x", `(${each.id} until the crash ${i})`);
+    for (const each of clerks) void each.append("x", `(w${each.id}.${i})`);
     await cluster.waitUpTo(SETTLE_MS, () => !server.isUp || areDone());
   }
   cluster.mark("the leader crashes right after it saves a snapshot", !server.isUp);
@@ -73,13 +73,13 @@ async function saveWhileSending(stage: ScenarioContext, clerk: Clerk): Promise<v
   const leader = await demands.leader();
   const laggard = cluster.dice.pick(cluster.except(leader));
   cluster.disconnect(laggard);
-  await clients.put(clerk, "large", cluster.command("large", LARGE_BYTES));
+  await clients.put(clerk, "k1", cluster.command("v", LARGE_BYTES));
   for (let i = 0; i < 2; i++) await appendUntilSnapshot(stage, clerk, [leader]);
   cluster.become({ ...reliable, name: "slow for one server", links: { [`${leader}>${laggard}`]: SLOW } });
   const sent = cluster.capture(pieces(stage, leader, laggard));
   cluster.reconnect(laggard);
   await cluster.reach("a second piece is sent to the lagging server", () => sent.seen.length > 1, SETTLE_MS);
-  await clients.put(clerk, "meanwhile", "written once");
+  await clients.put(clerk, "k2", "v9");
   await appendUntilSnapshot(stage, clerk, [leader]);
   cluster.become(reliable);
   await cluster.sleep(SETTLE_MS);
@@ -87,5 +87,5 @@ async function saveWhileSending(stage: ScenarioContext, clerk: Clerk): Promise<v
   cluster.crash(leader);
   await cluster.restart(leader);
   await elect(cluster, leader);
-  await getAt(stage, leader, clerk, ["meanwhile", "large"]);
+  await getAt(stage, leader, clerk, ["k2", "k1"]);
 }

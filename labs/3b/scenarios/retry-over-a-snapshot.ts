@@ -31,8 +31,8 @@ export default scenario(
     cluster.disconnect(laggard);
 
     for (const { id } of asking) for (const server of cluster.servers) cluster.cut(server, id);
-    void first.append("x", "(once)");
-    void second.append("x", "(also once)");
+    void first.append("x", "(v1)");
+    void second.append("x", "(v2)");
     void reader.get("x");
     await cluster.sleep(cluster.dice.int(20, 60));
     // Some clients keep retrying. Others are disconnected until everything is in a snapshot.
@@ -40,7 +40,7 @@ export default scenario(
     await appendUntilSnapshot(stage, other, cluster.except(laggard));
 
     cluster.reconnect(laggard);
-    await clients.append(other, "y", "(together)");
+    await clients.append(other, "y", "(v3)");
     await cluster.sleep(TOGETHER_MS);
     await elect(cluster, laggard);
     await answeredNow(first);

@@ -49,7 +49,7 @@ export default scenario(
 
       cluster.step("the same clerk sends a put that fails for certain");
       await store.read(key, clerk);
-      await store.ask(clerk, "put", key, cluster.command("too late"), version);
+      await store.ask(clerk, "put", key, cluster.command("v"), version);
     }
     await store.readAll();
   },

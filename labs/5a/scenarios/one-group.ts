@@ -23,9 +23,9 @@ export default scenario(
     const store = await Deployment.start(stage);
     const key = keyIn(0);
     await store.read("missing");
-    await store.ask(store.clerk, "put", "missing", "never written", 1);
+    await store.ask(store.clerk, "put", "missing", "w0", 1);
     await store.write(key);
-    for (const version of [0, 1, 1_000]) await store.ask(store.clerk, "put", key, `not at ${version}`, version);
+    for (const version of [0, 1, 1_000]) await store.ask(store.clerk, "put", key, `x${version}`, version);
     cluster.crash(await store.leader("G1"));
     await store.write(key);
     await store.readAll();

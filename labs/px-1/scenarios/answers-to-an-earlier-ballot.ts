@@ -21,12 +21,12 @@ export default scenario(
     promises: ["disconnect", "partition", "hold", "pause"],
   },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     const leader = await demands.leader();
     const [mate, ...others] = cluster.dice.shuffle(cluster.except(leader));
     const answers = cluster.hold({ from: mate, to: leader });
     cluster.partition([leader, mate], others);
-    await demands.tryAt(leader, cluster.command("proposed twice"));
+    await demands.tryAt(leader, cluster.command("set b"));
     await cluster.sleep(cluster.dice.int(5, 150));
     answers.close();
 
@@ -34,7 +34,7 @@ export default scenario(
     cluster.disconnect(leader, mate);
     const rival = await demands.leader();
     cluster.disconnect(rival);
-    await demands.tryAt(rival, cluster.command("of the ballot between"));
+    await demands.tryAt(rival, cluster.command("set c"));
 
     // The first leader is preempted and wins again. From then on, its proposals reach only one server.
     const [helper, witness] = others.filter((id) => id !== rival);
@@ -51,8 +51,8 @@ export default scenario(
     cluster.heal();
     cluster.disconnect(leader, helper);
     cluster.release(unheard);
-    await demands.agree("with the ballot between");
+    await demands.agree("set d");
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set e");
   },
 );

@@ -11,7 +11,7 @@ export default scenario(
   "dueling proposers",
   { points: 4, shows: ["re-election", "agreement"], servers: 5, network: reliable, promises: ["hold", "disconnect"] },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     const leader = await demands.leader();
     cluster.disconnect(leader);
     for (let round = 0; round < ROUNDS; round++) {
@@ -22,10 +22,10 @@ export default scenario(
       cluster.release(hold, (caught) => cluster.dice.shuffle(caught));
       await cluster.sleep(cluster.dice.int(0, 20));
     }
-    await demands.agree("after the duel");
+    await demands.agree("set b");
     cluster.heal();
     await demands.leader();
     await cluster.sleep(SETTLE_MS);
-    await demands.agree("by all");
+    await demands.agree("set c");
   },
 );

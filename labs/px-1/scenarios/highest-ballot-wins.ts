@@ -12,24 +12,24 @@ export default scenario(
   "the command with the highest ballot wins",
   { points: 6, shows: ["succession"], servers: 5, network: reliable, promises: ["partition", "disconnect"] },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     const old = await demands.leader();
     const [mate, ...others] = cluster.dice.shuffle(cluster.except(old));
     cluster.partition([old, mate], others);
-    await demands.tryAt(old, cluster.command("of the old leader"));
+    await demands.tryAt(old, cluster.command("set b"));
     await cluster.sleep(cluster.dice.int(5, 300));
 
     cluster.disconnect(old, mate);
     const leader = await demands.leader();
-    const taken = await demands.tryAt(leader, cluster.command("of the new leader"));
+    const taken = await demands.tryAt(leader, cluster.command("set c"));
     await committed(cluster, leader, taken, DECIDED_WITHIN_MS);
 
     // Cut off the leader that knows the decision and one of its acceptors. That leaves one acceptor with the two old servers.
     const [witness, ...gone] = cluster.dice.shuffle(others.filter((id) => id !== leader));
     cluster.heal();
     cluster.partition([old, mate, witness], [leader, ...gone]);
-    await demands.agree("by those who are left");
+    await demands.agree("set d");
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set e");
   },
 );

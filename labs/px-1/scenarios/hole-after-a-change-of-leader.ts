@@ -9,19 +9,19 @@ export default scenario(
   "a hole after a change of leader",
   { points: 6, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     for (let round = 0; round < 2; round++) {
       const leader = await demands.calm(SETTLE_MS);
-      const missing = cluster.command("reaches nobody");
+      const missing = cluster.command("set b");
       const hold = cluster.hold({ from: leader, part: "request", where: ({ text }) => text.includes(missing) });
       await demands.tryAt(leader, missing);
-      await demands.tryAt(leader, cluster.command("reaches the others"));
+      await demands.tryAt(leader, cluster.command("set c"));
       await cluster.sleep(5);
       cluster.disconnect(leader);
-      await demands.agree("after the hole");
+      await demands.agree("set d");
       cluster.release(hold);
       cluster.heal();
-      await demands.agree("by all");
+      await demands.agree("set e");
     }
   },
 );

@@ -12,11 +12,11 @@ export default scenario(
   "a proposal overtakes its prepare request",
   { points: 4, shows: ["succession"], servers: 5, network: reliable, promises: ["hold", "partition", "disconnect"] },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     const former = await demands.leader();
     const [acceptor, ...others] = cluster.dice.shuffle(cluster.except(former));
     const late = cluster.hold({ from: former, to: acceptor, part: "request" });
-    await demands.tryAt(former, cluster.command("of the former leader"));
+    await demands.tryAt(former, cluster.command("set b"));
     await cluster.sleep(cluster.dice.int(2, 150));
     late.close();
 
@@ -32,7 +32,7 @@ export default scenario(
     if (leader !== undefined) {
       const [mate, away] = cluster.dice.shuffle(others.filter((id) => id !== leader));
       cluster.partition([leader, acceptor, mate], [away], [former]);
-      const taken = await demands.tryAt(leader, cluster.command("of the new leader"));
+      const taken = await demands.tryAt(leader, cluster.command("set c"));
       await committed(cluster, leader, taken, DECIDED_WITHIN_MS);
       cluster.heal();
       cluster.disconnect(leader, mate);
@@ -40,8 +40,8 @@ export default scenario(
       await cluster.sleep(2);
     }
     cluster.release(unheard);
-    await demands.agree("by those who are left");
+    await demands.agree("set d");
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set e");
   },
 );

@@ -16,20 +16,20 @@ export default scenario(
     promises: ["disconnect", "pause", "snapshot"],
   },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     const leader = await demands.leader();
     const [away] = cluster.dice.shuffle(cluster.except(leader));
     cluster.disconnect(away);
     const entries = cluster.dice.int(11, 25);
-    for (let i = 0; i < entries; i++) await demands.agree("while one is away");
+    for (let i = 0; i < entries; i++) await demands.agree("set b");
     await cluster.sleep(SETTLE_MS);
 
     const [gone] = cluster.except(away, leader);
     cluster.disconnect(cluster.dice.chance(500_000) ? gone : leader);
     cluster.reconnect(away);
     await elect(cluster, away);
-    await demands.agree("with the one that was away");
+    await demands.agree("set c");
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set d");
   },
 );

@@ -17,10 +17,10 @@ export default scenario(
     promises: ["disconnect", "hold", "crash", "restart"],
   },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     const former = await demands.leader();
     const late = cluster.hold({ from: former, part: "request" });
-    const proposed = await demands.tryAt(former, cluster.command("of the former leader"));
+    const proposed = await demands.tryAt(former, cluster.command("set b"));
     await cluster.sleep(cluster.dice.int(2, 100));
     late.close();
     cluster.disconnect(former);
@@ -37,9 +37,9 @@ export default scenario(
     await committed(cluster, former, proposed, DECIDED_WITHIN_MS);
     cluster.disconnect(former);
     cluster.reconnect(leader);
-    await demands.tryAt(leader, cluster.command("of the new leader"));
-    await demands.agree("by the new leader");
+    await demands.tryAt(leader, cluster.command("set c"));
+    await demands.agree("set d");
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set e");
   },
 );

@@ -7,7 +7,7 @@ const HANDOVER_MS = 7_000 + LEADER_WITHIN_MS + AGREE_WITHIN_MS;
 /** Time for a waiting client to check the lock again, even if it sleeps for a second between checks. */
 export const LOOKED_MS = 1_200;
 
-export const LOCK = "the lock";
+export const LOCK = "lock-1";
 
 /** Starts `count` clients that use locks. */
 export async function lockUsers({ clients }: ScenarioContext, count: number): Promise<Clerk[]> {

@@ -13,29 +13,28 @@ export default scenario(
   { points: 6, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 3; round++) {
-      await demands.agree("before");
+      await demands.agree("set a");
       const primary = await demands.leader();
       const next = (primary + 1) % cluster.size;
-      const [third] = cluster.except(primary, next);
 
       cluster.disconnect(next);
       let last = 0;
-      const command = cluster.command("without the next primary");
-      for (let i = cluster.dice.int(0, MISSED_MAX); i > 0; i--) await demands.agree("missed", { by: "majority" });
-      last = await demands.agree("missed", { command });
+      const command = cluster.command("set b");
+      for (let i = cluster.dice.int(0, MISSED_MAX); i > 0; i--) await demands.agree("set c", { by: "majority" });
+      last = await demands.agree("set c", { command });
 
       cluster.disconnect(primary);
       cluster.reconnect(next);
-      for (let i = 0; i < MISSED_MAX; i++) await demands.tryAt(primary, cluster.command("never committed"));
-      await demands.agree("by the laggard and the third");
+      for (let i = 0; i < MISSED_MAX; i++) await demands.tryAt(primary, cluster.command("set d"));
+      await demands.agree("set e");
       demands.holds(last, command);
 
       cluster.disconnect(next);
       cluster.reconnect(primary);
-      await demands.agree(`by ${cluster.name(primary, third)}`);
+      await demands.agree("set f");
       demands.holds(last, command);
       cluster.heal();
-      await demands.agree("by all");
+      await demands.agree("set g");
     }
   },
 );

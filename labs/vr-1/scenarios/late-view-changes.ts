@@ -21,7 +21,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     for (let round = 0; round < 3; round++) {
-      await demands.agree("before");
+      await demands.agree("set a");
       const primary = await demands.leader();
       const some = cluster.dice.sample(cluster.except(primary), 2);
       cluster.cut(primary, some[0]);
@@ -34,11 +34,11 @@ export default scenario(
       );
       said.close();
       cluster.heal();
-      const command = cluster.command("after it");
-      const index = await demands.agree("after it", { command });
+      const command = cluster.command("set b");
+      const index = await demands.agree("set b", { command });
       if (cluster.dice.chance(500_000)) await anotherGoesOn(stage);
       cluster.release(said, (caught) => cluster.dice.shuffle(caught));
-      await demands.agree("among old messages");
+      await demands.agree("set c");
       demands.holds(index, command);
     }
     await anotherGoesOn(stage);

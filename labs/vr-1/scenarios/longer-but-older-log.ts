@@ -17,21 +17,21 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     for (const isOldOneNext of cluster.dice.shuffle([true, false])) {
-      await demands.agree("before");
+      await demands.agree("set a");
       const old = await demands.leader();
       cluster.disconnect(old);
-      for (let i = 0; i < NEVER_COMMITTED; i++) await demands.tryAt(old, cluster.command("never committed"));
-      await demands.agree("newer");
+      for (let i = 0; i < NEVER_COMMITTED; i++) await demands.tryAt(old, cluster.command("set b"));
+      await demands.agree("set c");
       if (isOldOneNext) await endView(stage, old);
 
       const primary = await demands.leader();
-      const command = cluster.command("known to one");
+      const command = cluster.command("set d");
       const agreed = await committed(cluster, primary, await demands.tryAt(primary, command), COMMIT_WITHIN_MS);
       cluster.disconnect(primary);
       cluster.reconnect(old);
-      await demands.agree("with the old one");
+      await demands.agree("set e");
       cluster.heal();
-      await demands.agree("by all");
+      await demands.agree("set f");
       if (agreed !== undefined) demands.holds(agreed.index, command);
     }
   },
@@ -45,5 +45,5 @@ async function endView({ cluster, demands }: ScenarioContext, absent: NodeId): P
   cluster.disconnect(primary);
   await cluster.reach("the backup starts a view change", () => cluster.server(backup).term > term, LEADER_WITHIN_MS);
   cluster.reconnect(primary);
-  await demands.agree("in the next view");
+  await demands.agree("set g");
 }

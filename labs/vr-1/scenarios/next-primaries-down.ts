@@ -10,15 +10,15 @@ export default scenario(
   { points: 6, shows: ["succession"], servers: 7, network: reliable, quick: 2, promises: ["disconnect"] },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("before");
+    await demands.agree("set a");
     for (const others of [1, 2, 2]) {
       const primary = await demands.leader();
-      await demands.tryAt(primary, cluster.command("in flight"));
+      await demands.tryAt(primary, cluster.command("set b"));
       const away = Array.from({ length: others + 1 }, (_, i) => (primary + i) % cluster.size);
       cluster.disconnect(...away);
-      await demands.agree("after several view changes");
+      await demands.agree("set c");
       cluster.reconnect(...away);
-      await demands.agree("by all");
+      await demands.agree("set d");
     }
     await anotherGoesOn(stage);
   },

@@ -23,11 +23,11 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     for (let round = 0; round < 4; round++) {
-      await demands.agree("before");
+      await demands.agree("set a");
       const primary = await demands.leader();
       const backups = cluster.except(primary);
       const late = cluster.hold({ from: primary, to: backups, part: "request" });
-      await demands.tryAt(primary, cluster.command("late"));
+      await demands.tryAt(primary, cluster.command("set b"));
       // The old primary doesn't learn that its view has ended.
       const unheard = cluster.hold({ from: backups, to: primary, part: "request" });
       const asked = cluster.capture({ from: backups, part: "request" });
@@ -36,7 +36,7 @@ export default scenario(
       cluster.release(late);
       await cluster.sleep(ANSWERED_MS);
       cluster.release(unheard);
-      await demands.agree("in the new view");
+      await demands.agree("set c");
     }
     await operationIsLost(stage);
     await anotherGoesOn(stage);
@@ -47,7 +47,7 @@ export default scenario(
 async function operationIsLost({ cluster, demands }: ScenarioContext): Promise<void> {
   const primary = await demands.leader();
   const lost = cluster.hold({ from: primary, part: "request" });
-  const taken = await demands.tryAt(primary, cluster.command("lost on its way"));
+  const taken = await demands.tryAt(primary, cluster.command("set d"));
   await cluster.sleep(LOST_FOR_MS);
   lost.drop();
   await demands.appliedWhileLeading(primary, taken);

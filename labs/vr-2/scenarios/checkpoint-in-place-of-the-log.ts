@@ -34,7 +34,7 @@ export default scenario(
     cluster.crash(victim);
     const before = cluster.bytes;
     await cluster.restart(victim);
-    await demands.agree("back again");
+    await demands.agree("set a");
     const why =
       "the log is truncated at each checkpoint, and a replica that needs older operations gets the checkpoint";
     const limit = OPERATIONS_SENT_MAX * OPERATION_BYTES;

@@ -28,13 +28,13 @@ export default scenario(
     promises: ["disconnect", "partition", "cut", "hold", "pause"],
   },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     const first = await demands.leader();
     const next = (first + 1) % cluster.size;
     const [late, ...without] = cluster.dice.shuffle(cluster.except(first, next));
 
     cluster.partition([first, next, late], without);
-    const command = cluster.command("committed by three");
+    const command = cluster.command("set b");
     const agreed = await committed(cluster, first, await demands.tryAt(first, command), COMMIT_WITHIN_MS);
 
     // `late` is paused during the view change. The two replicas without the operation don't learn that the view has started.
@@ -48,14 +48,14 @@ export default scenario(
 
     cluster.partition([next, late], without, [first]);
     cluster.cut(late, next);
-    await demands.tryAt(next, cluster.command("of the next view"));
+    await demands.tryAt(next, cluster.command("set c"));
     await hearsOfTheView(cluster, next, late, command);
 
     cluster.heal();
     cluster.disconnect(first, next);
-    await demands.agree("by the late one and the two others");
+    await demands.agree("set d");
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set e");
     if (agreed !== undefined) demands.holds(agreed.index, command);
   },
 );

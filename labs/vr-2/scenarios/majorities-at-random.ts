@@ -27,7 +27,7 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("before");
+    await demands.agree("set a");
     const late: Hold[] = [];
     await oneAsksAndCrashes(stage, late);
     for (let step = 0; step < STEPS; step++) {
@@ -35,7 +35,7 @@ export default scenario(
     }
     for (const hold of late) cluster.release(hold);
     cluster.heal();
-    await demands.agree("in the end");
+    await demands.agree("set b");
     await anotherGoesOn(stage);
   },
 );
@@ -97,6 +97,6 @@ function arriveLate(cluster: Cluster, late: Hold[]): void {
 /** Submits a command to every replica that claims to be primary. */
 async function command({ cluster, demands }: ScenarioContext): Promise<void> {
   for (const id of cluster.servers) {
-    if (cluster.server(id).isLeader) await demands.tryAt(id, cluster.command("random"));
+    if (cluster.server(id).isLeader) await demands.tryAt(id, cluster.command("set c"));
   }
 }

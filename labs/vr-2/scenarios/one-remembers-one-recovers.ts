@@ -19,13 +19,13 @@ export default scenario(
   },
   async ({ cluster, demands }) => {
     for (const hearsBoth of cluster.dice.shuffle([true, false])) {
-      await demands.agree("before");
+      await demands.agree("set a");
       const before = await demands.leader();
       // Disconnect either the primary, which still believes that it is primary, or the next primary, which starts a view change.
       const absent = hearsBoth ? (before + 1) % cluster.size : before;
       cluster.disconnect(absent);
-      const command = cluster.command("by two of three");
-      const index = await demands.agree("by two of three", { command });
+      const command = cluster.command("set b");
+      const index = await demands.agree("set b", { command });
       const primary = await demands.leader();
       const [holder] = cluster.except(primary, absent);
       const isAsking = (): boolean => cluster.server(absent).term > cluster.server(primary).term;
@@ -43,13 +43,13 @@ export default scenario(
       await cluster.sleep(ASKED_MS);
       if (hearsBoth) cluster.disconnect(primary);
       await back;
-      await demands.tryAt(absent, cluster.command("without the one that remembers"));
+      await demands.tryAt(absent, cluster.command("set c"));
       // The restarted replica may have completed its recovery.
       if (cluster.remembers(holder)) await cluster.sleep(ELECTION_GRACE_MS);
       else await demands.noLeader([holder, absent], ELECTION_GRACE_MS);
 
       cluster.heal();
-      await demands.agree("with the one that remembers");
+      await demands.agree("set d");
       demands.holds(index, command);
     }
   },

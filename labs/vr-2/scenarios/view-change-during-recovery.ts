@@ -22,24 +22,24 @@ export default scenario(
     const { cluster, demands } = stage;
     const { dice } = cluster;
     for (let round = 0; round < 4; round++) {
-      const command = cluster.command("committed");
-      const index = await demands.agree("committed", { command });
+      const command = cluster.command("set a");
+      const index = await demands.agree("set a", { command });
       const primary = await demands.leader();
       const next = (primary + 1) % cluster.size;
       const victim = dice.chance(500_000) ? next : dice.pick(cluster.except(primary));
-      await demands.tryAt(primary, cluster.command("in flight"));
+      await demands.tryAt(primary, cluster.command("set b"));
       cluster.crash(victim);
       await cluster.sleep(dice.int(0, WITHIN_MS));
 
       const back = cluster.restart(victim);
       await cluster.sleep(dice.int(0, WITHIN_MS) / 4);
-      await demands.tryAt(primary, cluster.command("in flight"));
+      await demands.tryAt(primary, cluster.command("set b"));
       cluster.disconnect(primary);
       await back;
-      await demands.agree("in a later view");
+      await demands.agree("set c");
       demands.holds(index, command);
       cluster.reconnect(primary);
-      await demands.agree("by all");
+      await demands.agree("set d");
     }
     await anotherGoesOn(stage);
   },

@@ -22,7 +22,7 @@ export default scenario(
     promises: ["disconnect", "hold", "crash", "restart", "lose"],
   },
   async ({ cluster, demands }) => {
-    await demands.agree("before");
+    await demands.agree("set a");
     const primary = await demands.leader();
     const next = (primary + 1) % cluster.size;
     const [other] = cluster.except(primary, next);
@@ -40,15 +40,15 @@ export default scenario(
 
     // The old primary tries to commit with that backup.
     const kept = cluster.hold({ from: primary, to: next });
-    const command = cluster.command("in the old view");
+    const command = cluster.command("set b");
     const taken = await demands.tryAt(primary, command);
     const agreed = await committed(cluster, primary, taken, COMMIT_WITHIN_MS);
     cluster.disconnect(primary);
     kept.drop();
     cluster.release(log);
-    await demands.agree("in the new view");
+    await demands.agree("set c");
     cluster.heal();
-    await demands.agree("by all");
+    await demands.agree("set d");
     if (agreed !== undefined) demands.holds(agreed.index, command);
   },
 );

@@ -13,18 +13,14 @@ jest.setTimeout(60_000);
 test.each([
   ["no-refusal-is-a-doubt", "1a/lost-reply", /returned ErrVersion, but /],
   ["store-recognizes-retries", "1a/many-clerks", /S0 accepted a second put of "k" with version 0/],
-  [
-    "lock-without-an-owner",
-    "1b/lost-request-of-acquire",
-    /C0's acquire\("the lock"\) returned while C1 held that lock/,
-  ],
+  ["lock-without-an-owner", "1b/lost-request-of-acquire", /C0's acquire\("lock-1"\) returned while C1 held that lock/],
   ["owner-is-the-time", "1b/many-clients", /("\d{13}"), 0\) → OK[^]*\1, 0\) → ErrVersion/],
   [
     "lock-waits-for-itself",
     "1b/lost-reply-of-acquire",
-    /in acquire: put\(.*\) → OK, reply (lost|held)\n.* → ErrVersion\n.*get\("the lock"\) → .* \(\d+ times\)\n/,
+    /in acquire: put\(.*\) → OK, reply (lost|held)\n.* → ErrVersion\n.*get\("lock-1"\) → .* \(\d+ times\)\n/,
   ],
-  ["lock-with-its-own-handler", "1b/basic", /release\("the lock"\) called a method other than get and put/],
+  ["lock-with-its-own-handler", "1b/basic", /release\("lock-1"\) called a method other than get and put/],
   ["submit-trusts-its-index", "4a/replaced-entry", /submit of "add \d+" returned the result of "add [\d.]+"/],
   ["only-waiters-execute", "4a/basic", /awaitCount\(\d, 11\) didn't return/],
   ["layer-submits-again", "4a/unreliable", /executed "add [\d.]+" as request \d+, but /],
