@@ -8,7 +8,7 @@ import {
   messagesKeepTheirForm,
   versionsAreLinearizable,
 } from "../shared/versioned/laws";
-import { oneOkAVersion } from "../shared/versioned/one-ok";
+import { oneOkPerVersion } from "../shared/versioned/one-ok";
 import { operationsEnd } from "../shared/versioned/progress";
 import { SINGLE_STORE } from "../shared/versioned/single-store";
 import oneClerk from "./scenarios/one-clerk";
@@ -31,7 +31,12 @@ export default lab({
     languages: { go: SINGLE_STORE_IN_GO },
   }),
   isElective: true,
-  laws: [messagesKeepTheirForm(formsOf("Store")), clerksReportTheReply("Store"), oneOkAVersion("Store"), operationsEnd],
+  laws: [
+    messagesKeepTheirForm(formsOf("Store")),
+    clerksReportTheReply("Store"),
+    oneOkPerVersion("Store"),
+    operationsEnd,
+  ],
   gaps: ["starter/versioned/store.ts", "starter/versioned/clerk.ts"],
   scenarios: {
     "one-clerk": oneClerk,

@@ -3,7 +3,7 @@ import { lab, service } from "raftlab/kit";
 import { STORE_WITH_LOCKS_IN_GO } from "../shared/go/store";
 import { LOCK_OPERATIONS, oneHolder, onlyGetAndPut } from "../shared/lock/laws";
 import { formsOf, messagesKeepTheirForm } from "../shared/versioned/laws";
-import { oneOkAVersion } from "../shared/versioned/one-ok";
+import { oneOkPerVersion } from "../shared/versioned/one-ok";
 import { operationsEnd } from "../shared/versioned/progress";
 import { SINGLE_STORE } from "../shared/versioned/single-store";
 import basic from "./scenarios/basic";
@@ -27,7 +27,7 @@ export default lab({
     languages: { go: STORE_WITH_LOCKS_IN_GO },
   }),
   isElective: true,
-  laws: [messagesKeepTheirForm(formsOf("Store")), onlyGetAndPut("Store"), oneOkAVersion("Store"), operationsEnd],
+  laws: [messagesKeepTheirForm(formsOf("Store")), onlyGetAndPut("Store"), oneOkPerVersion("Store"), operationsEnd],
   standsOn: ["1a"],
   gaps: ["starter/versioned/lock.ts"],
   scenarios: {

@@ -3,7 +3,7 @@ import { lab, service } from "raftlab/kit";
 import { oneOrder, ownResults, SUBMIT } from "../shared/counter/laws";
 import { COUNTER_IN_GO } from "../shared/go/counter";
 import { BEYOND, GO_LABS_SERVERS } from "../shared/go-labs";
-import { inOwnWords, nobodyWaitsInVain, operationsEnd } from "../shared/versioned/progress";
+import { lawForFailedCheck, nonLeadersReplyPromptly, operationsEnd } from "../shared/versioned/progress";
 import basic from "./scenarios/basic";
 import concurrent from "./scenarios/concurrent";
 import loneServer from "./scenarios/lone-server";
@@ -35,14 +35,14 @@ const counter = service({
   languages: { go: COUNTER_IN_GO },
 });
 
-const allGetResults = inOwnWords("stayed leader", {
+const allGetResults = lawForFailedCheck("stayed leader", {
   title: "A leader gives each submit its result",
   what: "A healthy leader rejected submits with ErrWrongLeader.",
 });
 
 const allReturn = withId(
   "a-deposed-leader-ends-its-submits",
-  inOwnWords("submits at", {
+  lawForFailedCheck("submits at", {
     title: "Submits return when their leader is deposed",
     what: "Submits are still waiting at a deposed leader, although a new leader has replaced its entries.",
   }),
@@ -53,7 +53,7 @@ export default lab({
   service: counter,
   isElective: true,
   isAudited: true,
-  laws: [ownResults, allGetResults, allReturn, nobodyWaitsInVain(SUBMIT), operationsEnd],
+  laws: [ownResults, allGetResults, allReturn, nonLeadersReplyPromptly(SUBMIT), operationsEnd],
   standsOn: ["2c"],
   gaps: ["starter/versioned/rsm.ts"],
   scenarios: {

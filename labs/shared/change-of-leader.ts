@@ -10,7 +10,7 @@ export async function anotherLeads({ cluster, demands }: ScenarioContext): Promi
 }
 
 /** Disconnects the leader. The next leader must have all committed entries, and append new ones after them (Raft §5.4.3). */
-export async function anotherGoesOn({ cluster, demands }: ScenarioContext): Promise<void> {
+export async function anotherLeaderCommits({ cluster, demands }: ScenarioContext): Promise<void> {
   const command = cluster.command("set t");
   const index = await demands.agree("set t", { command });
   const leader = await demands.leader();

@@ -1,7 +1,7 @@
 /** Steps that delay snapshots and the replies to them. */
 import { ARRIVAL_MS, committed, SAVED_MS, type Message, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { fill, pieces, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, twoSnapshots, untilInstalled } from "./compaction";
-import { carriesOneOf, TOLD_WITHIN_MS } from "./messages";
+import { carriesOneOf, ANNOUNCED_WITHIN_MS } from "./messages";
 import { Sleeper } from "./sleeper";
 
 /** Time to commit a command on healthy links: two slow heartbeats, with some slack. */
@@ -52,7 +52,7 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   const startedUs = cluster.nowUs;
   cluster.release(answers);
   await cluster.reach("a snapshot is held behind entries", () => snapshot.caught.length > 0, COMMIT_WITHIN_MS);
-  await cluster.sleep(covered === "committed" ? TOLD_WITHIN_MS : SNAPSHOT_TAKEN_MS);
+  await cluster.sleep(covered === "committed" ? ANNOUNCED_WITHIN_MS : SNAPSHOT_TAKEN_MS);
   cluster.disconnect(other);
   cluster.release(after);
 
@@ -106,11 +106,11 @@ async function overtake(stage: ScenarioContext, extra: number): Promise<boolean>
     COMMIT_WITHIN_MS,
   );
   await sleeper.refuseHeartbeats();
-  await cluster.sleep(TOLD_WITHIN_MS);
+  await cluster.sleep(ANNOUNCED_WITHIN_MS);
   // A leader that backs up one entry per rejection sends a snapshot in time only if it covers everything.
   await cluster.snapshot(leader, extra > 0 ? end : cluster.dice.int(last + 1, end - 1));
   const isSent = await sleeper.untilSnapshot();
-  await cluster.sleep(TOLD_WITHIN_MS);
+  await cluster.sleep(ANNOUNCED_WITHIN_MS);
   cluster.resume(late);
   await demands.agree("set v");
   return isSent;
@@ -142,7 +142,7 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
       await cluster.sleep(ARRIVAL_MS); // keeps the messages in order
       await demands.tryAt(leader, command);
     }
-    await cluster.waitUpTo(TOLD_WITHIN_MS, () => sent.seen.length > 0);
+    await cluster.waitUpTo(ANNOUNCED_WITHIN_MS, () => sent.seen.length > 0);
     sent.close();
     await cluster.sleep(SAVED_MS);
   };
@@ -158,7 +158,7 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
   await cluster.reach(
     "the first two entries are committed",
     () => cluster.server(leader).applied >= last + extra + 2,
-    TOLD_WITHIN_MS,
+    ANNOUNCED_WITHIN_MS,
   );
   await cluster.snapshot(leader);
   const isSent = await sleeper.untilSnapshot();
@@ -167,7 +167,7 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
   await cluster.reach(
     "the paused server acknowledges the last two entries",
     () => cluster.server(leader).applied >= last + extra + 4,
-    TOLD_WITHIN_MS,
+    ANNOUNCED_WITHIN_MS,
   );
   cluster.disconnect(leader);
   cluster.resume(other);
@@ -188,7 +188,7 @@ export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent:
   await untilInstalled(cluster, absent);
   const answers = cluster.hold({ from: absent, to: leader });
   cluster.cut(leader, absent);
-  await committed(cluster, leader, await demands.tryAt(leader, cluster.command("set x")), TOLD_WITHIN_MS);
+  await committed(cluster, leader, await demands.tryAt(leader, cluster.command("set x")), ANNOUNCED_WITHIN_MS);
   await cluster.snapshot(leader);
   const sent = cluster.capture(pieces(stage, leader, absent));
   await cluster.waitUpTo(waitMs, () => sent.seen.length > 0);

@@ -10,7 +10,7 @@ export function latestOfEachLink(messages: readonly Message[]): Message[] {
 }
 
 /** Time for a leader to announce a commit: a slow heartbeat, with some slack. */
-export const TOLD_WITHIN_MS = 300;
+export const ANNOUNCED_WITHIN_MS = 300;
 
 /** Returns a predicate for messages that contain one of the given commands. */
 export function carriesOneOf(some: readonly string[]): (message: Message) => boolean {

@@ -9,7 +9,7 @@ import { anotherServes } from "./change-of-leader";
 const EACH_MS = 33.3;
 
 /** One client sends each append as soon as the previous one returns. */
-export async function oneAfterTheOther(stage: ScenarioContext, operations: number): Promise<void> {
+export async function sequentialAppends(stage: ScenarioContext, operations: number): Promise<void> {
   const { cluster, demands, clients } = stage;
   const clerk = await clients.clerk();
   await clients.append(clerk, "x", "v0");

@@ -8,13 +8,13 @@ async function partitionsAndBlackouts(cluster: Cluster, times: number, clerks: r
 }
 
 /** Five clients work on two keys during the partitions and crashes. */
-export async function clientsDespiteAll(stage: ScenarioContext): Promise<void> {
+export async function workloadUnderFaults(stage: ScenarioContext): Promise<void> {
   const work = { clerks: 5, operations: 12, keys: 2, thinkMs: 400 };
   await workload(stage, work, () => partitionsAndBlackouts(stage.cluster, 2));
 }
 
 /** Fifteen clients work on random keys during the partitions and crashes. The partitions also separate the clients. */
-export async function dividedClientsDespiteAll(stage: ScenarioContext): Promise<void> {
+export async function splitWorkloadUnderFaults(stage: ScenarioContext): Promise<void> {
   const work = { clerks: 15, operations: 6, keys: 4, thinkMs: 700, putPpm: 150_000 };
   const idsOf = (clerks: readonly { id: number }[]): number[] => clerks.map(({ id }) => id);
   await workload(stage, work, (clerks) => partitionsAndBlackouts(stage.cluster, 1, idsOf(clerks)));

@@ -1,7 +1,7 @@
 /** Makes any leader, whatever its design, send a snapshot to a server that is also about to get the entries. */
 import { ARRIVAL_MS, type Cluster, type Hold, type NodeId, type ScenarioContext, type Selector } from "raftlab/kit";
 import { pieces } from "./compaction";
-import { carriesOneOf, TOLD_WITHIN_MS } from "./messages";
+import { carriesOneOf, ANNOUNCED_WITHIN_MS } from "./messages";
 
 /**
  * A paused server that receives some entries, while its leader is led to believe that it doesn't have them. A leader that waits
@@ -35,7 +35,7 @@ export class Sleeper {
   async refuseHeartbeats(): Promise<void> {
     const { cluster, id } = this;
     const next = cluster.capture(this.requests);
-    await cluster.waitUpTo(TOLD_WITHIN_MS, () => next.seen.length > 0);
+    await cluster.waitUpTo(ANNOUNCED_WITHIN_MS, () => next.seen.length > 0);
     next.close();
     await cluster.sleep(ARRIVAL_MS);
     if (this.snapshots.caught.length === 0 && !next.seen.every(carriesOneOf(this.commands))) {
@@ -50,7 +50,7 @@ export class Sleeper {
   async untilSnapshot(): Promise<boolean> {
     const { cluster } = this;
     cluster.release(this.answers);
-    await cluster.waitUpTo(TOLD_WITHIN_MS, () => this.snapshots.caught.length > 0);
+    await cluster.waitUpTo(ANNOUNCED_WITHIN_MS, () => this.snapshots.caught.length > 0);
     const isSent = this.snapshots.caught.length > 0;
     cluster.release(this.snapshots);
     return isSent;

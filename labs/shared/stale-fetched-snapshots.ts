@@ -1,5 +1,5 @@
 import { reliable, scenario, SETTLE_MS, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
-import { anotherGoesOn } from "./change-of-leader";
+import { anotherLeaderCommits } from "./change-of-leader";
 import { burst, smallAtRest, SNAPSHOT_EVERY, snapshotsTo, twoSnapshots } from "./compaction";
 
 /** Time for a server to handle a late snapshot. */
@@ -23,7 +23,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     const aFewEntries = (): Promise<unknown> => burst(stage, 2);
-    for (const goOn of [aFewEntries, twoSnapshots, anotherGoesOn]) {
+    for (const goOn of [aFewEntries, twoSnapshots, anotherLeaderCommits]) {
       await demands.agree("set u");
       const absent = cluster.dice.pick(cluster.except(await demands.leader()));
       cluster.disconnect(absent);
@@ -37,7 +37,7 @@ export default scenario(
       await cluster.sleep(HANDLED_MS);
       await demands.agree("set v");
     }
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
     await demands.agree("set w");
     await smallAtRest(stage);
   },

@@ -1,5 +1,5 @@
 import { swarm, type ScenarioContext } from "raftlab/kit";
-import { anotherGoesOn } from "./change-of-leader";
+import { anotherLeaderCommits } from "./change-of-leader";
 
 /** The number of random faults before a majority is healed. */
 const STEPS = 30;
@@ -14,5 +14,5 @@ export async function swarmThenAgreement(stage: ScenarioContext, faults: { crash
   await demands.agree("set x");
   cluster.heal();
   await demands.agree("set p");
-  await anotherGoesOn(stage);
+  await anotherLeaderCommits(stage);
 }

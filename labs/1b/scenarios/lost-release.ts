@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { Contest, LOCK, lockUsers, LOOKED_MS } from "../../shared/lock/stories";
+import { Contest, LOCK, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/stories";
 import { holdReply, holdRequest, untilIdle } from "../../shared/versioned/held-put";
 
 /**
@@ -20,7 +20,7 @@ export default scenario(
     reply.drop();
     await clients.answered(first, second);
     contest.enter(third);
-    await cluster.sleep(LOOKED_MS);
+    await cluster.sleep(POLLED_WITHIN_MS);
     const request = await holdRequest(cluster, second, () => second.ask("release", LOCK));
     request.drop();
     await clients.answered(second);

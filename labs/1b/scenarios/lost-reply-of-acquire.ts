@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { Contest, keepsOthersOut, lockUsers, LOOKED_MS } from "../../shared/lock/stories";
+import { Contest, keepsOthersOut, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/stories";
 import { holdReply } from "../../shared/versioned/held-put";
 
 /**
@@ -13,7 +13,7 @@ export default scenario(
     const { cluster } = stage;
     const [winner, other] = await lockUsers(stage, 2);
     const contest = new Contest(stage);
-    const reply = await holdReply(cluster, winner, () => contest.enter(winner, 1, LOOKED_MS));
+    const reply = await holdReply(cluster, winner, () => contest.enter(winner, 1, POLLED_WITHIN_MS));
     contest.enter(other);
     await cluster.sleep(50);
     reply.drop();

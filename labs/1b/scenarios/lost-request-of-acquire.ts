@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { Contest, LOCK, lockUsers, LOOKED_MS } from "../../shared/lock/stories";
+import { Contest, LOCK, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/stories";
 import { holdRequest, untilIdle } from "../../shared/versioned/held-put";
 
 /**
@@ -20,7 +20,7 @@ export default scenario(
     await untilIdle(cluster, winner);
     request.drop();
     await clients.answered(winner);
-    await cluster.sleep(LOOKED_MS);
+    await cluster.sleep(POLLED_WITHIN_MS);
     await clients.ask(winner, "release", LOCK);
     await contest.finish();
   },

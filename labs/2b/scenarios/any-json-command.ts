@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /** A command can be any JSON value, including null, false, 0 and the empty string (docs/students/interface.md#data). */
 export default scenario(
@@ -20,6 +20,6 @@ export default scenario(
       1e21,
     ];
     for (const command of commands) await demands.agree("set a", { command });
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /**
  * Every server applies the commands in the order of submission, at indices 1, 2 and 3. The next leader has them too (Raft §5.3).
@@ -20,6 +20,6 @@ export default scenario(
       await demands.notCommitted(index, 0);
       demands.at(index, await demands.agree("set a"));
     }
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /** All messages between two servers pile up for a while, and then arrive at once, oldest first or newest first. */
 export default scenario(
@@ -19,6 +19,6 @@ export default scenario(
       cluster.release(hold, (caught) => (cluster.dice.chance(500_000) ? caught : caught.reverse()));
       await demands.agree("set c");
     }
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

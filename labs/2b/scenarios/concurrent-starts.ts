@@ -1,5 +1,5 @@
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /** A leader gets several commands at once, and must commit all of them (Raft §5.3). */
 export default scenario(
@@ -22,6 +22,6 @@ export default scenario(
     for (const [i, answer] of answers.entries()) {
       if (answer !== undefined) demands.holds(answer.index, commands[i]);
     }
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

@@ -1,5 +1,5 @@
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /**
  * A majority keeps committing while a follower is disconnected, and the follower catches up when it returns (Raft §5.3). No
@@ -32,6 +32,6 @@ export default scenario(
     await demands.agree("set d");
     await cluster.sleep(SETTLE_MS);
     await demands.agree("set e");
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

@@ -1,5 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /**
  * With one follower disconnected, the majority keeps committing. With both disconnected, nothing may be committed (Raft §5.3).
@@ -33,6 +33,6 @@ export default scenario(
     // Some server is a candidate now, and must not claim to be leader.
     for (const server of cluster.servers) await demands.tryAt(server, cluster.command("set e"));
     cluster.heal();
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

@@ -1,5 +1,5 @@
 import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /**
  * `kill()` stops a server. One second later, it must no longer send requests, save or apply
@@ -16,7 +16,7 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
     await demands.agree("set a");
     const leader = await demands.leader();
     await demands.tryAt(leader, cluster.command("set b"));

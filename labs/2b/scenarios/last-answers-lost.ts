@@ -1,5 +1,5 @@
 import { committed, reliable, scenario, SETTLE_MS, type NodeId, type ScenarioContext, type Started } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /** How long the leader's messages are lost. This is shorter than an election timeout. */
 const DEAF_MS = [5, 150] as const;
@@ -53,7 +53,7 @@ export default scenario(
     await loseForLong(stage);
     for (const round of stage.cluster.dice.shuffle(ROUNDS)) await loseTheLast(stage, round);
     await loseTheCommit(stage);
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );
 

@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 import { heartbeatsIn } from "../../shared/message-rates";
 
 /** How long the follower is disconnected before the test counts the requests to it. */
@@ -40,6 +40,6 @@ export default scenario(
     );
     cluster.reconnect(absent);
     await demands.agree("set c");
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

@@ -1,5 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /**
  * Nothing is committed without a majority. After the network heals, the cluster commits either the pending entry or another one
@@ -29,6 +29,6 @@ export default scenario(
     cluster.reconnect(...absent);
     const after = await demands.agree("set c");
     if (after > before + 2) demands.at(before + 2, after);
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /**
  * Some links work in only one direction while commands are in flight. No committed entry may be duplicated or lost. After the
@@ -27,6 +27,6 @@ export default scenario(
     }
     cluster.heal();
     await demands.agree("set c");
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

@@ -1,5 +1,5 @@
 import { duplicating, reliable, scenario } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 import { storm } from "../../shared/changing-leaders";
 
 /** Requests arrive twice and out of order while leaders change. */
@@ -18,6 +18,6 @@ export default scenario(
     await storm(cluster, demands, 6);
     cluster.become(reliable);
     await demands.agree("set a");
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

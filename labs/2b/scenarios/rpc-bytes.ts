@@ -1,6 +1,6 @@
 /** Tests how often a command is sent to each follower. */
 import { reliable, scenario } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 const COMMANDS = 10;
 const COMMAND_BYTES = 5_000;
@@ -39,6 +39,6 @@ export default scenario(
     const limit = cluster.size * COPIES * COMMANDS * COMMAND_BYTES + REST_BYTES;
     const why = "each command may be sent to each peer once, and once more while the reply is in flight";
     demands.atMost(limit, cluster.bytes - before, `bytes for ${COMMANDS} large commands`, why);
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

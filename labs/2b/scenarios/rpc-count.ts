@@ -1,6 +1,6 @@
 /** Tests how many messages an election, a batch of commands and an idle second need. */
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 import { atMostOnEachLink, countLinks, heartbeatsIn, quietSeconds } from "../../shared/message-rates";
 
 const COMMANDS = 12;
@@ -45,6 +45,6 @@ export default scenario(
     atMostOnEachLink(stage, sent, limit, `for ${COMMANDS} commands`, why);
     await cluster.sleep(SETTLE_MS); // wait for the last replies
     await quietSeconds(stage, 1);
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

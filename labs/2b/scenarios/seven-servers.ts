@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /** Three of seven servers are disconnected at a time, with entries in flight at every change. */
 export default scenario(
@@ -24,6 +24,6 @@ export default scenario(
       cluster.reconnect(...absent);
       await demands.agree("set d");
     }
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

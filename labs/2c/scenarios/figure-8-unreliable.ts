@@ -1,5 +1,5 @@
 import { reliable, scenario, unreliable, type NetworkProfile } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /** MIT's test runs 1,000 rounds once. Here, many seeds with fewer rounds each have the same effect. */
 const ROUNDS = 120;
@@ -49,6 +49,6 @@ export default scenario(
     cluster.heal();
     cluster.become(reliable);
     await demands.agree("set b");
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

@@ -1,5 +1,5 @@
 import { reliable, scenario, unreliable } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /** The network loses 10% of all messages and delays the rest. The cluster must still agree on concurrent commands (Raft §5.3). */
 export default scenario(
@@ -22,6 +22,6 @@ export default scenario(
     }
     cluster.become(reliable);
     await demands.agree("set c");
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

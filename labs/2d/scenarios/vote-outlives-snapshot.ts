@@ -3,7 +3,7 @@ import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 import { Duel } from "../../shared/duel";
 
 /** Time for the new leader to bring its voter up to date: a few heartbeats. */
-const TOLD_WITHIN_MS = 500;
+const ANNOUNCED_WITHIN_MS = 500;
 
 /**
  * A server votes, and then either takes a snapshot and crashes, or installs its leader's snapshot. Then another candidate from
@@ -43,7 +43,7 @@ export default scenario(
         await cluster.reach(
           "the winner brings the voter up to date",
           () => cluster.server(voter).applied > restored,
-          TOLD_WITHIN_MS,
+          ANNOUNCED_WITHIN_MS,
         );
         cluster.disconnect(first);
         if (voter === leader) {

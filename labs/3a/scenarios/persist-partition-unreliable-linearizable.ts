@@ -1,5 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { dividedClientsDespiteAll } from "../../shared/partitions-and-blackouts";
+import { splitWorkloadUnderFaults } from "../../shared/partitions-and-blackouts";
 
 /**
  * Fifteen clients use random keys on seven servers. Partitions also separate the clients, all servers crash at once, and messages
@@ -17,7 +17,7 @@ export default scenario(
     promises: ["disconnect", "partition", "lose", "delay", "crash", "restart"],
   },
   async (stage) => {
-    await dividedClientsDespiteAll(stage);
+    await splitWorkloadUnderFaults(stage);
     stage.demands.noSnapshot();
   },
 );

@@ -1,5 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { clientsDespiteAll } from "../../shared/partitions-and-blackouts";
+import { workloadUnderFaults } from "../../shared/partitions-and-blackouts";
 
 /** Combines partitions, crashes of all servers at once, and lost messages. */
 export default scenario(
@@ -14,7 +14,7 @@ export default scenario(
     promises: ["disconnect", "partition", "lose", "delay", "crash", "restart"],
   },
   async (stage) => {
-    await clientsDespiteAll(stage);
+    await workloadUnderFaults(stage);
     stage.demands.noSnapshot();
   },
 );

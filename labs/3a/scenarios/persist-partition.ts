@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { clientsDespiteAll } from "../../shared/partitions-and-blackouts";
+import { workloadUnderFaults } from "../../shared/partitions-and-blackouts";
 
 /** Partitions come and go, and in between all servers crash at once. */
 export default scenario(
@@ -14,7 +14,7 @@ export default scenario(
     promises: ["disconnect", "partition", "crash", "restart"],
   },
   async (stage) => {
-    await clientsDespiteAll(stage);
+    await workloadUnderFaults(stage);
     stage.demands.noSnapshot();
   },
 );

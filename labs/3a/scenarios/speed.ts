@@ -1,6 +1,6 @@
 /** Tests the latency of sequential operations. */
 import { reliable, scenario } from "raftlab/kit";
-import { oneAfterTheOther } from "../../shared/operation-speed";
+import { sequentialAppends } from "../../shared/operation-speed";
 
 /** One client sends each append as soon as the previous one returns. */
 export default scenario(
@@ -16,6 +16,6 @@ export default scenario(
     measuresSpeed: true,
   },
   async (stage) => {
-    await oneAfterTheOther(stage, 150);
+    await sequentialAppends(stage, 150);
   },
 );

@@ -1,6 +1,6 @@
 /** Tests the latency of sequential operations, with snapshots. */
 import { reliable, scenario } from "raftlab/kit";
-import { oneAfterTheOther } from "../../shared/operation-speed";
+import { sequentialAppends } from "../../shared/operation-speed";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
 /** One client sends each append as soon as the previous one returns. Snapshots must not slow it down. */
@@ -18,7 +18,7 @@ export default scenario(
     measuresSpeed: true,
   },
   async (stage) => {
-    await oneAfterTheOther(stage, 120);
+    await sequentialAppends(stage, 120);
     await smallStateAtRest(stage);
   },
 );

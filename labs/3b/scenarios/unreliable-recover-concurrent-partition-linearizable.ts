@@ -1,5 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { dividedClientsDespiteAll } from "../../shared/partitions-and-blackouts";
+import { splitWorkloadUnderFaults } from "../../shared/partitions-and-blackouts";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
 /**
@@ -19,7 +19,7 @@ export default scenario(
     promises: ["disconnect", "partition", "lose", "delay", "crash", "restart", "snapshot"],
   },
   async (stage) => {
-    await dividedClientsDespiteAll(stage);
+    await splitWorkloadUnderFaults(stage);
     await smallStateAtRest(stage);
   },
 );

@@ -1,5 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { clientsDespiteAll } from "../../shared/partitions-and-blackouts";
+import { workloadUnderFaults } from "../../shared/partitions-and-blackouts";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
 /** Combines lost messages, snapshots, partitions, and crashes of all servers at once. */
@@ -16,7 +16,7 @@ export default scenario(
     promises: ["disconnect", "partition", "lose", "delay", "crash", "restart", "snapshot"],
   },
   async (stage) => {
-    await clientsDespiteAll(stage);
+    await workloadUnderFaults(stage);
     await smallStateAtRest(stage);
   },
 );

@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { allCountAlike, increment } from "../../shared/counter/stories";
+import { allServersCount, increment } from "../../shared/counter/stories";
 
 /** Each increment returns the next count, and all servers execute it. Corresponds to MIT's TestBasic4A. */
 export default scenario(
@@ -9,6 +9,6 @@ export default scenario(
     const { clients } = stage;
     const clerk = await clients.clerk();
     await increment(stage, clerk, 10);
-    await allCountAlike(stage, clerk);
+    await allServersCount(stage, clerk);
   },
 );

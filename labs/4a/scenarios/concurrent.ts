@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { allCountAlike, increment, submitAt } from "../../shared/counter/stories";
+import { allServersCount, increment, submitAt } from "../../shared/counter/stories";
 
 /** The leader gets fifty concurrent submits, and each must return its own result. Corresponds to MIT's TestConcurrent4A. */
 export default scenario(
@@ -17,6 +17,6 @@ export default scenario(
     const results = replies.seen.filter(({ text }) => text.includes('"OK"')).length;
     if (cluster.server(leader).isLeader && cluster.server(leader).term === term)
       demands.that(results === 50, `50 results, because ${cluster.name(leader)} stayed leader`, `${results} results`);
-    await allCountAlike(stage, clerk);
+    await allServersCount(stage, clerk);
   },
 );

@@ -1,5 +1,5 @@
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { allCountAlike, increment, submitAt } from "../../shared/counter/stories";
+import { allServersCount, increment, submitAt } from "../../shared/counter/stories";
 
 /** Sends submits to a follower, and to a partitioned server that has become a candidate. */
 export default scenario(
@@ -16,6 +16,6 @@ export default scenario(
     submitAt(stage, other, candidate, 2);
     await clients.answered();
     cluster.heal();
-    await allCountAlike(stage, clerk);
+    await allServersCount(stage, clerk);
   },
 );

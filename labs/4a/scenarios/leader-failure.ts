@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { allCountAlike, increment } from "../../shared/counter/stories";
+import { allServersCount, increment } from "../../shared/counter/stories";
 
 /**
  * The leader is disconnected, the others continue, and the old leader later catches up. Corresponds to MIT's TestLeaderFailure4A.
@@ -22,8 +22,8 @@ export default scenario(
     await increment(stage, clerk);
     const leader = await demands.leader();
     cluster.disconnect(leader);
-    await allCountAlike(stage, clerk);
+    await allServersCount(stage, clerk);
     cluster.reconnect(leader);
-    await allCountAlike(stage, clerk);
+    await allServersCount(stage, clerk);
   },
 );

@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { allCountAlike, increment, strand, submitAt } from "../../shared/counter/stories";
+import { allServersCount, increment, strand, submitAt } from "../../shared/counter/stories";
 
 /** The number of submits that wait at the partitioned leader. */
 const SUBMITS = 20;
@@ -41,6 +41,6 @@ export default scenario(
       stage.demands.that(replies.seen.length >= SUBMITS, expected, `${replies.seen.length} returned`);
     }
     await clients.answered(stranded);
-    await allCountAlike(stage, free);
+    await allServersCount(stage, free);
   },
 );

@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { allCountAlike, increment, submitAt } from "../../shared/counter/stories";
+import { allServersCount, increment, submitAt } from "../../shared/counter/stories";
 import { restartAll } from "../../shared/versioned/restart";
 
 /** In a cluster of one, Raft may commit an entry before `start` has returned. */
@@ -13,6 +13,6 @@ export default scenario(
     submitAt(stage, clerk, 0, 5);
     await clients.answered(clerk);
     await restartAll(cluster);
-    await allCountAlike(stage, clerk);
+    await allServersCount(stage, clerk);
   },
 );

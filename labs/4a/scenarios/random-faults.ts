@@ -1,5 +1,5 @@
 import { reliable, scenario, swarm } from "raftlab/kit";
-import { allCountAlike, submitAt } from "../../shared/counter/stories";
+import { allServersCount, submitAt } from "../../shared/counter/stories";
 
 /** Injects random faults while clients increment the counter and send submits to any server that claims to be leader. */
 export default scenario(
@@ -41,6 +41,6 @@ export default scenario(
     await Promise.all([work(), swarm(cluster, { steps: 12, commands: false, crashes: true })]);
     cluster.heal();
     await clients.answered();
-    await allCountAlike(stage, clerks[0]);
+    await allServersCount(stage, clerks[0]);
   },
 );

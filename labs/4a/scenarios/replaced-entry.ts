@@ -1,5 +1,5 @@
 import { ARRIVAL_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { allCountAlike, increment, strand, submitAt } from "../../shared/counter/stories";
+import { allServersCount, increment, strand, submitAt } from "../../shared/counter/stories";
 
 /** A deposed leader learns, at the same instant, of the new term and of the entries that replaced its own. */
 export default scenario(
@@ -30,6 +30,6 @@ export default scenario(
       cluster.release(news);
       await clients.answered(stranded);
     }
-    await allCountAlike(stage, free);
+    await allServersCount(stage, free);
   },
 );

@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { allCountAlike, increment } from "../../shared/counter/stories";
+import { allServersCount, increment } from "../../shared/counter/stories";
 import { restartAll } from "../../shared/versioned/restart";
 
 /** After a restart, the servers replay their logs and the count continues. Corresponds to MIT's TestRestartReplay4A. */
@@ -20,6 +20,6 @@ export default scenario(
     const clerk = await clients.clerk();
     await increment(stage, clerk, 20);
     await restartAll(cluster);
-    await allCountAlike(stage, clerk);
+    await allServersCount(stage, clerk);
   },
 );

@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { allCountAlike, increment, submitAt } from "../../shared/counter/stories";
+import { allServersCount, increment, submitAt } from "../../shared/counter/stories";
 import { restartAll } from "../../shared/versioned/restart";
 
 /**
@@ -30,6 +30,6 @@ export default scenario(
       submitAt(stage, other, await demands.leader(), 5);
       await clients.answered(other);
     }
-    await allCountAlike(stage, clerk);
+    await allServersCount(stage, clerk);
   },
 );

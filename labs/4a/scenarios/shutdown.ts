@@ -1,5 +1,5 @@
 import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario } from "raftlab/kit";
-import { allCountAlike, strand, submitAt } from "../../shared/counter/stories";
+import { allServersCount, strand, submitAt } from "../../shared/counter/stories";
 
 /**
  * Submits wait at a leader that can't commit them, and all servers are killed. The submits must return, and the servers must
@@ -20,7 +20,7 @@ export default scenario(
   async (stage) => {
     const { cluster, clients } = stage;
     const [stranded, free] = await clients.several(2);
-    await allCountAlike(stage, free);
+    await allServersCount(stage, free);
     submitAt(stage, stranded, await strand(stage, stranded, free), 20);
     await cluster.sleep(20);
     cluster.kill(...cluster.servers);

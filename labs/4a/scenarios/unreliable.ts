@@ -1,5 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { allCountAlike } from "../../shared/counter/stories";
+import { allServersCount } from "../../shared/counter/stories";
 
 /** Three clients increment while messages are lost. */
 export default scenario(
@@ -12,6 +12,6 @@ export default scenario(
       for (const clerk of clerks) void clerk.ask("increment", cluster.command("add"));
       await clients.answered();
     }
-    await allCountAlike(stage, clerks[0]);
+    await allServersCount(stage, clerks[0]);
   },
 );

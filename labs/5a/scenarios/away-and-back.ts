@@ -13,7 +13,7 @@ export default scenario(
     const shard = cluster.dice.pick(ALL_SHARDS);
     const key = keyIn(shard);
     const store = await Deployment.start(stage, [shard]);
-    const clerk = await store.acquainted(key);
+    const clerk = await store.warmClerk(key);
     const installs = cluster.hold({ from: store.controller.id, method: METHODS.install });
     void store.begin(store.controller, "changeConfigTo", store.moving({ [shard]: "G2" }));
     await cluster.reach("the install is held", () => installs.caught.length > 0, STEER_MS);

@@ -24,7 +24,7 @@ export default scenario(
     const { cluster } = stage;
     const [shard, other] = cluster.dice.sample(ALL_SHARDS, 2);
     const store = await Deployment.start(stage, [shard]);
-    const [reader, writer] = [await store.acquainted(keyIn(shard)), await store.acquainted(keyIn(shard))];
+    const [reader, writer] = [await store.warmClerk(keyIn(shard)), await store.warmClerk(keyIn(shard))];
     const installs = cluster.hold({ from: store.controller.id, method: METHODS.install });
     void store.begin(store.controller, "changeConfigTo", store.moving({ [shard]: "G2" }));
     await cluster.reach("the install is held", () => installs.caught.length > 0, STEER_MS);

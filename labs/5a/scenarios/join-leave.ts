@@ -21,7 +21,7 @@ export default scenario(
   },
   async (stage) => {
     const store = await Deployment.start(stage, SOME_SHARDS);
-    const unaware = await store.acquainted(keyIn(SOME_SHARDS[0]));
+    const unaware = await store.warmClerk(keyIn(SOME_SHARDS[0]));
     await store.change(store.among("G1", "G2"));
     await store.change(store.among("G2"));
     store.switchOff("G1");

@@ -14,7 +14,7 @@ export default scenario(
     const shard = cluster.dice.pick(ALL_SHARDS);
     const key = keyIn(shard);
     const store = await Deployment.start(stage, [shard]);
-    const [reader, writer] = [await store.acquainted(key), await store.acquainted(key)];
+    const [reader, writer] = [await store.warmClerk(key), await store.warmClerk(key)];
     const leader = await store.leader("G1");
     cluster.partition(
       [leader],

@@ -21,7 +21,7 @@ export default scenario(
   },
   async (stage) => {
     const store = await Deployment.start(stage);
-    const unaware = await store.acquainted(keyIn(0));
+    const unaware = await store.warmClerk(keyIn(0));
     await store.change(store.among("G1", "G2"));
     await store.change(store.among("G1", "G2", "G3"));
     await outage(store, "G3");

@@ -18,7 +18,7 @@ export function submitAt({ cluster }: ScenarioContext, clerk: Clerk, server: Nod
 }
 
 /** The final step of a test: every server whose Raft has delivered the last increment must have executed all requests. */
-export async function allCountAlike(stage: ScenarioContext, clerk: Clerk): Promise<void> {
+export async function allServersCount(stage: ScenarioContext, clerk: Clerk): Promise<void> {
   const { cluster, demands, clients } = stage;
   if (cluster.isLossy) cluster.become(reliable);
   let [count, index] = [0, Infinity];

@@ -5,7 +5,7 @@ import { AGREE_WITHIN_MS, LEADER_WITHIN_MS, type Clerk, type ScenarioContext } f
 const HANDOVER_MS = 7_000 + LEADER_WITHIN_MS + AGREE_WITHIN_MS;
 
 /** Time for a waiting client to check the lock again, even if it sleeps for a second between checks. */
-export const LOOKED_MS = 1_200;
+export const POLLED_WITHIN_MS = 1_200;
 
 export const LOCK = "lock-1";
 

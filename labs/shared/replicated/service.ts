@@ -3,13 +3,13 @@ import { service, type LabDefinition } from "raftlab/kit";
 import { REPLICATED_STORE_IN_GO } from "../go/store";
 import { LOCK_OPERATIONS, oneHolder, onlyGetAndPut } from "../lock/laws";
 import { clerksReportTheReply, formsOf, messagesKeepTheirForm, versionsAreLinearizable } from "../versioned/laws";
-import { oneOkAVersion } from "../versioned/one-ok";
+import { oneOkPerVersion } from "../versioned/one-ok";
 import { OPERATIONS } from "../versioned/operations";
-import { inOwnWords, nobodyWaitsInVain, operationsEnd } from "../versioned/progress";
+import { lawForFailedCheck, nonLeadersReplyPromptly, operationsEnd } from "../versioned/progress";
 
 const SERVER = "ReplicatedStore";
 
-const clerksPause = inOwnWords("requests from one clerk in", {
+const clerksPause = lawForFailedCheck("requests from one clerk in", {
   title: "A clerk doesn't flood the servers",
   what: "A clerk sent too many requests while there was no leader.",
 });
@@ -38,8 +38,8 @@ export const REPLICATED = {
   laws: [
     messagesKeepTheirForm(formsOf(SERVER, "ErrWrongLeader")),
     clerksReportTheReply(SERVER),
-    oneOkAVersion(SERVER),
-    nobodyWaitsInVain(`${SERVER}.get`, `${SERVER}.put`),
+    oneOkPerVersion(SERVER),
+    nonLeadersReplyPromptly(`${SERVER}.get`, `${SERVER}.put`),
     clerksPause,
     oneHolder,
     onlyGetAndPut(SERVER),

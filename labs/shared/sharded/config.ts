@@ -54,7 +54,7 @@ export function parsed(value: unknown): Partial<Config> | undefined {
 }
 
 /** Describes which group owns which shards, for example `G1 has 0-5; G2 has 6, 8-11`. */
-export function tellOwners(config: Config): string {
+export function describeOwners(config: Config): string {
   const ranges = (shards: readonly number[]): string[] =>
     shards
       .filter((shard) => !shards.includes(shard - 1))

@@ -11,7 +11,7 @@ import {
   parsed,
   shardOf,
   shardsOf,
-  tellOwners,
+  describeOwners,
   type Config,
 } from "./config";
 import { isChange } from "./laws-of-queries";
@@ -205,7 +205,7 @@ export class Deployment {
   }
 
   /** Returns a new clerk that has read `key`, so it may have cached the configuration and a leader. */
-  async acquainted(key: string): Promise<Clerk> {
+  async warmClerk(key: string): Promise<Clerk> {
     const clerk = await this.stage.clients.clerk();
     await this.read(key, clerk);
     return clerk;
@@ -260,7 +260,7 @@ export class Deployment {
       await cluster.waitUpTo(FOREVER_MS, () => next() !== told);
       const owns = this.names.map((name) => [name, shardsOf(name, this.config).map(String)]);
       this.stage.groups.assign(
-        `configuration ${this.config.num}: ${tellOwners(this.config)}`,
+        `configuration ${this.config.num}: ${describeOwners(this.config)}`,
         Object.fromEntries(owns) as Record<string, string[]>,
       );
     }

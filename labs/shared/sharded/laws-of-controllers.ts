@@ -32,7 +32,7 @@ function storeLines(history: History): Line[] {
   ]);
 }
 
-export const oneConfigANumber = lawOnMessages("Shards move for only one configuration of each number", (history) => {
+export const oneConfigPerNumber = lawOnMessages("Shards move for only one configuration of each number", (history) => {
   const moves = movesIn(history);
   const fits = (config: Config, { verb, shard, num, group }: Step): boolean => {
     const [from, to] = [moves.published(num - 1)?.shards[shard], config.shards[shard]];

@@ -24,7 +24,7 @@ function about(history: History, operation: Operation): LawFinding {
 }
 
 /** Returns the groups that an operation contacted last and whose servers are all down. */
-function awaitedInVain(history: History, { calls }: Operation, down: ReadonlySet<NodeId>): string[] {
+function downGroupsCalled(history: History, { calls }: Operation, down: ReadonlySet<NodeId>): string[] {
   const called = calls.slice(-LAST_CALLS).map(({ to }) => to);
   return history.run.groups
     .filter(({ servers }) => servers.some((id) => called.includes(id)) && servers.every((id) => down.has(id)))
@@ -41,7 +41,9 @@ export const operationsEnd = lawOnHistory(
       unmet({ demand, servers, expected, got }: EventOf<"unmet">) {
         const operation = demand === "operation" ? history.open.get(servers[0]) : undefined;
         if (operation === undefined) return undefined;
-        const off = awaitedInVain(history, operation, down).map((name) => `it sent requests to ${name}, which is down`);
+        const off = downGroupsCalled(history, operation, down).map(
+          (name) => `it sent requests to ${name}, which is down`,
+        );
         return {
           ...about(history, operation),
           servers: [operation.client],

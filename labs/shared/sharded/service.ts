@@ -14,7 +14,7 @@ import {
 import { OPERATIONS } from "../versioned/operations";
 import { STORE } from "../versioned/store";
 import { SHARDS } from "./config";
-import { changesAreFinished, numbersCountUp, oneConfigANumber, stepsComeInOrder } from "./laws-of-controllers";
+import { changesAreFinished, numbersCountUp, oneConfigPerNumber, stepsComeInOrder } from "./laws-of-controllers";
 import {
   changesGoThroughTheLog,
   freezesReturnEverything,
@@ -83,7 +83,7 @@ export const SHARDED = {
     onlyOwnersAnswer,
     freezesReturnEverything,
     numbersCountUp,
-    oneConfigANumber,
+    oneConfigPerNumber,
     stepsComeInOrder,
     changesAreFinished,
     operationsEnd,

@@ -6,7 +6,7 @@ import { STORE } from "./store";
  * A server that replies OK to a repeated put has either recognized it or written it twice. For programs with their own message
  * formats, this law checks only the single store, because their course may allow duplicate tables in the others.
  */
-export function oneOkAVersion(server: string): ReturnType<typeof lawOnHistory> {
+export function oneOkPerVersion(server: string): ReturnType<typeof lawOnHistory> {
   return lawOnHistory("A version is accepted only once", (history) => {
     if (history.run.hasOwnMessages && server !== STORE.className) return {};
     const accepted = new Map<string, Line>();

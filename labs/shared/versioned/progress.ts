@@ -54,7 +54,10 @@ export const operationsEnd = lawOnHistory(
 );
 
 /** Returns a law that gives its own title and message to a test's failed check, if the check's `expected` contains `phrase`. */
-export function inOwnWords(phrase: string, { title, what }: { title: string; what: string }): ReturnType<typeof law> {
+export function lawForFailedCheck(
+  phrase: string,
+  { title, what }: { title: string; what: string },
+): ReturnType<typeof law> {
   return law(title, { isSafety: false }, () => ({
     unmet: ({ expected, got }) => (expected.includes(phrase) ? { what, expected, got } : undefined),
   }));
@@ -98,7 +101,7 @@ class Handlers {
  * Checks that the handlers of `methods` return promptly if their server isn't the leader, is deposed, or is killed. Only this
  * kit's handouts set that limit.
  */
-export function nobodyWaitsInVain(...methods: string[]): ReturnType<typeof law> {
+export function nonLeadersReplyPromptly(...methods: string[]): ReturnType<typeof law> {
   return withId(
     "a-server-without-the-lead-lets-nobody-wait",
     law(

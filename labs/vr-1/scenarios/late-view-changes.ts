@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /** Time for a backup to start a view change on its own. */
 const ASKED_WITHIN_MS = 5_000;
@@ -36,11 +36,11 @@ export default scenario(
       cluster.heal();
       const command = cluster.command("set b");
       const index = await demands.agree("set b", { command });
-      if (cluster.dice.chance(500_000)) await anotherGoesOn(stage);
+      if (cluster.dice.chance(500_000)) await anotherLeaderCommits(stage);
       cluster.release(said, (caught) => cluster.dice.shuffle(caught));
       await demands.agree("set c");
       demands.holds(index, command);
     }
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

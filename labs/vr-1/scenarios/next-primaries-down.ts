@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /**
  * The primary of view v is replica v mod n (VR §4). Disconnects the primary together with the next one or two. The others must
@@ -20,6 +20,6 @@ export default scenario(
       cluster.reconnect(...away);
       await demands.agree("set d");
     }
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

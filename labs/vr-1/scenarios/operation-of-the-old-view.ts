@@ -1,5 +1,5 @@
 import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /** Time for a backup that gets no messages to start a view change. */
 const ASKED_WITHIN_MS = 5_000;
@@ -39,7 +39,7 @@ export default scenario(
       await demands.agree("set c");
     }
     await operationIsLost(stage);
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );
 

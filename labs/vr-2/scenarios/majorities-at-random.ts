@@ -1,5 +1,5 @@
 import { ARRIVAL_MS, reliable, scenario, type Cluster, type Hold, type ScenarioContext } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /** The number of random events. */
 const STEPS = 24;
@@ -36,7 +36,7 @@ export default scenario(
     for (const hold of late) cluster.release(hold);
     cluster.heal();
     await demands.agree("set b");
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );
 

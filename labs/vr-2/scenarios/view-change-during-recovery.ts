@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherGoesOn } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /** The view change starts within this time, during or after the recovery. */
 const WITHIN_MS = 20;
@@ -41,6 +41,6 @@ export default scenario(
       cluster.reconnect(primary);
       await demands.agree("set d");
     }
-    await anotherGoesOn(stage);
+    await anotherLeaderCommits(stage);
   },
 );

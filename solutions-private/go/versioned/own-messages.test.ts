@@ -1,7 +1,7 @@
 /** A law that relies on our handout is silent about a program with messages of its own. The rest of it still holds. */
 import { onlyGetAndPut } from "../../../labs/shared/lock/laws";
 import { keyIn } from "../../../labs/shared/sharded/config";
-import { oneConfigANumber, stepsComeInOrder } from "../../../labs/shared/sharded/laws-of-controllers";
+import { oneConfigPerNumber, stepsComeInOrder } from "../../../labs/shared/sharded/laws-of-controllers";
 import {
   changesGoThroughTheLog,
   freezesReturnEverything,
@@ -10,8 +10,8 @@ import {
 } from "../../../labs/shared/sharded/laws-of-groups";
 import { METHODS } from "../../../labs/shared/sharded/moves";
 import { clerksReportTheReply, formsOf, messagesKeepTheirForm } from "../../../labs/shared/versioned/laws";
-import { oneOkAVersion } from "../../../labs/shared/versioned/one-ok";
-import { nobodyWaitsInVain } from "../../../labs/shared/versioned/progress";
+import { oneOkPerVersion } from "../../../labs/shared/versioned/one-ok";
+import { nonLeadersReplyPromptly } from "../../../labs/shared/versioned/progress";
 import type { Json } from "../../../tester/api";
 import { C0, G1, G2, Script, STORE } from "./script.fixture";
 
@@ -39,8 +39,8 @@ function aLongWait(): Script {
 test.each([
   { law: messagesKeepTheirForm(formsOf("Store")), script: sends(STORE, "Store.get", { Name: KEY }) },
   { law: onlyGetAndPut("Store"), script: new Script().begin(C0, "acquire", KEY).call(C0, STORE, "KVServer.Wait", {}) },
-  { law: oneOkAVersion("ShardServer"), script: twice(G1, "ShardServer.put", PUT) },
-  { law: nobodyWaitsInVain("ShardServer.put"), script: aLongWait() },
+  { law: oneOkPerVersion("ShardServer"), script: twice(G1, "ShardServer.put", PUT) },
+  { law: nonLeadersReplyPromptly("ShardServer.put"), script: aLongWait() },
   { law: onlyOwnersAnswer, script: sends(G2, "ShardServer.put", PUT, OK) },
   { law: changesGoThroughTheLog, script: sends(G1, "ShardServer.put", PUT, OK) },
   {
@@ -48,7 +48,7 @@ test.each([
     script: sends(G1, "ShardServer.put", PUT, OK).call(C0, G1, METHODS.freeze, MOVE, FROZEN),
   },
   { law: oldNumbersAreStale, script: sends(G1, METHODS.freeze, MOVE, { status: "ErrStale" }) },
-  { law: oneConfigANumber, script: sends(G1, METHODS.freeze, MOVE, FROZEN) },
+  { law: oneConfigPerNumber, script: sends(G1, METHODS.freeze, MOVE, FROZEN) },
   { law: stepsComeInOrder, script: sends(G1, METHODS.delete, MOVE, OK) },
 ])("only the handout demands: $law.title", ({ law, script }) => {
   expect(script.breachOf(law, "handout")?.title).toBe(law.title);
@@ -56,8 +56,8 @@ test.each([
 });
 
 test("the single store accepts a version once, if its puts can be read", () => {
-  expect(twice(STORE, "Store.put", PUT).breachOf(oneOkAVersion("Store"))?.what).toMatch(/^S0 accepted a second put/);
-  expect(twice(STORE, "Store.put", { Request: PUT }).breachOf(oneOkAVersion("Store"))).toBeUndefined();
+  expect(twice(STORE, "Store.put", PUT).breachOf(oneOkPerVersion("Store"))?.what).toMatch(/^S0 accepted a second put/);
+  expect(twice(STORE, "Store.put", { Request: PUT }).breachOf(oneOkPerVersion("Store"))).toBeUndefined();
 });
 
 describe("a clerk with messages of its own", () => {
