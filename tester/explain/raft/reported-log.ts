@@ -23,7 +23,7 @@ export class ReportedLog {
   }
 
   /** Returns the term at an index, or undefined if the entry is unknown or the log is shorter. */
-  termAt(index: number): number | undefined {
+  reportedTermAt(index: number): number | undefined {
     if (!this.isKnown || index >= this.doubtFrom) return undefined;
     return index === 0 ? 0 : this.terms[index - 1];
   }
@@ -33,7 +33,7 @@ export class ReportedLog {
    */
   get end(): LogEnd | undefined {
     const index = Math.min(this.terms.length, this.short?.end ?? Infinity, this.doubtFrom - 1);
-    const term = this.termAt(index);
+    const term = this.reportedTermAt(index);
     return term === undefined ? undefined : { index, term };
   }
 
@@ -52,21 +52,21 @@ export class ReportedLog {
   /** Records that the server sent entries from its log as leader. */
   send({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, n: number): void {
     const differs = entries.some(({ term }, i) => (this.terms[prev + i] ?? term) !== term);
-    if (this.termAt(prev) !== prevLogTerm || this.doubtFrom < Infinity || differs) return this.forget();
+    if (this.reportedTermAt(prev) !== prevLogTerm || this.doubtFrom < Infinity || differs) return this.forget();
     if (prev + entries.length > this.terms.length) this.witness = n;
     entries.forEach(({ term }, i) => (this.terms[prev + i] = term));
   }
 
   /** Records that the server rejected an AppendEntries from a current leader. */
   refuse({ prevLogIndex: prev, prevLogTerm }: AppendRequest): void {
-    const own = this.termAt(prev);
+    const own = this.reportedTermAt(prev);
     if (own === prevLogTerm) this.forget();
     else if (own !== undefined) this.doubtFrom = prev;
   }
 
   /** Records that the server confirmed these entries (Figure 2, AppendEntries 2 to 4). */
   take({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, n: number): void {
-    if (this.termAt(prev) !== prevLogTerm) return this.forget();
+    if (this.reportedTermAt(prev) !== prevLogTerm) return this.forget();
     const end = prev + entries.length;
     const conflict = entries.findIndex(({ term }, i) => this.terms[prev + i] !== term);
     if (conflict >= 0) this.witness = n;

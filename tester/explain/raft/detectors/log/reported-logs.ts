@@ -25,7 +25,7 @@ export class ReportedLogs extends AppendDetector {
   private checkSuccess(append: AnsweredAppend, { told }: Seen): void {
     const { call, request } = append;
     const { prevLogIndex: prev, prevLogTerm } = request;
-    const own = told.termAt(prev);
+    const own = told.reportedTermAt(prev);
     if (told.end === undefined || own === prevLogTerm || (own === undefined && !told.isWhole)) return;
     const has =
       own === undefined ? `entries only up to index ${told.end.index}` : `an entry with term ${own} at that index`;
@@ -37,7 +37,7 @@ export class ReportedLogs extends AppendDetector {
   private checkRefusal(append: AnsweredAppend, { told }: Seen): void {
     const { prevLogIndex: prev, prevLogTerm } = append.request;
     const { short } = told;
-    if (told.termAt(prev) !== prevLogTerm || short === undefined || short.end >= prev) return;
+    if (told.reportedTermAt(prev) !== prevLogTerm || short === undefined || short.end >= prev) return;
     const did = `confirmed index ${prev}, then accepted a message that ends at index ${short.end}, and now rejects ${this.name(append.call.send.server)}'s AppendEntries after index ${prev}`;
     this.blame("matching-entries-kept", append, did, prev);
   }
