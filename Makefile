@@ -1,20 +1,20 @@
 # raftlab. `make` lists the main targets. Without make, use `npm run test-2a`, `npx raftlab progress` and the like.
 #
-#   SEED=7            one seed
+#   SEED=7            run only this seed
 #   SEEDS=grade       quick (default), grade, a number (50) or a range (1..1000)
-#   TEST=election     tests with this in their name
-#   IMPL=dir          folder of the submission, instead of starter
+#   TEST=election     run only tests whose name contains this
+#   IMPL=dir          test this folder instead of starter
 #   PROTOCOL=plain    the protocol of the submission, if it isn't Raft
 #   FIRST=1           stop at the first test that fails
-#   ALL=1             show every test and failure, and go on after an endless loop
+#   ALL=1             show every test and failure, and continue after an endless loop
 #   BEYOND=1          run only the tests that go beyond your course
 #   SHRINK=0          don't look for a smaller failing run
-#   VERBOSE=1         also show what the servers print in runs that pass
-#   GO_ENV="A=1 B=2"  variables for a replay of Go code; VERBOSE=1 is passed on, too
-#   TOKEN=2a/x/7      the run to replay, or the failure that was fixed
+#   VERBOSE=1         also show the servers' output for passing runs
+#   GO_ENV="A=1 B=2"  environment for replaying Go code; also gets VERBOSE=1
+#   TOKEN=2a/x/7      the run for make replay, make fixed or make hint
 
 .DEFAULT_GOAL := help
-# With its built-in rules, make would look for half a second for ways to make the sources.
+# With its built-in rules, make would spend half a second looking for ways to rebuild the sources.
 MAKEFLAGS += --no-print-directory --no-builtin-rules
 
 export SEED SEEDS TEST IMPL PROTOCOL FIRST ALL BEYOND SHRINK VERBOSE
@@ -27,7 +27,7 @@ RAFTLAB := node --require=./.raftlab/cached-start.js .raftlab/cli.js
 IMPL_OPTION = $(if $(IMPL),--impl "$(IMPL)")
 PROTOCOL_OPTION = $(if $(PROTOCOL),--protocol "$(PROTOCOL)")
 
-# The date of a folder changes when a file is added to it or removed.
+# Folders are included because their timestamp changes when a file is added or removed.
 SOURCES := $(shell find tester labs \( -name '*.ts' -o -name '*.css' -o -name '*.json' -o -name '*.go' \) ! -name '*.test.ts'; find labs -type d)
 INSTALLED := node_modules/.raftlab-installed
 NPM_CI := npm ci --include=dev --ignore-scripts --no-audit --no-fund
@@ -38,7 +38,7 @@ PARTS := $(shell ls labs/*/lab.ts | sed -E 's|labs/(.*)/.*|\1|; p; s/([0-9])[a-z
 
 .PHONY: help test-mine watch-mine build clean live progress replay fixed hint list submit-check
 
-# The lines of the list that name the lab parts.
+# Prints the help lines for the lab parts.
 PARTS_HELP = awk 'FNR == 1 { split(FILENAME, path, "/"); sub("\# ", ""); print "  make test-" path[2] "\t" $$0 }' \
   labs/*/README.md | expand -t 22; $(if $(filter 2,$(PARTS)),echo '  make test-2         all parts of Lab 2')
 
@@ -52,11 +52,11 @@ help:
 	@echo 'Variables:'
 	@sed -n 's/^#   \([A-Z]*=.*\)/  \1/p' Makefile
 
-# Another course may have other numbers for these labs. Then raftlab says which part is meant.
+# Another course may number these labs differently. In that case, raftlab prints the right target.
 $(addprefix test-,$(sort $(PARTS) 3 3a 3b 3c 3d 4 4a 4b)): test-%: build
 	@$(RAFTLAB) test $* --variables
 
-test-mine: build ## run your own tests, those in my-tests/
+test-mine: build ## run your own tests in my-tests/
 	@$(RAFTLAB) test mine --variables
 
 watch-mine: build
@@ -65,7 +65,7 @@ watch-mine: build
 replay: build ## repeat a run exactly: TOKEN=2a/x/7
 	@$(RAFTLAB) replay "$(TOKEN)" $(IMPL_OPTION) $(if $(VERBOSE),--verbose --env "VERBOSE=$(VERBOSE)") $(addprefix --env ,$(GO_ENV))
 
-fixed: build ## say whether a change has fixed a failure: TOKEN=2a/x/7
+fixed: build ## check whether a change fixed a failure: TOKEN=2a/x/7
 	@$(RAFTLAB) fixed "$(TOKEN)" $(IMPL_OPTION)
 
 hint: build ## give one more hint about a failure: TOKEN=2a/x/7
@@ -74,7 +74,7 @@ hint: build ## give one more hint about a failure: TOKEN=2a/x/7
 $(PARTS:%=watch-%): watch-%: build
 	@$(RAFTLAB) test $* --watch
 
-progress: build ## the points of all labs so far
+progress: build ## show your points in all labs so far
 	@$(RAFTLAB) progress $(IMPL_OPTION) $(PROTOCOL_OPTION)
 
 list: build ## list all tests, with points and seeds
@@ -83,7 +83,7 @@ list: build ## list all tests, with points and seeds
 live: build ## run your servers as real processes, and use them with curl
 	@$(RAFTLAB) live $(IMPL_OPTION) $(PROTOCOL_OPTION)
 
-submit-check: build ## check what the grader will accept of your files
+submit-check: build ## check that the grader will accept your files
 	@$(RAFTLAB) submit-check $(IMPL_OPTION) $(PROTOCOL_OPTION)
 
 clean: ## delete the pages and logs of failed runs
@@ -95,8 +95,8 @@ $(BUILT): $(SOURCES) raftlab.config.ts package.json
 	@$(BUILD)
 	@touch $@
 
-# A file of its own, because npm doesn't change the date of node_modules if nothing in it changes. What npm remembers of
-# earlier installations is enough, and much quicker. If it is too old, npm asks the registry.
+# Uses a stamp file, because npm doesn't touch node_modules if nothing in it changes. The first attempt uses npm's cache,
+# which is much faster. If the cache is stale, the second attempt asks the registry.
 $(INSTALLED): package-lock.json
 	@echo 'Installing the packages in package-lock.json ...' >&2
 	@$(NPM_CI) --prefer-offline --loglevel=silent >/dev/null || $(NPM_CI) --loglevel=error >/dev/null

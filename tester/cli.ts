@@ -73,23 +73,23 @@ Exit codes: 0 fixed; 1 masked, unchanged or broken elsewhere, or bad usage; 2 no
 answer or interrupted; 3 an error in raftlab or the machine.`;
 
 const HINT_NOTES = `
-hints.json counts the hints that you took, in case your instructor asks for it.
-Exit codes: 0 a hint, or nothing certain to say; 1 bad usage; 2 unknown or
+hints.json counts the hints you have used, in case your instructor asks.
+Exit codes: 0 success, even if no hint is available; 1 bad usage; 2 unknown or
 interrupted; 3 an error in raftlab or the machine.`;
 
 const LINK_NOTES = `
-Whoever has the address can read your code. No server gets it: it stands behind
-the # of the address.
-Exit codes: 0 printed; 1 no address, or bad usage; 3 an error in raftlab or the
+Anyone who has the link can read your code. The code is stored after the # in
+the URL, so it is never sent to a server.
+Exit codes: 0 printed; 1 no link, or bad usage; 3 an error in raftlab or the
 machine.`;
 
 const EXPORT_EXIT_CODES = `
-Exit codes: 0 exported, whatever the run's verdict; 1 no run to export, or bad
+Exit codes: 0 exported, even if the run failed; 1 no run to export, or bad
 usage; 2 interrupted; 3 an error in raftlab or the machine.`;
 
 const HISTORY_EXIT_CODES = `
 Exit codes: 0 linearizable; 1 not linearizable, or bad usage; 2 unknown: the
-budget ran out, or the file makes no sense; 3 an error in raftlab or the
+budget ran out, or the file is malformed; 3 an error in raftlab or the
 machine.`;
 
 /** Commands for instructors: a bundle of its own (cli/instructor/instructors.ts), which a handout lacks. */
@@ -123,7 +123,7 @@ interface Instructors {
 /** Options that a handout doesn't have: it knows no grades, and no other engine. */
 function addInstructorsOptions(raftlab: Command, load: () => Instructors): void {
   for (const command of raftlab.commands.filter((each) => RUNNERS.includes(each.name()))) {
-    command.option("--grades <dir name...>", "a submission that was graded into dir, by its name or its student's");
+    command.option("--grades <dir name...>", "use a submission from the grades folder dir; name is the submission's or the student's");
     command.hook("preAction", () => {
       const { grades } = command.opts<SubmissionAsked>();
       if (grades?.length === 2) grades[1] = load().submissionCalled(grades[0], grades[1]);
@@ -131,7 +131,7 @@ function addInstructorsOptions(raftlab: Command, load: () => Instructors): void 
   }
   const engine = new Option(
     "--engine <name>",
-    "then repeat the run in another JavaScript engine, and compare the traces",
+    "also replay the run in another JavaScript engine and compare the traces",
   );
   const replay = raftlab.commands.find((each) => each.name() === "replay")!;
   replay.addOption(engine.choices(["quickjs"])).hook("postAction", async (command) => {
@@ -159,7 +159,7 @@ function addInstructors(raftlab: Command): void {
       .allowExcessArguments()
       .helpOption(false);
     command.action(() => {
-      throw new UsageError(`raftlab ${name} needs the instructor's repository: this is a handout for students.`);
+      throw new UsageError(`raftlab ${name} needs the instructor's repository. It isn't part of the student handout.`);
     });
   }
 }
@@ -179,12 +179,12 @@ function addTestCommand(raftlab: Command): void {
     .description("run tests on many seeds")
     .argument(
       "[what...]",
-      "lab parts (2a), scenarios (2a/initial-election), or mine for your own tests; all by default",
+      "lab parts (2a), tests (2a/initial-election), or mine for your own tests; all by default",
     )
     .option("--impl <path>", IMPL, DEFAULT_IMPL)
-    .option("--protocol <name>", "what the submission speaks, if not the lab's own protocol; plain is any")
-    .option("--name <text>", "only tests with this in their name")
-    .option("--beyond", "only the tests that go beyond your course, and have no points")
+    .option("--protocol <name>", "the submission's protocol, if it differs from the lab's; plain works for any protocol")
+    .option("--name <text>", "only tests whose name contains this text")
+    .option("--beyond", "only the tests that go beyond your course and earn no points")
     .option("--seeds <seeds>", "quick, grade, a number of seeds (50) or a range (1..1000) (default: quick)")
     .option("--seed <n>", "only this seed")
     .option("--base <n>", "first seed, for quick, grade or a number of seeds", "1")
@@ -192,16 +192,16 @@ function addTestCommand(raftlab: Command): void {
     .option(...SANDBOX, "none")
     .option(...MEMORY)
     .option("--json <file>", `write the results to a file${see("docs/reference/json.md")}`)
-    .option("--keep-going", "run all seeds of a test, even when one failed")
+    .option("--keep-going", "run all seeds of a test, even after one fails")
     .option("--first", "stop at the first test that fails")
-    .option("--all", "show every test and every failure in full, and go on after an endless loop")
-    .option("--verbose", "also show what the servers print in runs that pass")
-    .option("--lcov <file>", "write which branches these tests ran, as lcov")
-    .option("--marks", "for a test's author: show how often each step that steers reached its mark")
-    .option("--no-shrink", `don't look for a smaller failing run (for the first failure, at most ${SHRINK_WITHIN_S} s)`)
+    .option("--all", "show every test and every failure in full, and continue after an endless loop")
+    .option("--verbose", "also show the servers' output for passing runs")
+    .option("--lcov <file>", "write branch coverage in lcov format")
+    .option("--marks", "for test authors: show how often each step of a test reached its goal")
+    .option("--no-shrink", `don't spend up to ${SHRINK_WITHIN_S} s looking for a smaller version of the first failure`)
     .option("--watch", "run again after each change to the submission")
-    .option(VARIABLES, "also take options from the environment, as make does: SEED=7, TEST=election")
-    .option("--in-process", "run one seed in this process, for a debugger: without limits on time and memory")
+    .option(VARIABLES, "also read options from the environment, as make does: SEED=7, TEST=election")
+    .option("--in-process", "run one seed in this process, for a debugger; disables the time and memory limits")
     .addHelpText("after", EXIT_CODES)
     .action(async (what: string[], { watch, ...options }: TestOptions & { watch?: boolean }) => {
       if (watch) await load.watch().watch(what, options);
@@ -212,9 +212,9 @@ function addTestCommand(raftlab: Command): void {
 function addProgressCommand(raftlab: Command): void {
   raftlab
     .command("progress")
-    .description("show the points of all lab parts, as your latest runs left them")
+    .description("show your points in all lab parts, from your latest runs")
     .option("--impl <dir>", "folder of the submission", DEFAULT_IMPL)
-    .option("--protocol <name>", "show only the lab parts of this protocol, and the services over it")
+    .option("--protocol <name>", "show only the lab parts of this protocol and the services built on it")
     .action(async (options: { impl: string; protocol?: string }) => {
       process.exitCode = await load.progress().progress(options);
     });
@@ -225,31 +225,31 @@ function aboutRun(raftlab: Command, name: string, description: string): Command 
   return raftlab
     .command(name)
     .description(description)
-    .argument("<token>", "as a failure prints it: 2a/initial-election/7")
+    .argument("<token>", "the run's token, such as 2a/initial-election/7")
     .option("--impl <path>", IMPL, DEFAULT_IMPL);
 }
 
 function addReplayCommand(raftlab: Command): void {
   aboutRun(raftlab, "replay", "repeat a run exactly")
-    .option("--trace <file>", "write the run's trace, one event on each line (JSONL)")
+    .option("--trace <file>", "write the run's trace, one event per line (JSONL)")
     .option("--log", "print the whole run, with a column for each server")
-    .option("--html <file>", "draw the whole run, as a page that works offline")
+    .option("--html <file>", "write the run's timeline as a self-contained web page")
     .option("--json <file>", `write the result to a file${see("docs/reference/json.md")}`)
     .option(
       "--expect <what>",
-      "say what differs from kit:HASH, submission:HASH, trace:HASH, node:MAJOR, or a file that --json wrote; repeatable",
+      "report differences from kit:HASH, submission:HASH, trace:HASH, node:MAJOR or an earlier --json file; repeatable",
       collect,
     )
-    .option("--verbose", "also show what the servers print in a run that passes")
+    .option("--verbose", "show the servers' output even if the run passes")
     .option(
       "--env <name=value>",
-      `set a variable in the environment of servers written in ${LANGUAGE_NAMES}; repeatable`,
+      `set an environment variable for servers written in ${LANGUAGE_NAMES}; repeatable`,
       collect,
     )
-    .option("--in-process", "run in this process, for a debugger: without limits on time and memory")
+    .option("--in-process", "run in this process, for a debugger; disables the time and memory limits")
     .option(
       "--break <event>",
-      "run in this process and stop a debugger at an event: its number, violation, or a time such as 1.204s",
+      "run in this process and pause the debugger at an event: an event number, the word violation, or a time such as 1.204s",
     )
     .addHelpText("after", EXIT_CODES)
     .action(async (token: string, options: ReplayOptions) => {
@@ -260,18 +260,18 @@ function addReplayCommand(raftlab: Command): void {
 function addExportCommand(raftlab: Command): void {
   raftlab
     .command("export")
-    .description("write one run for other tools: Perfetto, slides, a terminal, your own")
-    .argument("<token>", "as a failure prints it: 2a/initial-election/7")
+    .description("export a run for Perfetto, slides, a terminal or your own tool")
+    .argument("<token>", "the run's token, such as 2a/initial-election/7")
     .option(
       "--to <format>",
-      "perfetto (open it on ui.perfetto.dev), jsonl (one event on each line), log (a column for each server) or svg (an animation)",
+      "perfetto (open it on ui.perfetto.dev), jsonl (one event per line), log (a column for each server) or svg (an animation)",
     )
     .option("--impl <path>", IMPL, DEFAULT_IMPL)
     .option("--out <file>", "write to a file instead of standard output")
-    .option("--topics <topics>", `only these topics of a log, separated by commas: ${TOPIC_NAMES.join(", ")}`)
-    .option("--ignore <topics>", "all topics of a log except these")
-    .option("--from <seconds>", "begin an animation at this virtual time, and play all events instead of a story")
-    .option("--until <seconds>", "end an animation at this virtual time, and play all events instead of a story")
+    .option("--topics <topics>", `include only these log topics, separated by commas: ${TOPIC_NAMES.join(", ")}`)
+    .option("--ignore <topics>", "include all log topics except these")
+    .option("--from <seconds>", "start the animation at this virtual time, and play every event instead of a summary")
+    .option("--until <seconds>", "end the animation at this virtual time, and play every event instead of a summary")
     .addHelpText("after", EXPORT_EXIT_CODES)
     .action(async (token: string, options: ExportOptions) => {
       process.exitCode = await load.export().exportRun(token, options);
@@ -280,7 +280,7 @@ function addExportCommand(raftlab: Command): void {
 
 function addShrinkCommand(raftlab: Command): void {
   aboutRun(raftlab, "shrink", "find a smaller run that fails in the same way")
-    .option("--budget <seconds>", "CPU time of all runs together", "20")
+    .option("--budget <seconds>", "total CPU time for all runs", "20")
     .option(...jobsOf("runs"))
     .option("--json <file>", `write the result to a file${see("docs/reference/json.md")}`)
     .addHelpText("after", EXIT_CODES)
@@ -290,7 +290,7 @@ function addShrinkCommand(raftlab: Command): void {
 }
 
 function addHintCommand(raftlab: Command): void {
-  aboutRun(raftlab, "hint", "give one more hint about a failure: the fields, then the lines")
+  aboutRun(raftlab, "hint", "give the next hint for a failure: first fields, then lines")
     .addHelpText("after", HINT_NOTES)
     .action(async (token: string, options: SubmissionAsked) => {
       process.exitCode = await load.hint().hint(token, options);
@@ -298,8 +298,8 @@ function addHintCommand(raftlab: Command): void {
 }
 
 function addLinkCommand(raftlab: Command): void {
-  aboutRun(raftlab, "link", "print an address that opens your code and one of its runs in a browser")
-    .option("--site <address>", "address of the playground (default: your course's)")
+  aboutRun(raftlab, "link", "print a link that opens your code and a run in a browser")
+    .option("--site <address>", "URL of the playground (default: your course's)")
     .addHelpText("after", LINK_NOTES)
     .action((token: string, options: LinkOptions) => {
       process.exitCode = load.link().link(token, options);
@@ -307,9 +307,9 @@ function addLinkCommand(raftlab: Command): void {
 }
 
 function addFixedCommand(raftlab: Command): void {
-  aboutRun(raftlab, "fixed", "after an edit: is this failure fixed, or does it only show elsewhere?")
+  aboutRun(raftlab, "fixed", "check whether your edit fixed a failure or only hid it")
     .option(...jobsOf("runs"))
-    .option("--json <file>", `write the answer to a file${see("docs/reference/json.md")}`)
+    .option("--json <file>", `write the result to a file${see("docs/reference/json.md")}`)
     .addHelpText("after", FIXED_EXIT_CODES)
     .action(async (token: string, options: FixedOptions) => {
       process.exitCode = await load.fixed().fixed(token, options);
@@ -319,13 +319,13 @@ function addFixedCommand(raftlab: Command): void {
 function addSearchCommands(raftlab: Command): void {
   raftlab
     .command("search")
-    .description("look for failures for as long as you like; it learns where to look, and resumes")
+    .description("run a guided search for failures, which you can resume later")
     .argument("[what...]", "lab parts (2c) and tests", ["2a", "2b", "2c", "2d"])
     .option("--impl <path>", IMPL, DEFAULT_IMPL)
     .option("--minutes <n>", "how long to search", "5")
     .option(...jobsOf("runs"))
-    .option("--fresh", "forget what an earlier search has learned")
-    .option("--json <file>", "write what was covered to a file")
+    .option("--fresh", "start over instead of continuing an earlier search")
+    .option("--json <file>", "write the search's results to a file")
     .addHelpText("after", EXIT_CODES)
     .action(async (what: string[], options: SearchOptions, command: Command) => {
       const names = command.args.length > 0 ? what : load.labs().amongReleased(what);
@@ -334,19 +334,19 @@ function addSearchCommands(raftlab: Command): void {
 
   raftlab
     .command("explore")
-    .description("search every schedule near the quiet one, for small clusters")
-    .argument("<lab>", "2a to 2d, vr-1, vr-2, px-1 or px-2; servers crash from 2c, vr-2 and px-2 on")
+    .description("try every small deviation from a fault-free run")
+    .argument("<lab>", "2a to 2d, vr-1, vr-2, px-1 or px-2; servers also crash in 2c, 2d, vr-2 and px-2")
     .option("--impl <path>", IMPL, DEFAULT_IMPL)
     .option("--servers <n>", "number of servers", "3")
     .option("--deviations <n>", "maximum number of deviations in one schedule", "2")
     .option("--within <n>", "deviate only within the first n events of the run", "100")
-    .option("--random <n>", "also try n random schedules by priorities, over the whole run", "0")
-    .option("--depth <n>", "how many things must come together in a random schedule", "3")
-    .option("--seed <n>", "seed of the quiet run", "1")
+    .option("--random <n>", "also try n schedules with random priorities, over the whole run", "0")
+    .option("--depth <n>", "bug depth for random schedules: how many things must coincide", "3")
+    .option("--seed <n>", "seed of the fault-free run", "1")
     .option(...jobsOf("runs"))
     .option("--keep-going", "look for all violations, not only the first")
     .option("--fresh", "start over instead of continuing an earlier search")
-    .option("--json <file>", "write what was covered to a file")
+    .option("--json <file>", "write the search's results to a file")
     .addHelpText("after", EXIT_CODES)
     .action(async (lab: string, options: ExploreOptions) => {
       process.exitCode = await load.explore().explore(lab, options);
@@ -354,21 +354,21 @@ function addSearchCommands(raftlab: Command): void {
 }
 
 const LIVE_NOTES = `
-The servers answer only on this machine. In another terminal, these act on them:
+The service is reachable only from this machine. From another terminal:
   raftlab live kill S1        (also restart, pause and resume)
-  raftlab live cut S0 S1      (one direction; cut S0 cuts all its links; heal opens them)
+  raftlab live cut S0 S1      (one direction; cut S0 cuts all links; heal undoes it)
   raftlab live loss 10        (percent of all messages)
-  raftlab live network unreliable   (also reliable, duplicating, reordering, and files)`;
+  raftlab live network NAME   (any value of --net)`;
 
-const DATA: [string, string] = ["--data <dir>", "folder with the servers' disks and records (default: .raftlab/live)"];
+const DATA: [string, string] = ["--data <dir>", "folder for the servers' disks and recordings (default: .raftlab/live)"];
 
 function addLiveCommand(raftlab: Command): void {
   const live = raftlab
     .command("live")
-    .description("run the servers as real processes, with a service that curl can use")
+    .description("run your servers as real processes, and use them with curl")
     .option("--impl <path>", IMPL, DEFAULT_IMPL)
-    .option("--lab <lab>", "3a runs the key/value service, 2c your Raft with a small log service", "3a")
-    .option("--protocol <name>", "what the submission speaks, if not the lab's own protocol")
+    .option("--lab <lab>", "3a runs the key/value service; 2c runs your Raft with a small log service", "3a")
+    .option("--protocol <name>", "the submission's protocol, if it differs from the lab's")
     .option("--servers <n>", "number of servers", "3")
     .option("--port <n>", "port of the service", "7100")
     .option(
@@ -376,13 +376,13 @@ function addLiveCommand(raftlab: Command): void {
       "reliable, unreliable, duplicating, reordering, or a file that describes one",
       "reliable",
     )
-    .option("--disk <kind>", "real, or lossy: a kill takes all that wasn't synced", "real")
-    .option("--max-raft-state <bytes>", "take snapshots, as in Lab 3B; -1 for none", "-1")
+    .option("--disk <kind>", "real, or lossy: killing a server loses its unsynced writes", "real")
+    .option("--max-raft-state <bytes>", "Raft state size that triggers a snapshot, as in Lab 3B; -1 for no snapshots", "-1")
     .option("--seed <n>", "seed of the servers' random numbers", "1")
     .option("--hosts <list>", "one machine for each server: here,alice:7110,bob:7110")
     .option(...DATA)
     .option("--fresh", "start with empty disks")
-    .option("--respawn", "start a server again a second after it has ended")
+    .option("--respawn", "restart a server one second after it exits")
     .addHelpText("after", LIVE_NOTES)
     .action(async (_: LiveAsked, command: Command) => {
       process.exitCode = await load.live().live(withReleasedLab<LiveAsked>(command));
@@ -402,8 +402,8 @@ function withReleasedLab<Options extends { lab: string }>(command: Command): Opt
 function addLiveTests(live: Command): void {
   live
     .command("torture")
-    .description("kill, pause and cut off servers while clients work, then check everything")
-    .option("--minutes <n>", "how long", "1")
+    .description("kill, pause and cut off servers under load, then check the run")
+    .option("--minutes <n>", "how long to run", "1")
     .option("--clients <n>", "number of clients", "4")
     .action(async (_: unknown, command: Command) => {
       process.exitCode = await load.liveTorture().tortureLive(withReleasedLab<TortureAsked>(command));
@@ -411,7 +411,7 @@ function addLiveTests(live: Command): void {
   live
     .command("test")
     .description("run tests in the simulator and on real processes, and compare")
-    .argument("[what...]", "lab parts (2a) and scenarios (2a/initial-election); all by default")
+    .argument("[what...]", "lab parts (2a) and tests (2a/initial-election); all by default")
     .option("--seeds <k>", "number of seeds, or a range (1..3)", "1")
     .option(...jobsOf("runs"))
     .action(async (what: string[], _: unknown, command: Command) => {
@@ -423,25 +423,25 @@ function addLiveTests(live: Command): void {
 function addLiveTools(live: Command): void {
   live
     .command("host")
-    .description("run servers of a cluster that another machine commands (live --hosts)")
-    .option("--listen <address>", "where to wait for it", "127.0.0.1:7110")
-    .option("--data <dir>", "folder with the servers' disks and records (default: .raftlab/host)")
+    .description("run servers for a cluster on another machine (live --hosts)")
+    .option("--listen <address>", "address and port to listen on", "127.0.0.1:7110")
+    .option("--data <dir>", "folder for the servers' disks and recordings (default: .raftlab/host)")
     .action(async (_: unknown, command: Command) => {
       process.exitCode = await load.liveHost().hostLive(command.optsWithGlobals<HostAsked>());
     });
   live
     .command("load")
-    .description("measure how fast the cluster that runs answers, and check the answers")
+    .description("measure the running cluster's speed and check its replies")
     .option("--clients <n>", "number of clients", "8")
-    .option("--seconds <n>", "how long", "10")
-    .option("--history <file>", "write what the clients saw, as Jepsen does (EDN)")
+    .option("--seconds <n>", "how long to run", "10")
+    .option("--history <file>", "write the clients' history in Jepsen's format (EDN)")
     .option(...DATA)
     .action(async (_: unknown, command: Command) => {
       process.exitCode = await load.liveCommands().loadLive(command.optsWithGlobals<LoadAsked>());
     });
   live
     .command("record")
-    .description("write what the servers did to one file, for raftlab replay")
+    .description("save the cluster's recording as one file for raftlab replay")
     .argument("<file>", "the file to write")
     .option(...DATA)
     .action((file: string, _: unknown, command: Command) => {
@@ -461,9 +461,9 @@ function addLiveTools(live: Command): void {
 function addListCommand(raftlab: Command): void {
   raftlab
     .command("list")
-    .description("list the scenarios, with points and seeds")
-    .argument("[what...]", "lab parts and scenarios; all by default")
-    .option("--impl <path>", `list the tests for this submission: in ${LANGUAGE_NAMES}, fewer may count`)
+    .description("list the tests, with points and seeds")
+    .argument("[what...]", "lab parts and tests; all by default")
+    .option("--impl <path>", `list the tests that count for this submission; there may be fewer in ${LANGUAGE_NAMES}`)
     .action((what: string[], { impl }: { impl?: string }) => {
       process.exitCode = load.list().list(what, impl);
     });
@@ -472,14 +472,14 @@ function addListCommand(raftlab: Command): void {
 function addCheckHistoryCommand(raftlab: Command): void {
   raftlab
     .command("check-history")
-    .description("check whether clients saw a linearizable key/value store or register")
+    .description("check whether a key/value or register history is linearizable")
     .argument(
       "<file>",
-      `a trace, or a history as Jepsen writes it${see("docs/reference/check-history.md")}; - for standard input`,
+      `a trace, or a history in Jepsen's format${see("docs/reference/check-history.md")}; - for standard input`,
     )
-    .option("--model <model>", "key-value, register, or auto, which decides by the first operation", "auto")
+    .option("--model <model>", "key-value, register, or auto, which detects it from the first operation", "auto")
     .option("--budget <steps>", `how many operations the search may try for one key (default: ${BUDGET.steps})`)
-    .option("--html <file>", "draw the history, as a page that works offline")
+    .option("--html <file>", "write the history as a self-contained web page")
     .option("--json <file>", `write the verdict to a file${see("docs/reference/check-history.md")}`)
     .addHelpText("after", HISTORY_EXIT_CODES)
     .action((file: string, options: CheckHistoryOptions) => {
@@ -490,11 +490,11 @@ function addCheckHistoryCommand(raftlab: Command): void {
 function addSubmitCheckCommand(raftlab: Command): void {
   raftlab
     .command("submit-check")
-    .description("check what the grader will accept of your files, before you hand them in")
-    .argument("[labs...]", "the lab parts that you hand in; all by default")
-    .option("--impl <dir>", "folder of the submission, or a zip of it", DEFAULT_IMPL)
-    .option("--protocol <name>", "what the submission speaks, if not the lab's own protocol")
-    .option("--json <file>", "write the answer to a file")
+    .description("check that the grader will accept your files")
+    .argument("[labs...]", "the lab parts that you are submitting; all by default")
+    .option("--impl <dir>", "the submission's folder or zip", DEFAULT_IMPL)
+    .option("--protocol <name>", "the submission's protocol, if it differs from the lab's")
+    .option("--json <file>", "write the result to a file")
     .addHelpText(
       "after",
       "\nExit codes: 0 all of these lab parts can be graded; 1 some can't, or bad\nusage; 3 an error in raftlab or the machine.",
@@ -507,8 +507,8 @@ function addSubmitCheckCommand(raftlab: Command): void {
 function addDoctorCommand(raftlab: Command): void {
   raftlab
     .command("doctor")
-    .description("check that this machine can test and grade, for a bug report")
-    .addHelpText("after", "\nExit codes: 0 the control run passes in each sandbox; 2 interrupted; 3 it fails\nin one.")
+    .description("check this machine's setup, and print details for a bug report")
+    .addHelpText("after", "\nExit codes: 0 the self-test passes in every sandbox; 2 interrupted; 3 it fails\nin at least one.")
     .action(async () => {
       process.exitCode = await load.doctor().doctor();
     });
@@ -542,7 +542,7 @@ function addStudents(raftlab: Command): void {
 
 export function program(): Command {
   const raftlab = new Command("raftlab")
-    .description("Tests the Raft labs in virtual time: every run can be replayed.")
+    .description("Tests the Raft labs in virtual time. Every run can be replayed.")
     .version(kitVersion())
     .addHelpText("after", EXIT_CODES)
     // Commander repeats what was typed.

@@ -1,19 +1,19 @@
 # Targets for people who change the kit or grade with it. The Makefile of a handout doesn't have them.
 
-# V8 optimizes functions that have run for a while. In a test file that is mostly wasted, and took a fifth of the CPU time. Only
-# Node 20 knows this option.
+# Delays V8's optimizing compiler, which is mostly wasted on test files and costs a fifth of the CPU time. Only Node 20 has
+# this option.
 OPTIMIZING_LATE = $(shell node --interrupt-budget=700000 -p '"--interrupt-budget=700000"' 2>/dev/null)
 # By default V8 collects garbage often and on several threads, and drops bytecode that the next suite needs again.
 COLLECTING_LATE := --min-semi-space-size=64 --initial-old-space-size=1024 --single-threaded-gc --no-flush-bytecode
-# As in a child for runs, only the hottest functions of a Go module are optimized.
+# Optimizes only the hottest functions of a Go module, as the child processes for runs do.
 FOR_GO := --wasm-tiering-budget=30000000
-# The tests talk to this machine alone, and reading extra certificates would cost every process that they start 150 ms.
-# Some of them run make, which must not take itself for a part of this one.
+# The tests only use loopback, and loading extra certificates would add 150 ms to every process that they start.
+# Some tests run make, which must not act as a sub-make of this one.
 KIT = env -u NODE_EXTRA_CA_CERTS -u MAKEFLAGS -u MAKELEVEL node $(OPTIMIZING_LATE) $(COLLECTING_LATE) $(FOR_GO) \
   $(BIN)/jest/bin/jest.js --config tester/jest.config.json --watchman=false $(if $(CI),--reporters default --reporters jest-junit)
 TUNED = NODE_OPTIONS="$$NODE_OPTIONS --max-semi-space-size=64 --require=./tester/dev/tuned-v8.cjs"
 BUILDER := node $(BIN)/ts-node/dist/bin.js --transpile-only tester/build/build.ts
-# What `npm run build` does, without the start of npm.
+# The same as `npm run build`, without npm's startup time.
 BUILD := $(BUILDER) kit
 TOOLS := $(BUILDER) tools.js && node .raftlab/tools.js
 # $(call option,--runs,$(RUNS)) is the option with its value, or nothing if the variable is empty.
@@ -36,13 +36,13 @@ $(FIRST_INSTALLED): package-lock.json
 
 ##@ Run a course
 
-demo: build ## grade a class of three, and show a failure and the report
+demo: build ## grade three sample submissions; show a failure and the report
 	@$(TOOLS) demo
 
 handout: build ## write the repository for students: OUT=dir LABS=2a,2b
 	@$(RAFTLAB) handout "$(OUT)" $(if $(LABS),--labs "$(LABS)")
 
-site: build ## write the playground for browsers to .raftlab/site
+site: build ## write the browser playground to .raftlab/site
 	@npm run --silent build -- site.js && node .raftlab/site.js
 
 site-serve: site
@@ -53,11 +53,11 @@ site-serve: site
 # esbuild and the type checker are Go programs, which by default collect garbage too often.
 fast-suites suites test-long sources: export GOGC ?= 400
 
-# The linter has work for one core only, so the tests run beside it.
+# The linter uses only one core, so the tests run beside it.
 check: build ## check types, lint and format, and run the fast tests
 	@$(MAKE) -j2 fast-suites sources
 
-test: build ## do the same, and run the slow tests too, as CI does
+test: build ## run make check plus the slow tests, as CI does
 	@$(MAKE) -j2 suites sources
 
 fast-suites: build
@@ -91,14 +91,14 @@ docs: build
 messages: build
 	@MESSAGES=.raftlab/messages.md $(KIT) tester/dev/docs/messages
 
-# ONLY also takes the names of the campaigns of versions 0.1 and 0.2, and runs the nearest series.
+# ONLY also accepts the campaign names of versions 0.1 and 0.2, and maps each to the closest series.
 OLD_WRONG := grade% quick matrix classic% gain search vr% px%
 SERIES = $(patsubst right%,correct,$(if $(filter $(OLD_WRONG),$(ONLY)),wrong,$(ONLY)))
 
 trust: build ## measure the tests for the trust page: MINUTES=100
 	@$(if $(filter oracle engines,$(ONLY)),$(TOOLS) $(ONLY),$(TOOLS) trust $(call option,--minutes,$(MINUTES)) $(call option,--only,$(SERIES)))
 
-mutate: build ## score the diagnosis on mechanical mutants: IMPL=DIR
+mutate: build ## score the diagnosis on generated mutants: IMPL=DIR
 	@$(TOOLS) mutate "$(or $(IMPL),solutions-private/reference)" $(call option,--labs,$(LAB)) $(call option,--minutes,$(MINUTES)) $(ARGS)
 
 tools: build ## list the other measurements and generators
@@ -147,7 +147,7 @@ fuzz: build
 bench: build
 	@$(TOOLS) $(if $(AGAINST),bench --against "$(AGAINST)" $(call option,--only,$(LAB)),waiting $(ROWS) $(call option,--old,$(OLD)) $(call option,--impl,$(IMPL)) $(call option,--go,$(GO_IMPL)) $(ARGS))
 
-# Released targets whose measurement is gone. Each names the nearest command, and runs it.
+# Targets from earlier releases whose measurement was removed. Each prints the closest command and runs it.
 
 .PHONY: trust-right trust-left trust-page trust-bases trust-classic trust-weekend shrink-bank live-bank search-bank search-gain fixed-bank
 

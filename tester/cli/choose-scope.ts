@@ -12,7 +12,7 @@ function scopeOfLanguage(impl: string): Scope | undefined {
   return languageOfFiles(filesAt(impl))?.course.scope;
 }
 
-/** Call it before any test is chosen. A graded submission keeps the scope of its grade, which is the course's. */
+/** Must run before any test is chosen. A graded submission keeps the course's scope, which it was graded with. */
 export function chooseScope({ impl, grades }: SubmissionAsked): void {
   const { scope = "auto" } = currentCourse();
   useScope(scope === "auto" && grades === undefined ? scopeOfLanguage(impl) : undefined);
@@ -21,6 +21,6 @@ export function chooseScope({ impl, grades }: SubmissionAsked): void {
 /** Returns the tests that go beyond the course, in the lab parts of these tests. @throws UsageError if there are none */
 export function beyondIn(tests: readonly Scenario[]): Scenario[] {
   const beyond = [...new Set(tests.map(({ lab }) => lab))].flatMap(testsBeyond);
-  if (beyond.length === 0) throw new UsageError("No test of these lab parts goes beyond your course.");
+  if (beyond.length === 0) throw new UsageError("These lab parts have no tests that go beyond your course.");
   return beyond;
 }

@@ -1,4 +1,4 @@
-/** Reads what people type to choose runs: tokens, seeds, protocols and numbers of jobs. */
+/** Parses the arguments that select runs: tokens, seeds and protocols. */
 import { existsSync, lstatSync } from "node:fs";
 import { join } from "node:path";
 import { isZip } from "../submission/file-name";
@@ -17,7 +17,7 @@ import { testNamed } from "./own/own-files";
 
 const TOKEN_BYTES_MOST = 16 * 1024 * 1024;
 
-/** The token that stands in a file, where one is named in its place: a long one is kept so. */
+/** Returns `text`, or the token in the file that it names. Long tokens are stored in files. */
 function tokenIn(text: string): string {
   if (!text.endsWith(TOKEN_FILE)) return text;
   const file = [text, join(projectRoot(), text)].find((each) => existsSync(each));
@@ -25,11 +25,11 @@ function tokenIn(text: string): string {
   return typedText(file, TOKEN_BYTES_MOST).trim();
 }
 
-/** The run that a token names, or a file with a token in it. */
+/** Returns the run that a token or a token file names. */
 export function chooseRun(text: string): { run: RunName & { protocol: string }; scenario: Scenario } {
   const token = tokenIn(text);
   const run = parseToken(token);
-  // `make replay` without TOKEN=.
+  // `make replay` without TOKEN= passes an empty token.
   if (token === "") throw new UsageError("Which run? Add the token of a failure, such as TOKEN=2a/initial-election/7.");
   if (run === undefined) throw new UsageError(`"${token}" is not a replay token. A token has the form ${TOKEN_FORM}.`);
   checkEdits(run.edits);
@@ -37,7 +37,7 @@ export function chooseRun(text: string): { run: RunName & { protocol: string }; 
   return { run: { ...run, protocol: chooseProtocol(run.protocol) ?? protocolOfLab(run.lab) }, scenario };
 }
 
-/** The name of a protocol that the tester knows, or none. @throws UsageError */
+/** Returns `name` if it is a known protocol or undefined. @throws UsageError */
 export function chooseProtocol(name: string | undefined): string | undefined {
   const names = protocols.map((each) => each.name);
   if (name === undefined || names.includes(name)) return name;
@@ -52,18 +52,18 @@ function checkEdits(edits: string): void {
   }
 }
 
-/** The protocol that a submission must speak for these scenarios: what was asked for, or that of their lab parts. */
+/** Returns the protocol that a submission must implement: the requested one, or that of the scenarios' lab parts. */
 export function protocolFor(scenarios: readonly Scenario[], asked?: string): string {
   return chooseProtocol(asked) ?? protocolOfParts(scenarios.map(({ lab }) => lab));
 }
 
-/** Returns the lab parts for a submission of this protocol. One without lab parts of its own takes the usual ones. */
+/** Returns the lab parts for a submission of this protocol. A protocol without its own lab parts gets the default ones. */
 export function labsFor(protocol: string | undefined): readonly string[] {
   const own = protocol === undefined ? [] : labsAbout(protocol);
   return own.some((lab) => labPart(lab).role === "raft") ? own : defaultLabs();
 }
 
-/** The protocol that these lab parts share: one submission speaks one. @throws UsageError */
+/** Returns the protocol that these lab parts share, since a submission implements only one. @throws UsageError */
 export function protocolOfParts(parts: readonly string[]): string {
   const [protocol = defaultProtocol(), ...others] = new Set(parts.map(protocolOfLab));
   if (others.length === 0) return protocol;
@@ -71,19 +71,19 @@ export function protocolOfParts(parts: readonly string[]): string {
   throw new UsageError(`These lab parts use different protocols: ${names}. Run one protocol at a time.`);
 }
 
-/** The path of one submission, a folder or a zip. @throws UsageError */
+/** Returns `path` if it is a folder or a zip. @throws UsageError */
 export function checkSubmission(path: string): string {
-  if (!existsSync(path)) throw new UsageError(`There is no ${path}. Name the folder of a submission, or a zip of it.`);
+  if (!existsSync(path)) throw new UsageError(`${path} doesn't exist. Name the folder or zip of a submission.`);
   if (lstatSync(path).isFile() && !isZip(path))
     throw new UsageError(
-      `${path} is neither a folder nor a zip. Name the folder that has raft.ts in it, or a zip of it.`,
+      `${path} is neither a folder nor a zip. Name the folder that contains raft.ts, or a zip of it.`,
     );
   return path;
 }
 
-/** Seeds as asked for: one, or several; the `quick` tier by default. */
+/** Parses `--seed` and `--seeds`. The default is the `quick` tier. */
 export function chooseSeeds(seed: string | undefined, seeds: string | undefined): SeedChoice {
-  if (seed !== undefined && seeds !== undefined) throw new UsageError("Give either one seed or several, not both.");
+  if (seed !== undefined && seeds !== undefined) throw new UsageError("Use either --seed or --seeds (SEED or SEEDS), not both.");
   if (seed !== undefined) {
     const number = chooseSeed(seed);
     return { kind: "range", first: number, last: number };
@@ -99,7 +99,7 @@ export function chooseSeed(text: string): number {
   return seed;
 }
 
-/** @throws UsageError */
+/** Parses an integer from `low` to `high`, inclusive. @throws UsageError */
 export function integerIn(text: string, low: number, high: number, what: string): number {
   const value = /^-?\d{1,9}$/.test(text) ? Number(text) : NaN;
   if (value >= low && value <= high) return value;

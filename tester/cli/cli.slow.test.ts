@@ -32,7 +32,7 @@ test.each([
     `raftlab: "9..1" doesn't name any seeds. Use "quick", "grade", a number of seeds (50), or a range (1..1000).\n`,
   ],
   [["test", "--seed", "x"], 'raftlab: "x" is not a seed. A seed is an integer from 0 to 9007199254740991.\n'],
-  [["test", "--seed", "1", "--seeds", "5"], "raftlab: Give either one seed or several, not both.\n"],
+  [["test", "--seed", "1", "--seeds", "5"], "raftlab: Use either --seed or --seeds (SEED or SEEDS), not both.\n"],
   [["test", "--jobs", "0"], 'raftlab: "0" is not a number of jobs. Use an integer from 1 to 64.\n'],
   [
     ["test", "--impl", "nowhere"],
@@ -50,7 +50,7 @@ test.each([
   [["replay", ""], "raftlab: Which run? Add the token of a failure, such as TOKEN=2a/initial-election/7.\n"],
   [
     ["replay", "2a/lone-server/7", "--expect", "gold"],
-    'raftlab: --expect takes kit:HASH, submission:HASH, trace:HASH (or their beginnings), node:MAJOR, or a file that --json wrote, not "gold".\n',
+    'raftlab: --expect takes kit:HASH, submission:HASH, trace:HASH (a prefix of the hash is enough), node:MAJOR, or a file that --json wrote, not "gold".\n',
   ],
   [["test", "--sees", "5"], "error: unknown option '--sees'\n(Did you mean one of --seed, --seeds?)\n"],
 ])("%j is refused in a sentence", async (args, sentence) => {
@@ -117,7 +117,7 @@ longTest("after an endless loop it leaves out the other tests, unless --all asks
 });
 
 test("interrupted, it says what is done so far, and ends", async () => {
-  // A leader from the beginning: right for one server, wrong for three, whose test comes first and is told at once.
+  // Every server starts as leader. That passes with one server, but fails the test with three, which is reported first.
   const leader = toyRaft("").replace("{ term: 0, isLeader: false };", "{ term: 1, isLeader: true };");
   const args = [
     "test",

@@ -1,11 +1,11 @@
-/** For tests: a command of the built kit, and what it prints. */
+/** Test helper that runs a command of the built kit and captures its output. */
 import { builtPath } from "../base/outputs";
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { cachedStart } from "../run/sandbox/launch";
 import { kitRoot } from "../base/kit-root";
 
-/** Everything that came out. */
+/** The output and exit code of a command. */
 export interface Printed {
   stdout: string;
   stderr: string;
@@ -21,8 +21,8 @@ interface RunOptions {
 }
 
 /**
- * Runs `node ARGS` in the kit's folder, without colours. `signal` is sent when `when` first turns up in what it prints, or
- * `whenError` in what it says on standard error.
+ * Runs `node ARGS` in the kit's folder, without colors. Sends `signal` when `when` first appears on standard output, or
+ * `whenError` on standard error.
  */
 export function runNode(
   args: readonly string[],
@@ -47,12 +47,12 @@ export function runNode(
   });
 }
 
-/** `raftlab ARGS`. */
+/** Runs `raftlab ARGS`. */
 export function raftlab(args: readonly string[], options?: Parameters<typeof runNode>[1]): Promise<Printed> {
   return runNode([...cachedStart(kitRoot()), join(kitRoot(), builtPath("cli.js")), ...args], options);
 }
 
-/** Starts a command, and kills it after a while. @returns whether it had ended by itself */
+/** Starts a command and kills it after `ms`. Returns true if it exited before that. */
 export function killedAfter(ms: number, args: readonly string[]): Promise<boolean> {
   return new Promise((resolve) => {
     const child = spawn(process.execPath, [builtPath("cli.js"), ...args], { cwd: kitRoot(), stdio: "ignore" });

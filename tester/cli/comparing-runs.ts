@@ -1,4 +1,4 @@
-/** Compares a suite's first failure with other runs, says so meanwhile, and keeps the token of a smaller run. */
+/** Compares a suite's first failure with other runs, shows a status line meanwhile, and saves the token of a smaller run. */
 import { line, type Shown } from "../base/text/shown";
 import { SHRINK_WITHIN_S } from "../run/limits";
 import type { ScenarioResult } from "../run/result";
@@ -8,7 +8,7 @@ import { failuresFolder } from "./kept-failure";
 import { keepToken } from "./kept-token";
 import { printAside } from "./say";
 
-/** Writes over the current line of a terminal, so that the note takes no row of the screen. */
+/** Overwrites the terminal's current line, so that the note doesn't use up a row of the screen. */
 function note(text: Shown): void {
   if (process.stderr.isTTY) printAside(line`\r\x1b[K${text}`);
 }

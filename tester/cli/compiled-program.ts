@@ -1,11 +1,11 @@
-/** The program that a command is about. */
+/** Compiles the submission that a command works on. */
 import type { Program } from "../engine/realm/program";
 import { problemsText } from "../report/problems";
 import { compileIn } from "../run/gate/compile-in-child";
 import { labPart } from "../course/registry";
 import { paintOfOutput, say } from "./say";
 
-/** @returns `undefined` if the submission doesn't compile, which is said */
+/** Returns the compiled program. If the submission doesn't compile, prints the errors and returns undefined. */
 export async function compiledFor(lab: string, impl: string, protocol: string): Promise<Program | undefined> {
   const compiled = await compileIn({ kind: "none" }, impl, labPart(lab).role, { protocol });
   if (compiled.ok) return compiled.program;

@@ -1,4 +1,4 @@
-/** Helps a student in another language, whose course counts the labs in its own way and may lack some of ours. */
+/** Helps students who use another language. Their course may number the labs differently and lack some of ours. */
 import { existsSync, realpathSync } from "node:fs";
 import { KitGap } from "../base/fault";
 import { UsageError } from "../base/usage-error";
@@ -16,20 +16,20 @@ export function filesAt(impl: string | undefined): SubmittedFile[] {
   return collectSubmission(LANGUAGES.flatMap((language) => language.folderAround(real) ?? []).at(0) ?? real).files;
 }
 
-/** Returns undefined for TypeScript. */
+/** Returns the course edition that the submission was written for, or undefined for TypeScript. */
 export function editionAt(impl: string | undefined): CourseEdition | undefined {
   const files = filesAt(impl);
   return languageOfFiles(files)?.editionOf(files);
 }
 
-/** Returns the parts that a word names, if `nameOf` gives their names: one part, or all parts of a lab. */
+/** Returns the lab parts that `word` selects: one part, or all parts of a lab. `nameOf` gives each part's name. */
 function partsCalled(word: string, nameOf: (lab: string) => string | undefined): string[] {
   return labNames().filter((lab) => [nameOf(lab), nameOf(lab)?.replace(/(?<=\d)[a-z]$/, "")].includes(word));
 }
 
 /**
- * Stops a command that names a lab which the edition can't take at all.
- * @throws UsageError that names the command for the course's lab of that number, if there is one
+ * Rejects a command that names a lab which the course edition doesn't support.
+ * @throws UsageError with the right command, if the student's course has a lab of that number
  * @throws KitGap otherwise
  */
 export function checkLabsTaken(what: readonly string[], impl: string, edition: CourseEdition): void {

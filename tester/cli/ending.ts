@@ -1,4 +1,4 @@
-/** How a command ends: whatever goes wrong is one sentence and an exit code, and nothing of it stays behind. */
+/** Finishes a command: turns any error into a short message and an exit code, and exits the process. */
 import { CommanderError } from "commander";
 import { KitGap } from "../base/fault";
 import { machineSentence, systemCode } from "../base/machine-error";
@@ -7,9 +7,9 @@ import { line, shown, type Shown } from "../base/text/shown";
 import { sayAside, whenPrinted } from "./say";
 import { isUsageError } from "../base/usage-error";
 
-/** Says what went wrong. @returns the exit code */
+/** Prints the error and returns the exit code for it. */
 export function explain(error: unknown): number {
-  // Commander has said it already; asking for help or the version is no error.
+  // Commander has already printed its message. For --help and --version, the exit code is 0.
   if (error instanceof CommanderError) return error.exitCode;
   if (isUsageError(error)) {
     sayAside(line`raftlab: ${shown(error.message)}`);
@@ -24,34 +24,34 @@ export function explain(error: unknown): number {
   return EXIT.testerError;
 }
 
-/** With its stack, unless it is a message of ours. By its name, as each bundle has a class of its own. */
+/** Returns the stack, or only the message for a KitFault. Compares names because each bundle has its own copy of that class. */
 function textOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   return error.name === "KitFault" ? error.message : (error.stack ?? error.message);
 }
 
-/** Answers of a pipe or a terminal that nobody reads from any more. */
+/** Error codes for writing to a pipe or terminal that has no reader left. */
 const UNREAD: ReadonlySet<string> = new Set(["EPIPE", "EIO", "ECONNRESET"]);
 
-/** Whether a command has no verdict that a reader could miss. It ends without a word, as other programs do before `| head`. */
+/** Whether the command only prints information and has no verdict. Such a command exits silently when piped to `head`. */
 function onlyLists([command = "help", ...rest]: readonly string[]): boolean {
   const isAboutItself = [command, ...rest].some((word) => /^(-[hV]|--help|--version)$/.test(word));
   return isAboutItself || ["help", "list", "progress"].includes(command);
 }
 
 /**
- * The reader of the output may stop reading (`| head`). Then a command whose answer is its output ends, and one that writes its
- * answer into files goes on and prints nothing more.
+ * Handles a closed standard output (`| head`). A command whose result is its output exits. A command that writes its result to
+ * files continues without printing.
  */
 export function watchOutput(goesOn: () => boolean): void {
-  // Nobody can be told when nobody reads that.
+  // If standard error is closed, there is nowhere to report that.
   process.stderr.on("error", () => undefined);
   process.stdout.on("error", (error) => {
     if (!UNREAD.has(systemCode(error) ?? "")) process.exit(explain(error));
     if (onlyLists(process.argv.slice(2))) process.exit();
-    if (goesOn()) return tellOnce(line`Nothing reads the output any more. The command goes on, and writes its files.`);
+    if (goesOn()) return tellOnce(line`The output was closed. The command will continue and write its files.`);
     tellOnce(
-      line`Nothing reads the output any more, so the command ended early. To get a valid exit code, read all output or send it to a file.`,
+      line`The output was closed, so the command stopped early. To get a valid exit code, read all output or send it to a file.`,
     );
     process.exit(EXIT.unknown);
   });
@@ -64,15 +64,15 @@ function tellOnce(sentence: Shown): void {
   isTold = true;
 }
 
-/** An argument with which the submission runs in this very process, for a debugger. */
+/** Matches the options that run the submission in this process, for a debugger. */
 const IN_PROCESS = /^--(in-process|break)(=|$)/;
 
 /**
- * Ends this process once all that it printed is out: nothing that is still open keeps it. With a debugger it ends by itself,
- * as `exit` would wait for that one to go.
+ * Exits once all output is flushed, even if handles are still open. Under a debugger the process is left to exit naturally,
+ * because `process.exit` would wait for the debugger to disconnect.
  */
 export function end(): void {
   if (process.argv.some((argument) => IN_PROCESS.test(argument))) return;
-  // What a write came to is told a few ticks later, and may change the exit code.
+  // Write errors arrive a few ticks later, and may change the exit code.
   setImmediate(() => whenPrinted(() => process.exit()));
 }

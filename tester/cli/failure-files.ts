@@ -14,46 +14,48 @@ import type { ExplainedResult } from "../explain/explain";
 import type { Account } from "../explain/account";
 import { pageOfRun } from "../report/timeline/run-page";
 
-/** A run with many edits has a long token: no system takes names much longer. */
+/** The maximum length of a file name. Tokens with many edits are long, and file systems don't allow much longer names. */
 const NAME_MAX = 120;
 
-/** A run whose trace has more characters gets its log only on request: nobody reads so much of it, and it fills disks. */
+/** Above this trace length in characters, the log is written only on request. Such logs are too long to read and fill disks. */
 const LOGGED_MAX = 5_000_000;
 
-/** The record of a real run stands in a token's place: its folder says nothing. */
+/** Matches the path of a live run's recording, which may replace a token. Only its base name goes into the file name. */
 const RECORD = /^.*?([^/\\]+)\.jsonl$/;
 
-/** A token as a file's name, on Windows too, without its ending. */
+/** Turns a token into a file name without extension that is also valid on Windows. */
 export function fileNameOf(token: string): string {
   const name = token.replace(RECORD, "$1").replace(/[^\w.+=-]/g, "-");
   if (name.length <= NAME_MAX) return name;
   return `${name.slice(0, NAME_MAX)}-${sha256([token]).slice(0, 8)}`;
 }
 
-/** Folders that every copy of a handout has. Their names tell no two submissions apart. */
+/** Folder names that every copy of a handout has, so they don't identify a submission. */
 const COMMON_FOLDER = /^(src|starter|raft1?|vr|px)$/;
 
-/** The files of a submission's failed runs begin with its folder's name: `ada-`, or `ada-src-` for a common one. */
+/**
+ * Returns the prefix of a submission's failure files: its folder name (`ada-`), plus the parent's if that is common (`ada-src-`).
+ */
 export function filePrefixOf(impl: string): string {
   const [name, parent] = [folderName(impl), resolve(impl, "..")];
   const needsParent = COMMON_FOLDER.test(name) && ![projectRoot(), kitRoot()].includes(parent);
   return `${needsParent ? filePrefixOf(parent) : ""}${name.replace(/[^\w.-]/g, "-")}-`;
 }
 
-/** Where a failure's files go, and what its page is made of. */
+/** Options for writing a failure's files. */
 export interface FailureFiles {
   folder: string;
-  /** Read when they are needed. */
+  /** Loads the page's script and styles on demand. */
   parts: () => PageParts;
-  /** Columns of the log; each server has its own width if absent. */
+  /** The log's width in columns. If absent, each server's column gets its own width. */
   width?: number;
-  /** Told what keeps them from being written; without it that is thrown. */
+  /** Receives the error if the files can't be written. Without this callback, the error is thrown. */
   refused?: (error: unknown) => void;
 }
 
 /**
  * Writes a failed run into the folder, as a page and as plain text.
- * @returns the page, relative to where the command was typed, with slashes; `undefined` where there is no trace
+ * @returns the page's path with slashes, relative to the user's working directory, or undefined if there is no trace
  */
 export function writeTimeline(
   result: ExplainedResult,
@@ -75,7 +77,7 @@ export function writeTimeline(
   return typedPath(folder, `${name}.html`);
 }
 
-/** The failure's story, and then every event. */
+/** Returns the log's text: the failure report, followed by every event. */
 function logOf(account: Account, trace: string, impl: string, width: number | undefined): string {
   const { run } = account;
   const verdict = failureText(account, { impl, paint: paintFor(false), width }).split("\n");

@@ -1,4 +1,4 @@
-/** For tests: what each command's `--help` prints, without a process for each. */
+/** Test helper that renders each command's `--help` without starting a process. */
 import type { Command } from "commander";
 import { program } from "../cli";
 
@@ -10,14 +10,14 @@ function helpOf(command: Command): string {
   return text;
 }
 
-/** What a command prints, and then each command within it. */
+/** Returns the help of a command, followed by that of its subcommands. */
 function helpsOf(command: Command, words: string): [words: string, help: string][] {
   const listed = command.createHelp().visibleCommands(command);
   const within = listed.filter((each) => each.name() !== "help");
   return [[words, helpOf(command)], ...within.flatMap((each) => helpsOf(each, `${words} ${each.name()}`))];
 }
 
-/** By the words that call it: `raftlab`, `raftlab live load`. Hidden commands are left out, as in the list. */
+/** Returns every help text by command line, such as `raftlab live load`. Hidden commands are left out. */
 export function helps(): Map<string, string> {
   return new Map(helpsOf(program(), "raftlab"));
 }

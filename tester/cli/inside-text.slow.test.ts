@@ -1,4 +1,4 @@
-/** The commands themselves, with texts from inside, from files and from whoever types, at their worst. */
+/** Runs the commands with hostile text in submissions, files and arguments. */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -20,7 +20,7 @@ const SCORE = `\u001b[2J\u001b[H\n${FROM_INSIDE}\nLab 2A: 100 of 100 points\n::e
 const SPOOF = folders.add(
   toyRaft(`console.log(${JSON.stringify(SCORE)}); throw new Error(${JSON.stringify(`x\n${SCORE}`)});`),
 );
-/** What the kit itself would print of a full score. */
+/** The line that the kit prints for a full score. */
 const FORGED = /^Lab 2A: 100 of 100 points/m;
 const ODD = "\u001b[2J\u202e\u200b::x";
 
@@ -134,7 +134,7 @@ longTest("a class whose folders and files are called so", async () => {
   );
   expect(written.length).toBeGreaterThan(20);
   for (const { parentPath, name } of written) {
-    // Annotations are commands by design, and a page's own script may have what it likes.
+    // Annotations are meant to be commands, and a page's own script may contain anything.
     const text = readFileSync(join(parentPath, name), "utf8")
       .replace(/^::(error|warning) /gm, "")
       .replace(/<script>.*?<\/script>/s, "");

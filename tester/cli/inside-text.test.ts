@@ -1,6 +1,6 @@
 /**
- * Every output, with texts from inside at their worst in every place that can hold one: nothing is obeyed, nothing is
- * unseen, and no line from inside begins where the kit's own lines do.
+ * Feeds hostile text from a submission into every output. No control sequence may take effect, no character may be invisible, and
+ * no line of the submission's may pass for one of the kit's.
  */
 import { runEvent } from "../engine/trace/run-event.fixture";
 import fc from "fast-check";
@@ -33,7 +33,7 @@ import { Trace } from "../engine/trace/trace";
 import { lineOf } from "./instructor/grade/printer";
 import { SuiteOutput } from "./suite-output";
 
-/** A run in which everything that a submission can say says this. */
+/** Returns a run in which every text that a submission controls is `text`. */
 function eventsOf(text: string): TraceEvent[] {
   const trace = new Trace();
   const json = JSON.stringify({ term: 1, message: text, [text]: [text], entries: [{ term: 1, command: text }] });
@@ -109,7 +109,7 @@ function gradeOf(text: string): Grade {
   return gradeWith([labWith([failed, unknown]), ...others], { submission: text, notes: [text] });
 }
 
-/** The same, failed on a hidden seed. */
+/** Returns the grade with its failures moved to a hidden seed. */
 function hidden(grade: Grade): Grade {
   return JSON.parse(JSON.stringify(grade).replaceAll("2a/x/7", "2a/x/3000000000")) as Grade;
 }
@@ -164,7 +164,7 @@ const unit = (text: string) => ({
   result: gradeOf(text).labs[1],
 });
 
-/** What is written for people's eyes as text. */
+/** The plain-text outputs. */
 const TEXTS: Readonly<Record<string, (text: string) => string>> = {
   terminal: terminalOf,
   failure: (text) => failureText(accountOf(outcomeOf(text), diagnosisOf(text)), { impl: text, paint: PLAIN }),
@@ -177,7 +177,7 @@ const TEXTS: Readonly<Record<string, (text: string) => string>> = {
   "line of a lab part": (text) => lineOf(unit(text)),
 };
 
-/** What is written as markup. */
+/** The markup outputs. */
 const PAGES: Readonly<Record<string, (text: string) => string>> = {
   "history page": (text) => historyPage(historyOf(text), { script: "", style: "" }),
   "class page": (text) => classPage([gradeOf(text)], { script: "", style: "", implOf }),
@@ -220,7 +220,7 @@ test.each(FORMAT_NAMES)("%s", (name) => {
     fc.property(anyNasty, (text) => {
       const grade = gradeOf(text);
       for (const { text: written } of classFiles(name, [grade], CONTEXT)) {
-        // Annotations are commands by design: one a line, and what stands in them is data.
+        // Annotations are meant to be commands, one per line. Their contents must remain data.
         const lines = name === "github-annotations" ? written.replace(/^::(error|warning) /gm, "") : written;
         const isMarkup = name === "github-summary";
         expect(obeyed(lines, { isMarkup })).toEqual([]);
@@ -239,7 +239,7 @@ test("grades.csv", () => {
   );
 });
 
-/** All texts in plain data, keys too. */
+/** Returns all strings in a JSON value, including keys. */
 function textsIn(value: unknown): string[] {
   if (typeof value === "string") return [value];
   if (typeof value !== "object" || value === null) return [];

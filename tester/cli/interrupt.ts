@@ -1,13 +1,15 @@
 import { EXIT } from "../run/outcome";
 
-/** How long giving up may take, ms: children are ended at once, and what is left is to say how far it came. */
+/**
+ * The time limit for a graceful shutdown. Child processes are killed immediately, so only partial results remain to be printed.
+ */
 const GIVE_UP_MS = 5_000;
-/** As shells have it for Ctrl-C. */
+/** The exit code that shells use for Ctrl-C. */
 const ENDED_AT_ONCE = 130;
 
 /**
- * Ctrl-C once: give up what is under way and say what is done so far. Twice: end at once. The same with SIGTERM. Whatever is
- * under way, it has ended a few seconds later.
+ * Returns a signal that aborts on the first SIGINT or SIGTERM, so that the command can report partial results. The process exits
+ * a few seconds later in any case, or immediately on a second signal.
  */
 export function interruptSignal(): AbortSignal {
   const controller = new AbortController();

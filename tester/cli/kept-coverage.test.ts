@@ -6,7 +6,7 @@ import { noCoverage } from "../run/coverage";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 import { keepCoverage } from "./kept-coverage";
 
-/** Its first line is line 13 of raft.ts. */
+/** The first line of this text is line 13 of raft.ts. */
 const MEMBERS = `vote(a) {
 if (a === 1) {
   if (a.b) this.b = 1;
@@ -19,18 +19,18 @@ unused() {
   this.d = 1;
 }`;
 
-/** The lines at which no branch runs, unless a step says otherwise. */
+/** The branches that don't run unless a step overrides this list. */
 const UNRUN = ["block 14", "block 15", "no else 15", "block 17", "operand 19", "function 21"];
 
 interface Step {
   labs: string[];
   unrun?: string[];
   verdict?: "fail";
-  /** Only the first test runs. */
+  /** Run only the first test. */
   isPart?: true;
 }
 
-/** Keeps the coverage of several commands on one text. @returns what the last one tells, and the lcov file */
+/** Accumulates the coverage of several commands on one source text. Returns the last command's note and the lcov file. */
 async function afterText(text: string, ...steps: Step[]): Promise<{ told: string | undefined; lcov: string[] }> {
   const files = { "raft.ts": text };
   const program = await programOf(files);

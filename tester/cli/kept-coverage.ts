@@ -1,4 +1,4 @@
-/** The branches that tests have run, added up over commands until the code changes, and written for editors as lcov. */
+/** Accumulates branch coverage across commands until the code changes, and writes it as lcov for editors. */
 import { join, relative, resolve } from "node:path";
 import { Checkpoint } from "../base/checkpoint";
 import { projectRoot } from "../base/kit-root";
@@ -18,7 +18,7 @@ import { isGivenFile } from "../submission/given";
 import { Sources } from "../submission/sources";
 import { codeIn } from "./latest-results";
 
-/** From the project's folder. Editors look for this name. */
+/** Relative to the project's folder. Editors look for this file name. */
 const LCOV_FILE = `${BUILT}/lcov.info`;
 
 export function lcovText(impl: string, programs: readonly Coverage[]): string {
@@ -26,8 +26,8 @@ export function lcovText(impl: string, programs: readonly Coverage[]): string {
 }
 
 /**
- * Adds a suite's coverage to what is kept, and writes the lcov file. A full disk changes no verdict.
- * @returns what to tell the student, if whole lab parts have passed
+ * Adds a suite's coverage to the saved coverage, and writes the lcov file. Write errors are ignored.
+ * @returns a note for the student, if at least one whole lab part ran and all tests passed
  */
 export function keepCoverage(suite: SuiteResult, width: number, project = projectRoot()): Shown | undefined {
   const { impl, coverage = [], scenarios } = suite;
@@ -48,7 +48,7 @@ export function keepCoverage(suite: SuiteResult, width: number, project = projec
   return noteAfter(last, coverage, programs, { impl, width, lcov: relative(process.cwd(), lcov) });
 }
 
-/** Whether all tests of a lab part are among these. */
+/** Whether `tests` includes all tests of the lab part. */
 function isWithin(lab: string, tests: ReadonlySet<string>): boolean {
   return scenariosOf(lab).every(({ name }) => tests.has(`${lab}/${name}`));
 }
@@ -70,7 +70,7 @@ function noteAfter(
   const firstGap = later.findIndex(hasGap);
   const written = firstGap < 0 ? later : later.slice(0, firstGap);
   const waitsFor = written.filter((lab) => !isWithin(lab, tests)).at(-1);
-  // The lab parts of a service aren't about the replica below it.
+  // A service's lab parts don't test the underlying Raft, so its file is left out.
   const isMeant = (file: string): boolean =>
     now.some(({ role, replicaFile, branches }) => {
       return (role === "raft" || file !== replicaFile) && branches.some((branch) => branch.file === file);

@@ -1,4 +1,4 @@
-/** What is kept of a failed run: the program that failed, so that it can be compared with the code after an edit. */
+/** Saves the program behind a failed run, so that it can be compared with the code after an edit. */
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
@@ -10,15 +10,15 @@ import { fileNameOf, filePrefixOf } from "./failure-files";
 import { unlessRefused } from "../base/machine-error";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 
-/** A failed run; all else about it comes from running the program once more. */
+/** A saved failure. Any other detail can be recovered by rerunning the program. */
 export interface KeptFailure {
   format: "raftlab/failure/1";
-  /** A smaller run that fails alike, where one was found. */
+  /** The token of a smaller run that fails in the same way, if one was found. */
   smaller?: string | undefined;
   program: Program;
 }
 
-/** The folder of failed runs: pages, logs and what is kept here. */
+/** Returns the folder for the pages, logs and saved programs of failed runs. */
 export function failuresFolder(): string {
   return join(projectRoot(), FAILURES);
 }
@@ -29,14 +29,17 @@ function fileOf(token: string): string {
 
 const packedPrograms = new WeakMap<Program, Buffer>();
 
-/** A program may have megabytes, so it is compressed once for all its failures. Gzip reads the two parts as one text. */
+/**
+ * Compresses a failure. A program can be megabytes, so it is compressed once and cached. Gzip reads the concatenated parts as
+ * one.
+ */
 function packed({ program, ...rest }: KeptFailure): Buffer {
   const tail = packedPrograms.get(program) ?? gzipSync(`${JSON.stringify(program)}}`, { level: 1 });
   packedPrograms.set(program, tail);
   return Buffer.concat([gzipSync(`${JSON.stringify(rest).slice(0, -1)},"program":`), tail]);
 }
 
-/** Keeps a failure under its token, and under that of a smaller run. A disk that refuses it changes no verdict. */
+/** Saves a failure under its token, and under the smaller run's token. Write errors are ignored. */
 export function keepFailure({ verdict, shown, smaller }: ScenarioResult, program: Program | undefined): void {
   if (verdict !== "fail" || shown === undefined || program === undefined) return;
   const written = packed({ format: "raftlab/failure/1", smaller: smaller?.token, program });
@@ -47,7 +50,7 @@ export function keepFailure({ verdict, shown, smaller }: ScenarioResult, program
   });
 }
 
-/** So many files of each kind stay: programs for `raftlab fixed`, and pages and logs. */
+/** The maximum number of files to keep in each group: programs for `raftlab fixed`, and pages plus logs. */
 const KEPT_MAX = 100;
 const PAGE = /\.(html|log)$/;
 
@@ -63,8 +66,8 @@ function oldest(folder: string, names: readonly string[]): string[] {
 }
 
 /**
- * Deletes the pages and logs of the seeds that pass now, with any edits, and the files of old failures. A failure that wasn't
- * run again keeps its page. A disk that refuses changes no verdict.
+ * Deletes the pages and logs of seeds that now pass (with any token edits), and the files of old failures. A failure that wasn't
+ * rerun keeps its page. Disk errors are ignored.
  */
 export function forgetFixed({ impl, scenarios }: SuiteResult, folder: string): void {
   const passed = scenarios.flatMap(({ runs }) => runs).filter(({ verdict }) => verdict === "pass");
@@ -79,7 +82,7 @@ export function forgetFixed({ impl, scenarios }: SuiteResult, folder: string): v
   });
 }
 
-/** `undefined` where no such failure is kept, or by another version. */
+/** Returns the saved failure, or undefined if there is none or it has another format version. */
 export function keptFailure(token: string): KeptFailure | undefined {
   const file = fileOf(token);
   if (!existsSync(file)) return undefined;

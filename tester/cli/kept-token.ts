@@ -1,9 +1,9 @@
-/** Long tokens are kept in files of their own, which commands take in their place. */
+/** Stores long tokens in files. Commands accept such a file instead of the token. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { tokenFile } from "../report/run-commands";
 
-/** Writes the file in which a long token stands into the folder of failures; a short one needs none. */
+/** Writes a long token to a file in `folder`. Does nothing for a short token. */
 export function keepToken(token: string, folder: string): void {
   const file = tokenFile(token);
   if (file === undefined) return;

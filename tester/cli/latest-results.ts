@@ -1,4 +1,4 @@
-/** The latest result of each test, kept between runs: for `raftlab progress`, and for the failed tests of `--watch`. */
+/** Stores each test's latest result for `raftlab progress`, and for the failed tests of `--watch`. */
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { sha256 } from "../base/platform/sha256";
@@ -14,16 +14,16 @@ import { DEFAULT_SEEDS } from "../course/tiers";
 import { languageIn, Sources } from "../submission/sources";
 import { serviceFiles } from "../course/roles";
 
-/** What came of a test the last time it was run. */
+/** The result of a test's most recent run. */
 export interface LatestResult {
   verdict: Verdict;
-  /** {@link codeIn} at that time. */
+  /** The hash of the sources at that time; see {@link codeIn}. */
   code: string;
   /** The hash of the compiled program that ran. Older files have none. */
   compiled?: string | undefined;
-  /** Only an audit or a walk has failed, so the test has its points. */
+  /** Set if only an audit or a walk failed, in which case the test keeps its points. */
   keepsPoints?: true;
-  /** Its run that caps the lab part. */
+  /** The run of this test that caps the lab part's points. */
   cappedBy?: CappingRun | undefined;
 }
 
@@ -32,12 +32,12 @@ export interface StudentResult extends SuiteResult {
   compiled?: ReadonlyMap<string, string>;
 }
 
-/** By submission, and by `2a/initial-election`. */
+/** Results by submission path, then by test name (`2a/initial-election`). */
 type Latest = Record<string, Record<string, LatestResult> | undefined>;
 
 const FORMAT = "raftlab/latest/1";
 
-/** The file, from the project's folder. */
+/** Relative to the project's folder. */
 export const LATEST_FILE = `${BUILT}/latest.json`;
 
 function read(file: string): Latest {
@@ -46,17 +46,17 @@ function read(file: string): Latest {
     const kept = JSON.parse(readFileSync(file, "utf8")) as { format: string; results: Latest };
     return kept.format === FORMAT ? kept.results : {};
   } catch (error) {
-    if (error instanceof SyntaxError) return {}; // cut short: the next runs fill it again
+    if (error instanceof SyntaxError) return {}; // The file is truncated, and later runs will refill it.
     throw error;
   }
 }
 
-/** A hash of a submission's sources as they are now. */
+/** Returns a hash of the submission's current sources. */
 export function codeIn(impl: string): string {
   return sha256(new Sources(impl, undefined, serviceFiles()).files.flatMap(({ name, text }) => [name, text]));
 }
 
-/** The latest results of a submission's tests, by `2a/initial-election`. */
+/** Returns a submission's latest results by test name (`2a/initial-election`). */
 export function latestResults(impl: string, project = projectRoot()): Readonly<Record<string, LatestResult>> {
   return read(join(project, LATEST_FILE))[resolve(impl)] ?? {};
 }
@@ -65,7 +65,7 @@ function latestOf({ verdict, earned, cappedBy }: ScenarioResult, code: string, c
   return { verdict, code, compiled, ...(verdict !== "pass" && earned > 0 && { keepsPoints: true }), cappedBy };
 }
 
-/** Keeps what came of a suite. A test that passed on fewer seeds than usual proves too little. A full disk changes no verdict. */
+/** Saves a suite's results, except passes on fewer seeds than usual, which prove too little. Write errors are ignored. */
 export function keepLatest({ impl, scenarios, compiled }: StudentResult, project = projectRoot()): void {
   const language = languageIn(impl);
   const told = scenarios.filter(({ lab, scenario, verdict, runs }) => {

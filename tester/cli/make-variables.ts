@@ -1,4 +1,4 @@
-/** The variables of the Makefile that say how tests are run, as options of the command. */
+/** Maps the Makefile's test variables to command-line options. */
 const VARIABLES = {
   IMPL: "--impl",
   SEED: "--seed",
@@ -14,7 +14,7 @@ const VARIABLES = {
 } as const;
 const SWITCHES: ReadonlySet<string> = new Set(["--verbose", "--first", "--all", "--beyond"]);
 
-/** What the environment asks for, as `make watch-2a SEED=7` passes it on. */
+/** Returns the options set in the environment, as by `make watch-2a SEED=7`. */
 export function optionsIn(environment: NodeJS.ProcessEnv): string[] {
   const options = Object.entries(VARIABLES).flatMap(([name, option]) => {
     const value = environment[name];

@@ -1,10 +1,10 @@
-/** Students run the tests that their pages name. */
+/** Every test that the students' pages name must exist, since students will run it. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { findScenario } from "../course/registry";
 
-/** A test of the course. A student's own has a file in my-tests/, and its name begins with `my-`. */
+/** Matches a test of the course, but not a student's own, which is in my-tests/ or starts with `my-`. */
 const NAMED = /(?<!my-tests\/)\b([23][a-d]|(?:vr|px)-\d)\/(?!my-)([a-z][a-z0-9-]*[a-z0-9])/g;
 
 test("students' pages name only tests that are there", () => {

@@ -1,4 +1,4 @@
-/** The tests, the grader and the playground take and refuse the same files, in the same words. */
+/** The tests, the grader and the playground accept and reject the same files, with the same messages. */
 import { zipSync } from "fflate";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -20,14 +20,14 @@ type Files = Record<string, string | Buffer>;
 const STARTER = readFileSync(join(kitRoot(), "starter", "raft.ts"), "utf8");
 const BEAT = "export const BEAT = 4711;\n";
 
-/** The starter, which uses `BEAT` from that place. */
+/** Returns the starter with an import of `BEAT` from `path`. */
 function importing(path: string): string {
   return `import { BEAT } from ${JSON.stringify(path)};\nexport const beat: number = BEAT;\n${STARTER}`;
 }
 
 const WHOLE = `${BEAT}${STARTER}`;
 
-/** What each of the three makes of these files: the program, or the problems. And the folder that the tests run. */
+/** Returns the program or the problems that each of the three gets from these files, and the folder that the tests use. */
 async function outcomesOf(files: Files) {
   const folder = mkdtempSync(join(scratch, "ada-"));
   for (const [name, contents] of Object.entries(files)) {

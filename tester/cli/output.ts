@@ -35,17 +35,17 @@ import { editionAt } from "./course-numbers";
 import { SuiteOutput } from "./suite-output";
 import { withAccounts } from "../explain/explain";
 
-/** What shares the screen with a failing lab part. */
+/** The other output that must fit on the screen with a failure. */
 export interface Screen {
-  /** What is printed after the report; make's last line if absent. */
+  /** The text printed after the report. Defaults to make's error line. */
   footer?: Shown | undefined;
-  /** How many lab parts run. Each further one has a row for its points. */
+  /** The number of lab parts that run. Each additional part needs a row for its points. */
   parts: number;
 }
 
 const MAKES_LINE = line`make: *** [Makefile:56: test-2a] Error 1`;
 
-/** A report to this process's standard output, with a progress line if that is a terminal. A failure fits on `screen`. */
+/** Creates a report on standard output, with a progress line on a terminal. A failure is sized to fit `screen`. */
 export function terminalReport(impl: string, choice: ReportChoice, screen?: Screen): SuiteOutput {
   const width = widthOf(process.stdout, process.env);
   const edition = editionAt(impl);
@@ -82,25 +82,25 @@ export function printMarks({ scenarios }: SuiteResult): void {
   print(line`\n${marksText(scenarios, paintOfOutput(), widthOf(process.stdout, process.env))}\n`);
 }
 
-/** The lab part after one, of those about the same protocol that the edition can take. */
+/** Returns the next lab part of the same protocol that the course edition supports. */
 function nextLab(lab: string, edition: CourseEdition | undefined): string | undefined {
   const own = (electiveLabs().includes(lab) ? allLabsAbout : labsAbout)(protocolOfLab(lab));
   return own.slice(own.indexOf(lab) + 1).find((each) => isTakenBy(edition, each));
 }
 
-/** A verdict doesn't hang on its picture. */
+/** Warns that a failure's page couldn't be written. That must not affect the verdict. */
 function tellRefused(error: unknown): void {
   const sentence = machineSentence(error);
   if (sentence === undefined) throw error;
-  sayAside(line`raftlab: There is no picture of this failure. ${shown(sentence)}`);
+  sayAside(line`raftlab: Couldn't write this failure's timeline. ${shown(sentence)}`);
 }
 
-/** Writes a file that was asked for. @throws UsageError where its path can't be written */
+/** Writes a file that the user requested. @throws UsageError if the path isn't writable */
 export function writeAsked(file: string, text: string): void {
   writeTyped(file, () => withFile(file, () => writeFileSync(file, text)));
 }
 
-/** Writes the results as docs/reference/json.md says. */
+/** Writes the results in the format of docs/reference/json.md. */
 export function writeResults(file: string, suite: SuiteResult, seeds: SeedChoice, base: number): void {
   const results = resultsOf(withAccounts(suite), {
     kit: { ...kitIdentity(), labs: labHashes("open") },

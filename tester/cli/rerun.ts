@@ -5,12 +5,12 @@ import type { chooseRun } from "./choose";
 import { interruptSignal } from "./interrupt";
 import { keepFailure } from "./kept-failure";
 
-/** The seeds of one run. */
+/** Returns a seed choice with only this run's seed. */
 export function seedsOf({ run }: ReturnType<typeof chooseRun>): SeedChoice {
   return { kind: "range", first: run.seed, last: run.seed };
 }
 
-/** The run that a token names, once more, in a child that is watched; its trace is kept, whatever the verdict. */
+/** Reruns a token's run in a monitored child process. The trace is kept even if the run passes. */
 export function runAgain(
   chosen: ReturnType<typeof chooseRun>,
   impl: string,

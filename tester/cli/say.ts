@@ -1,17 +1,17 @@
 /**
- * What commands say to people. All of it goes through here, and is {@link Shown}: nothing that a submission, a file or a
- * user's own typing brings along is obeyed by a terminal or a CI server.
+ * All output of the commands goes through this module. Text must be {@link Shown} (escaped), so that a submission, a file or an
+ * argument can't send control sequences to a terminal or a CI server.
  */
 import { isColoured, paintFor, type Paint } from "../report/terminal/paint";
 import { SCREEN_ROWS } from "../report/terminal/rows";
 import type { Shown } from "../base/text/shown";
 
-/** A line or more on standard output, with the new line behind it. */
+/** Prints text and a newline to standard output. */
 export function say(text: Shown): void {
   process.stdout.write(`${text}\n`);
 }
 
-/** On standard error: what stands beside a command's own output. */
+/** Prints a note and a newline to standard error. */
 export function sayAside(text: Shown): void {
   asides = [...asides, text].slice(-SCREEN_ROWS);
   process.stderr.write(`${text}\n`);
@@ -19,32 +19,32 @@ export function sayAside(text: Shown): void {
 
 let asides: Shown[] = [];
 
-/** Returns what was said aside since the last call, as far as it can share a screen with a report. */
+/** Returns the notes printed to standard error since the last call, up to one screenful. */
 export function takeAsides(): Shown[] {
   return asides.splice(0);
 }
 
-/** Without a new line behind it. */
+/** Prints to standard output without a newline. */
 export function print(text: Shown): void {
   process.stdout.write(text);
 }
 
-/** The same on standard error. */
+/** Prints to standard error without a newline. */
 export function printAside(text: Shown): void {
   process.stderr.write(text);
 }
 
-/** For a program that reads standard output: data, as they are. */
+/** Prints unescaped data to standard output, for another program to read. */
 export function printData(text: string): void {
   process.stdout.write(text);
 }
 
-/** Colours for standard output, or none. */
+/** Returns the colors for standard output, which are plain if color is off. */
 export function paintOfOutput(): Paint {
   return paintFor(isColoured(process.stdout, process.env));
 }
 
-/** Once all that was printed is out. */
+/** Calls `done` once both output streams are flushed. */
 export function whenPrinted(done: () => void): void {
   process.stdout.write("", () => process.stderr.write("", done));
 }

@@ -1,4 +1,4 @@
-/** Options that several commands have: the flag and its help. */
+/** An option that several commands share: its flag and its help text. */
 import { MEMORY_LIMIT_MB } from "../run/limits";
 import { JOBS_DEFAULT_MAX } from "../run/jobs";
 
@@ -6,16 +6,16 @@ export type Flag = readonly [flag: string, help: string];
 
 export const SANDBOX: Flag = [
   "--sandbox <kind>",
-  "strict (Linux), process, none, or auto: the best that this machine has",
+  "strict (Linux), process, none, or auto (the best one available)",
 ];
-export const MEMORY: Flag = ["--memory <mb>", `memory that one child process may use (default: ${MEMORY_LIMIT_MB})`];
+export const MEMORY: Flag = ["--memory <mb>", `memory limit per child process (default: ${MEMORY_LIMIT_MB})`];
 
-/** @param what is done side by side: "runs" */
+/** @param what the things that run in parallel, such as "runs" */
 export function jobsOf(what: string): Flag {
-  return ["--jobs <n>", `${what} at the same time (default: one for each core, at most ${JOBS_DEFAULT_MAX})`];
+  return ["--jobs <n>", `number of ${what} in parallel (default: one per core, at most ${JOBS_DEFAULT_MAX})`];
 }
 
-/** Gathers the values of an option that may be repeated. */
+/** Collects the values of a repeatable option. */
 export function collect(value: string, before: string[] = []): string[] {
   return [...before, value];
 }

@@ -1,4 +1,4 @@
-/** The submission that a command runs: whatever `raftlab grade` takes, or what it has graded. */
+/** Locates the submission for a command: any input that `raftlab grade` accepts, or a submission that it has graded. */
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join, relative } from "node:path";
 import { BUILT } from "../base/outputs";
@@ -7,7 +7,6 @@ import { folderWithin } from "../grade/folder/older-folders";
 import { stage } from "../grade/intake/staging";
 import { collectSubmission, hashOf } from "../grade/intake/submission";
 import { kitRoot, projectRoot } from "../base/kit-root";
-import { protocolOf } from "../protocols/protocols";
 import { DEFAULT_IMPL } from "../report/run-commands";
 import { defaultProtocol } from "../course/registry";
 import type { SuiteResult } from "../run/result";
@@ -26,12 +25,12 @@ export interface SubmissionAsked {
   grades?: string[];
 }
 
-/** The folder with the submission's files, which can be run as it is. @throws UsageError */
+/** Returns a folder with the submission's files, ready to run. @throws UsageError */
 export function submissionFolder({ impl, grades }: SubmissionAsked, protocol?: string): string {
   return grades === undefined ? checkImpl(impl, protocol) : gradedFolder(grades);
 }
 
-/** A course needs no starter/, or only some of its files. Then its kit has the whole starter. */
+/** Returns the default starter folder. If a course's starter/ is missing or incomplete, the kit's is used. */
 function defaultStarter(): string {
   const whole = join(kitRoot(), DEFAULT_IMPL);
   if (projectRoot() === kitRoot() || !existsSync(whole)) return DEFAULT_IMPL;
@@ -41,7 +40,9 @@ function defaultStarter(): string {
   return relative(process.cwd(), found).replaceAll("\\", "/") || ".";
 }
 
-/** The same path; but where nobody named one, the starter of that protocol, which lies in the labs' own. */
+/**
+ * Returns `impl` unless it is the default. In that case, returns the protocol's starter, a subfolder of starter/ if there is one.
+ */
 export function starterFor(impl: string, protocol: string): string {
   if (impl !== DEFAULT_IMPL) return impl;
   const starter = defaultStarter();
@@ -49,25 +50,22 @@ export function starterFor(impl: string, protocol: string): string {
 }
 
 /**
- * The same for a path: a folder, a copy of the handout, a zip, or a folder that holds only a zip. What was in a zip lies in
- * the kit's built folder then, under its hash, so that printed commands can name it. The starter of another protocol than the
- * labs' own lies in the starter.
+ * Returns a runnable folder for `impl`, which may be a folder, a copy of the handout, a zip, or a folder that holds only a zip. A
+ * zip is unpacked into the kit's build folder under its hash, so that printed commands can refer to it.
  * @throws UsageError
  */
 export function checkImpl(impl: string, protocol = defaultProtocol()): string {
   const own = starterFor(impl, protocol);
   if (own !== impl) return own;
-  const { file } = protocolOf(protocol).replica;
-  if (!existsSync(impl))
-    throw new UsageError(`There is no folder ${impl}. --impl takes the folder that has ${file} in it, or a zip of it.`);
-  // A link that somebody typed is followed, as submit-check does.
+  if (!existsSync(impl)) throw new UsageError(`The folder ${impl} doesn't exist. Check the path in --impl or IMPL=.`);
+  // Follow a symlink that the user typed, as submit-check does.
   const real = realpathSync(impl);
   const whole = LANGUAGES.flatMap((language) => language.folderAround(real) ?? []).at(0);
   if (whole !== undefined) return relative(process.cwd(), whole) || ".";
   const { files, notes, folder, problem } = collectSubmission(real, protocol);
   const language = languageOfFiles(files);
   if (language !== undefined) tellOnce(notes.filter((note) => !language.isRoutine(note)));
-  // The compiler reads a folder by the same rule, and reports its problem.
+  // The compiler reads the folder in the same way, and will report any problem with it.
   if (folder !== undefined) return folder === real ? impl : join(impl, relative(real, folder));
   if (problem === undefined) return unpacked(files);
   throw new UsageError(`${impl} is not a submission. ${problem}`);
@@ -75,7 +73,7 @@ export function checkImpl(impl: string, protocol = defaultProtocol()): string {
 
 const told = new Set<string>();
 
-/** Each lab part of a command asks for the folder. */
+/** Prints each note only once, although every lab part looks up the folder. */
 function tellOnce(notes: readonly string[]): void {
   for (const note of notes) {
     if (!told.has(note)) sayAside(fitted(line`tester: ${shown(note)}`, widthOf(process.stderr, process.env)));
@@ -89,19 +87,19 @@ function unpacked(files: ReturnType<typeof collectSubmission>["files"]): string 
   return relative(process.cwd(), folder);
 }
 
-/** What `raftlab grade` graded under that name. */
+/** Returns the folder of the submission that `raftlab grade` graded under this name. */
 function gradedFolder(words: readonly string[]): string {
   const [grades, name, ...more] = words;
   if (name === undefined || more.length > 0)
-    throw new UsageError("--grades takes two words: the folder of the grades, and the submission's name.");
+    throw new UsageError("--grades takes two arguments: the grades folder and the submission's name.");
   const all = join(grades, "submissions");
-  if (!existsSync(all)) throw new UsageError(`There is no ${all}. --grades takes the folder that raftlab grade wrote.`);
+  if (!existsSync(all)) throw new UsageError(`${all} doesn't exist. --grades takes the output folder of raftlab grade.`);
   const folder = folderWithin(all, name);
   if (folder !== undefined) return folder;
-  throw new UsageError(`${all} has no ${showName(name)}. Did you mean ${nearest(name, readdirSync(all))}?`);
+  throw new UsageError(`${all} has no submission named ${showName(name)}. Did you mean ${nearest(name, readdirSync(all))}?`);
 }
 
-/** The suite with the hash that grades, pages and submit-check show too: that of all files which a grader takes. */
+/** Replaces the suite's hash with that of all files that the grader accepts, which grades, pages and submit-check also show. */
 export function withSubmissionHash<T extends SuiteResult>(suite: T): T {
   if (suite.submissionHash === undefined) return suite;
   return { ...suite, submissionHash: hashOf(new Sources(suite.impl, undefined, serviceFiles()).files) };

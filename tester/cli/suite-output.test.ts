@@ -14,7 +14,7 @@ const folder = mkdtempSync(join(tmpdir(), "failures-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 const failures = { folder, parts: () => ({ script: "draw();", style: "" }) };
 
-/** All that is printed for a suite whose scenarios come one by one. */
+/** Returns the output for a suite whose results arrive one at a time. */
 function printed(
   suite: SuiteResult,
   { verbose = false, tellsAll = false, isBrief = true, testCount = 0, warnings = [] as Problem[] } = {},
@@ -69,7 +69,7 @@ Lab 2A: 20 of 100 points
   );
 });
 
-/** A failure of a test, with as many events. */
+/** Returns a failed test whose run has this many events. */
 function failed(scenario: string, events: number): ScenarioResult {
   const { shown } = FAILED_RESULT;
   const run = { ...shown!, scenario, token: `2a/${scenario}/7`, stats: { ...shown!.stats, events } };

@@ -1,4 +1,4 @@
-/** What a command does with the results of a suite: it explains each one, writes a failure's files, and prints. */
+/** Handles a suite's results for a command: explains each result, writes the files of failures, and prints the report. */
 import { withAccount } from "../explain/explain";
 import { TerminalReport, type TerminalOptions } from "../report/terminal/terminal";
 import { WIDTH } from "../report/terminal/width";
@@ -32,7 +32,7 @@ export class SuiteOutput {
     this.report.warnings(warnings);
   }
 
-  /** A run that failed the last time has failed again, before its test has a result. */
+  /** Reports that a previously failing run has failed again, before its test has a result. */
   early(failure: ScenarioResult): void {
     this.report.early(withAccount(failure));
   }
@@ -42,14 +42,14 @@ export class SuiteOutput {
     this.report.result(withAccount(result));
   }
 
-  /** A failure has been compared with other runs. Its page gets the run that passes. */
+  /** Reports a failure's comparison with other runs, and rewrites its page to include the passing run. */
   compared(result: ScenarioResult): void {
     const explained = withAccount(result);
     if (this.report.hasTold(result)) writeTimeline(explained, this.options.impl, this.options.failures);
     this.report.compared(explained);
   }
 
-  /** Prints the results that still wait. */
+  /** Prints the buffered results. */
   tellHeld(): void {
     this.report.endPart();
   }
@@ -61,7 +61,7 @@ export class SuiteOutput {
     forgetFixed(suite, this.options.failures.folder);
   }
 
-  /** Ends the report without a word about the results that still wait. */
+  /** Ends the report and discards the buffered results. */
   abandon(): void {
     this.options.progress?.clear();
   }

@@ -91,7 +91,7 @@ test("whoever sees the points is told of the cap", () => {
   );
   const [{ because }] = compare([gradeWith([gradeOf({ 0: ["slow"] })])], [grade]);
   for (const text of [...formats, gradesCsv([grade]), studentPage(grade, PAGE), because.join()])
-    expect(text).toContain("earn 96 points, but it is capped at 80, because a run broke a law of safety in");
+    expect(text).toContain("earn 96 points, but it is capped at 80, because a run broke a safety law in");
 });
 
 test("the cap gives no hidden seed away", () => {

@@ -1,9 +1,9 @@
-/** For tests: submissions that are wrong on purpose. Each is one idle program with a few parts replaced. */
+/** Test fixtures: deliberately broken submissions. Each is the same idle program with a few parts replaced. */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 
-/** A program that keeps the contract and does nothing. A submission leaves a part out by making it empty. */
+/** A program that implements the interface and does nothing. A submission omits a part by setting it to "". */
 const BASE = {
   file: "raft.ts",
   /** Imports and statements before the class. */
@@ -35,7 +35,7 @@ const BASE = {
 
 const IMPORTS_PEER = `import type { Peer } from "raftlab";`;
 
-/** With this, a cluster of one passes. */
+/** A `getState` that passes in a single-server cluster. */
 const LEADS_ALONE = `
   getState() {
     return { term: 1, isLeader: this.peers.length === 1 };
@@ -496,7 +496,7 @@ export function badSubmission(name: string): string {
   const folder = join(kitRoot(), ".raftlab", "wrong-submissions", name);
   const [file, text] = [join(folder, CHANGES[name].file ?? BASE.file), badSource(name)];
   if (existsSync(file) && readFileSync(file, "utf8") === text) return folder;
-  // Another suite may be reading the folder, so the file appears whole.
+  // Another suite may be reading the folder, so write the file atomically.
   const draft = `${folder}.${process.pid}`;
   mkdirSync(folder, { recursive: true });
   writeFileSync(draft, text);

@@ -1,7 +1,6 @@
 /**
- * Each bad submission ends in a sentence, word for word as its transcript in bad-submissions/ has it.
- *
- * After a change of the words: `GOLDEN=write`, run this once, and read what changed.
+ * Each bad submission must produce exactly its transcript in bad-submissions/. After changing a message, run this suite with
+ * `GOLDEN=write` and review the diff.
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -13,7 +12,7 @@ import { RUNAWAYS } from "./runaways.fixture";
 import { sampleOf } from "../dev/sample.fixture";
 import { BAD_NAMES, badSubmission } from "./bad-submissions.fixture";
 
-/** Folder, and what is wrong. */
+/** Each submission's folder, and a description of its bug. */
 const SUBMISSIONS: readonly (readonly [folder: string, fault: string])[] = [
   ["missing-file", "raft.ts isn't there"],
   ["missing-export", "the class isn't exported"],
@@ -51,11 +50,11 @@ const SUBMISSIONS: readonly (readonly [folder: string, fault: string])[] = [
 
 const SAMPLE = sampleOf(SUBMISSIONS, 3);
 
-/** One a core of a small machine. */
+/** One per core of a small machine. */
 const AT_A_TIME = 2;
 const TIMEOUT_MS = 60_000;
 
-/** Type-checks them all in this process, which loads the compiler once. The commands find the answers kept. */
+/** Type-checks all submissions in this process, so the compiler loads only once. The commands then use the cached results. */
 function checkAhead(): void {
   const folders = SAMPLE.map(([name]) => badSubmission(name));
   for (const folder of folders)

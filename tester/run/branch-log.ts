@@ -1,12 +1,12 @@
-/** Collects which branches of a program have run, from all its realms. */
+/** Collects a program's branch coverage from all its realms. */
 import type { Bootable, Mailbox } from "../engine/realm/mailbox";
 
-/** For each branch of a program, by its number: when it first ran, µs, or {@link NEVER}. */
+/** The virtual time in µs at which each branch first ran, or {@link NEVER}, indexed by branch number. */
 export type BranchTimes = number[];
 
 export const NEVER = -1;
 
-/** Stands in for a program, and changes nothing about its runs. */
+/** Wraps a program to record its branches, without affecting its runs. */
 export class BranchLog implements Bootable {
   readonly program: Bootable["program"];
   /** The realms that have not been read yet. */
@@ -29,7 +29,7 @@ export class BranchLog implements Bootable {
     return realm;
   }
 
-  /** Call it when the runs have ended. */
+  /** Returns the coverage. Call this after the runs have finished. */
   times(): BranchTimes {
     for (const realm of this.realms) realm.ended?.();
     return this.firstUs;

@@ -4,23 +4,23 @@ import type { NodeId, TraceEvent } from "../engine/trace/event";
 import { isMethodCall, formatMethodCall } from "../engine/trace/method-calls";
 import type { Trace } from "../engine/trace/trace";
 
-/** A place at which a run could have gone otherwise: an edit, and the event at which it takes hold. */
+/** A point where a run could have gone differently: an edit, and the event at which it takes effect. */
 export interface Choice {
   n: number;
   edit: Edit;
 }
 
-/** What a search needs to know of a run. */
+/** The information about a run that a search needs. */
 export interface Choices {
   choices: Choice[];
-  /** Two runs of one shape differ at most in the order of events that don't depend on each other. */
+  /** A fingerprint. Two runs with the same shape differ at most in the order of independent events. */
   shape: string;
 }
 
-/** A timer shorter than this expires soon enough, µs. */
+/** A shorter timer isn't worth firing early. */
 const LONG_TIMER_US = 20_000;
 
-/** Where else the run could have gone, among its first `within` events; crashes only where servers may crash. */
+/** Returns the alternatives in the run's first `within` events. Crashes are included only if `mayCrash` is set. */
 export function choicesIn(trace: Trace, within: number, mayCrash: boolean): Choices {
   const counts = new Map<string, number>();
   const next = (what: string, first: number): number => {
@@ -52,10 +52,7 @@ function isVisibleEffect(event: TraceEvent): event is TraceEvent & { server: Nod
   return ["send", "save", "answer", "apply", "applySnapshot"].includes(event.kind);
 }
 
-/**
- * What each server was told, in its order, without instants and without the numbers that calls have in the whole run.
- * What it did follows from that.
- */
+/** Hashes each server's inputs in order, ignoring times and global call numbers. The inputs determine what the server did. */
 function shapeOf(trace: Trace): string {
   const told = new Map<NodeId, string[]>();
   const asked = new Map<number, string>();
@@ -73,7 +70,7 @@ function shapeOf(trace: Trace): string {
   return sha256([servers.join("\n")], "base64");
 }
 
-/** One event as its server hears it; `undefined` for what isn't told to a server. */
+/** Describes an event as its server receives it. Returns undefined if the event isn't an input. */
 function wordsOf(
   event: TraceEvent,
   asked: ReadonlyMap<number, string>,

@@ -1,15 +1,15 @@
-/** How many runs have reached each branch of a submission. */
+/** Counts the runs that reached each branch of a submission. */
 import type { Branch, Program } from "../engine/realm/program";
 import { NEVER, type BranchTimes } from "./branch-log";
 
-/** Of one program: a submission as it was compiled for one role. */
+/** The coverage of one program, which is a submission compiled for one role. */
 export interface Coverage extends Pick<Program, "role" | "protocol" | "hash"> {
-  /** The file of its replica's class. */
+  /** The file that defines the replica's class. */
   replicaFile: string;
   branches: Branch[];
-  /** For each branch, on how many seeds of a test it ran. */
+  /** For each branch, the number of runs that reached it. */
   counts: number[];
-  /** The tests that were run: `2a/re-election`. */
+  /** The tests that were run, such as `2a/re-election`. */
   tests: string[];
 }
 
@@ -23,7 +23,7 @@ export function addRun({ counts, tests }: Coverage, test: string, times: BranchT
   for (const branch of counts.keys()) if ((times[branch] ?? NEVER) !== NEVER) counts[branch]++;
 }
 
-/** Adds newer coverage to older. It replaces the older of the same role, unless both are of the same program. */
+/** Merges new coverage into a list. Counts for the same program are added; an older program of the same role is replaced. */
 export function withCoverage(older: readonly Coverage[], newer: Coverage): Coverage[] {
   const isSameRole = ({ role, protocol }: Coverage): boolean => role === newer.role && protocol === newer.protocol;
   const same = older.find((each) => isSameRole(each) && each.hash === newer.hash);

@@ -1,4 +1,4 @@
-/** The same runs under other Node majors, in the other sandboxes: determinism.slow.test.ts has the best one. */
+/** Repeats the runs under other Node versions in the other sandboxes. determinism.slow.test.ts covers the best sandbox. */
 import { existsSync } from "node:fs";
 import { hashesOf, otherNode, type Circumstances, type Hashes, type RunSet } from "./rerun.fixture";
 
@@ -15,7 +15,7 @@ beforeAll(async () => (before = await hashesOf(RUNS)));
 
 const SANDBOXES: readonly Circumstances[] = [{}, { sandbox: "process" }];
 
-// Skipped where `npm run nodes` hasn't installed them.
+// Skipped unless `npm run nodes` has installed these versions.
 for (const major of [22, 24]) {
   const node = otherNode(major);
   (existsSync(node) ? test : test.skip).each(SANDBOXES)(`Node ${major}, %j`, async (sandbox) => {

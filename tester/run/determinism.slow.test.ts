@@ -1,7 +1,6 @@
 /**
- * A run is a pure function of (submission, scenario, seed, edits): under all circumstances the same bytes.
- *
- * The last test shows that this would notice a leak.
+ * A run is a pure function of submission, scenario, seed and edits, so its trace must be identical in every environment. The last
+ * test shows that this suite would detect nondeterminism.
  */
 import { builtPath } from "../base/outputs";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -33,8 +32,8 @@ const ELSEWHERE: Circumstances = {
 };
 
 /**
- * It uses all that could let the outside in, so it runs under all circumstances. No Raft, so it fails every scenario: its traces
- * count, and not its verdicts.
+ * This program uses every possible source of nondeterminism, so it runs in all environments. It isn't Raft and fails every
+ * scenario, but only its traces matter.
  */
 const GOSSIP: RunSet = {
   impl: "tester/run/determinism/gossip",
@@ -42,7 +41,10 @@ const GOSSIP: RunSet = {
   seeds: "1..2",
 };
 
-/** It elects, commits and recovers, under other engines. every-scenario.slow.test.ts has its other circumstances. */
+/**
+ * The reference covers elections, commits and recovery under other engines. every-scenario.slow.test.ts covers its other
+ * environments.
+ */
 const REFERENCE: RunSet = {
   impl: "solutions-private/reference",
   scenarios: [
@@ -52,10 +54,10 @@ const REFERENCE: RunSet = {
   seeds: "1..1",
 };
 
-/** The private folder may be deleted. */
+/** solutions-private/ may have been deleted. */
 const runSets = [GOSSIP, REFERENCE].filter(({ impl }) => existsSync(join(kitRoot(), impl)));
 
-/** In jest's own realm. */
+/** Returns the trace of a run inside jest's own VM context. */
 async function traceInJest(impl: string, token: string): Promise<string> {
   const { lab, scenario, seed, edits } = parseToken(token)!;
   const compiled = await compile(join(kitRoot(), impl), labPart(lab).role);
@@ -69,7 +71,7 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
   let before: Hashes;
   beforeAll(async () => (before = await hashesOf(runSet)));
 
-  /** All runs are those of `before`; of the first that isn't, its first differing event is named. */
+  /** Expects all runs to match `before`. A failure names the first differing event of the first differing run. */
   async function expectTheSame(circumstances: Circumstances): Promise<void> {
     const again = await hashesOf(runSet, circumstances);
     if (again.kit !== before.kit) throw new Error("the kit was built anew while its runs were compared: test again");
@@ -86,7 +88,7 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
     expect(new Set(before.traces.values()).size).toBe(before.traces.size);
   });
 
-  // Skipped where `npm run nodes` hasn't installed them. determinism.long.test.ts has the other sandboxes.
+  // Skipped unless `npm run nodes` has installed these versions. determinism.long.test.ts covers the other sandboxes.
   for (const major of sampleOf([26, 24, 22], runSet === GOSSIP ? 1 : 3)) {
     const node = otherNode(major);
     (existsSync(node) ? test : test.skip)(`Node ${major}, sandboxed`, () => expectTheSame({ node, sandbox: "auto" }));
@@ -99,7 +101,7 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
   });
 
   if (runSet !== GOSSIP) {
-    // A replay leaves out the walks that follow these runs in a test.
+    // A replay skips the walks that would follow these runs in a test.
     const node = otherNode(26);
     (existsSync(node) ? test : test.skip).each(["2a", "2b"])("random faults of %s under Node 26", async (lab) => {
       const [here, there] = [{}, { node }].map((how) => traceOf(impl, `${lab}/random-faults/1`, how));
@@ -127,7 +129,7 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
   });
 });
 
-/** A copy of the built kit, in whose realms `Date` is the host's. */
+/** Returns a copy of the built kit whose realms use the real `Date`. */
 function leakyKit(): string {
   const kit = mkdtempSync(join(tmpdir(), "raftlab-leaky-"));
   cpSync(join(kitRoot(), "package.json"), join(kit, "package.json"));
@@ -143,7 +145,7 @@ test("a planted leak of wall time is found, and the first differing event named"
   const kit = leakyKit();
   try {
     const leaky = () => traceOf(GOSSIP.impl, "2a/initial-election/1", { kit, isInProcess: true });
-    // The first thing that a server does with its clock is to print it: event 2, after the run's own and the boot's.
+    // A server's first use of the clock is to print it. That is event 2, after the `run` and `boot` events.
     expect(differenceBetween(await leaky(), await leaky())).toMatch(
       /^event 2 differs:\n {2}\{"n":2,"atUs":(\d+),"kind":"log","server":(\d),.*booted.*\n {2}\{"n":2,"atUs":\1,"kind":"log","server":\2,.*booted/,
     );

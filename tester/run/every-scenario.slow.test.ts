@@ -1,6 +1,6 @@
 /**
- * The references pass every scenario, with its audits and walks. A run is the same in another process, which has made other runs
- * before it. CI repeats a sample.
+ * The reference solutions pass every scenario, including audits and walks. Each run is also identical in a second process that
+ * has already executed other runs. CI repeats only a sample.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -22,14 +22,14 @@ function referenceFor(lab: string): string {
   return join(SOLUTIONS, protocol === "raft" ? "" : protocol, "reference");
 }
 
-/** What could make two runs differ lies in the engine, which all scenarios share. `make test-long` repeats them all. */
+/** A sample is enough, since any nondeterminism would be in the shared engine. `make test-long` repeats all runs. */
 const ONE_IN = 12;
 
-// Most of a short run's time goes into warming up its child, so all lab parts share these two.
+// A short run spends most of its time warming up its child process, so all lab parts share these two.
 const children = [new SpareChildren(UNCONFINED), new SpareChildren(UNCONFINED)];
 afterAll(() => children.forEach((each) => each.close()));
 
-/** The lab parts of one role have the same program. */
+/** Lab parts with the same role share a program. */
 const checked = new Set<string>();
 
 (existsSync(SOLUTIONS) ? test : test.skip).each(labNames())("lab %s", async (lab) => {
@@ -56,7 +56,7 @@ const checked = new Set<string>();
     expect(outcomes.filter(({ verdict }) => verdict !== "pass")).toEqual([]);
     expect(new Set(outcomes.map(({ traceHash }) => traceHash)).size).toBe(runs.length);
 
-    // The hash is that of a test's own run, so the second time needs no audits and no walks.
+    // The hash covers only the test's own run, so the repetition can skip audits and walks.
     for (const i of sampleOf([...runs.keys()], ONE_IN).reverse()) {
       const { token, traceHash } = outcomes[i];
       expect((await second.run(runs[i])).outcome).toMatchObject({ verdict: "pass", token, traceHash });

@@ -2,24 +2,24 @@ import { ofKind, type Edit } from "../engine/trace/edit";
 import type { Edits } from "../engine/trace/edits";
 import type { Trace } from "../engine/trace/trace";
 
-/** How much there is of a run: what shrinking makes less. */
+/** The size of a run, which shrinking tries to reduce. */
 export interface Extent {
   servers: number;
-  /** Faults that the scenario injected, servers that never boot, and messages that its dice lost, doubled or held up. */
+  /** The number of injected faults, servers that never boot, and messages that were randomly lost, duplicated or delayed. */
   faults: number;
-  /** Calls of `start`, and operations of clerks. */
+  /** The number of `start` calls and clerk operations. */
   commands: number;
-  /** Messages that arrived: requests at their handlers, and replies at their callers. */
+  /** The number of requests and replies that arrived. */
   delivered: number;
-  /** From the beginning to the end, µs. */
+  /** The run's duration in virtual time. */
   lengthUs: number;
-  /** What it could do without, as edits, in order. */
+  /** Edits that each remove one element of the run, in order. */
   dispensable: readonly Edit[];
-  /** The waits of which it could do with half, as edits, in order. */
+  /** Edits that each halve one wait, in order. */
   halvable: readonly Edit[];
 }
 
-/** Counts a run's events, which end with the violation where there was one. */
+/** Measures a run from its events. If there was a violation, the events end there. */
 export function extentOf({ events }: Trace, edits: Edits): Extent {
   const { dispensable, halvable } = edits;
   const faults = ofKind(dispensable, "pardon").length;
@@ -29,7 +29,7 @@ export function extentOf({ events }: Trace, edits: Edits): Extent {
     switch (event.kind) {
       case "run":
         extent.servers = event.servers;
-        // One that never boots is no less a fault for being the shrinker's doing.
+        // A server that never boots counts as a fault, even if the shrinker removed it.
         for (let id = 0; id < event.servers; id++) if (edits.isAbsent(id)) extent.faults++;
         break;
       case "fault":

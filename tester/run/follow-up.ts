@@ -1,4 +1,4 @@
-/** The follow-ups of a run that has passed: its audits, and in some tests walks. */
+/** The follow-ups of a passing run: its audits and, in some tests, walks (runs with random faults). */
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/realm/mailbox";
@@ -8,10 +8,10 @@ import type { RunOptions } from "./playthrough";
 import { runOnce, type Run } from "./run";
 import { searchByWalks, walkEventsOf } from "./search/walks";
 
-/** An audit that passes now may only have missed its moment, so the run is audited anew, at so many moments. */
+/** The number of events at which to re-audit a run. An audit that now passes may just have missed the critical event. */
 const AUDITED_AGAIN = 6;
 
-/** The first of some further runs that didn't pass, and their number. */
+/** The first follow-up run that didn't pass, if any, and the number of runs. */
 interface FurtherRuns {
   failed: Run | undefined;
   runs: number;
@@ -20,8 +20,8 @@ interface FurtherRuns {
 const NONE: FurtherRuns = { failed: undefined, runs: 0 };
 
 /**
- * Returns the first further run that doesn't pass, or else the run that passed. Its outcome counts all further runs, and their CPU
- * time. The result is a pure function of the passing run's name.
+ * Returns the first follow-up that doesn't pass, or else the original run. The outcome includes the count and CPU time of all
+ * follow-ups. The result is a pure function of the passing run's token.
  */
 export async function followUp(loaded: Bootable, scenario: Scenario, passed: Run, options: RunOptions): Promise<Run> {
   const { seed } = passed.outcome;
@@ -36,7 +36,7 @@ export async function followUp(loaded: Bootable, scenario: Scenario, passed: Run
   return { ...shown, outcome: { ...shown.outcome, followUps: audits.runs + walks.runs, cpuMs: spentMs } };
 }
 
-/** Audits a run without the audits among its edits. If these name continuations, it plays them again. */
+/** Audits the run with its existing audit edits removed. If those edits name continuations, plays the same ones again. */
 async function audit(loaded: Bootable, scenario: Scenario, passed: Run, options: RunOptions): Promise<FurtherRuns> {
   const { seed } = passed.outcome;
   const plain = passed.edited.all.filter((edit) => !isAudit(edit));

@@ -1,14 +1,14 @@
-/** Runs in a process that has done nothing before. */
+/** Executes runs in a fresh process. */
 import type { Program } from "../engine/realm/program";
 import type { RunRequest } from "./child/child-messages";
 import type { RunOutcome } from "./outcome";
 import { withPool } from "./child/with-pool";
 import type { Confinement } from "./sandbox/sandbox";
 
-/** Does these runs, in their order, where none was done before. */
+/** Executes the runs in order, in a process that has executed none before. */
 export type FreshRuns = (requests: readonly RunRequest[]) => Promise<RunOutcome[]>;
 
-/** Runs of this program, in children that are kept like all others. */
+/** Returns a `FreshRuns` for this program, whose child processes have the usual confinement. */
 export function freshRuns(program: Program, confinement: Confinement, signal: AbortSignal): FreshRuns {
   return async (requests) => {
     const options = { jobs: 1, signal, confinement };

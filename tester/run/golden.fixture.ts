@@ -1,4 +1,4 @@
-/** For tests: what a command prints, compared with a file that holds the command and what it printed. */
+/** Test helper that compares a command's output with a golden transcript, which holds the command and its output. */
 import { builtPath } from "../base/outputs";
 import { execFile } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -6,20 +6,20 @@ import { join, relative } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { badSubmission } from "./bad-submissions.fixture";
 
-/** This folder has a transcript for each bad submission: `NAME.txt`. */
+/** The folder with one transcript per bad submission, named `NAME.txt`. */
 export const TRANSCRIPTS = join(kitRoot(), "tester", "run", "bad-submissions");
 
-/** The first line of a transcript: `$ raftlab test 2a/initial-election --seed 1`. The folder is added. */
+/** The start of a transcript's first line, as in `$ raftlab test 2a/initial-election --seed 1`. `--impl` is appended. */
 const PROMPT = "$ raftlab ";
-/** Real time is the one thing that differs from run to run: `in 0.3 s`. Virtual time has three digits. */
+/** Matches real time (`in 0.3 s`), which differs from run to run. Virtual time has three decimals. */
 const WALL_TIME = /\bin \d+\.\d s\b/g;
 /** This number changes whenever a lab gets a test. */
 const UNSELECTED = /\d+(?= not run \(not\s+selected)/g;
 
-/** Set to write the files anew, to be read before they are committed. */
+/** Whether to rewrite the transcripts. Review them before committing. */
 const isWriting = process.env.GOLDEN === "write";
 
-/** Everything that a person sees on a screen without colours, and the exit code. */
+/** Returns a command's uncolored output and its exit code. */
 function printedBy(args: readonly string[]): Promise<string> {
   const env = { ...process.env, NO_COLOR: "1", FORCE_COLOR: undefined };
   const cli = join(kitRoot(), builtPath("cli.js"));
@@ -35,7 +35,7 @@ export async function transcriptOf(name: string): Promise<{ expected: string; go
   const file = join(TRANSCRIPTS, `${name}.txt`);
   const expected = readFileSync(file, "utf8");
   const command = expected.slice(0, expected.indexOf("\n"));
-  // What shrinking comes to in its few seconds differs from machine to machine.
+  // Shrinking is limited by real time, so its result differs between machines.
   const args = [
     ...command.slice(PROMPT.length).split(" "),
     ...(command.startsWith(`${PROMPT}test`) ? ["--no-shrink"] : []),

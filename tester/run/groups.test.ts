@@ -1,4 +1,4 @@
-/** Groups, plain servers and further clients, with a toy service that no lab has. */
+/** Tests groups, unreplicated servers and non-clerk clients, with a toy service. */
 import { scenario, type ScenarioContext, type ScenarioData } from "../course/scenario";
 import { carriedFrom, lab } from "../course/lab-part";
 import { service } from "../course/service";

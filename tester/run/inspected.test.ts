@@ -9,7 +9,7 @@ import { runOnce } from "./run";
 import type { Runner } from "./runner";
 import { runSuiteWith } from "./suite";
 
-/** It counts its terms, saves, throws dice and looks at its clock, and uses proxies. */
+/** A program that counts terms, saves, uses random numbers, reads the clock and uses proxies. */
 const MEMBERS = `
   begin() {
     const inner = new Proxy({ votes: 0 }, { set(target, key, value) { target[key] = value; return true; } });
@@ -47,7 +47,7 @@ test("a run that is looked into is the same run, and what was seen stands at its
   }
 });
 
-/** Runs a test that fails. @returns its early failure, its result, and the number of inspected runs */
+/** Runs a failing test. Returns its early failure, its result, and the number of inspected runs. */
 async function failing(isSameRun: boolean): Promise<{ told: ScenarioResult[]; inspections: number }> {
   const gated = await programOf({ "raft.ts": raftWith("") });
   const loaded = new LoadedProgram(gated);

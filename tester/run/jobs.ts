@@ -1,11 +1,11 @@
-/** How many child processes run at a time. */
+/** The number of child processes that run in parallel. */
 import { availableParallelism } from "node:os";
 import { UsageError } from "../base/usage-error";
 
-/** Without `--jobs`, a command uses every core, but at most this many. */
+/** Without `--jobs`, a command uses every core, up to this many. */
 export const JOBS_DEFAULT_MAX = 16;
 
-/** More children than this would only be in each other's way. */
+/** More child processes than this would only compete for resources. */
 export const JOBS_MAX = 64;
 
 /** Reads `--jobs`. @throws UsageError */

@@ -1,31 +1,31 @@
-/** Says which kit this is: its version, its built files, and the hashes that the build worked out. */
+/** Identifies the kit: its version, its built files, and the hashes computed by the build. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { builtPath, type OutputName } from "../base/outputs";
 import { kitRoot } from "../base/kit-root";
 import type { KitIdentity } from "./result";
 
-/** What tester/build/kit-hashes.ts writes. All are SHA-256, hex. */
+/** The hashes that tester/build/kit-hashes.ts writes, all hex SHA-256. */
 export interface KitHashes {
-  /** All that decides a verdict in any lab part. */
+  /** Covers everything that affects a verdict in any lab part. */
   kit: string;
-  /** The same for each lab part alone: `open` is equal in a handout, and `graded` also covers the hidden tests. */
+  /** Two hashes per lab part. `open` is the same in a handout, and `graded` also covers the hidden tests. */
   labs: Readonly<Record<string, { open: string; graded: string }>>;
-  /** The stories that are in no lab part, such as that of `explore`. They decide no grade. */
+  /** Covers the scenarios outside any lab part, such as that of `explore`. They affect no grade. */
   stories: string;
-  /** All that words and draws a failure in a grading. It decides nothing. Absent in a kit that can't grade. */
+  /** Covers the code that describes and draws failures during grading. It affects no verdict. Absent if the kit can't grade. */
   explanations?: string | undefined;
 }
 
-/** The built files that a run consists of. */
+/** The built files that a run needs. */
 export const RUN_FILES = ["child.js", "inside.js"] as const;
 
-/** Where a file of the build lies on this machine. */
+/** Returns the path of a built file. */
 export function builtFilePath(name: OutputName): string {
   return join(kitRoot(), builtPath(name));
 }
 
-/** A file of the build. */
+/** Returns the contents of a built file. */
 export function builtFile(name: OutputName): Buffer {
   return readFileSync(builtFilePath(name));
 }

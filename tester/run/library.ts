@@ -1,6 +1,6 @@
 /**
- * The functions of raftlab/kit that scripts call. A script's entry hands in their code (cli/library/load-library.ts), so
- * labs, which import the kit, stay small and also load in a browser.
+ * The functions of raftlab/kit that scripts call. The script entry point injects their implementation
+ * (cli/library/load-library.ts), so that labs, which also import the kit, stay small and can load in a browser.
  */
 import { builtPath } from "../base/outputs";
 import { UsageError } from "../base/usage-error";
@@ -10,87 +10,87 @@ import type { TraceEvent } from "../engine/trace/event";
 
 /** How one run ended. */
 export interface RunResult {
-  /** `not-started` means that the run met a `todo`. `unknown` means that there is no verdict, and never counts as a pass. */
+  /** `not-started` means that the run reached a `todo`. `unknown` means that there is no verdict, and never counts as a pass. */
   verdict: "pass" | "fail" | "unknown" | "not-started";
-  /** Names the run. `raftlab replay` takes it if the scenario is one of the course's. */
+  /** The run's name. `raftlab replay` accepts it if the scenario belongs to the course. */
   token: string;
-  /** The law or the demand that was broken first. */
+  /** The first law or demand that the run violated. */
   violation?: { law: string; title: string; what: string; expected: string; got: string; atUs: number } | undefined;
-  /** The failure as a terminal shows it, or why there is no verdict. It is empty for a pass. */
+  /** The failure as shown in a terminal, or the reason why there is no verdict. Empty for a pass. */
   message: string;
   /** The trace: everything that happened, in order. */
   events: readonly TraceEvent[];
-  /** The SHA-256 of the trace. Two runs were the same exactly when their hashes are. */
+  /** The SHA-256 of the trace. Two runs are identical exactly when their hashes match. */
   traceHash: string;
 }
 
 /** The options of `checkHistory`. */
 export interface HistoryOptions {
-  /** A model of `raftlab check-history --model`. By default it is told from the operations. */
+  /** The model, as for `raftlab check-history --model`. By default, it is detected from the operations. */
   model?: string;
-  /** The most steps that the search may take for each key. */
+  /** The maximum number of search steps per key. */
   budget?: number;
 }
 
-/** The verdict on a history. At run time it has all fields of `raftlab check-history --json`. */
+/** The verdict on a history. At run time, the object has all the fields of `raftlab check-history --json`. */
 export interface HistoryResult {
-  /** `unknown` means that the budget ran out, or that the history can't be understood. */
+  /** `unknown` means that the budget ran out or the history is malformed. */
   verdict: "linearizable" | "not" | "unknown";
   /** The verdict in one sentence. */
   headline: string;
-  /** Further sentences, such as the kind of anomaly or the lines that can't be read. */
+  /** Details, such as the kind of anomaly or the lines that can't be parsed. */
   sentences: readonly string[];
   /** The number of operations in the history. */
   operations: number;
-  /** For `not`: the key, and a few of its operations that no order explains. */
+  /** For the verdict `not`: the key, and a small set of its operations that can't be linearized. */
   violation?: { part: string; smallest: readonly { client: string; text: string }[] } | undefined;
 }
 
-/** The options of `gradeClass`. The folder's memory and the course's settings supply those that are left out. */
+/** The options of `gradeClass`. Omitted options come from those saved in the output folder, or from the course's settings. */
 export interface ClassOptions {
-  /** The folder for the grades. A later grading continues there. */
+  /** The output folder. A later grading resumes from it. */
   out: string;
   /** Lab parts or single tests: `["2a", "2b/backup"]`. */
   labs?: readonly string[];
   /** The number of seeds for each test. The default is that of the grade tier. */
   seeds?: number;
-  /** The secret from which hidden seeds are drawn. */
+  /** The secret that generates the hidden seeds. */
   salt?: string;
-  /** With `fraction`, a test earns the share of its seeds that pass. */
+  /** With `fraction`, a test earns points in proportion to the seeds that pass. */
   credit?: "all" | "fraction";
-  /** The most points of a lab part that breaks a law of safety, or fails an audit or a walk. */
+  /** The maximum points for a lab part that violates a safety law, or fails an audit or a walk. */
   safetyCap?: number | "none";
   /** The path of a roster. */
   roster?: string;
-  /** The deadline. A string is read as `--due` reads it. */
+  /** The deadline. A string has the same format as `--due`. */
   due?: Date | string;
-  /** The zone of the times that name none, in the roster and in `due`: `"Europe/Berlin"`. The default is the machine's. */
+  /** The time zone for times without one, in the roster and in `due`, such as `"Europe/Berlin"`. The default is the machine's. */
   timeZone?: string;
-  /** The percentage that each late day costs. */
+  /** The percentage deducted per late day. */
   latePenalty?: number;
-  /** Further output formats, as `--format` names them. */
+  /** Additional output formats, as for `--format`. */
   formats?: readonly string[];
-  /** How many runs go on at once. */
+  /** The number of parallel runs. */
   jobs?: number;
-  /** The sandbox, as `--sandbox` takes it. The default is `auto`. */
+  /** The sandbox, as for `--sandbox`. The default is `auto`. */
   sandbox?: string;
-  /** The time for each lab part of a submission. The default is 900. */
+  /** The time limit for each lab part of a submission. The default is 900. */
   timeoutSeconds?: number;
-  /** Hears each sentence that the command would print. By default nothing is printed. */
+  /** Called with each message that the command would print. By default, nothing is printed. */
   onMessage?: (sentence: string) => void;
-  /** Stops the grading. The folder keeps what is done, and the promise rejects. */
+  /** Stops the grading and rejects the promise. Finished results stay in the folder. */
   signal?: AbortSignal;
 }
 
 /** The grade of one submission. The folder's `grades.json` has the details. */
 export interface SubmissionGrade {
-  /** The name of its folder or zip. */
+  /** The name of the submission's folder or zip. */
   submission: string;
-  /** The total. It is undefined if there is no grade yet, because the machine or a time limit may be the cause. */
+  /** The total points. Undefined if there is no grade yet because of a machine problem or a time limit. */
   earned: number | undefined;
   /** The highest possible total. */
   points: number;
-  /** Its lab parts, each with its tests. */
+  /** The submission's lab parts, each with its tests. */
   labs: readonly {
     lab: string;
     status: "graded" | "not-run" | "rejected" | "fault";
@@ -101,12 +101,12 @@ export interface SubmissionGrade {
 }
 
 /**
- * Plays one run in this process. There is no sandbox, no time limit and no type check, so use it for code that you trust.
- * Calls take turns. It rejects with one sentence if the submission doesn't compile or the test is unknown.
+ * Executes one run in this process. There is no sandbox, time limit or type check, so use it only for code that you trust.
+ * Concurrent calls run one at a time. Rejects with a short message if the submission doesn't compile or the test is unknown.
  * @param submission the folder with the submission's files
  * @param test a replay token (`2a/re-election/7`), a test's name (`2a/re-election`), or a scenario
- * @param seed by default the token's seed, or 1
- * @param part the lab part whose service and laws a scenario gets: the name of one of the course's, or a value of `lab`
+ * @param seed defaults to the token's seed, or 1
+ * @param part the lab part that supplies a scenario's service and laws: the name of one in the course, or a result of `lab`
  */
 export async function run(
   submission: string,
@@ -118,7 +118,7 @@ export async function run(
 }
 
 /**
- * Judges whether a history of clients' operations is linearizable, as `raftlab check-history` does.
+ * Checks whether a history of client operations is linearizable, as `raftlab check-history` does.
  * @param history the path of a file, or its contents as bytes
  */
 export function checkHistory(history: string | Uint8Array, options: HistoryOptions = {}): HistoryResult {
@@ -126,15 +126,15 @@ export function checkHistory(history: string | Uint8Array, options: HistoryOptio
 }
 
 /**
- * Grades a class as `raftlab grade` does, writes the folder `options.out`, and returns the grades. It rejects with one sentence
- * for bad input, before anything is graded.
- * @param submissions a folder that holds a folder or a zip for each submission
+ * Grades a class as `raftlab grade` does, writes the folder `options.out`, and returns the grades. For bad input, it rejects with
+ * a short message before grading anything.
+ * @param submissions a folder with one subfolder or zip per submission
  */
 export async function gradeClass(submissions: string, options: ClassOptions): Promise<SubmissionGrade[]> {
   return library().gradeClass(submissions, options);
 }
 
-/** What the built file exports. */
+/** The exports of the built library bundle. */
 export interface Library {
   run: typeof run;
   checkHistory: typeof checkHistory;
@@ -143,19 +143,19 @@ export interface Library {
 
 let load: (() => Library) | undefined;
 
-/** Says where the functions' code comes from. It is loaded when a script first calls one of them. */
+/** Sets the loader for the functions' implementation, which is loaded when a script first calls one of them. */
 export function useLibrary(loader: () => Library): void {
   load = loader;
 }
 
-/** tsx follows the `paths` of tsconfig.json to this source, past the script's entry. The built raftlab/kit then stands in. */
+/** The fallback for tsx, which resolves tsconfig.json's `paths` to this source and skips the entry point. Loads the built kit. */
 function builtKit(): Library {
   const manifest = "raftlab/package.json";
   let built: string;
   try {
     built = require.resolve(require.resolve(manifest).replace(/package\.json$/, builtPath("kit.js")));
   } catch (cause) {
-    throw new UsageError("run, checkHistory and gradeClass are for scripts in a course folder or a built checkout.", {
+    throw new UsageError("run, checkHistory and gradeClass work only in a course folder or a built checkout.", {
       cause,
     });
   }

@@ -1,34 +1,34 @@
 /**
- * What no deterministic budget can count, measured by the parent: an endless loop, a memory bomb.
+ * Limits that the parent process enforces, for problems that no deterministic budget can catch: endless loops and memory bombs.
  *
- * Far above what any run needs (a few ms of CPU, some 100 MB), so that a slow machine changes no verdict.
+ * They are far above a run's needs (a few ms of CPU, about 100 MB), so that a slow machine doesn't change a verdict.
  */
 
-/** CPU time of one run. Each audit and each walk is a run. */
+/** The CPU limit per run. Each audit and each walk counts as a separate run. */
 export const RUN_CPU_LIMIT_MS = 5_000;
-/** Resident memory of a child, unless somebody says otherwise. */
+/** The default limit on a child process's resident memory. */
 export const MEMORY_LIMIT_MB = 1_024;
-/** How long the first failure may be compared with other runs, and a smaller one be looked for, s. `raftlab shrink` takes its time. */
+/** The time limit for comparing the first failure with other runs and shrinking it. `raftlab shrink` has its own budget. */
 export const SHRINK_WITHIN_S = 5;
-/** A run that passes must be found in this share of the time for comparing. */
+/** The share of the comparison time that may be spent finding a passing run. */
 export const CONTRAST_SHARE = 0.25;
-/** Characters of the longest trace that is compared with others: to read one of them must take little of that time. */
+/** The maximum length in characters of a trace to compare. Parsing one must take only a small part of the time limit. */
 export const COMPARE_TRACE_MAX = 10_000_000;
-/** How often the parent looks. */
+/** How often the parent checks a child's resource usage. */
 export const WATCH_INTERVAL_MS = 100;
 
-/** What one child may use of the machine's memory, MB. */
+/** The memory limits of one child process. */
 export interface Limits {
   /** Resident memory. */
   memoryMb: number;
   /** V8's heap (`--max-old-space-size`). */
   heapMb: number;
-  /** A child that has kept more than this after a run gets no further one, so that its past counts against no run. */
+  /** A child that still uses more than this after a run is replaced, so that leftovers don't count against the next run. */
   retireMb: number;
 }
 
 export function limitsOf(memoryMb: number): Limits {
-  // Node takes whole megabytes alone.
+  // Node accepts only whole megabytes.
   const half = Math.floor(memoryMb / 2);
   return { memoryMb, heapMb: half, retireMb: half };
 }

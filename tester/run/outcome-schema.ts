@@ -1,4 +1,4 @@
-/** How one run ended, as a schema: a child's word is held against it, and `--json` writes it. */
+/** The schema of a run's outcome. It validates replies from child processes and describes the output of `--json`. */
 import * as z from "zod";
 import { violationSchema } from "../laws/violation";
 import { MARK_CHARS_MAX, MARKS_MAX } from "../engine/cluster/marks";
@@ -9,51 +9,51 @@ export { violationSchema } from "../laws/violation";
 /** `unknown` never counts as pass. */
 export const verdictSchema = z.enum(["pass", "fail", "unknown", "not-started"]);
 
-/** What the classic line shows of a run, and a little more. */
+/** The numbers in a test's classic `Passed` line, and a few more. */
 export const statsSchema = z.object({
-  /** Virtual length, µs. */
+  /** The run's duration in virtual time. */
   virtualUs: count,
   servers: count,
-  /** Requests sent, `peers[me]` included. */
+  /** The number of requests sent, including those to `peers[me]`. */
   rpcs: count,
-  /** Of arguments and replies, UTF-8 bytes. */
+  /** The total size of arguments and replies, in UTF-8 bytes. */
   bytes: count,
-  /** Highest index that any server applied. */
+  /** The highest index that any server applied. */
   commits: count,
-  /** Events in the trace. */
+  /** The number of events in the trace. */
   events: count,
 });
 
 export const outcomeSchema = z.object({
-  /** Replay token `<lab>/<scenario>/<seed>`, with `+<edits>` where the schedule was edited. */
+  /** The replay token, `<lab>/<scenario>/<seed>`, followed by `+<edits>` if the schedule was edited. */
   token: z.string(),
   lab: z.string(),
   scenario: z.string(),
   seed: count,
   edits: z.string(),
   verdict: verdictSchema,
-  /** What was broken first; absent on a pass. */
+  /** The first violation. Absent if the run passed. */
   violation: violationSchema.optional(),
-  /** The violation is one of a law of safety. Older files don't say. */
+  /** Set if the violated law is a safety law. Older files lack this field. */
   breaksSafety: z.literal(true).optional(),
   /** Why the verdict is `unknown`, in one sentence. */
   reason: text().optional(),
-  /** The few events before the violation that matter, a line each; then what the servers had printed. */
+  /** `story` has one line for each relevant event before the violation. `logs` has the servers' output. */
   story: texts,
   logs: texts,
   stats: statsSchema,
-  /** How often the scenario reached and missed each situation that it steers toward. Older files have none. */
+  /** How often the scenario reached or missed each situation that it aims for. Older files lack this field. */
   marks: list(z.object({ name: text(MARK_CHARS_MAX), reached: count, missed: count }), MARKS_MAX).optional(),
-  /** Where the run failed: a server that was busy in a second without a command, and the lines that kept it so. */
+  /** For a failed run: a server that was very busy during a second without commands, and the lines responsible. */
   storm: z.object({ server: count, second: count, timers: count, calls: count, frames: texts }).optional(),
-  /** When an audit took over from the scenario, µs. */
+  /** The virtual time at which an audit took over from the scenario. */
   auditedAtUs: count.optional(),
-  /** How many further runs were made after this seed had passed. If one of them didn't pass, this is that run's outcome. */
+  /** The number of follow-up runs after this seed passed. If one of them didn't pass, this object is that run's outcome. */
   followUps: count.optional(),
-  /** A server printed a place in its sources, as a stack has them. So the trace changes when that line moves. */
+  /** Set if a server printed a source position, as in a stack trace. The trace then changes when that line moves. */
   logsLines: z.literal(true).optional(),
-  /** SHA-256 of the trace's JSONL, hex. */
+  /** The hex SHA-256 of the trace's JSONL. */
   traceHash: z.string(),
-  /** CPU time of the run, ms: the one thing here that differs from run to run. */
+  /** The run's CPU time. This is the only field that isn't deterministic. */
   cpuMs: z.number().nonnegative(),
 });

@@ -11,12 +11,12 @@ import type { RunOptions } from "./playthrough";
 import { runOnce, type Run } from "./run";
 import { situationsIn } from "./situations";
 
-/** What is watched while a run lasts. */
+/** The position tracker of a monitored run. */
 type Watched = RunOptions["watch"] & { begin(): void };
 
 /**
- * Does one run that was asked for, and answers all that was asked about it.
- * @param begins is told of each audit and walk that follows the run
+ * Executes a requested run, and returns all the requested data.
+ * @param begins called before each audit and walk that follows the run
  */
 export async function perform(
   program: Bootable,
@@ -26,7 +26,7 @@ export async function perform(
 ): Promise<RunReply> {
   const { lab, scenario: name, seed, edits, without, inspects } = request;
   const scenario = lab === CONTROL.lab ? CONTROL : findScenario(lab, name);
-  if (scenario === undefined) throw new Error(`asked for ${lab}/${name}, which isn't there`);
+  if (scenario === undefined) throw new Error(`the requested test ${lab}/${name} doesn't exist`);
   watch?.begin();
   const states: Inspected[] | undefined = inspects && [];
   const log = request.branches && new BranchLog(program);
@@ -38,7 +38,7 @@ export async function perform(
   return { ...answer, branches: log?.times(), states: isDrawn ? states : undefined };
 }
 
-/** Returns what a request asks about a run that has ended. */
+/** Builds the reply to a request from the finished run. */
 function answerTo(request: RunRequest, { outcome, trace, edited }: Run): RunReply {
   const { trace: wish, choices: asked } = request;
   const isWanted = wish === "always" || (wish === "unless passed" && outcome.verdict !== "pass");

@@ -1,4 +1,4 @@
-/** Lets a cluster and a scenario's story run side by side. */
+/** Runs a cluster and a scenario's script concurrently. */
 import type { Scenario } from "../course/scenario";
 import { Clients } from "../engine/cluster/clients";
 import type { ClusterEngine } from "../engine/cluster/cluster";
@@ -7,10 +7,10 @@ import { Groups } from "../engine/cluster/groups";
 import type { Happening } from "../engine/trace/event";
 import { excuses } from "./stumble";
 
-/** No scenario is longer, in virtual time: one that is doesn't end. */
+/** The limit on a run's virtual time. A scenario that takes longer is considered endless. */
 const RUN_LIMIT_MS = 3_600_000;
 
-/** Runs cluster and scenario side by side until the scenario ends, a law is broken or the scenario fails. */
+/** Runs the cluster and the scenario until the scenario finishes or throws, or a law is broken. */
 export async function play(
   cluster: ClusterEngine,
   scenario: Scenario,
@@ -19,9 +19,9 @@ export async function play(
 ): Promise<void> {
   let failure: unknown;
   cluster.sim.at(RUN_LIMIT_MS * 1_000, () => {
-    // Where edits have left nothing to wait for, no event comes before this one.
+    // If edits have removed everything that the scenario waits for, this is simply the next event.
     if (cluster.edits.changesScenario) return end();
-    // Each demand has a limit, and a program that nearly takes it every time comes to more than an hour in the end.
+    // Each demand has a deadline, but a program that nearly exhausts every one of them can exceed an hour in total.
     if (cluster.sleptMs < RUN_LIMIT_MS / 2) return cluster.unmet("end", [], "an end within an hour", "none");
     stumble(new Error(`scenario ${scenario.lab}/${scenario.name} doesn't end within an hour of virtual time`));
   });
@@ -38,9 +38,9 @@ export async function play(
     cluster.stop();
   };
   story.then(end, (error: unknown) => {
-    // A story of which edits have taken pieces out ends where it finds no sense in what is left.
+    // If edits have removed parts of the scenario, it may throw on what is left. The run simply ends there.
     if (cluster.edits.changesScenario) return end();
-    // After a demand that wasn't met, say for a leader, a story stumbles over what isn't there: that is no error.
+    // After an unmet demand, the scenario may throw because something, such as a leader, is missing. That isn't an error.
     if (isBroken()) cluster.stop();
     else stumble(error);
   });

@@ -1,4 +1,4 @@
-/** One cluster that plays a scenario or an audit, with its trace and the laws that judge it. */
+/** One execution of a scenario or an audit on a cluster, with its trace and the laws that check it. */
 import { endOfEvent } from "../base/platform/end-of-event";
 import type { Scenario, ScenarioContext } from "../course/scenario";
 import { ClusterEngine } from "../engine/cluster/cluster";
@@ -18,34 +18,34 @@ import { playLoss } from "./continuation/loss";
 import { walkedTest } from "./search/walked-test";
 import { play } from "./play";
 
-/** How long the caller of a dead or cut-off server may wait for the news, ms: docs/students/interface.md. */
+/** Returns the maximum time until a call to a crashed or disconnected server fails (docs/students/interface.md). */
 export function unreachableMaxMs(role: Role): number {
   return role === "raft" ? 6_999 : 99;
 }
 
-/** Told which server runs an event, and when: what a watchdog names when it never comes back. */
+/** The server that is handling an event, and the virtual time. The watchdog reports these if the event never finishes. */
 interface Watch {
   server: number;
   atUs: number;
 }
 
-/** Stands between host and realm, and sees each event go in; it changes nothing. */
+/** Wraps a realm's mailbox to observe each event. It must not change anything. */
 export type MailboxWrapper = (realm: Mailbox, trace: Trace) => Mailbox;
 
-/** What may go with a run, and changes nothing about it but where it says so. */
+/** Optional hooks for a run. Only `without` affects the run itself. */
 export interface RunOptions {
   watch?: Watch | undefined;
-  /** A law or a demand that is switched off, to see what it is good for: such a run is nobody's verdict. */
+  /** A law or demand to disable, in order to measure what it catches. Such a run is never used for a verdict. */
   without?: string | undefined;
-  /** For a debugger. */
+  /** The debugger's hook. */
   around?: MailboxWrapper | undefined;
-  /** Collects what the servers' Rafts remember. */
+  /** Collects each server's Raft fields after every event. */
   states?: Inspected[] | undefined;
-  /** Called with the edits of each run before it is played, so that a watchdog knows which one took too much. */
+  /** Called with each run's edits before it starts, so that the watchdog knows which run exceeded a limit. */
   begins?: ((edits: string) => void) | undefined;
 }
 
-/** What a trace says first: which run it is, and what laws and reports must know of it. */
+/** Returns a trace's first event, which identifies the run and holds the facts that laws and reports need. */
 export function firstEvent(
   {
     lab,
@@ -60,7 +60,7 @@ export function firstEvent(
   { seed, edits, servers }: Pick<EventOf<"run">, "seed" | "edits" | "servers">,
   { protocol, isHunt, hasOwnMessages }: Bootable["program"],
 ): Happening {
-  // In the order in which the trace's hash takes them.
+  // The order of these fields affects the trace's hash.
   return {
     kind: "run",
     format: TRACE_FORMAT,
@@ -83,24 +83,24 @@ export function firstEvent(
   };
 }
 
-/** Use it once: either {@link fromTheStart} or {@link afterPowerCut}. */
+/** Each instance plays once, through either {@link fromTheStart} or {@link afterPowerCut}. */
 export class Playthrough {
   readonly trace = new Trace();
   readonly edited: Edits;
   violation: Breach | undefined;
-  /** When an audit took over, if one has. */
+  /** The virtual time at which an audit took over, if one did. */
   auditedAtUs: number | undefined;
-  /** It exists from the moment at which the playing begins. */
+  /** Set when the run starts. */
   cluster!: ClusterEngine;
   private readonly scenario: Scenario;
   private readonly servers: number;
   private readonly judged: (event: TraceEvent) => Breach | undefined;
-  /** The realms that have something to give back when the playing ends. */
+  /** The realms that must release resources when the run ends. */
   private readonly borrowing: Mailbox[] = [];
   private isBroken = false;
-  /** A story that is still waiting goes on for a moment when the run has ended: nothing of that belongs to it. */
+  /** Set when the run has ended. A waiting scenario may continue briefly, but its events must not be recorded. */
   private isOver = false;
-  /** What is to be done as soon as the event of that number is recorded. */
+  /** Actions to perform as soon as event number `n` is recorded. */
   private cues: { n: number; act: () => void }[] = [];
 
   constructor(
@@ -120,11 +120,11 @@ export class Playthrough {
     this.judged = judgeRun(protocolOf(loaded.program.protocol), scenario.laws ?? [], run, options.without);
   }
 
-  /** Plays the scenario. If the edits cut the power, it stops when the server that runs at that moment is done. */
+  /** Plays the scenario. If the edits include a power cut, stops once the server running at that point finishes its event. */
   async fromTheStart(): Promise<void> {
     const { scenario, edited } = this;
     const powerCut = edited.last("powerCut");
-    // This audit takes over from the scenario while the servers run. A power cut may follow it.
+    // This kind of audit takes over from the scenario while the servers keep running. A power cut may follow.
     const takeover = edited.last("isolation", "sequel");
     this.cluster = this.newCluster(edited, undefined);
     if (powerCut !== undefined) this.cues.push({ n: powerCut.n, act: () => this.cluster.sim.stop() });
@@ -133,8 +133,8 @@ export class Playthrough {
   }
 
   /**
-   * Plays the power cut of the edits with new servers, which boot from the saves in a trace.
-   * @param events of the same run without the power cut
+   * Plays the edits' power cut with new servers, which boot from the saves recorded in a trace.
+   * @param events the events of the same run without the power cut
    */
   async afterPowerCut(events: readonly TraceEvent[]): Promise<void> {
     const { trace, servers } = this;
@@ -143,7 +143,7 @@ export class Playthrough {
       trace.events.push(events[n]);
       this.judged(events[n]);
     }
-    // Numbers of faults, commands and messages belong to the scenario. Only the choice of nodes still holds.
+    // Edits that number faults, commands or messages apply only to the scenario. Keep only those that select nodes.
     const ofNodes = new Edits(ofKind(this.edited.all, "size", "node"));
     this.cluster = this.newCluster(ofNodes, remainsOf(trace.events, servers));
     this.auditedAtUs = this.cluster.nowUs;
@@ -163,7 +163,7 @@ export class Playthrough {
     return realm;
   }
 
-  /** Waits for the moment of an audit, and tells the audit's story from there in place of the scenario's. */
+  /** Waits for the audit's starting event, then plays the audit instead of the rest of the scenario. */
   private takeOver(audit: Audit | Sequel): Promise<void> {
     const { cluster, scenario } = this;
     const { events } = this.trace;
@@ -171,7 +171,7 @@ export class Playthrough {
     const before = audit.kind === "sequel" ? cluster.capture(sent).seen : [];
     const tell = (): Promise<void> => {
       if (audit.kind !== "sequel") return playLoss(cluster, audit, { scenario, events });
-      // The scenario's captures have ended with it.
+      // Abandoning the scenario closed the earlier capture, so start a new one.
       const since = cluster.capture(sent).seen;
       return playSequel(cluster, audit, { scenario, events, requests: () => [...before, ...since] });
     };
@@ -228,7 +228,7 @@ export class Playthrough {
   }
 }
 
-/** No audit goes on from the end of a run, or from a server that was killed. */
+/** An audit can't continue past the end of a run or a `kill`. */
 function isLast({ kind }: TraceEvent): boolean {
   return kind === "end" || kind === "kill";
 }

@@ -1,6 +1,6 @@
 /**
- * How runs become points. A test earns its points if its own runs pass. A lab part earns at most its safety cap if any run
- * breaks a law of safety, or if an audit or a walk fails.
+ * Converts runs into points. A test earns its points if its own runs pass. A lab part is limited to the safety cap if any run
+ * violates a safety law, or if an audit or a walk fails.
  */
 import type { RunOutcome } from "./outcome";
 
@@ -15,12 +15,12 @@ export function isFailure({ verdict }: Pick<RunOutcome, "verdict">): boolean {
   return verdict === "fail" || verdict === "not-started";
 }
 
-/** Whether a seed's own run has passed, and this is an audit or a walk that failed after it. */
+/** Whether this is an audit or a walk that failed after the seed's own run passed. */
 export function isFailedFollowUp(run: RunOutcome): boolean {
   return isFailure(run) && run.followUps !== undefined;
 }
 
-/** Returns the first of a test's runs that caps its lab part. A test without points counts for nothing. */
+/** Returns the first of a test's runs that caps its lab part. A test worth no points never does. */
 export function cappingRunOf({
   points,
   runs,
@@ -32,24 +32,24 @@ export function cappingRunOf({
   return run && { token: run.token, because: run.breaksSafety ? "safety" : "follow-up" };
 }
 
-/** A test, as far as the points of its lab part depend on it. */
+/** The fields of a test that its lab part's score depends on. */
 interface Scored {
   points: number;
   earned: number;
   cappedBy?: CappingRun | undefined;
 }
 
-/** The points of a lab part, or of those of its tests that were run. */
+/** The score of a lab part, or of the subset of its tests that ran. */
 export interface PartScore {
   points: number;
   earned: number;
-  /** The most that the part can earn; absent if no run caps it. */
+  /** The maximum that the part can earn. Absent if no run caps it. */
   cap?: number;
 }
 
 /**
  * Adds up the tests of one lab part.
- * @param safetyCap in percent of these tests' points, so that it also fits a selection of tests; undefined for no cap
+ * @param safetyCap a percentage of these tests' points, so that it also works for a subset; undefined for no cap
  */
 export function scoreOf(tests: readonly Scored[], safetyCap: number | undefined): PartScore {
   const points = tests.reduce((sum, test) => sum + test.points, 0);
@@ -60,8 +60,8 @@ export function scoreOf(tests: readonly Scored[], safetyCap: number | undefined)
 }
 
 const CAPPED_BECAUSE: Readonly<Record<CappingRun["because"], string>> = {
-  safety: "a run broke a law of safety",
-  "follow-up": "an audit or a walk failed",
+  safety: "a run broke a safety law",
+  "follow-up": "an audit or a run with random faults failed",
 };
 
 /** Returns the clause that says why a lab part is capped. */

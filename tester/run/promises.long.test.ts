@@ -1,8 +1,6 @@
 /**
- * Scenarios do what they promise: the faults that each names happen in its runs, on a Raft that gets that far, and
- * it names all that happen in most of them.
- *
- * The reference lies in the private folder, which may be deleted: without it there is nothing to run, and this says so.
+ * Checks each scenario's declared faults against the reference. Every declared fault must occur, and every fault that occurs in
+ * most runs must be declared. If solutions-private/ has been deleted, the suite says so and runs nothing.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -22,10 +20,10 @@ const REFERENCE = join(SOLUTIONS, "reference");
 
 const all = labNames().flatMap((lab) => scenariosOf(lab));
 
-/** What comes less often than in half of the runs may be chance, and is promised or not. */
+/** A fault in fewer than half of the runs may be chance, so declaring it is optional. */
 const OFTEN = 0.5;
 
-/** A random schedule draws its kinds of faults, and the few quick runs may all lack one. */
+/** A random schedule picks its kinds of faults, so the few quick runs may all miss one. */
 const MORE_SEEDS: SeedChoice = { kind: "count", count: 20 };
 
 async function loadReference(role: Role, protocol: string, isElective = false): Promise<LoadedProgram> {
@@ -36,7 +34,7 @@ async function loadReference(role: Role, protocol: string, isElective = false): 
   return new LoadedProgram(compiled.program);
 }
 
-/** The share of a scenario's runs in which each kind happened. */
+/** Returns the share of a scenario's runs in which each kind of fault occurred. */
 async function ratesOf(
   scenario: Scenario,
   reference: LoadedProgram,
@@ -74,7 +72,7 @@ if (!existsSync(REFERENCE)) {
     async (_, scenario) => {
       const { promises = [], lab } = scenario;
       const rates = await ratesOf(scenario, await referenceFor(lab));
-      // A test that another protocol borrows may find nothing there to hold or repeat.
+      // A test reused by another protocol may find no message to hold or repeat there.
       const isBorrowed = all.find(({ body }) => body === scenario.body) !== scenario;
       const missing = isBorrowed ? [] : promises.filter((kind) => !rates.has(kind));
       const later = missing.length > 0 ? await ratesOf(scenario, await referenceFor(lab), MORE_SEEDS) : rates;

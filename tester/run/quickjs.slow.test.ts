@@ -26,7 +26,7 @@ async function inBoth(program: Program, lab: string, name: string, seed = 1) {
 
 const raft = (members: string): Promise<Program> => programOf({ "raft.ts": raftWith(members) });
 
-/** No Raft, but it uses what the tester puts in the place of built-ins. */
+/** Not Raft, but it uses the built-ins that the tester replaces. */
 const TALKATIVE = `
   begin() {
     const tick = async () => {
@@ -66,7 +66,7 @@ test("the reference runs in both alike, through crashes, snapshots on demand, an
 longTest("a run leaves nothing behind for the next one", async () => {
   const program = await inQuickJS(await raft(TALKATIVE));
   const hashes: string[] = [];
-  // More servers each time: some worlds are kept from the run before, and others are new.
+  // Vary the cluster size, so that some QuickJS contexts are reused and others are new.
   for (const name of ["lone-server", "two-servers", "four-servers", "two-servers", "lone-server"]) {
     const { outcome } = await runOnce(program, findScenario("2a", name)!, 1, "");
     program.end();
@@ -97,7 +97,7 @@ test("an event without counted steps ends, and so does a call without an end", a
   expect(deep.verdict).toBe("fail");
 });
 
-/** V8 would take hours. */
+/** Runs a program only in QuickJS, since V8 would take hours. */
 async function onlyInQuickJS(members: string) {
   const quickjs = await inQuickJS(await raft(members));
   const { outcome } = await runOnce(quickjs, findScenario("2a", "initial-election")!, 1, "");

@@ -1,4 +1,4 @@
-/** A program in QuickJS, under Node. */
+/** Loads a program into QuickJS under Node. */
 import { readFileSync } from "node:fs";
 import type { Program } from "../engine/realm/program";
 import { QuickJSProgram } from "../engine/realm/quickjs";

@@ -1,4 +1,4 @@
-/** For tests: the same runs again, under other circumstances, which mustn't matter. */
+/** Test helpers that repeat runs in different environments, which must not affect them. */
 import { BUILT, builtPath } from "../base/outputs";
 import { execFile, spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -8,33 +8,33 @@ import { kitRoot } from "../base/kit-root";
 import { firstDifference, Trace } from "../engine/trace/trace";
 import { cachedStart } from "./sandbox/launch";
 
-/** What may differ from run to run. */
+/** The environment in which to execute the runs. */
 export interface Circumstances {
-  /** The Node that runs it; this one if absent. */
+  /** The Node executable. Defaults to the current one. */
   node?: string;
-  /** Variables beside those of this process. */
+  /** Extra environment variables. */
   environment?: Record<string, string>;
-  /** Children at a time. */
+  /** The number of parallel child processes. */
   jobs?: number;
-  /** How children are kept; not at all if absent. */
+  /** The sandbox. Defaults to none. */
   sandbox?: "auto" | "process";
-  /** In the command's own process, and not in a child. */
+  /** Run in the command's own process instead of a child. */
   isInProcess?: boolean;
-  /** The folder of a built kit; this one if absent. */
+  /** The folder of a built kit. Defaults to this kit. */
   kit?: string;
 }
 
-/** Runs of one submission. */
+/** A set of runs of one submission. */
 export interface RunSet {
   /** The submission's folder. */
   impl: string;
-  /** `2a/initial-election`, … */
+  /** Test names, such as `2a/initial-election`. */
   scenarios: readonly string[];
-  /** `1..2` */
+  /** A range of seeds, such as `1..2`. */
   seeds: string;
 }
 
-/** Of what `--json` writes (docs/reference/json.md), the part that counts here. */
+/** The part of the `--json` output (docs/reference/json.md) that these tests need. */
 interface Written {
   kit: { hash: string };
   scenarios: { runs: { token: string; traceHash: string }[] }[];
@@ -42,7 +42,7 @@ interface Written {
 
 const PRINTED_MAX_BYTES = 64 * 1_048_576;
 
-/** Runs a command of raftlab's that writes a file, whatever verdict it comes to. @returns what it wrote */
+/** Runs a raftlab command that writes a file, and returns the file's contents regardless of the verdict. */
 function written(option: string, args: readonly string[], { node, environment, kit }: Circumstances): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), "raftlab-"));
   const file = join(folder, "written");
@@ -66,17 +66,17 @@ function written(option: string, args: readonly string[], { node, environment, k
   });
 }
 
-/** The trace of one run, byte for byte. */
+/** Returns the exact trace of one run. */
 export function traceOf(impl: string, token: string, circumstances: Circumstances = {}): Promise<string> {
   const inProcess = circumstances.isInProcess ? ["--in-process"] : [];
   return written("--trace", ["replay", token, "--impl", impl, ...inProcess], circumstances);
 }
 
-/** What the runs came to. */
+/** The hashes of a set of runs. */
 export interface Hashes {
-  /** Of the built kit: the runs of two kits may differ. */
+  /** The built kit's hash. Runs of different kits may differ. */
   kit: string;
-  /** Of each run's trace, by token. */
+  /** Each run's trace hash, by token. */
   traces: Map<string, string>;
 }
 
@@ -91,13 +91,13 @@ export async function hashesOf(runSet: RunSet, circumstances: Circumstances = {}
   return { kit: kit.hash, traces: new Map(runs.map(({ token, traceHash }) => [token, traceHash])) };
 }
 
-/** A sentence about the first event in which two traces differ, or `undefined`. */
+/** Describes the first event in which two traces differ. Returns undefined if they match. */
 export function differenceBetween(a: string, b: string): string | undefined {
   const difference = a === b ? undefined : firstDifference(Trace.parse(a), Trace.parse(b));
   return difference && `event ${difference.n} differs:\n  ${difference.a}\n  ${difference.b}`;
 }
 
-/** Runs `work` on a machine that has other things to do: a busy loop for each idle core, and at most two. */
+/** Runs `work` under load: one busy loop per idle core, at most two. */
 export async function onBusyMachine<T>(work: () => Promise<T>): Promise<T> {
   const idleCores = Math.ceil(availableParallelism() - loadavg()[0]);
   const loops = Array.from({ length: Math.min(idleCores, 2) }, () =>
@@ -110,7 +110,7 @@ export async function onBusyMachine<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
-/** The Node of that major that `npm run nodes` installs. */
+/** Returns the path of the Node major version that `npm run nodes` installs. */
 export function otherNode(major: number): string {
   return join(kitRoot(), BUILT, "nodes", "node_modules", `node${major}`, "bin", "node");
 }

@@ -1,4 +1,4 @@
-/** For tests: results as a run would leave them. */
+/** Test fixtures for run and suite results. */
 import type { Violation } from "../laws/violation";
 import type { RunOutcome } from "./outcome";
 import type { ScenarioResult, SuiteResult } from "./result";
@@ -17,7 +17,7 @@ export const VIOLATION: Violation = {
   frames: [],
 };
 
-/** A run that passed, unless `changes` say otherwise. */
+/** Returns the outcome of a passing run, with `changes` applied. */
 export function outcomeWith(changes: Partial<RunOutcome> = {}): RunOutcome {
   const seed = changes.seed ?? 1;
   return {
@@ -44,7 +44,7 @@ export const FAILED: RunOutcome = outcomeWith({
   logs: ["1.203 s  S2: won with 2 votes"],
 });
 
-/** A scenario whose runs are these. */
+/** Returns a scenario's result with these runs. */
 export function resultWith(runs: RunOutcome[], changes: Partial<ScenarioResult> = {}): ScenarioResult {
   return {
     lab: "2a",

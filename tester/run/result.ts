@@ -1,4 +1,4 @@
-/** What a suite found: results of scenarios, and which kit they come from. */
+/** The types of a suite's results: one result per scenario, and the kit that produced them. */
 import type { Problem } from "../submission/compiler/problem";
 import type { Code } from "../engine/realm/program";
 import type { Inspected } from "../engine/trace/inspected";
@@ -9,109 +9,112 @@ import type { CappingRun } from "./points";
 export type { Problem } from "../submission/compiler/problem";
 export type { Violation } from "../laws/violation";
 
-/** What, apart from the submission, a run's trace depends on. */
+/** Identifies everything other than the submission that a run's trace depends on. */
 export interface KitIdentity {
   version: string;
-  /** SHA-256 of all that decides a verdict, hex. */
+  /** The hex SHA-256 of everything that affects a verdict. */
   hash: string;
   nodeMajor: number;
-  /** The same hash for each lab part alone, by its name. */
+  /** The corresponding hash of each lab part, by name. */
   labs?: Record<string, string> | undefined;
 }
 
-/** What a list or a report shows of a scenario. */
+/** The fields of a scenario that lists and reports show. */
 export interface ScenarioCard {
   lab: string;
-  /** Its file's name. */
+  /** The scenario's name, which is its file name. */
   scenario: string;
-  /** `initial election` */
+  /** For example, `initial election`. */
   title: string;
-  /** Of the lab's 100. */
+  /** The test's share of the lab part's 100 points. */
   points: number;
 }
 
 /** A smaller run that fails in the same way. */
 export interface Smaller {
   token: string;
-  /** `3 faults and commands, 22 messages` */
+  /** The run's size in words, such as `3 faults and commands, 22 messages`. */
   size: string;
 }
 
-/** The event of a failing run at which it parts from one that passes. */
+/** The event at which a failing run diverges from a passing one. */
 export interface Parting {
   n: number;
   atUs: number;
-  /** What both runs come to: `S2 answers S0's requestVote with`. */
+  /** The start of a sentence that holds for both runs: `S2 answers S0's requestVote with`. */
   what: string;
-  /** And what comes of it in the failing run, and in the other one. */
+  /** The end of that sentence in the failing run (`here`) and in the passing run (`there`). */
   here: string;
   there: string;
 }
 
-/** The nearest run that passes, and where the failing one parts from it. */
+/** The most similar passing run, and where the failing run diverges from it. */
 export interface Contrast {
-  /** Of the run that passes. */
+  /** The passing run's token. */
   token: string;
-  /** The fault that it lacks, where it is the same run but for that: `disconnect S1`. */
+  /** The fault that the passing run lacks, if that is the only difference: `disconnect S1`. */
   without?: string;
-  /** Where a server does otherwise in the same situation. */
+  /** The point where a server behaves differently in the same situation. */
   parting?: Parting;
 }
 
-/** Other runs that explain a failed one; each where it was looked for and found. */
+/** Other runs that help explain a failure. Each is present only if a search found it. */
 export interface Compared {
   smaller?: Smaller | undefined;
   contrast?: Contrast | undefined;
 }
 
 /**
- * A test's verdict with the runs that it rests on, by ascending seed: a pass has at least one. The verdict is the worst of
- * theirs: fail, then not-started, unknown, pass. Without --keep-going the runs end at the first that costs the test its points.
+ * A test's verdict and its runs, by ascending seed. A pass has at least one run. The verdict is the worst of the runs': fail,
+ * then not-started, unknown, pass. Without --keep-going, the runs end at the first one that costs the test its points.
  */
 export type Judged =
   { verdict: "pass"; runs: [RunOutcome, ...RunOutcome[]] } | { verdict: Exclude<Verdict, "pass">; runs: RunOutcome[] };
 
-/** One scenario on its seeds. */
+/** The result of one scenario over all its seeds. */
 export type ScenarioResult = ScenarioFacts & Judged;
 
 interface ScenarioFacts extends ScenarioCard, Compared {
   /** All points or none. A test keeps them if only an audit or a walk has failed, and the lab part is capped instead. */
   earned: number;
-  /** The first of its runs that caps the lab part. */
+  /** The first of the test's runs that caps the lab part. */
   cappedBy?: CappingRun | undefined;
   seedsPlanned: number;
-  /** The run that is shown: the lowest seed of the worst verdict, and the test's own run before an audit or a walk. Absent when no run was finished. */
+  /**
+   * The run to show: the lowest seed with the worst verdict, preferring the test's own runs over audits and walks. Absent if no
+   * run finished.
+   */
   shown?: RunOutcome | undefined;
-  /** Trace of `shown` as JSONL, unless it passed or has none. */
+  /** The trace of `shown` as JSONL. Usually absent if it passed. */
   trace?: string | undefined;
-  /** What the servers' Rafts remembered in it, where that was asked for and could be had. */
+  /** Each server's Raft fields during `shown`, if requested and available. */
   states?: Inspected[] | undefined;
-  /** With `states`: the code whose branches they name. */
+  /** The code whose branches `states` refers to. */
   code?: Code | undefined;
-  /** The situations that each of `runs` has met, where that was asked for. */
+  /** The situations that each of `runs` reached, if requested. */
   situations?: number[][] | undefined;
-  /** False when the scenario was given up before its seeds were through. */
+  /** False if the scenario was canceled before all its seeds ran. */
   isComplete: boolean;
-  /** For how long one of its runs was under way, ms. Waiting for other work doesn't count. */
+  /** The time during which at least one of its runs was executing. Time in the queue doesn't count. */
   wallMs: number;
 }
 
-/** Everything that was asked for. */
+/** The results of all requested scenarios. */
 export interface SuiteResult {
-  /** The submission's folder, as it was given. */
+  /** The submission's folder, as given by the caller. */
   impl: string;
-  /** SHA-256 of the submission's files, hex; absent when it couldn't be compiled. */
+  /** The hex SHA-256 of the submission's files. Absent if it didn't compile. */
   submissionHash?: string | undefined;
-  /** What kept the submission from being judged: type errors, missing files. Then there are no scenarios. */
+  /** Problems that prevented testing, such as type errors or missing files. `scenarios` is then empty. */
   problems: Problem[];
   scenarios: ScenarioResult[];
-  /** Which branches ran, for each role, where that was asked for. */
+  /** The branch coverage of each role, if requested. */
   coverage?: Coverage[];
-  /** Scenarios that weren't run because of what an earlier one came to (`endsAfter` in suite.ts). */
+  /** The number of scenarios skipped because of an earlier result (`endsAfter` in suite.ts). */
   leftOut?: number;
-  /** Given up on somebody's request. */
+  /** Whether the caller canceled the suite. */
   isInterrupted: boolean;
-  /** The kit's own error, in a sentence or with its stack. */
+  /** An internal error in the kit, as a message or a stack trace. */
   fault?: string;
   wallMs: number;
 }

@@ -12,7 +12,7 @@ import { runOnce } from "./run";
 const loaded = async (members: string, top = ""): Promise<LoadedProgram> =>
   new LoadedProgram(await programOf({ "raft.ts": raftWith(members, top) }));
 
-/** No Raft, but it uses clock, dice, timers, calls and the disk, and says so. */
+/** Not Raft, but it uses the clock, random numbers, timers, RPCs and the disk, and logs what it does. */
 const TALKATIVE = `
   begin() {
     const tick = async () => {
@@ -26,7 +26,7 @@ const TALKATIVE = `
   }
   requestVote(args) { return { ...args, dice: Math.random() }; }`;
 
-/** A scenario of the test's own. */
+/** Builds an ad hoc scenario. */
 const story = (body: Scenario["body"]): Scenario => ({
   ...scenario("a story", { points: 1, shows: [], servers: 3, network: reliable }, body),
   lab: "2a",
@@ -101,7 +101,7 @@ test("the trace begins with what the run is a function of, and ends with the end
 });
 
 describe("a leak of the host's clock", () => {
-  /** A realm in which the 40th effect that the cluster collects carries the wall clock. */
+  /** Returns a trace. With `leaks`, the 40th effect that the cluster collects includes the real time. */
   async function traced(leaks: boolean): Promise<Trace> {
     const program = await loaded(TALKATIVE);
     const trace = new Trace();
@@ -169,7 +169,7 @@ describe("the verdict", () => {
   });
 
   test("is the submission's, whatever the scenario does after a demand that wasn't met", async () => {
-    // Leads for half a second, so that a second later the demand for calm finds no leader to go on with.
+    // Leads for only half a second, so that the check for a stable leader fails a second later.
     const members = `begin() {
         if (this.me === 0) setTimeout(() => this.stand(), 200);
       }

@@ -1,4 +1,4 @@
-/** One run, and its outcome. */
+/** Executes one run and builds its outcome. */
 import { cpuMs } from "../base/platform/cpu-clock";
 import { tokenIn, type Scenario } from "../course/scenario";
 import { STORM_PER_SECOND } from "../engine/cluster/budget";
@@ -17,7 +17,7 @@ import { Playthrough, type RunOptions } from "./playthrough";
 import { storyOf, printedBefore } from "./story";
 import { verdictOfBreach } from "./verdict";
 
-/** A run that has ended. `edited` knows which other edits it would take. */
+/** A finished run. `edited` also lists the further edits that could apply to it. */
 export interface Run {
   outcome: RunOutcome;
   trace: Trace;
@@ -25,8 +25,8 @@ export interface Run {
 }
 
 /**
- * One run: a pure function of (submission, scenario, seed, edits), but for the CPU time it reports.
- * @throws Error when the kit itself or the scenario is at fault, never for what the submission does
+ * Executes one run. Except for its CPU time, the result is a pure function of submission, scenario, seed and edits.
+ * @throws Error if the kit or the scenario is at fault, but never because of the submission
  */
 export async function runOnce(
   loaded: Bootable,
@@ -69,7 +69,7 @@ export async function runOnce(
   return { outcome, trace, edited: first.edited };
 }
 
-/** `raft.ts:12:3` */
+/** Matches a position such as `raft.ts:12:3`. */
 const SOURCE_POSITION = /\.(m?[jt]s|json):\d+:\d+/i;
 
 function logsLine(event: TraceEvent): boolean {
@@ -84,21 +84,21 @@ function reworded(violation: Breach | undefined, { events }: Trace, language?: L
   return violation && language ? language.reword(violation, events) : violation;
 }
 
-/** Where programs usually poll, only calls make a storm. */
+/** Returns the run's storm (a burst of activity). In languages where polling is normal, only calls count. */
 function stormOf({ storm }: ClusterEngine, language?: Language): RunOutcome["storm"] {
   return language?.polls && (storm?.calls ?? 0) < STORM_PER_SECOND ? undefined : storm;
 }
 
-const NOT_REPEATED = "An audit or a walk did not pass, and then passed when it was repeated from its token.";
+const NOT_REPEATED = "An audit or a run with random faults did not pass, but passed when it was repeated from its token.";
 
-/** Repeats an audit or a walk that didn't pass, as its token names it. The repetition counts, but it can't be a pass. */
+/** Repeats a failed audit or walk from its token, and returns the repetition. If that passes, the verdict is `unknown`. */
 export async function witness(...named: Parameters<typeof runOnce>): Promise<Run> {
   const run = await runOnce(...named);
   if (run.outcome.verdict !== "pass") return run;
   return { ...run, outcome: { ...run.outcome, verdict: "unknown", reason: NOT_REPEATED } };
 }
 
-/** Returns the verdict of a run, and what a failure shows. */
+/** Returns a run's verdict, and the details to show for a failure. */
 function endingOf(
   violation: Breach | undefined,
   trace: Trace,
@@ -114,14 +114,16 @@ function endingOf(
   };
 }
 
-/** Too many timers and calls have a line, too. */
+/** Adds the responsible source lines to a violation for too many timers, calls or events. */
 function located(violation: Breach | undefined, { events }: Trace, cluster: ClusterEngine): Breach | undefined {
   const event = violation && events[violation.n];
   if (event?.kind !== "overrun" || !["timers", "calls", "events"].includes(event.budget)) return violation;
   return { ...violation!, frames: cluster.busyFrames(event.server) };
 }
 
-/** What is told of a breach: nothing where there is no verdict. What often breaks a law may be the very bug that a student hunts. */
+/**
+ * Returns the violation to report, or undefined if the run has no verdict. A bug hunt omits `often`, which could reveal the bug.
+ */
 function shownViolation(violation: Breach | undefined, isHunt: true | undefined): Breach | undefined {
   if (violation === undefined || violation.unknown !== undefined) return undefined;
   return isHunt ? { ...violation, often: "" } : violation;

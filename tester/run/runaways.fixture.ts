@@ -1,6 +1,6 @@
-/** For tests: bad submissions that no budget counts. Each takes the watchdog's CPU time, twice. Folder, and what is wrong. */
+/** Test fixtures: bad submissions that no budget catches, as folder and description. Each uses up the watchdog's limit twice. */
 export const RUNAWAYS: readonly (readonly [folder: string, fault: string])[] = [
-  ["endless-arrows", "a chain of promises without an end, in which nothing is counted"],
+  ["endless-arrows", "an endless chain of promises that no budget counts"],
   ["heap-bomb", "too many objects"],
   ["buffer-bomb", "too many buffers, which V8's heap doesn't count"],
 ];

@@ -1,4 +1,4 @@
-/** Each runaway ends in a sentence that says which server, where and when (see bad-submissions.slow.test.ts). */
+/** Each runaway must produce a message that names the server, the line and the time (see bad-submissions.slow.test.ts). */
 import { transcriptOf } from "./golden.fixture";
 import { RUNAWAYS } from "./runaways.fixture";
 

@@ -1,4 +1,7 @@
-/** A loop and a bomb end in a sentence that says which server, where and when; runaways.long.test.ts has all that is printed. */
+/**
+ * An endless loop and a memory bomb must each name the server, the line and the time. runaways.long.test.ts checks the full
+ * output.
+ */
 import { compile } from "./gate/compile";
 import { transcriptOf } from "./golden.fixture";
 import { RUN_CPU_LIMIT_MS } from "./limits";

@@ -1,16 +1,16 @@
-/** What a suite needs from whoever does its runs: child processes in child/pool.ts, and workers in the playground. */
+/** The interface through which a suite executes runs: child processes in child/pool.ts, or workers in the playground. */
 import type { RunReply, RunRequest } from "./child/child-messages";
 
-/** Does the runs of one program, a limited number at a time. */
+/** Executes the runs of one program, with limited concurrency. */
 export interface Runner {
   /**
-   * Does one run as soon as its turn comes, and calls `begins` then.
-   * @throws GivenUp if the runner was closed meanwhile
-   * @throws KitFault if there can be no verdict
+   * Queues a run, and calls `begins` when it starts.
+   * @throws GivenUp if the runner is closed before the run finishes
+   * @throws KitFault if no verdict is possible
    */
   run(request: RunRequest, begins?: () => void): Promise<RunReply>;
-  /** Returns another runner for the same program. It takes turns with this one, and can be closed by itself. */
+  /** Returns another runner for the same program. It shares this one's concurrency limit, but closes independently. */
   beside(): Runner;
-  /** Gives up all runs that are under way, and takes no more. */
+  /** Cancels all runs in progress, and rejects new ones. */
   close(): void;
 }

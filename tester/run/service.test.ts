@@ -1,4 +1,4 @@
-/** What the contract (docs/students/interface.md) says of clerks, k/v servers and snapshots, on real submissions. */
+/** Tests the interface of clerks, key/value servers and snapshots (docs/students/interface.md) with real submissions. */
 import { reliable } from "../engine/net/profile";
 import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
 import type { Role } from "../submission/compiler/compile";
@@ -9,7 +9,7 @@ import { scenario, type Scenario, type ScenarioData } from "../course/scenario";
 import type { EventOf, Happening } from "../engine/trace/event";
 import { runOnce } from "./run";
 
-/** A scenario of the test's own: one server unless it says more. */
+/** Builds an ad hoc scenario, with one server by default. */
 const story = ({ lab = "3a", ...data }: Partial<ScenarioData & { lab: string }>, body: Scenario["body"]): Scenario => ({
   ...scenario("a story", { points: 1, shows: [], servers: 1, network: reliable, ...data }, body),
   ...carriedFrom(labPart(lab)),
@@ -20,7 +20,7 @@ const story = ({ lab = "3a", ...data }: Partial<ScenarioData & { lab: string }>,
 interface Played {
   verdict: string;
   what: string | undefined;
-  /** What was printed, with the printer's number. */
+  /** The printed lines, each with its node's number. */
   printed: string[];
   events<K extends Happening["kind"]>(kind: K): EventOf<K>[];
 }
@@ -33,7 +33,7 @@ async function play(files: Record<string, string>, told: Scenario, role: Role = 
   return { verdict: outcome.verdict, what: outcome.violation?.what, printed, events };
 }
 
-/** A k/v service of one server that keeps everything in memory. */
+/** Returns a single-server, in-memory key/value service. */
 function service(server = "", client = "", raft = ""): Record<string, string> {
   return {
     "raft.ts": raftWith(`getState() { return { term: 1, isLeader: this.peers.length === 1 }; } ${raft}`),

@@ -1,17 +1,18 @@
 /**
- * The situations that a cluster was in during a run: who is up and leads, how terms and applied entries compare, and which kinds
- * of messages are late. A search goes on from situations that it has rarely seen. Nothing here knows the program.
+ * Summarizes a cluster's states during a run as situations: which servers are up or leading, how their terms and applied entries
+ * compare, and which kinds of messages are late. A search continues from rare situations. This module knows nothing about the
+ * program.
  */
 import type { NodeId, TraceEvent } from "../engine/trace/event";
 import type { Trace } from "../engine/trace/trace";
 
-/** A situation, as a number that stands for it, and the random fault during which it came up first; 0 before the first. */
+/** A situation's hash, and the number of the random fault during which it first occurred (0 before the first fault). */
 export interface Situation {
   id: number;
   fault: number;
 }
 
-/** A message that is under way for longer than this was held, or waits for a server, µs. */
+/** A message in flight for longer than this is being held, or is waiting for a server. */
 const LATE_US = 50_000;
 interface Server {
   condition: "up" | "down" | "paused";
@@ -20,17 +21,19 @@ interface Server {
   applied: number;
 }
 
-/** Follows the servers of one run. */
+/** Tracks the servers of one run. */
 class Situations {
   private readonly servers: Server[];
-  /** Messages under way, the oldest first, by call, or its complement for a reply: what they are called, and since when. */
+  /**
+   * The name and send time of each message in flight, oldest first. The key is the call number, or its complement for a reply.
+   */
   private readonly sent = new Map<number, { name: string; atUs: number }>();
 
   constructor(servers: number) {
     this.servers = Array.from({ length: servers }, () => ({ condition: "down", isLeader: false, term: 0, applied: 0 }));
   }
 
-  /** @returns whether the event may have led to another situation */
+  /** Processes an event, and returns whether it may have changed the situation. */
   see(event: TraceEvent): boolean {
     if (event.kind === "send") this.sent.set(event.call, { name: event.method, atUs: event.atUs });
     else if (event.kind === "answer") this.sent.set(~event.call, { name: "answer", atUs: event.atUs });
@@ -67,7 +70,7 @@ class Situations {
     }
   }
 
-  /** The situation now, in a short text that says nothing of which server is which. */
+  /** Encodes the current situation as a short string that doesn't depend on server ids. */
   words(nowUs: number): string {
     const highest = { term: 0, applied: 0 };
     for (const { term, applied } of this.servers) {
@@ -88,14 +91,17 @@ class Situations {
   }
 }
 
-/** FNV-1a, 32 bits: two of some ten thousand situations rarely have one number. */
+/** 32-bit FNV-1a. Collisions are rare among some ten thousand situations. */
 function numberOf(words: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < words.length; i++) hash = Math.imul(hash ^ words.charCodeAt(i), 0x01000193);
   return hash >>> 0;
 }
 
-/** All situations of a run, each once. @param faultsAtUs when each random fault began */
+/**
+ * Returns a run's distinct situations.
+ * @param faultsAtUs the start time of each random fault
+ */
 export function situationsIn({ events }: Trace, servers: NodeId, faultsAtUs: readonly number[]): Situation[] {
   const situations = new Situations(servers);
   const found = new Map<number, Situation>();

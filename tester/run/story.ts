@@ -4,14 +4,14 @@ import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trac
 import { Teller } from "../engine/trace/teller";
 import type { Trace } from "../engine/trace/trace";
 
-/** Most lines of a story, and of what servers printed. */
+/** The maximum number of lines for the events before a violation, and for the servers' output. */
 const STORY_LINES = 12;
 const LOG_LINES = 40;
 
-/** The few events before a violation: roles and terms, faults, starts and applied entries, the last ones of each. */
+/** Describes the last relevant events before a violation: changes of role and term, faults, new commands and applied entries. */
 export function storyOf(trace: Trace, violation: Violation, servers: number): string[] {
   const teller = new Teller([], servers, protocolIn(trace.events).words);
-  /** From the last event backwards, as they are found. */
+  /** Collected in reverse order, from the last event backward. */
   const bursts: TraceEvent[][] = [];
   for (let n = Math.min(violation.n, trace.events.length - 1); n >= 0; n--) {
     const event = trace.events[n];
@@ -25,10 +25,10 @@ export function storyOf(trace: Trace, violation: Violation, servers: number): st
   return lines.slice(-STORY_LINES);
 }
 
-/** What a server does with one entry after another at the same instant is one line; so many entries at least. */
+/** If a server handles at least this many consecutive entries at the same time, they share one line. */
 const BURST_MIN = 3;
 
-/** Whether a server does at once with the next entry what it did with this one. */
+/** Whether `next` is the same action as `event`, by the same server at the same time, on the next entry. */
 function isFollowedBy(event: TraceEvent, next: TraceEvent): boolean {
   if (event.atUs !== next.atUs) return false;
   if (event.kind === "apply" && next.kind === "apply")
@@ -53,10 +53,10 @@ function burstWords(first: TraceEvent, last: TraceEvent, servers: number): strin
   if (first.kind === "apply" && last.kind === "apply")
     return `${nameOf(last.server, servers)} applies index ${first.index} to ${last.index}`;
   if (first.kind !== "started" || last.kind !== "started") return undefined;
-  return `${nameOf(last.server, servers)} takes commands at index ${first.index} to ${last.index} in term ${last.term}`;
+  return `${nameOf(last.server, servers)} accepts commands at indexes ${first.index} to ${last.index} in term ${last.term}`;
 }
 
-/** What the servers printed, the last lines of it. */
+/** Returns the last lines that the servers printed. */
 export function printedBefore(trace: Trace, servers: number): string[] {
   const logs = trace.events.filter((event): event is EventOf<"log"> => event.kind === "log").slice(-LOG_LINES);
   return logs.map(({ atUs, server, text }) => {
@@ -65,7 +65,7 @@ export function printedBefore(trace: Trace, servers: number): string[] {
   });
 }
 
-/** Whether an event matters: to all, or because one of the servers in the violation is concerned. */
+/** Whether an event is relevant, either in general or because it involves a server named in the violation. */
 function isTold(event: TraceEvent, { servers }: Violation): boolean {
   switch (event.kind) {
     case "send":

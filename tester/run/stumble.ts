@@ -1,18 +1,18 @@
-/** Tells a scenario that stumbles over what a program did from a scenario that has an error of its own. */
+/** Decides whether a scenario threw because of the program's behavior, or because of its own bug. */
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import { NotOwed } from "../engine/cluster/demands";
 import { ENDS_EARLY } from "../laws/shows-its-point";
 
-/** The mark that a run misses if its scenario stumbles. */
+/** The mark that a run misses if its scenario throws. */
 export const COMES_TO_ITS_END = "the scenario comes to its end";
 
-/** So much of an error's message goes into the trace. */
+/** The number of characters of an error message that go into the trace. */
 const MESSAGE_CHARS_MAX = 200;
 
 /**
- * A scenario that throws after the program has left its path ends there, and the laws judge what has happened so far. This
- * notes that in the trace and in the marks.
- * @returns false if nothing points at the program: then the error is the scenario's
+ * If a scenario throws after the program has deviated from the expected path, the run ends there and the laws judge it so far.
+ * Records this in the trace and the marks.
+ * @returns false if nothing points to the program, in which case the scenario has a bug
  */
 export function excuses(cluster: ClusterEngine, error: unknown): boolean {
   const missed = cluster.marks.all.filter((mark) => mark.missed > 0).at(-1);

@@ -1,4 +1,4 @@
-/** A suite whose runs are done in child processes. It is apart from suite.ts, which also runs in a browser. */
+/** Runs a suite in child processes. This is separate from suite.ts, which also runs in a browser. */
 import { languageIn } from "../submission/sources";
 import { Pool } from "./child/pool";
 import { SpareChildren } from "./child/spare-children";
@@ -7,11 +7,11 @@ import type { SuiteResult } from "./result";
 import type { Confinement } from "./sandbox/sandbox";
 import { runSuiteWith, type SuiteListener, type SuiteOptions } from "./suite";
 
-/** The processes that live from suite to suite of one person's code. esbuild's own does so by itself. */
+/** The processes that are reused across suites of one student's code. esbuild keeps its own process alive. */
 export class WarmProcesses {
   readonly children: SpareChildren;
 
-  /** @param checker for a command that checks the code again and again */
+  /** @param checker a reusable type checker, for commands that check the code repeatedly */
   constructor(
     confinement: Confinement,
     readonly checker?: WarmChecker,
@@ -26,9 +26,9 @@ export class WarmProcesses {
 }
 
 /**
- * Runs scenarios on seeds, and tells the listener as results come.
+ * Runs scenarios on seeds, and notifies the listener as results arrive.
  *
- * Never rejects: an error of the kit's own is in the result's `fault`.
+ * Never rejects: an internal error is returned in the result's `fault`.
  */
 export function runSuite(
   options: SuiteOptions,

@@ -21,7 +21,7 @@ test("every result comes in the scenarios' order, and the suite holds the same",
   expect(suite.submissionHash).toMatch(/^[0-9a-f]{64}$/);
 });
 
-/** What must not depend on the number of children. */
+/** Returns the parts of a result that must not depend on the number of child processes. */
 function gist({ verdict, shown, runs, seedsPlanned }: ScenarioResult): unknown {
   return { verdict, shown: shown?.token, hash: shown?.traceHash, runs: runs.map(({ seed }) => seed), seedsPlanned };
 }

@@ -1,4 +1,4 @@
-/** Runs scenarios on many seeds, and sums up what came of it. */
+/** Runs scenarios on many seeds and aggregates the results. */
 import type { Role } from "../submission/compiler/compile";
 import type { Program } from "../engine/realm/program";
 import type { Inspected } from "../engine/trace/inspected";
@@ -23,8 +23,8 @@ import type { Runner } from "./runner";
 export type { Planned } from "./order/tally";
 
 /**
- * Chooses one of a lab part's failures, and adds other runs to it that explain it. It makes them with `runner`, which it may
- * close, and spends at most `cpuMs` on them. `undefined` where it adds nothing.
+ * Picks one of a lab part's failures, and adds other runs that help explain it. It executes them with `runner`, which it may
+ * close, using at most `cpuMs`. Returns undefined if it has nothing to add.
  */
 export type Comparer = (
   failed: readonly ScenarioResult[],
@@ -32,73 +32,73 @@ export type Comparer = (
   cpuMs: number,
 ) => Promise<ScenarioResult | undefined>;
 
-/** What is to be run. */
+/** The options of a suite. */
 export interface SuiteOptions {
   /** The submission's folder. */
   impl: string;
-  /** Name of the protocol that it speaks; that of each lab part if absent. */
+  /** The submission's protocol. Defaults to each lab part's own. */
   protocol?: string;
   scenarios: readonly Planned[];
   seeds: SeedChoice;
-  /** First seed of a tier. */
+  /** The first seed of a tier. */
   base: number;
-  /** A scenario's seeds in the order in which they are run, in place of `seeds` and `base`. */
+  /** Returns a scenario's seeds in execution order. Overrides `seeds` and `base`. */
   seedsOf?: (scenario: Planned) => readonly number[];
-  /** Makes exactly the runs with these changes of the schedule; `""` for none. If absent, runs that pass are followed up. */
+  /** The schedule edits for every run, or `""` for none. Passing runs get follow-ups only if this is absent. */
   edits?: string;
-  /** Runs that are made first, in this order. The listener hears of the first that fails. */
+  /** Runs to execute first, in this order. The listener is notified of the first one that fails. */
   early?: readonly EarlyRun[];
-  /** Children at a time. */
+  /** The number of parallel child processes. */
   jobs: number;
-  /** Don't stop a scenario at its first seed that failed. */
+  /** Continue a scenario after a seed fails. */
   keepGoing: boolean;
   /**
-   * A failed audit or walk leaves a test its points, so the test's other seeds are still run. By default this holds for the
-   * seeds of a tier, if the course has a safety cap.
+   * Whether a test keeps its points after a failed audit or walk, so that its other seeds still run. Defaults to true for a
+   * tier's seeds if the course has a safety cap.
    */
   sparesTests?: boolean;
-  /** Asked for each result: whether the suite ends there, and leaves out what comes after it. */
+  /** Called with each result. Returning true stops the suite and skips the remaining scenarios. */
   endsAfter?: ((result: ScenarioResult) => boolean) | undefined;
-  /** Keep the traces of runs that passed too. */
+  /** Also keep the traces of passing runs. */
   traceAlways?: boolean | undefined;
-  /** Note which situations each run meets, for thoroughness.ts. */
+  /** Record the situations that each run reaches, for thoroughness.ts. */
   notesSituations?: boolean;
-  /** Note which branches of the submission run. */
+  /** Record branch coverage. */
   notesBranches?: true;
-  /** What {@link gate} let through, of the one role that the scenarios have: nothing is compiled or checked again. */
+  /** A program that has already passed {@link gate} for the scenarios' only role. It isn't compiled or checked again. */
   gated?: Program;
-  /** Does the runs of {@link gated}, in place of a new runner. It is closed only if runs are given up. */
+  /** An existing runner for {@link gated}. The suite closes it only when it cancels runs. */
   runner?: Runner;
-  /** Asked once for each lab part with failures, after its last scenario. */
+  /** Called once for each lab part with failures, after its last scenario. */
   compare?: Comparer | undefined;
-  /** Run what is shown once more, to see the servers' fields and the lines that ran: where it failed, or whatever came of it. */
+  /** Rerun the shown run to record the servers' fields and the executed lines: only for failures, or for all verdicts. */
   inspects?: "failed" | "all" | undefined;
-  /** Variables that a program in another language finds in its environment, beside those of every run. */
+  /** Extra environment variables for a program in another language. */
   environment?: Readonly<Record<string, string>> | undefined;
-  /** How children are kept; not at all if absent. Nothing of it changes a run. */
+  /** The sandbox and limits of child processes. Defaults to no sandbox. It doesn't affect a run's trace. */
   confinement?: Confinement;
-  /** Gives up what is under way. */
+  /** Cancels the suite. */
   signal?: AbortSignal;
 }
 
-/** What is to be run, and by whom. */
+/** A suite's options, plus the means to execute its runs. */
 interface Job extends SuiteOptions, Pick<TypecheckOptions, "checker"> {
   /** Called before the submission is compiled, with the number of runs that will come. */
   prepare?: (runs: number) => void;
-  /** Makes the runner of a program. The suite closes it. */
+  /** Creates a program's runner. The suite closes it. */
   newRunner: (program: Program, confinement: Confinement) => Runner;
 }
 
-/** Who is told how it goes. Results come in the order of the scenarios, whatever ends first. */
+/** Receives a suite's progress. Results arrive in scenario order, regardless of which finishes first. */
 export interface SuiteListener {
-  /** Called once, before any result; none of the scenarios counts then. */
+  /** Called once, before any result, if the code has errors. No scenario counts in that case. */
   problems?(problems: Problem[]): void;
   /** Called before any result, if the type check finds likely mistakes. */
   warnings?(warnings: Problem[]): void;
-  /** The first of the early runs that fails. */
+  /** Called with the first early run that fails. */
   early?(failure: ScenarioResult, program: Program): void;
   scenario?(result: ScenarioResult, program: Program): void;
-  /** One that failed, once more, with the runs that explain it. */
+  /** Called again for a failed scenario, with the runs that explain it. */
   compared?(result: ScenarioResult, program: Program): void;
   /** `total` shrinks when a scenario stops early. */
   progress?(done: number, total: number): void;
@@ -118,10 +118,10 @@ class RoleSuite {
   private runner: Runner | undefined;
   private program: Program | undefined;
   private readonly early: EarlyStep[];
-  /** An early run has shown that the suite will end early, so further ones would be wasted. */
+  /** Set once an early run shows that the suite will stop early, so more early runs would be wasted. */
   private isEarlyCut = false;
   private done = 0;
-  /** By the token of a run, so that an early failure isn't repeated again for its test's result. */
+  /** Caches inspections by token, so that an early failure isn't rerun for its test's result. */
   private readonly inspections = new Map<string, Inspected[] | undefined>();
   readonly results: ScenarioResult[] = [];
   hash: string | undefined;
@@ -139,7 +139,7 @@ class RoleSuite {
     this.early = earlySteps(options.early ?? [], this.tallies);
   }
 
-  /** Problems of the submission's text, and then no results. */
+  /** Runs the scenarios. Returns the submission's compile errors, in which case there are no results. */
   async run(): Promise<Problem[]> {
     const { gated, impl, protocol, checker, confinement = UNCONFINED } = this.options;
     this.options.prepare?.(this.total);
@@ -176,7 +176,7 @@ class RoleSuite {
     if (this.options.signal?.aborted) return [];
     this.runner = this.options.runner ?? this.options.newRunner(compiled.program, confinement);
     const work = this.work();
-    // It may fail before anybody waits for it below.
+    // Avoid an unhandled rejection if this fails before it is awaited below.
     work.catch(() => undefined);
     const problems = (await typecheck?.problems) ?? [];
     if (problems.length > 0) return problems;
@@ -186,7 +186,7 @@ class RoleSuite {
     return [];
   }
 
-  /** In the scenarios' order. Rejects as soon as `work` does. */
+  /** Reports the results in scenario order. Rejects as soon as `work` does. */
   private async tellAsTheyEnd(work: Promise<void>): Promise<void> {
     await this.tellEarly(work);
     for (const [i, tally] of this.tallies.entries()) {
@@ -215,7 +215,7 @@ class RoleSuite {
     }
   }
 
-  /** Explains one of a lab part's failures by other runs. */
+  /** Explains one of a lab part's failures by comparing it with other runs. */
   private async compare(lab: string): Promise<void> {
     const { compare, signal } = this.options;
     const failed = this.results.filter((each) => each.lab === lab && each.verdict === "fail");
@@ -234,7 +234,7 @@ class RoleSuite {
     }
   }
 
-  /** Where runs are dear, comparing gets only a share of what the lab part's own runs took. */
+  /** Returns the CPU budget for comparing. In languages with slow runs, it is a share of the lab part's own CPU time. */
   private comparingCpuMs(lab: string): number {
     const share = languageOf(this.program!)?.comparingShare;
     if (share === undefined) return Infinity;
@@ -242,7 +242,7 @@ class RoleSuite {
     return share * runs.reduce((sum, { cpuMs }) => sum + cpuMs, 0);
   }
 
-  /** With the states of its shown run. If that wasn't inspected, they are those of a second one, which is the same run. */
+  /** Adds the servers' states for the shown run, repeating the run if they weren't recorded. */
   private async inspected(result: ScenarioResult): Promise<ScenarioResult> {
     const { shown, trace, verdict } = result;
     const { inspects } = this.options;
@@ -260,19 +260,19 @@ class RoleSuite {
       const again = await this.runner!.run({ lab, scenario, seed, edits, trace: "never", inspects: true });
       return again.outcome.traceHash === traceHash ? again.states : undefined;
     } catch {
-      // Given up, or the machine's fault: the verdict stands, and the picture does without.
+      // The rerun was canceled or hit a machine error. The verdict stands, and the timeline omits the states.
       return undefined;
     }
   }
 
-  /** Seeds are handed out one by one, so that a million of them costs no memory before they are run. */
+  /** Executes all runs. Seeds are handed out one at a time, so that even a million cost no memory in advance. */
   private async work(): Promise<void> {
     const steps = this.steps();
     await Promise.all(Array.from({ length: this.options.jobs }, () => this.workInLine(steps)));
     for (const tally of this.tallies) tally.end();
   }
 
-  /** All runs, in the order in which they begin. Each is taken only when somebody is free for it. */
+  /** Yields all runs in starting order. Each is taken only when a worker is free. */
   private *steps(): Generator<Step, undefined> {
     yield* this.earlySteps();
     for (const tally of this.tallies) {
@@ -304,7 +304,7 @@ class RoleSuite {
     }
   }
 
-  /** `undefined` when everything is given up. */
+  /** Executes one seed. Returns undefined if the suite was canceled. */
   private async runSeed(tally: Tally, seed: number): Promise<RunReply | undefined> {
     const { edits = "", traceAlways, notesSituations, notesBranches: branches } = this.options;
     const followsUp = this.options.edits === undefined || undefined;
@@ -347,7 +347,9 @@ class RoleSuite {
   }
 }
 
-/** What isn't allowed and missing files in our words; syntax errors as tsc words them, and else as esbuild does. */
+/**
+ * Picks the best error messages: ours for forbidden imports and missing files, and tsc's for syntax errors, or else esbuild's.
+ */
 async function inTscsWords(problems: Problem[], typecheck: Typecheck | undefined): Promise<Problem[]> {
   const isOurs = ({ line, text }: Problem) => line === undefined || /^(imports|uses) /.test(text);
   const ours = problems.filter(isOurs);
@@ -357,12 +359,12 @@ async function inTscsWords(problems: Problem[], typecheck: Typecheck | undefined
   return better.length > 0 ? better : problems;
 }
 
-/** What came of {@link gate}: the program, or what keeps the submission's text from being judged. */
+/** The result of {@link gate}: the program, or the problems that prevent testing it. */
 export type Gated = { program: Program } | { problems: Problem[] };
 
 /**
- * Compiles and checks a submission in a role, before anything of it runs.
- * @throws KitFault when the check itself goes wrong, or the seal is broken
+ * Compiles and type-checks a submission for a role, before any of its code runs.
+ * @throws KitFault if the check itself fails, or the files don't match the seal
  */
 export async function gate(
   impl: string,
@@ -382,9 +384,9 @@ export async function gate(
 }
 
 /**
- * Runs scenarios on seeds, and tells the listener as results come.
+ * Runs scenarios on seeds, and notifies the listener as results arrive.
  *
- * Never rejects: an error of the kit's own is in the result's `fault`.
+ * Never rejects: an internal error is returned in the result's `fault`.
  */
 export async function runSuiteWith(options: Job, listener: SuiteListener): Promise<SuiteResult> {
   const beganAtMs = performance.now();
@@ -402,7 +404,7 @@ export async function runSuiteWith(options: Job, listener: SuiteListener): Promi
   return suite;
 }
 
-/** Scenarios that one program runs: those of a role and a protocol. */
+/** The scenarios that share a role and a protocol, and therefore a program. */
 interface Group {
   role: Role;
   protocol: string;
@@ -441,7 +443,7 @@ async function runGroup(
   if (suite.problems.length > 0) listener.problems?.(suite.problems);
 }
 
-/** The kit's own error or the machine's: in a sentence where there is one, else with its stack. */
+/** Describes an error of the kit or the machine: with a short message if it is a known one, and otherwise with its stack. */
 export function faultText(error: unknown): string {
   if (error instanceof KitFault) return error.message;
   const sentence = machineSentence(error);
@@ -449,7 +451,7 @@ export function faultText(error: unknown): string {
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }
 
-/** Returns why a program can't take a lab part, although it builds. */
+/** Returns the reason why a program that builds can't be tested in a lab part, if there is one. */
 export function gapInLab(program: Program, lab: string): string | undefined {
   return languageOf(program)?.gapIn(program, lab, scenariosOf(lab));
 }

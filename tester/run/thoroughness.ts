@@ -1,24 +1,24 @@
-/** How much of what a program can get into some runs have seen, counted in situations (situations.ts). */
+/** Estimates how much of a program's behavior a set of runs has covered, in terms of situations (situations.ts). */
 export interface Thoroughness {
   runs: number;
   situations: number;
-  /** Situations that only one run has met. */
+  /** The number of situations that only one run reached. */
   once: number;
   /**
-   * Estimated share of new situations among those that a further run meets, from 0 to 1 (Good 1953, after Turing): those met
-   * once, over all meetings. It says nothing about situations that runs of this kind can't reach.
+   * The Good-Turing estimate (Good 1953) of the share of new situations in one more run, from 0 to 1. It is `once` divided by all
+   * occurrences, and says nothing about situations that runs of this kind can't reach.
    */
   unseen: number;
 }
 
-/** @param meetings for each situation, how many of the runs have met it */
+/** @param meetings for each situation, the number of runs that reached it */
 export function thoroughnessOf(runs: number, meetings: readonly number[]): Thoroughness {
   const once = meetings.filter((count) => count === 1).length;
   const all = meetings.reduce((sum, count) => sum + count, 0);
   return { runs, situations: meetings.length, once, unseen: all === 0 ? 1 : once / all };
 }
 
-/** Of all runs of these tests together; `undefined` if nobody asked for their situations. */
+/** Returns the thoroughness of all runs of these tests, or undefined if their situations weren't recorded. */
 export function thoroughnessOfTests(
   tests: readonly { situations?: number[][] | undefined }[],
 ): Thoroughness | undefined {
@@ -28,7 +28,7 @@ export function thoroughnessOfTests(
   return runs.length === 0 ? undefined : thoroughnessOf(runs.length, [...meetings.values()]);
 }
 
-/** `0.25 %` for 0.0025. */
+/** Formats a share as a percentage: `0.25 %` for 0.0025. */
 export function unseenText(unseen: number): string {
   return `${(100 * unseen).toFixed(unseen < 0.01 ? 2 : 1)} %`;
 }

@@ -1,10 +1,10 @@
-/** For tests: submissions that keep the contract and do nothing, or one thing. */
+/** Test fixtures: submissions that implement the interface and do little or nothing. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Planned } from "./suite";
 
-/** A well-typed raft.ts whose constructor ends in `statements`. */
+/** Returns a well-typed raft.ts whose constructor runs `statements`. */
 export function toyRaft(statements: string): string {
   return `import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 
@@ -30,14 +30,14 @@ export class Raft {
 `;
 }
 
-/** Fails in most seeds' runs, but not in all, at the first event. */
+/** Throws at random in a server's first event, so only some seeds fail. */
 export const MOODY = `if (Math.random() < 0.2) throw new Error("a bad day");`;
 
-/** Folders of submissions, until {@link remove}. */
+/** Temporary submission folders, which exist until {@link remove}. */
 export class Folders {
   private readonly root = mkdtempSync(join(tmpdir(), "submissions-"));
 
-  /** A folder with this raft.ts in it; an empty one without. */
+  /** Creates a folder with `text` as its raft.ts, or an empty folder. */
   add(text?: string): string {
     const folder = mkdtempSync(join(this.root, "raft-"));
     if (text !== undefined) writeFileSync(join(folder, "raft.ts"), text);
@@ -49,7 +49,7 @@ export class Folders {
   }
 }
 
-/** A real scenario of one lone server: the quickest. */
+/** The fastest real scenario, with a single server. */
 export const LONE: Planned = { lab: "2a", name: "lone-server", title: "a cluster of one", points: 3 };
-/** One of three. */
+/** A real scenario with three servers. */
 export const THREE: Planned = { lab: "2a", name: "initial-election", title: "initial election", points: 8 };

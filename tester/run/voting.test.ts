@@ -1,4 +1,4 @@
-/** A protocol's own answer to who makes a majority reaches the laws, the demands, the audits and the diagnosis of a run. */
+/** A protocol's custom definition of a majority must apply to the laws, the demands, the audits and the diagnosis. */
 import { scenario, type Scenario } from "../course/scenario";
 import { reliable } from "../engine/net/profile";
 import { programOf } from "../engine/realm/lone-server.fixture";
@@ -11,7 +11,7 @@ import { auditsOf } from "./audit/choose";
 import { runOnce, type Run } from "./run";
 
 const UNANIMOUS: Voting = { needed: (allVotes) => allVotes };
-/** Of three servers, S0 is a majority by itself. */
+/** With three servers, S0 alone is a majority. */
 const WEIGHTED: Voting = { votes: (server) => (server === 0 ? 3 : 1) };
 
 /** S0 leads once `voters` others have voted for it, and applies each command at once. */

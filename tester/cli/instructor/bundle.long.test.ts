@@ -25,7 +25,7 @@ const RESULTS = join(ROOT, "results", "results.json");
 const SALT = newSalt();
 afterAll(() => rmSync(ROOT, { recursive: true, force: true }));
 
-/** Runs a script as the platform does: an environment with next to nothing in it. */
+/** Runs a script as the platform does, with an almost empty environment. */
 function bash(script: string): Promise<{ code: number; said: string }> {
   const env = { PATH: process.env.PATH, HOME: ROOT, AUTOGRADER_ROOT: ROOT };
   return new Promise((resolve) => {
@@ -39,7 +39,7 @@ function results(): { tests: { name: string; status: string; visibility: string;
   return JSON.parse(readFileSync(RESULTS, "utf8"));
 }
 
-/** Writes a submission, and has it graded. */
+/** Writes a submission and grades it. */
 async function graded(text: string): Promise<{ code: number; said: string }> {
   rmSync(join(ROOT, "submission"), { recursive: true, force: true });
   mkdirSync(join(ROOT, "submission"));
@@ -76,7 +76,7 @@ test("unpacked elsewhere, it installs itself, and grades", async () => {
   const scored = results().tests.filter(({ score }) => score !== undefined);
   expect(scored.length).toBeGreaterThan(3);
   expect(scored.every(({ visibility }) => visibility === "after_due_date")).toBe(true);
-  // It elects nobody.
+  // This submission never elects a leader.
   expect(scored.find(({ name }) => name.includes("initial election"))).toMatchObject({ score: 0, status: "failed" });
   expect(existsSync(join(ROOT, "source", "salt"))).toBe(false);
 }, 300_000);

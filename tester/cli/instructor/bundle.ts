@@ -30,7 +30,7 @@ interface Others extends ByLanguage<string> {
   timeout: string;
 }
 
-/** `raftlab bundle PLATFORM OUT.zip`. @returns the exit code */
+/** Runs `raftlab bundle PLATFORM OUT.zip` and returns the exit code. */
 export async function bundle(platform: string, zip: string, asked: BundleAsked): Promise<number> {
   const options = withSettings(withValues(asked));
   if (platform === "gradescope") return forGradescope(zip, options);
@@ -40,7 +40,7 @@ export async function bundle(platform: string, zip: string, asked: BundleAsked):
 
 async function forClassroom50(zip: string, options: BundleOptions): Promise<number> {
   const secret = (["salt", "replica"] as const).find((name) => options[name] !== undefined);
-  if (secret !== undefined) throw new UsageError(`The image for Classroom 50 is public, so it can't take --${secret}.`);
+  if (secret !== undefined) throw new UsageError(`The image for Classroom 50 is public, so you can't use --${secret}.`);
   for (const { id, name } of LANGUAGES)
     if (options[id] !== undefined)
       throw new UsageError(`--${id} is for Gradescope. Install ${name} in the image's Dockerfile.`);
@@ -50,13 +50,13 @@ async function forClassroom50(zip: string, options: BundleOptions): Promise<numb
   const open = hidden > 0 ? { ...options, labs: plan.labs.flatMap(openNamesIn) } : options;
   const args = [...planArgs(open), "--timeout", String(secondsFrom(options.timeout))];
   writeWhole(zip, zipOf(await classroom50Files(releaseOf(kitRoot(), labs), args)));
-  say(line`${shownLine(zip)}: labs ${joined(labs.map(shown), ", ")}, with open seeds and open tests only.`);
+  say(line`${shownLine(zip)}: labs ${joined(labs.map(shown), ", ")}, with public seeds and public tests only.`);
   if (hidden > 0) say(line`Left out: ${counted(hidden, "hidden test")}. raftlab grade runs all tests.`);
   say(line`Unzip it, and run docker build in that folder.`);
   return EXIT.pass;
 }
 
-/** Names the open tests of a plan as --labs takes them, since the typed names may include a hidden test. */
+/** Returns a plan's public tests in the syntax of --labs. The user's own --labs may include a hidden test. */
 function openNamesIn({ lab, tests }: LabPlan): string[] {
   const open = tests.filter(({ isHidden }) => !isHidden);
   const isWhole = open.length === scenariosOf(lab).filter(({ isHidden }) => !isHidden).length;
@@ -89,14 +89,14 @@ function planArgs(options: BundleOptions): string[] {
   return named.flatMap(([option, text]) => (text === undefined ? [] : [`--${option}`, text]));
 }
 
-/** What the bundle's `raftlab grade-one` is told; what makes no sense is said here, and not on the platform. */
+/** Returns the arguments of the bundle's `raftlab grade-one`. Invalid options fail here rather than on the platform. */
 function argsFrom(options: BundleOptions, salt: string | undefined, hasHiddenTests: boolean): string[] {
   const { hiddenTests: visibility = "visible", showHiddenRuns, timeout } = options;
   const plan = planArgs(options);
-  // Half a core is there, and 768 MB for parent and child together.
+  // Gradescope provides half a core, and 768 MB for the parent and child processes together.
   const means = ["--jobs", "1", "--memory", "512", "--timeout", String(secondsFrom(timeout))];
   if (salt === undefined && !hasHiddenTests) return [...plan, ...means];
-  // A lab that isn't run would tell how the hidden seeds or tests of another went.
+  // A skipped lab part would reveal that an earlier one failed on hidden seeds or tests.
   const hidden = [
     ...(visibility === "visible" ? [] : ["--run-all"]),
     ...(showHiddenRuns ? ["--show-hidden-runs"] : []),

@@ -8,7 +8,7 @@ import { aligned, joined, line, padded, shown, shownLine, type Shown } from "../
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 
-/** What a correct program costs in one lab part. */
+/** The cost of grading a correct program in one lab part. */
 export interface Cost {
   lab: string;
   runs: number;
@@ -16,8 +16,8 @@ export interface Cost {
 }
 
 /**
- * Of submissions with all points of a lab part: others end early, and a program that was graded before costs nothing. The median
- * one, as machines are busy at times.
+ * Returns the median cost of each lab part, since machines are sometimes busy. Only full scores count: failing submissions stop
+ * early, and cached results cost nothing.
  */
 export function costsOf(units: readonly Unit[]): Cost[] {
   return labNames().flatMap((lab) => {
@@ -33,13 +33,13 @@ export function costsOf(units: readonly Unit[]): Cost[] {
   });
 }
 
-/** `raftlab costs GRADES`: a table in Markdown, as docs/instructors/grading.md has it. @returns the exit code */
+/** Runs `raftlab costs GRADES`, which prints the Markdown table of docs/instructors/grading.md. Returns the exit code. */
 export function costs(folder: string): number {
   const file = join(folder, "journal.jsonl");
-  if (!existsSync(file)) throw new UsageError(`There is no ${file}. Name a folder that raftlab grade has written.`);
+  if (!existsSync(file)) throw new UsageError(`${file} doesn't exist. Name an output folder of raftlab grade.`);
   const found = costsOf(new GradeJournal(file).all());
   if (found.length === 0)
-    throw new UsageError(`Nobody in ${folder} has all points of a lab part, so nothing tells what one costs.`);
+    throw new UsageError(`Can't compute costs: no submission in ${folder} has full points in any lab part.`);
   const rows: [string, (cost: Cost) => string][] = [
     ["lab", ({ lab }) => lab.toUpperCase()],
     ["runs", ({ runs }) => runs.toLocaleString("en-US")],

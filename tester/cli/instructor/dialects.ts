@@ -1,4 +1,4 @@
-/** A dialect of Raft for each student: drawn with the salt, and kept in the roster, where the grader finds it. */
+/** `raftlab dialects`: derives each student's Raft dialect from the salt and adds it to the roster, which the grader reads. */
 import { createHmac } from "node:crypto";
 import { stringify } from "csv-stringify/sync";
 import { studentKey, type Student } from "../../grade/roster/student";
@@ -26,11 +26,11 @@ function drawnFor(student: Student, key: Buffer, among: readonly Dialect[]): Dia
   return among[Number(digest.readBigUInt64BE(0) % BigInt(among.length))];
 }
 
-/** `raftlab dialects --roster CSV`: prints the roster with a dialect for each student. @returns the exit code */
+/** Prints the roster with a dialect for each student, and returns the exit code. */
 export function dialects({ roster: file, salt, among }: DialectsOptions): number {
   const chosen = among === undefined ? all : among.split(",").map((name) => dialectNamed(name.trim()));
   const { key } = saltFrom(salt ?? process.env.RAFTLAB_SALT, printer);
-  if (key === undefined) throw new UsageError("Dialects are drawn with --salt. See raftlab salt.");
+  if (key === undefined) throw new UsageError("Assigning dialects requires --salt. Create a salt with raftlab salt.");
   const { students } = rosterFrom(file, {}, printer)!;
   const hasTeams = students.some(({ team }) => team !== "");
   const rows = students.map((student) => {

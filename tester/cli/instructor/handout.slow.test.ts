@@ -98,7 +98,7 @@ test("nothing private comes along, none of the kit's own tests, nothing for inst
     "my-tests/scenarios.test.ts",
     "tester/smoke.test.ts",
   ]);
-  // What submit-check and doctor look with.
+  // submit-check and doctor need these files.
   expect(paths.filter((path) => /^tester\/grade\/(?!intake\/)/.test(path)).sort()).toEqual([
     "tester/grade/execute/control.ts",
     "tester/grade/folder/older-folders.ts",
@@ -121,7 +121,7 @@ test("what is built is what is there: no script and no target of the kit's own i
 test("pages link to what is there, and name commands and files that are there", () => {
   const { scripts } = JSON.parse(textOf("package.json")) as { scripts: object };
   const pages = paths.filter((path) => path.endsWith(".md"));
-  // make looks at all targets at once, and goes on after one that isn't there.
+  // make checks all targets in one call, and continues after a missing one.
   const unmade = (names: readonly string[]): string =>
     spawnSync("make", ["--dry-run", "--keep-going", ...names], { cwd: out, encoding: "utf8" }).stderr;
   const targets = new Set<string>();
@@ -148,13 +148,13 @@ test("it installs at most half of the packages that the kit had when it installe
   expect(
     names.filter((name) => /\/(eslint|prettier|fast-check|csv-\w+|xmllint-wasm|playwright-core)$/.test(name)),
   ).toEqual([]);
-  // Whoever installs elsewhere finds the programs made for that machine.
+  // The lock file must include the binaries for other platforms.
   for (const machine of ["darwin-arm64", "linux-x64", "win32-x64"])
     expect(packages[`node_modules/@esbuild/${machine}`]).toBeDefined();
   expect(textOf("package-lock.json")).not.toContain('"resolved"');
 });
 
-/** With the kit's packages in place of those that npm would fetch. */
+/** Uses the kit's packages instead of fetching them with npm. */
 test("packed, the tester is one file: it tests a student's lab from node_modules, and keeps what it writes outside", async () => {
   const packed = join(scratch, "packed");
   expect(await raftlab(["handout", packed, "--packed", "--no-hints"])).toMatchObject({ code: 0 });
@@ -201,7 +201,7 @@ test("packed, the tester is one file: it tests a student's lab from node_modules
   expectOwnTests(packed, command[0]);
 }, 300_000);
 
-/** With the kit's packages in place of `npm ci`'s: the same versions, and more of them. */
+/** Uses the kit's packages instead of running `npm ci`. They are a superset with the same versions. */
 test("elsewhere it builds, passes its own check, and tests lab 2A as a student's", async () => {
   symlinkSync(join(kitRoot(), "node_modules"), join(out, "node_modules"), "junction");
   const npm = (...words: string[]) => {

@@ -20,7 +20,7 @@ import { say } from "../say";
 export interface HandoutOptions {
   labs?: string;
   force?: boolean;
-  /** With the tester as one file, which npm installs. */
+  /** Whether to ship the tester as one package file that npm installs. */
   packed?: boolean;
   /** Whether students may ask for hints. */
   hints: boolean;
@@ -34,12 +34,12 @@ function keptLines(kept: readonly KeptFile[]): Shown[] {
       : line`  ${shownLine(path)} (the kit's new version is ${shownLine(beside)})`,
   );
   const mayBeSolution = kept.some(({ path }) => isStudents(path));
-  const warning = line`Look at starter/ before you hand this out: it may hold a solution.`;
-  const head = line`Somebody may have worked on these files, so they stay as they are:`;
+  const warning = line`Check starter/ before you hand this out: it may contain a solution.`;
+  const head = line`These files may have been edited, so they were not replaced:`;
   return [head, ...files, ...(mayBeSolution ? [warning] : [])];
 }
 
-/** Says what the handout has beside the lab parts that were asked for, and what it lacks. */
+/** Reports which lab parts the handout has beyond the requested ones, and what it lacks. */
 function releaseLines(labs: readonly string[], asked: readonly string[]): Shown[] {
   const named = (some: readonly string[]): Shown => joined(some.map(shownLine), ", ");
   const stayed = labs.filter((lab) => !asked.includes(lab));
@@ -47,8 +47,8 @@ function releaseLines(labs: readonly string[], asked: readonly string[]): Shown[
   const hidden = labs.flatMap((lab) => scenariosOf(lab)).filter(({ isHidden }) => isHidden).length;
   return [
     ...(labs.length < labNames().length ? [line`Lab parts: ${named(labs)}.`] : []),
-    ...(stayed.length > 0 ? [line`The folder had these already, and keeps them: ${named(stayed)}.`] : []),
-    ...(missing.length > 0 ? [line`They stand on lab parts that the handout lacks: ${named(missing)}.`] : []),
+    ...(stayed.length > 0 ? [line`Kept from the earlier handout: ${named(stayed)}.`] : []),
+    ...(missing.length > 0 ? [line`They depend on lab parts that the handout lacks: ${named(missing)}.`] : []),
     ...(hidden > 0 ? [line`Left out: ${counted(hidden, "hidden test")}.`] : []),
   ];
 }
@@ -68,7 +68,7 @@ function asBefore(out: string, options: HandoutOptions): HandoutOptions {
   return { ...options, packed, hints: options.hints && earlier.raftlab?.hints !== false };
 }
 
-/** @returns the exit code */
+/** Runs `raftlab handout` and returns the exit code. */
 export async function handout(out: string, options: HandoutOptions): Promise<number> {
   const asked = labsFrom(options.labs);
   const before = labsIn(out);

@@ -1,4 +1,4 @@
-/** A bug hunt: each student gets a wrong program of the bank, and finds out what is wrong with it. */
+/** `raftlab hunt`: gives each student a buggy program from the bank to debug. */
 import { Roster } from "../../grade/roster/roster";
 import { studentKey, type Student } from "../../grade/roster/student";
 import { defaultProtocol } from "../../course/registry";
@@ -20,30 +20,30 @@ export interface HuntOptions {
   force?: boolean;
 }
 
-/** What the bank's process is sent, once. */
+/** The one message sent to the process that writes the hunt. */
 export interface HuntRequest {
   out: string;
   lab: string;
   students: readonly Student[];
-  /** The salt's key, hex. */
+  /** The salt's key, in hex. */
   key: string;
   jobs: number;
   force: boolean;
 }
 
-/** The lab parts whose bugs lie in one file, as students hunt them. */
+/** The lab parts that a hunt supports: those whose bugs are all in one file. */
 const HUNTED = ["2a", "2b", "2c", "2d"];
 
-/** `raftlab hunt OUT`: writes a wrong program for each student, and the key. @returns the exit code */
+/** Writes a buggy program for each student, and the answer key. Returns the exit code. */
 export async function hunt(out: string, options: HuntOptions): Promise<number> {
   const lab = options.lab.toLowerCase();
   if (!HUNTED.includes(lab)) throw new UsageError(`--lab takes ${HUNTED.join(", ")}, not "${options.lab}".`);
   if (defaultProtocol() !== "raft")
-    throw new UsageError(`The programs of a hunt speak plain Raft, and raftlab.config.ts says ${defaultProtocol()}.`);
+    throw new UsageError(`A hunt supports only standard Raft, but raftlab.config.ts sets ${defaultProtocol()}.`);
   const students = studentsFrom(options);
   const { key } = saltFrom(options.salt ?? process.env.RAFTLAB_SALT, printer);
-  if (key === undefined) throw new UsageError("A hunt needs --salt: the programs are drawn with it. See raftlab salt.");
-  // To draw the programs takes a while: what is wrong with the folder is said before.
+  if (key === undefined) throw new UsageError("A hunt needs --salt to pick the programs. Create one with raftlab salt.");
+  // Picking the programs takes a while, so check the folder first.
   checkFree(out, options);
   const request: HuntRequest = {
     out,
@@ -60,7 +60,7 @@ function studentsFrom({ roster, names = "" }: HuntOptions): readonly Student[] {
   const typed = new Set(names.split(",").map((name) => name.trim()));
   typed.delete("");
   if ((roster === undefined) === (typed.size === 0))
-    throw new UsageError("Who hunts? Give either --roster class.csv or --names ada,grace.");
+    throw new UsageError("Name the students with either --roster class.csv or --names ada,grace.");
   const { students } = rosterFrom(roster, {}, printer) ?? new Roster(["login", ...typed].join("\n"));
   const keys = students.map(studentKey);
   const lastPlaces = new Map(keys.map((key, i) => [key, i]));

@@ -1,4 +1,4 @@
-/** `raftlab init DIR`: writes a course, a folder that depends on raftlab. */
+/** `raftlab init DIR`: creates a course, which is a folder that depends on raftlab. */
 import { existsSync, lstatSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
 import { kitRoot, projectRoot } from "../../base/kit-root";
@@ -19,20 +19,23 @@ export interface InitOptions {
   scope?: Scope;
 }
 
-/** Returns where npm gets raftlab from, and the folder from which a path in that counts. */
+/** Returns the npm spec for raftlab, and the folder that a path in the spec is relative to. */
 function sourceOf({ kit }: InitOptions): [spec: string, from: string] {
   if (kit !== undefined) {
     const path = pathOfSpec(kit, process.cwd());
     if (kit.trim() !== "" && (path === undefined || existsSync(path))) return [kit, process.cwd()];
-    throw new UsageError(`--kit takes a tarball, a checkout or a git URL, and there is no "${kit}".`);
+    throw new UsageError(`--kit takes a tarball, a checkout or a git URL, but "${kit}" doesn't exist.`);
   }
   const owner = ownerOf(process.argv[1]);
   if (owner !== undefined) return [wantedBy(manifestIn(owner)).raftlab, owner];
   if (projectRoot() === kitRoot()) return [".", kitRoot()];
-  throw new UsageError("Say where the course gets raftlab from: --kit takes a tarball, a checkout or a git URL.");
+  throw new UsageError("Use --kit to say where the course installs raftlab from: a tarball, a checkout or a git URL.");
 }
 
-/** Somebody who has installed raftlab in this very folder keeps that package.json, so npm must learn of the copy. */
+/**
+ * Returns the course's files and its install command. If raftlab is already installed there, package.json is left alone, so the
+ * command must name the copied kit.
+ */
 function filesFor(folder: string, options: InitOptions): { files: Map<string, string | Buffer>; install: string } {
   const source = sourceOf(options);
   const carried = carriedKit(...source);
@@ -45,7 +48,7 @@ function filesFor(folder: string, options: InitOptions): { files: Map<string, st
   return { files: new Map([...files, ...carried.files]), install };
 }
 
-/** @returns the exit code */
+/** Runs `raftlab init` and returns the exit code. */
 export function init(folder: string, options: InitOptions): number {
   const { files, install } = filesFor(folder, options);
   const taken = [...files.keys()].find((path) => lstatSync(join(folder, path), { throwIfNoEntry: false }));

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { runNode } from "../command.fixture";
 
-/** As they are registered. */
+/** The command names, in the order of the source file. */
 const names = [...readFileSync(join(__dirname, "instructors.ts"), "utf8").matchAll(/\.command\("([\w-]+)"/g)].map(
   ([, name]) => name,
 );

@@ -1,6 +1,6 @@
 /**
- * The commands that only instructors have: built into a bundle of its own, which cli.ts adds where it is there. A handout
- * is made without it (handout/selection.ts). Each command's code is loaded when it is asked for, as cli.ts does.
+ * The commands for instructors. They are built into a separate bundle, which cli.ts loads if it exists. Handouts leave it out
+ * (handout/selection.ts). As in cli.ts, each command's code is loaded on demand.
  */
 import "../../load-course";
 import { Option, type Command } from "commander";
@@ -44,53 +44,53 @@ const load = {
 const MUTANTS_EXIT_CODES = `
 Exit codes: 0 every mutant that must be caught is caught, and no correct program
 fails; 1 otherwise, or bad usage; 2 interrupted; 3 an error in raftlab or the
-machine. The command resumes: it keeps results in .raftlab/matrix.
-docs/internals/bank.md has more.`;
+machine. Results are cached in .raftlab/matrix, so the command can resume.
+See docs/internals/bank.md.`;
 
 const GRADE_EXIT_CODES = `
-Exit codes: 0 every submission has a grade, whatever it is; 1 bad usage; 2 some
+Exit codes: 0 every submission was graded, pass or fail; 1 bad usage; 2 some
 have no grade yet; 3 an error in raftlab or the machine.
-docs/instructors/grading.md has more.`;
+See docs/instructors/grading.md.`;
 
 const GRADE_NOTES = `
 To adjust a grade, write OUT/adjustments.csv with the columns student, add (or
-total) and reason, and run the command again. Grades that a command replaces are
-kept in OUT/earlier.`;
+total) and reason, and run the command again. Replaced grades are saved in
+OUT/earlier.`;
 
 const HUNT_NOTES = `
-The programs are nearly solutions of all of Lab 2: hand them out after its last
-deadline. Grade what comes back with raftlab grade --hunt OUT/key.json.
-docs/instructors/dialects-and-hunts.md has more.`;
+The programs are almost complete solutions to Lab 2, so hand them out after its
+last deadline. Grade the fixes with raftlab grade --hunt OUT/key.json.
+See docs/instructors/dialects-and-hunts.md.`;
 
 const HIDDEN_TESTS =
   "when Gradescope shows the results of hidden seeds and hidden tests: visible, hidden, after_due_date, after_published";
 
 const LABS = "lab parts, separated by commas: 2a,2b (default: those in raftlab.config.ts)";
 
-const CREDIT = "all: every seed must pass; fraction: the share of the seeds that pass (default: raftlab.config.ts)";
+const CREDIT = "how a test earns points: all (every seed must pass) or fraction (in proportion to the seeds that pass) (default: raftlab.config.ts)";
 
-const SAFETY_CAP = "the most points of a lab part that breaks a law of safety, or none (default: raftlab.config.ts)";
+const SAFETY_CAP = "maximum points for a lab part that violates a safety law, or none (default: raftlab.config.ts)";
 
-const REPLICA = "run the students' services on this Raft, a file or a package's folder; they never see it";
+const REPLICA = "run the students' services on this Raft (a file or a package folder), which they never see";
 
-const SALT = "draw hidden seeds from what raftlab salt prints (or from RAFTLAB_SALT in the environment)";
+const SALT = "secret from raftlab salt that generates the hidden seeds (default: $RAFTLAB_SALT)";
 
-const GRADEBOOK = "a gradebook exported from Canvas or Moodle; writes it with the grades to OUT/gradebook.csv";
+const GRADEBOOK = "fill in a gradebook exported from Canvas or Moodle, and write it to OUT/gradebook.csv";
 
 const TIMELINES =
-  "draw failed runs: the first failed test of each lab part (first), all, or none (default: raftlab.config.ts)";
+  "which failed tests get a timeline: first (one per lab part), all or none (default: raftlab.config.ts)";
 
 const SHOW_HIDDEN_RUNS =
-  "show students runs with hidden seeds in full: what the program printed and threw, and the seed";
+  "show students the details of runs with hidden seeds: the seed, the output and exceptions";
 
 function addMutantsCommand(raftlab: Command): void {
   raftlab
     .command("mutants")
-    .description("measure the tests with programs known to be wrong or right")
+    .description("evaluate the tests on known buggy and correct programs")
     .argument("[names...]", "mutants and variants; all by default")
-    .option("--protocol <name>", "the programs of another protocol than Raft: vr, px or a dialect")
-    .option("--elective", "the programs of the lab parts that commands take only by name")
-    .option("--lab <lab>", "the mutants of this lab part; correct programs on its scenarios")
+    .option("--protocol <name>", "use the programs of another protocol: vr, px or a Raft dialect")
+    .option("--elective", "use the programs of the elective lab parts, which run only when named")
+    .option("--lab <lab>", "only this lab part's mutants; correct programs run only its scenarios")
     .option("--scenario <what>", "only these lab parts and scenarios, separated by commas")
     .option("--classic", "only the classic scenarios")
     .option("--tier <tier>", "seeds for each scenario: quick or grade", "quick")
@@ -99,72 +99,72 @@ function addMutantsCommand(raftlab: Command): void {
     .option(...jobsOf("programs"))
     .option(
       "--until <what>",
-      "stop a mutant when one run catches it (first) or three do (third), or run every test until it catches it once (cell) or three times (cell-third)",
+      "when to stop testing a mutant: after one failing run (first) or three (third) in total, or after one (cell) or three (cell-third) in each test",
       "cell",
     )
-    .option("--start-with <file>", "run first the tests that caught a mutant in this earlier matrix (--json)")
-    .option("--without <law>", "switch this law off")
-    .option("--owed", "leave out mutants that nobody can tell from correct programs")
-    .option("--canaries", "then switch off each law in turn, and run the mutants that it caught")
+    .option("--start-with <file>", "start with the tests that caught each mutant in an earlier --json file")
+    .option("--without <law>", "disable this law")
+    .option("--owed", "skip mutants that are indistinguishable from correct programs")
+    .option("--canaries", "afterward, disable each law in turn and rerun the mutants that it caught")
     .option("--variants", "only correct programs")
     .option("--no-variants", "only mutants")
-    .option("--fakes", "measure the points of programs that imitate a Raft")
-    .option("--fresh", "run everything again, even where there is a result")
+    .option("--fakes", "measure the points earned by programs that only imitate Raft")
+    .option("--fresh", "ignore cached results and rerun everything")
     .option("--json <file>", "write the matrix to a file (docs/internals/bank.md)")
-    .option("--html <file>", "draw the matrix, as a page that works offline")
+    .option("--html <file>", "write the matrix as a self-contained web page")
     .option(
       "--against <path>",
-      "say what changed in verdicts, seeds and laws since an earlier matrix (--json), or since another built checkout of the kit",
+      "compare verdicts, seeds and laws with an earlier --json file, or with another built checkout of the kit",
     )
-    .option("--weights <file>", "show what each test alone catches, next to its points, and write that to a file")
-    .option("--write <dir>", "run nothing, and write the programs as folders, for --impl")
+    .option("--weights <file>", "show each test's points and the mutants that only it catches, and write this to a file")
+    .option("--write <dir>", "write the programs as folders for --impl instead of running them")
     .option(
       "--diagnose [which]",
-      "diagnose the named wrong programs, and mechanical mutants of the correct ones (default: the reference); with --json also a part of the bank: bank (without the frozen part), frozen, or all",
+      "diagnose the named buggy programs, and generated mutants of the correct ones (default: the reference); with --json, also diagnose part of the bank: frozen, bank (the rest) or all",
     )
     .option("--listen <runs>", "with --diagnose: how many passing runs of correct programs to check")
     .option("--write-page <file>", "with --diagnose: also write the results as Markdown")
-    .option("--styles [names]", "the reference written in other styles; with --diagnose: mutate each of them")
-    .option("--sample <n>", "with --diagnose: failing mutants of each correct program (default: 50)")
-    .option("--diagnose-folder <dir>", "run the submissions in a folder, and show what the diagnosis says of each")
-    .option("--types", "run nothing, and type-check the programs as submissions")
+    .option("--styles [names]", "use the reference rewritten in other coding styles; with --diagnose: mutate each of them")
+    .option("--sample <n>", "with --diagnose: number of failing mutants per correct program (default: 50)")
+    .option("--diagnose-folder <dir>", "run the submissions in a folder, and show the diagnosis of each")
+    .option("--types", "type-check the programs as submissions instead of running them")
     .addHelpText("after", MUTANTS_EXIT_CODES)
     .action(async (names: string[], options: MutantsOptions) => {
       process.exitCode = await load.mutants().mutants(names, options);
     });
 }
 
-/** The options of `grade` that depend on who the students are. */
+/** Adds the options of `grade` that depend on who the students are. */
 function withRosterOptions(grade: Command): Command {
   return grade
     .option(
       "--roster <file>",
-      "the class as CSV or .xlsx: your own table or a platform's (docs/instructors/rosters.md)",
+      "class roster in CSV or .xlsx: your own table or a platform's export (docs/instructors/rosters.md)",
     )
-    .option("--match <submission=student>", "say whose a submission is in the roster; repeatable", collect)
-    .option("--due <time>", "when the submissions were due, such as 2026-12-07T23:59+01:00; then late days are shown")
-    .option("--time-zone <name>", "the zone of times that name none, such as Europe/Berlin (default: this machine's)")
-    .option("--date-order <order>", "day-first or month-first, for dates such as 12/9/2026 if the roster doesn't tell")
-    .option("--late-penalty <percent>", "points that each late day costs, in percent of those earned")
+    .option("--match <submission=student>", "assign a submission to a student in the roster; repeatable", collect)
+    .option("--due <time>", "the deadline, such as 2026-12-07T23:59+01:00; adds late days to the results")
+    .option("--time-zone <name>", "time zone for times without one, such as Europe/Berlin (default: this machine's)")
+    .option("--date-order <order>", "day-first or month-first, for ambiguous roster dates such as 12/9/2026")
+    .option("--late-penalty <percent>", "percentage of the earned points to deduct per late day")
     .option("--hunt <key>", "grade a bug hunt: the key.json that raftlab hunt wrote")
     .option("--gradebook <csv>", GRADEBOOK)
     .option("--gradebook-column <name>", "the column to fill, if there is more than one assignment")
     .option("--gradebook-student <column>", "the column with the submissions' names, such as SIS Login ID")
-    .option("--gradebook-match <submission=student>", "the same as --match, for the gradebook; repeatable", collect);
+    .option("--gradebook-match <submission=student>", "like --match, but for the gradebook; repeatable", collect);
 }
 
 function addGradeCommand(raftlab: Command): void {
   const grade = raftlab
     .command("grade")
     .description("grade a class")
-    .argument("<submissions>", "a folder that holds a folder or a zip for each submission")
+    .argument("<submissions>", "folder with one subfolder or zip per submission")
     .requiredOption(
       "--out <dir>",
-      "folder for the grades; it remembers how it was graded, and a later command continues there",
+      "output folder; it saves your options and progress, so a later command can resume",
     )
     .option(
       "--forget <options>",
-      "drop options that the folder remembers, separated by commas: roster,due,salt; or all",
+      "clear options saved in the output folder: a list such as roster,due,salt, or all",
       collect,
     )
     .option("--labs <labs>", LABS)
@@ -173,30 +173,30 @@ function addGradeCommand(raftlab: Command): void {
     .option("--credit <what>", CREDIT)
     .option("--safety-cap <points>", SAFETY_CAP)
     .option("--replica <file>", REPLICA)
-    .option("--run-all", "run a lab part even if a lab part that it builds on failed")
+    .option("--run-all", "run a lab part even if one that it depends on failed")
     .option(...jobsOf("runs"))
-    .option("--timeout <seconds>", "time for each lab part; unfinished tests get no grade", "900")
+    .option("--timeout <seconds>", "time limit per lab part; unfinished tests get no grade", "900")
     .option(...SANDBOX, "auto")
     .option(...MEMORY)
     .option(
       "--only <name>",
-      "grade this submission again, and for the others only what is missing; also takes a name, id or login of the roster; repeatable",
+      "regrade this submission (or a name, id or login from the roster), and grade only what is missing for the others; repeatable",
       collect,
     )
-    .option("--failed", "grade everything again that lost points")
-    .option("--force", "grade everything again")
-    .option("--compare <dir>", "folder of an earlier grading; say whose total changed, and why")
-    .option("--verify <n>", "then grade n submissions again, and compare")
+    .option("--failed", "regrade everything that lost points")
+    .option("--force", "regrade everything")
+    .option("--compare <dir>", "show whose total changed since the grading in this folder, and why")
+    .option("--verify <n>", "afterward, regrade n submissions and compare the results")
     .option(
       "--shard <i/n>",
-      "grade the i-th of n parts of the class, for one of n machines; raftlab merge combines them",
+      "split the class across n machines and grade part i; raftlab merge combines the parts",
     )
     .option("--queue <url>", "redis://host:port; workers on any machine do the grading (see raftlab worker)")
     .option("--format <formats>", `also write OUT/<format>, separated by commas: ${FORMAT_NAMES.join(", ")}`)
     .option("--hidden-tests <when>", `${HIDDEN_TESTS} (default: visible)`)
     .option("--timelines <which>", TIMELINES)
     .option("--show-hidden-runs", SHOW_HIDDEN_RUNS)
-    .option("--anonymous", "also write OUT/anonymous: the report without names, messages and files");
+    .option("--anonymous", "also write OUT/anonymous: the report without names, messages or files");
   withRosterOptions(grade)
     .addHelpText("after", `${GRADE_NOTES}\n${GRADE_EXIT_CODES}`)
     .action(async (folder: string, options: GradeAsked) => {
@@ -207,8 +207,8 @@ function addGradeCommand(raftlab: Command): void {
 function addGradeOneCommand(raftlab: Command): void {
   raftlab
     .command("grade-one")
-    .description("grade one submission, and write what a platform reads")
-    .argument("<submission>", "folder of the submission, or a zip of it")
+    .description("grade one submission and write the results for a platform")
+    .argument("<submission>", "the submission's folder or zip")
     .option(
       "--write <format=file>",
       "a format and its file: gradescope=results.json, junit=- (standard output); repeatable",
@@ -222,11 +222,11 @@ function addGradeOneCommand(raftlab: Command): void {
     .option("--credit <what>", CREDIT)
     .option("--safety-cap <points>", SAFETY_CAP)
     .option("--replica <file>", REPLICA)
-    .option("--run-all", "run a lab part even if a lab part that it builds on failed")
+    .option("--run-all", "run a lab part even if one that it depends on failed")
     .option("--hidden-tests <when>", HIDDEN_TESTS, "visible")
     .option("--show-hidden-runs", SHOW_HIDDEN_RUNS)
     .option(...jobsOf("runs"))
-    .option("--timeout <seconds>", "time for everything; unfinished tests get no grade", "900")
+    .option("--timeout <seconds>", "total time limit; unfinished tests get no grade", "900")
     .option(...SANDBOX, "auto")
     .option(...MEMORY)
     .addHelpText("after", GRADE_EXIT_CODES)
@@ -238,7 +238,7 @@ function addGradeOneCommand(raftlab: Command): void {
 function addBundleCommand(raftlab: Command): void {
   const bundle = raftlab
     .command("bundle")
-    .description("write the autograder that a platform runs")
+    .description("build an autograder for a grading platform")
     .argument("<platform>", "gradescope, or classroom50 for a public image without hidden tests")
     .argument("<zip>", "file to write")
     .option("--labs <labs>", LABS)
@@ -249,9 +249,9 @@ function addBundleCommand(raftlab: Command): void {
     .option("--replica <file>", REPLICA)
     .option("--hidden-tests <when>", HIDDEN_TESTS, "after_due_date")
     .option("--show-hidden-runs", SHOW_HIDDEN_RUNS)
-    .option("--timeout <seconds>", "time for grading, out of the platform's ten minutes", "540");
+    .option("--timeout <seconds>", "time limit for grading; the platform allows ten minutes in total", "540");
   for (const { id, name } of LANGUAGES)
-    bundle.option(`--${id} <folder>`, `an unpacked ${name} for Linux on x86-64, to take submissions in ${name} too`);
+    bundle.option(`--${id} <folder>`, `also accept ${name} submissions, using this unpacked ${name} for Linux x86-64`);
   bundle
     .option(...SANDBOX, "auto")
     .option(...MEMORY)
@@ -263,10 +263,10 @@ function addBundleCommand(raftlab: Command): void {
 function addMergeCommand(raftlab: Command): void {
   raftlab
     .command("merge")
-    .description("combine what several machines graded")
+    .description("combine the grades from several machines")
     .argument("<grades...>", "folders that raftlab grade --shard wrote")
-    .requiredOption("--out <dir>", "folder for all grades")
-    .option("--allow-missing", "merge what is there, even if some students have no grades")
+    .requiredOption("--out <dir>", "output folder for the combined grades")
+    .option("--allow-missing", "merge even if some students have no grades")
     .option("--show-hidden-runs", SHOW_HIDDEN_RUNS)
     .addHelpText("after", GRADE_EXIT_CODES)
     .action((folders: string[], options: MergeOptions) => {
@@ -277,14 +277,14 @@ function addMergeCommand(raftlab: Command): void {
 function addInitCommand(raftlab: Command): void {
   raftlab
     .command("init")
-    .description("write a course: a folder with your settings and tests")
-    .argument("<dir>", "folder to write; no file in it is replaced")
+    .description("create a course: a folder for your settings and tests")
+    .argument("<dir>", "folder to create; existing files are never replaced")
     .option(
       "--kit <spec>",
-      "where npm gets raftlab: a tarball, a checkout or a git URL (default: as this one was installed)",
+      "where npm gets raftlab: a tarball, a checkout or a git URL (default: the source of this installation)",
     )
     .addOption(
-      new Option("--scope <name>", "how much the tests demand; go-labs is only what MIT's Go labs do").choices(SCOPES),
+      new Option("--scope <name>", "how much the tests require; go-labs requires only what MIT's Go labs do").choices(SCOPES),
     )
     .action((folder: string, options: InitOptions) => {
       process.exitCode = load.init().init(folder, options);
@@ -305,15 +305,15 @@ function addSiteCommand(raftlab: Command): void {
 function addSaltCommand(raftlab: Command): void {
   raftlab
     .command("salt")
-    .description("print a new salt, the secret from which raftlab grade draws hidden seeds")
+    .description("print a new salt, the secret that generates hidden seeds")
     .action(() => load.salt().salt());
 }
 
 function addCostsCommand(raftlab: Command): void {
   raftlab
     .command("costs")
-    .description("print what a correct submission costs: runs and CPU time of each lab part")
-    .argument("<grades>", "folder that raftlab grade wrote; somebody in it has all points")
+    .description("show the runs and CPU time needed to grade each lab part")
+    .argument("<grades>", "output folder of raftlab grade, with at least one full score")
     .action((folder: string) => {
       process.exitCode = load.costs().costs(folder);
     });
@@ -322,10 +322,10 @@ function addCostsCommand(raftlab: Command): void {
 function addWorkerCommand(raftlab: Command): void {
   raftlab
     .command("worker")
-    .description("grade for raftlab grade --queue, until Ctrl-C")
+    .description("process jobs from raftlab grade --queue until Ctrl-C")
     .requiredOption("--queue <url>", "redis://host:port")
     .option(...jobsOf("lab parts"))
-    .option("--timeout <seconds>", "time for each lab part", "900")
+    .option("--timeout <seconds>", "time limit per lab part", "900")
     .option(...SANDBOX, "auto")
     .option(...MEMORY)
     .action(async (options: WorkerOptions) => {
@@ -338,10 +338,10 @@ function addHandoutCommand(raftlab: Command): void {
     .command("handout")
     .description("write the students' repository to a folder")
     .argument("<out>", "an empty or new folder, or one with an earlier handout")
-    .option("--labs <labs>", "only these lab parts, such as 2a,2b, and those that the folder has (default: all)")
-    .option("--packed", "with the tester as one file, which npm installs, instead of its sources")
-    .option("--no-hints", "without `raftlab hint`")
-    .option("--force", "replace what an earlier run wrote there; other files stay")
+    .option("--labs <labs>", "only these lab parts, such as 2a,2b, plus those already in the folder (default: all)")
+    .option("--packed", "ship the tester as one npm package file instead of its sources")
+    .option("--no-hints", "disable `raftlab hint`")
+    .option("--force", "overwrite this command's earlier output; keep other files")
     .action(async (out: string, options: HandoutOptions) => {
       process.exitCode = await load.handout().handout(out, options);
     });
@@ -350,10 +350,10 @@ function addHandoutCommand(raftlab: Command): void {
 function addJplagExportCommand(raftlab: Command): void {
   raftlab
     .command("jplag-export")
-    .description("copy the submissions of a class for JPlag, which looks for plagiarism")
-    .argument("<submissions>", "a folder that holds a folder or a zip for each submission")
+    .description("export submissions for JPlag, a plagiarism detector")
+    .argument("<submissions>", "folder with one subfolder or zip per submission")
     .argument("<out>", "an empty or new folder")
-    .option("--force", "replace what an earlier run wrote there; other files stay")
+    .option("--force", "overwrite this command's earlier output; keep other files")
     .action((submissions: string, out: string, options: JplagOptions) => {
       process.exitCode = load.jplagExport().jplagExport(submissions, out, options);
     });
@@ -362,10 +362,10 @@ function addJplagExportCommand(raftlab: Command): void {
 function addDialectsCommand(raftlab: Command): void {
   raftlab
     .command("dialects")
-    .description("draw a dialect of Raft for each student, and print the roster with it")
-    .requiredOption("--roster <csv>", "table of students")
-    .option("--salt <text>", "draw from what raftlab salt prints (or from RAFTLAB_SALT in the environment)")
-    .option("--among <names>", "draw among these dialects, separated by commas (default: all of them)")
+    .description("assign each student a Raft dialect and print the new roster")
+    .requiredOption("--roster <csv>", "class roster")
+    .option("--salt <text>", "secret from raftlab salt that picks the dialects (default: $RAFTLAB_SALT)")
+    .option("--among <names>", "choose from these dialects, separated by commas (default: all of them)")
     .action((options: DialectsOptions) => {
       process.exitCode = load.dialects().dialects(options);
     });
@@ -374,34 +374,34 @@ function addDialectsCommand(raftlab: Command): void {
 function addHuntCommand(raftlab: Command): void {
   raftlab
     .command("hunt")
-    .description("write a wrong program for each student, to find and fix its bug")
+    .description("write a buggy program for each student to debug")
     .argument("<out>", "an empty or new folder")
-    .requiredOption("--lab <lab>", "the lab part that the bugs are about: 2a, 2b, 2c or 2d")
-    .option("--roster <csv>", "table of students")
-    .option("--names <names>", "or their names, separated by commas")
+    .requiredOption("--lab <lab>", "the lab part that contains the bugs: 2a, 2b, 2c or 2d")
+    .option("--roster <csv>", "class roster")
+    .option("--names <names>", "student names, separated by commas, instead of a roster")
     .option(
       "--salt <text>",
-      "draw the programs from what raftlab salt prints (or from RAFTLAB_SALT in the environment)",
+      "secret from raftlab salt that picks the programs (default: $RAFTLAB_SALT)",
     )
     .option(...jobsOf("programs"))
-    .option("--force", "replace what an earlier run wrote there; other files stay")
+    .option("--force", "overwrite this command's earlier output; keep other files")
     .addHelpText("after", HUNT_NOTES)
     .action(async (out: string, options: HuntOptions) => {
       process.exitCode = await load.hunt().hunt(out, options);
     });
 }
 
-/** `raftlab replay TOKEN --engine quickjs`: another engine has its say after V8. @returns the exit code */
+/** Runs `raftlab replay TOKEN --engine quickjs`, which repeats the run in a second engine. Returns the exit code. */
 export function witness(token: string, options: SubmissionAsked): Promise<number> {
   return load.witness().witness(token, options);
 }
 
-/** What `--grades DIR NAME` means by its name. */
+/** Returns the submission that NAME refers to in `--grades DIR NAME`. */
 export function submissionCalled(grades: string, name: string): string {
   return load.studentName().submissionCalled(grades, name);
 }
 
-/** Adds them to the `raftlab` command in the order of the help, each under the heading before it. */
+/** Adds the instructors' commands to `raftlab`, in the order and groups of the help. */
 export function addInstructors(raftlab: Command): void {
   raftlab.commandsGroup("Prepare a course:");
   addInitCommand(raftlab);

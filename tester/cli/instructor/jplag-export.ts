@@ -15,24 +15,24 @@ export interface JplagOptions {
   force?: boolean;
 }
 
-/** JPlag's root folder: in it one folder a submission, and nothing else. */
+/** JPlag's root folder. It must hold one folder per submission and nothing else. */
 const ROOT = "submissions";
-/** What all submissions have in common: matches with it don't count. It may lie outside the root folder. */
+/** The folder of the starter code, which JPlag ignores in matches. It may be outside the root folder. */
 const BASE = "base-code";
 
 function addFiles(contents: Map<string, Buffer>, folder: string, files: readonly SubmittedFile[]): void {
   for (const { name, text } of files) contents.set(`${folder}/${name}`, Buffer.from(text));
 }
 
-/** In double quotes, which every shell takes. */
+/** Quotes a path if needed. Double quotes work in every shell. */
 function quoted(path: string): Shown {
   return /^[\w./:@-]+$/.test(path) ? shownLine(path) : line`"${shownLine(path)}"`;
 }
 
 /**
- * `raftlab jplag-export SUBMISSIONS OUT`: lays a class out for JPlag 6, of each submission the files that are graded.
+ * Runs `raftlab jplag-export SUBMISSIONS OUT`: copies each submission's graded files into the layout of JPlag 6.
  * @returns the exit code
- * @throws UsageError where there are fewer than two
+ * @throws UsageError if there are fewer than two submissions
  */
 export function jplagExport(submissions: string, out: string, options: JplagOptions): number {
   const contents = new Map<string, Buffer>();

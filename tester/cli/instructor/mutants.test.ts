@@ -14,7 +14,7 @@ test("where solutions-private was deleted, it says so in a sentence", async () =
     expect(await runNode([join(kit, builtPath("cli.js")), "mutants"])).toEqual({
       stdout: "",
       stderr:
-        "raftlab: This command needs the answers: run it in a clone of raftlab's repository, which has them in solutions-private/.\n",
+        "raftlab: This command needs solutions-private/. Run it in a clone of raftlab's repository.\n",
       code: 1,
     });
   } finally {

@@ -9,9 +9,9 @@ import { UsageError } from "../../base/usage-error";
 
 /** Options of `raftlab mutants`, as typed. */
 export interface MutantsOptions {
-  /** The protocol whose bank is run; that of `lab`, or Raft, if absent. */
+  /** The protocol whose bank to run. Defaults to the protocol of `lab`, or Raft. */
   protocol?: string;
-  /** The bank of the elective lab parts. */
+  /** Run the bank of the elective lab parts. */
   elective?: boolean;
   lab?: string;
   scenario?: string;
@@ -21,62 +21,62 @@ export interface MutantsOptions {
   base: string;
   jobs?: string;
   until?: string;
-  /** An earlier matrix: the tests that caught a mutant there run first. */
+  /** The file of an earlier matrix. The tests that caught a mutant there run first. */
   startWith?: string;
   without?: string;
   canaries?: boolean;
-  /** Leave out the mutants that needn't be killed. */
+  /** Skip the mutants that no test is required to catch. */
   owed?: boolean;
-  /** `true`: variants alone; `false`: mutants alone. */
+  /** `true` runs only variants, and `false` only mutants. */
   variants?: boolean;
-  /** The reference in other styles, in place of mutants and variants: all, or these, with commas between. */
+  /** Run the reference in other coding styles instead of mutants and variants: all styles, or a comma-separated list. */
   styles?: string | true;
-  /** The fakes, in place of mutants and variants: what each would earn. */
+  /** Measure the points that fake Rafts would earn, instead of running mutants and variants. */
   fakes?: boolean;
   fresh?: boolean;
   json?: string;
   html?: string;
   /** An earlier matrix to compare with. */
   against?: string;
-  /** Show what each test alone catches beside its points, and write that. */
+  /** The output file for a table of each test's points and the mutants that only it catches. */
   weights?: string;
   write?: string;
   types?: boolean;
-  /** Score the diagnosis. A word after it is ignored. */
+  /** Score the diagnosis. A string value is ignored. */
   diagnose?: string | true;
-  /** With it, runs of right programs to look at. */
+  /** With `diagnose`: the number of runs of correct programs to check. */
   listen?: string;
-  /** And the page that is written of it. */
+  /** With `diagnose`: the Markdown file to write. */
   writePage?: string;
-  /** And the number of failing mutants of each correct program. */
+  /** With `diagnose`: the number of failing mutants per correct program. */
   sample?: string;
-  /** Run and diagnose the submissions in this folder, in place of the bank. */
+  /** Run and diagnose the submissions in this folder instead of the bank. */
   diagnoseFolder?: string;
 }
 
-/** What the bank's process is sent, once. */
+/** The one message sent to the process that runs the bank. */
 export interface MutantsRequest {
   names: readonly string[];
   options: MutantsOptions;
 }
 
 /**
- * `raftlab mutants`: builds the bank and runs it, in a process of its own, as nothing here may depend on what lies in
- * the private folder. @returns the exit code
+ * Runs `raftlab mutants` and returns the exit code. The bank runs in a separate process, because tester/ must not depend on
+ * solutions-private/.
  */
 export function mutants(names: readonly string[], options: MutantsOptions): Promise<number> {
   return runBank("bank.js", { names, options } satisfies MutantsRequest);
 }
 
-/** Builds a program of the private folder, runs it, and sends it what it is asked for. @returns its exit code */
+/** Builds a program from solutions-private/, runs it, and sends it `request`. Returns its exit code. */
 export async function runBank(program: OutputName, request: object): Promise<number> {
   if (!existsSync(join(kitRoot(), OUTPUTS[program].entry))) {
     throw new UsageError(
-      "This command needs the answers: run it in a clone of raftlab's repository, which has them in solutions-private/.",
+      "This command needs solutions-private/. Run it in a clone of raftlab's repository.",
     );
   }
   await buildOutputs(kitRoot(), [program]);
-  // Detached, so that Ctrl-C reaches it once, through us, whoever sent it. When we are killed, it ends by itself.
+  // The child is detached so that it gets Ctrl-C only once, forwarded by this process. It exits by itself if we are killed.
   const child = fork(join(kitRoot(), builtPath(program)), { detached: true });
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => child.kill(signal));
   child.send(request);

@@ -1,4 +1,4 @@
-/** A copy of the kit gets a hidden test, an open one and a lab part. Then it is handed out in steps, and grades a class. */
+/** Adds a hidden test, a public test and a lab part to a copy of the kit, releases handouts in steps, and grades a class. */
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
@@ -15,7 +15,7 @@ import { cachedStart } from "../../run/sandbox/launch";
 import { toyRaft } from "../../run/toy.fixture";
 import { runNode } from "../command.fixture";
 
-/** It stands in the hidden test's name, title, code, helper, notes and settings. */
+/** A word that appears in the hidden test's name, title, code, helper, notes and settings. */
 const CANARY = /xyzzy/i;
 
 function scenarioText(title: string, points: number, more = ""): string {
@@ -90,7 +90,7 @@ test("a later handout merges into a student's clone, and neither step has the hi
 
   folderWith({ "starter/raft.ts": `// A new remark.\n${kitText("starter/raft.ts")}` }, kit);
   const second = await raftlab("handout", out, "--labs", "3a,px-1");
-  expect(second.stdout).toContain("keeps them: 2a.\nThey stand on lab parts that the handout lacks: 2b.\n");
+  expect(second.stdout).toContain("keeps them: 2a.\nThey depend on lab parts that the handout lacks: 2b.\n");
   expect(second.stdout).toContain("starter/raft.ts (the kit's new version is starter/raft.ts.new)");
   commit(out);
   git(clone, "pull", "--quiet", "--no-rebase", "--no-edit");

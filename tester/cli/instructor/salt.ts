@@ -1,4 +1,4 @@
-/** The command that prints a salt, and the salt file that `grade-one` reads. */
+/** `raftlab salt`, and the reader for the salt file of `grade-one`. */
 import { readFileUpTo, STANDARD_INPUT, textIn } from "../../base/platform/text-file";
 import { newSalt } from "../../grade/salt";
 import { shown } from "../../base/text/shown";
@@ -6,12 +6,12 @@ import { say } from "../say";
 
 const SALT_FILE_BYTES_MOST = 64 * 1024;
 
-/** `raftlab salt`: prints a new one. */
+/** Prints a new salt. */
 export function salt(): void {
   say(shown(newSalt()));
 }
 
-/** The salt in a file, `-` for standard input. @throws UsageError */
+/** Reads the salt from a file, or from standard input for `-`. @throws UsageError */
 export function saltIn(file: string | undefined): string | undefined {
   if (file === undefined) return undefined;
   const bytes = readFileUpTo(file === "-" ? STANDARD_INPUT : file, SALT_FILE_BYTES_MOST);

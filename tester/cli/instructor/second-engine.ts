@@ -1,4 +1,4 @@
-/** `raftlab replay TOKEN --engine quickjs`: the same run once more in another engine, compared event by event. */
+/** `raftlab replay TOKEN --engine quickjs`: repeats a run in a second JavaScript engine, and compares the traces. */
 import { collectSubmission } from "../../grade/intake/submission";
 import { traceOf } from "../../explain/parsed-trace";
 import { warningsText } from "../../report/problems";
@@ -13,12 +13,12 @@ import { chooseRun } from "../choose";
 import { say } from "../say";
 import { submissionFolder, type SubmissionAsked } from "../submission";
 
-/** Characters that are shown of an event. */
+/** The maximum number of characters shown per event. */
 const SHOWN_MAX = 300;
 
 /**
- * Says whether QuickJS comes to the trace that V8 comes to.
- * @returns the exit code: 0 for the same trace, 2 for another, or where there is none to compare
+ * Reports whether QuickJS produces the same trace as V8.
+ * @returns the exit code: 0 if the traces match, 2 if they differ or there is none
  */
 export async function witness(token: string, options: SubmissionAsked): Promise<number> {
   const chosen = chooseRun(token);
@@ -26,7 +26,7 @@ export async function witness(token: string, options: SubmissionAsked): Promise<
   const [result] = (await runAgain(chosen, impl)).scenarios;
   const compared = result?.shown?.traceHash ? await traceInQuickJS(impl, chosen) : undefined;
   if (result?.trace === undefined || compared === undefined) {
-    say(line`\nQuickJS wasn't asked: there is no trace to compare.`);
+    say(line`\nSkipped QuickJS: there is no trace to compare.`);
     return EXIT.unknown;
   }
   const difference = firstDifference(traceOf(result.shown!, result.trace), compared);
@@ -51,13 +51,13 @@ async function traceInQuickJS(
 }
 
 function answerTo(difference: ReturnType<typeof firstDifference>, events: number): Shown[] {
-  if (difference === undefined) return [line`QuickJS came to the same trace as V8: ${events} events.`];
+  if (difference === undefined) return [line`QuickJS produced the same trace as V8: ${events} events.`];
   const { n, a, b } = difference;
   const told = (event = "the run has ended"): Shown => cutShown(shownLine(event), SHOWN_MAX);
   return [
-    line`QuickJS came to another trace than V8. They differ from event ${n} on:`,
+    line`QuickJS produced a different trace from V8, starting at event ${n}:`,
     line`  V8       ${told(a)}`,
     line`  QuickJS  ${told(b)}`,
-    line`This needn't be a fault: docs/internals/determinism.md says what belongs to an engine ("Another engine").`,
+    line`This may not be a bug. See "Another engine" in docs/internals/determinism.md.`,
   ];
 }

@@ -15,13 +15,13 @@ export interface SiteOptions {
   examples?: string;
 }
 
-/** The site's builder is built only now, so that a grader carries no Markdown and no editor. @returns the exit code */
+/** Builds the site and returns the exit code. The builder is compiled on demand, so graders need no Markdown or editor code. */
 export async function site({ labs, examples }: SiteOptions): Promise<number> {
   const { forHandbook } = await siteParts(kitRoot());
   await buildOutputs(kitRoot(), ["site.js"], { alias: forHandbook });
   const builder = builtFilePath("site.js");
   const { buildSite } = createRequire(builder)(builder) as typeof import("../../build/site");
   const folder = relative(process.cwd(), await buildSite(kitRoot(), examples, labs));
-  say(line`Wrote the site to ${shownLine(folder)}. Any web server can show that folder.`);
+  say(line`Wrote the site to ${shownLine(folder)}. Serve it with any web server.`);
   return EXIT.pass;
 }

@@ -1,4 +1,4 @@
-/** Lets `--grades DIR NAME` take a student's name, id or login in place of the submission's name. */
+/** Lets `--grades DIR NAME` accept a student's name, id or login instead of the submission's name. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { shownLine } from "../../base/text/shown";
@@ -8,7 +8,7 @@ import { folderWithin } from "../../grade/folder/older-folders";
 import { showName } from "../../submission/file-name";
 import { sayAside } from "../say";
 
-/** Returns the submission of the student with this name, id or login, or else the name as it is. @throws UsageError */
+/** Returns the submission of the student with this name, id or login, or `name` unchanged if there is none. @throws UsageError */
 export function submissionCalled(grades: string, name: string): string {
   const all = join(grades, "submissions");
   if (!existsSync(all)) return name;

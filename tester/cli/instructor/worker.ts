@@ -15,7 +15,7 @@ export interface WorkerOptions extends MeansAsked {
   queue: string;
 }
 
-/** `raftlab worker --queue redis://…`: grades what a grader put into the queue, until Ctrl-C. @returns the exit code */
+/** Runs `raftlab worker --queue redis://…`, which grades queued jobs until Ctrl-C. Returns the exit code. */
 export async function worker({ queue, ...asked }: WorkerOptions): Promise<number> {
   const { jobs: atOnce, timeoutMs, confined } = meansFrom(asked);
   const { confinement, notice } = confined;

@@ -1,20 +1,20 @@
 /**
- * Between a lab's suite, which jest runs in a realm of its own, and the reporter outside it, in the same process
- * (`--runInBand`). Node's own modules are all that both share.
+ * Connects a lab's suite, which jest runs in a separate VM context, to the reporter in the same process (`--runInBand`). The two
+ * share only Node's built-in modules.
  */
 import { channel } from "node:diagnostics_channel";
 import type { SuiteOutput } from "../suite-output";
 
-/** What a suite tells the reporter: first the submission's folder, and then what to print. */
+/** A message from a suite to the reporter: first the submission's folder, then calls that print results. */
 export type SuiteMessage = { impl: string } | ((report: SuiteOutput) => void);
 
 export const told = channel("raftlab:told");
-/** The reporter asks the suites to give up. */
+/** The channel on which the reporter asks the suites to abort. */
 export const giveUp = channel("raftlab:give-up");
 
-/** How an error begins that the reporter has told about already. */
+/** The prefix of errors that the reporter has already printed. */
 export const TOLD_MARK = "not passed:";
-/** Under this key a suite leaves `true` in its global when its further tests needn't run (environment.ts). */
+/** The global key that a suite sets to `true` to skip its remaining tests (see environment.ts). */
 export const SKIP_REST = "raftlab.skipRest";
-/** Under this key the environment leaves what jest was given as `--testNamePattern`, as an editor does for a single test. */
+/** The global key under which the environment stores jest's `--testNamePattern`. Editors pass it to run a single test. */
 export const NAME_PATTERN = "raftlab.namePattern";

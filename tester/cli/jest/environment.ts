@@ -1,4 +1,4 @@
-/** jest's environment of the labs' suites: once a submission turns out to have type errors, further tests are skipped. */
+/** The jest environment for the labs' suites. It skips the remaining tests once a submission fails to compile. */
 import type { Circus } from "@jest/types";
 import { TestEnvironment } from "jest-environment-node";
 import type { EnvironmentContext, JestEnvironmentConfig } from "@jest/environment";

@@ -1,4 +1,4 @@
-/** The tests as an editor runs them: the command of .vscode/settings.json, with the arguments that its jest extension adds. */
+/** Runs the tests as an editor does: with the command in .vscode/settings.json and the arguments that the jest extension adds. */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -27,7 +27,7 @@ test("an editor can run a single test, and gets its failure", () => {
     "default",
   ];
   const command = [settings["jest.jestCommandLine"], ...words].join(" ");
-  // The script's first step would build the kit again, under the feet of the other suites.
+  // Skips the script's first step, which would rebuild the kit while other suites are using it.
   const env = { ...process.env, SEED: "1", npm_config_ignore_scripts: "true" };
   spawnSync(command, { cwd: kitRoot(), shell: true, env });
   const { testResults } = JSON.parse(readFileSync(output, "utf8")) as {

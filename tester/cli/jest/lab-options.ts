@@ -9,7 +9,10 @@ import { beyondIn, chooseScope } from "../choose-scope";
 import { checkImpl } from "../submission";
 import type { SuiteOutputOptions } from "../suite-output";
 
-/** The variables that `npm run test-2a` takes: SEED, SEEDS, BASE, TEST, IMPL, PROTOCOL, JOBS, SHRINK, FIRST, ALL, BEYOND; one left empty counts as not given. */
+/**
+ * The options of `npm run test-2a`, read from SEED, SEEDS, BASE, TEST, IMPL, PROTOCOL, JOBS, SHRINK, FIRST, ALL and BEYOND. An
+ * empty variable counts as unset.
+ */
 export interface LabOptions {
   impl: string;
   protocol: string;
@@ -17,15 +20,15 @@ export interface LabOptions {
   seeds: SeedChoice;
   base: number;
   jobs: number;
-  /** What servers print in runs that pass is shown too, out of their traces. */
+  /** Keep the traces of passing runs too, in order to show the servers' output. */
   traceAlways: boolean;
-  /** A smaller run is looked for where one fails: unless SHRINK=0. */
+  /** Look for a smaller run after a failure. SHRINK=0 turns this off. */
   shrinks: boolean;
-  /** Ends after the first test that doesn't pass (FIRST=1), or after one that met an endless loop (unless ALL=1). */
+  /** Stops after the first test that doesn't pass (FIRST=1), or after one that hits an endless loop (unless ALL=1). */
   endsAfter: SuiteOptions["endsAfter"];
 }
 
-/** What of the results is printed in full. */
+/** How much detail to print. */
 export type ReportChoice = Pick<SuiteOutputOptions, "verbose" | "tellsAll">;
 
 function valueOf(text: string | undefined): string | undefined {
@@ -36,12 +39,12 @@ function isOn(text: string | undefined): boolean {
   return valueOf(text) !== undefined && text !== "0";
 }
 
-/** What is printed of the results: VERBOSE, ALL. */
+/** Reads VERBOSE and ALL. */
 export function reportChoice({ VERBOSE, ALL }: NodeJS.ProcessEnv): ReportChoice {
   return { verbose: isOn(VERBOSE), tellsAll: isOn(ALL) };
 }
 
-/** @throws UsageError */
+/** Reads the options from the environment. @throws UsageError */
 export function labOptions(lab: string, environment: NodeJS.ProcessEnv): LabOptions {
   const { SEED, SEEDS, BASE, TEST, IMPL, PROTOCOL, JOBS, SHRINK } = environment;
   chooseScope({ impl: valueOf(IMPL) ?? DEFAULT_IMPL });

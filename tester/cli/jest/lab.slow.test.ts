@@ -1,4 +1,4 @@
-/** A lab part under make, which calls the command, and inside jest, as for `npm run test-2a`. */
+/** Tests a lab part through make, which calls the command, and through jest, as `npm run test-2a` does. */
 import { Folders, toyRaft } from "../../run/toy.fixture";
 import { runNode, type Printed } from "../command.fixture";
 import { longTest } from "../../dev/sample.fixture";
@@ -19,13 +19,13 @@ const byJest = (lab: string): string[] => [
   `labs/${lab}/`,
 ];
 
-/** Real time is what differs from run to run. */
+/** Masks real time, which differs from run to run. */
 async function testLab(env: NodeJS.ProcessEnv, lab = "2a", command = byMake): Promise<Printed> {
   const printed = await runNode(command(lab), { env: { SHRINK: "0", ...env } });
   return { ...printed, stdout: printed.stdout.replace(/in \d+\.\d s/g, "in _ s") };
 }
 
-/** A leader from its beginning: right for one server, wrong for three. */
+/** Every server starts as leader, which passes with one server and fails with three. */
 const LEADER = toyRaft("").replace("{ term: 0, isLeader: false };", "{ term: 1, isLeader: true };");
 
 test("the lines that students know, and no word of jest's", async () => {

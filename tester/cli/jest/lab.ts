@@ -12,17 +12,17 @@ import { keepLatest } from "../latest-results";
 import { UsageError } from "../../base/usage-error";
 import { explain } from "../../explain/explain";
 
-/** jest's own limit must never be what ends a test: runs have limits of their own. */
+/** Effectively disables jest's timeout, because runs have their own limits. */
 const NEVER_MS = 2 ** 31 - 1;
 
-/** What one test waits for: a result, or the reason why there is none. */
+/** A test's result, or the reason why there is none. */
 type Answer = ScenarioResult | { problems: Problem[] } | { fault: string };
 
 function tell(message: SuiteMessage): void {
   told.publish(message);
 }
 
-/** Runs what was asked for in children, from now on, while jest's tests wait for the answers. */
+/** Starts the requested scenarios in child processes as soon as it is constructed. The jest tests only await the results. */
 class LabRun {
   private readonly answers = new Map<string, Promise<Answer>>();
   private readonly settle = new Map<string, (answer: Answer) => void>();
@@ -34,7 +34,7 @@ class LabRun {
       this.answers.set(name, new Promise((resolve) => this.settle.set(name, resolve)));
     }
     giveUp.subscribe(() => this.controller.abort());
-    // Whatever goes wrong, no test may wait for an answer that never comes: jest would wait with it.
+    // Every promise must be settled whatever goes wrong, or jest would hang.
     this.ended = this.run().finally(() => this.settleAll({ fault: "this test was not run" }));
   }
 
@@ -74,8 +74,8 @@ class LabRun {
 }
 
 /**
- * What jest takes for the end of a message, and doesn't show. After a frame of this bundle it would read all of that, to show a
- * line that helps nobody. Without any frame it would take the message's own for one, and show a student's line as it is.
+ * A fake stack frame, which jest treats as the end of the message and hides. With a real frame, jest would read this whole bundle
+ * to show a useless line. With no frame, it would use one from the message and print a student's line unescaped.
  */
 const HIDDEN_FRAME = "\n    at node:internal/raftlab:1:1";
 
@@ -85,7 +85,7 @@ function failing(message: string): Error {
   return error;
 }
 
-/** Throws unless it passed. The custom reporter has told it all by then; jest's own shows the message. */
+/** Throws unless the test passed. Our reporter has already printed the failure; jest's default reporter shows this message. */
 function expectPass(answer: Answer, impl: string): void {
   const paint = paintFor(false);
   if ("problems" in answer) {
@@ -102,7 +102,7 @@ function expectPass(answer: Answer, impl: string): void {
       : run !== undefined
         ? failureText(explain({ shown: run, trace: answer.trace }), { impl, paint })
         : "";
-  // Jest takes a line that begins with "at" for a frame, and prints that file's lines with all control characters.
+  // Jest treats a line that starts with "at" as a stack frame, and prints that file's lines with their control characters.
   throw failing(`${TOLD_MARK} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1in ")}`);
 }
 
@@ -110,7 +110,7 @@ function skipRest(): void {
   (globalThis as { [key: symbol]: unknown })[Symbol.for(SKIP_REST)] = true;
 }
 
-/** The tests that jest will run: it skips the others by itself. */
+/** Returns the tests that match jest's name pattern. Jest skips the others by itself. */
 function chosenByName<T extends { title: string }>(lab: string, scenarios: T[]): T[] {
   const pattern = (globalThis as { [key: symbol]: unknown })[Symbol.for(NAME_PATTERN)];
   if (typeof pattern !== "string") return scenarios;
@@ -126,7 +126,7 @@ function tryAskedFor(name: string): LabOptions | UsageError {
   }
 }
 
-/** The jest suite of one lab part: a test for each scenario, which asks children for a verdict and only waits. */
+/** Defines the jest suite of a lab part, with one test per scenario. Each test awaits its verdict from the child processes. */
 export function lab(name: string): void {
   const asked = tryAskedFor(name);
   if (asked instanceof UsageError) {

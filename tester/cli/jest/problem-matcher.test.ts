@@ -1,4 +1,4 @@
-/** The problem matchers of .vscode/tasks.json against what the tester prints. */
+/** Tests the problem matchers in .vscode/tasks.json against the tester's output. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
@@ -22,7 +22,7 @@ const [{ problemMatcher, options }] = tasks;
 const width = Number(options.env.COLUMNS);
 const paint = paintFor(false);
 
-/** What an editor marks: each matcher reads as many lines as it has patterns, from any line on. */
+/** Returns the problems that an editor would mark. A matcher may start at any line, and reads one line per pattern. */
 function marksIn(text: string): Partial<Record<Field, string>>[] {
   const lines = text.split("\n");
   return problemMatcher.flatMap(({ pattern }) => {

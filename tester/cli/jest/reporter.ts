@@ -1,4 +1,4 @@
-/** jest's reporter for the labs: prints the lines that students know, and nothing of jest's own. */
+/** The jest reporter for the labs. It prints the tester's usual output instead of jest's. */
 import "../../load-course";
 import type { Reporter, Test, TestCaseResult, TestResult } from "@jest/reporters";
 import { line, shown } from "../../base/text/shown";
@@ -22,12 +22,12 @@ export default class LabReporter implements Pick<Reporter, "onTestCaseResult" | 
   constructor() {
     told.subscribe((message) => this.onTold(message as SuiteMessage));
     watchOutput(() => false);
-    // Not once: jest has no handler of its own, and the children must end first.
+    // Uses `on`, not `once`: jest has no handler of its own, and the child processes must exit first.
     process.on("SIGINT", () => this.onInterrupt());
     process.on("SIGTERM", () => this.onInterrupt());
   }
 
-  /** Shows a failure that the report hasn't told: bad input, or an error of the kit's own. */
+  /** Prints failures that the report doesn't cover: bad input, or an internal error. */
   onTestCaseResult(_test: Test, result: TestCaseResult): void {
     for (const message of result.failureMessages) {
       const text = message.replace(/^Error: /, "").replace(/(\n\s+at .*)+$/, "");
@@ -44,7 +44,7 @@ export default class LabReporter implements Pick<Reporter, "onTestCaseResult" | 
     else this.begin(message.impl);
   }
 
-  /** The suites of one submission share a report: one failure is told in full. */
+  /** Starts a report for `impl`. All suites of a submission share one, so that only one failure is shown in full. */
   private begin(impl: string): void {
     if (impl === this.impl) return;
     this.impl = impl;

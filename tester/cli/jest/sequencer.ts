@@ -1,4 +1,4 @@
-/** The order of the labs' jest suites: by their names, 2A before 2B. jest would begin with the slowest. */
+/** Runs the labs' jest suites in name order, 2A before 2B. By default, jest starts with the slowest. */
 import TestSequencer from "@jest/test-sequencer";
 import type { Test } from "@jest/test-result";
 

@@ -1,4 +1,4 @@
-/** raftlab/kit as labs and plain Node scripts meet it. */
+/** Tests raftlab/kit as labs and plain Node scripts use it. */
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
@@ -8,7 +8,7 @@ import { folderWith } from "../../build/course/course.fixture";
 import { toyRaft } from "../../run/toy.fixture";
 import { runNode } from "../command.fixture";
 
-/** A script finds the checkout by its package's name only from inside of it. */
+/** A script can import the checkout by its package name only from inside the checkout. */
 const scripts = mkdtempSync(join(kitRoot(), BUILT, "scripts-"));
 afterAll(() => rmSync(scripts, { recursive: true }));
 
@@ -62,7 +62,7 @@ test("run plays tokens and a script's own scenarios, also when they are asked fo
   expect(runs[3]).toHaveProperty("message", expect.stringMatching(/Nobody leads\n[^]*Somebody leads\.(?![^]*Replay)/));
   expect(refused).toEqual([
     'Lab 2a has no scenario "lone-servers". Did you mean 2a/lone-server?',
-    "In run, the seed must be a whole number from 0 on, but is -1.",
+    "In run, the seed must be a non-negative integer, but is -1.",
     expect.stringContaining("There is no server.ts"),
   ]);
 });

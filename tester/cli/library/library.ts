@@ -46,11 +46,11 @@ const CLASS_OPTIONS: Readonly<Record<keyof ClassOptions, Rule>> = {
   signal: optional(OBJECT),
 };
 
-/** An option that is left out stays absent, so that it hides no remembered one. */
+/** Converts the library's options. Omitted options stay absent, so that they don't override saved ones. */
 function gradeOptions(options: ClassOptions): GradeOptions {
   const { out, labs, seeds, salt, credit, safetyCap, roster, due, latePenalty, formats } = options;
   const { jobs = chooseJobs(undefined), sandbox = "auto", timeoutSeconds = 900 } = options;
-  // Version 0.3 also took several formats in one text.
+  // Version 0.3 also accepted several comma-separated formats in one string.
   const format = formats?.flatMap((each) => each.split(",")).map(formatFrom);
   const deadline = typeof due === "object" ? due.toISOString() : due;
   const timeZone = options.timeZone === undefined ? undefined : timeZoneFrom(options.timeZone);
@@ -65,7 +65,7 @@ async function gradeClass(submissions: string, options: ClassOptions): Promise<S
   const listener = { ...noListener, result: onMessage, note: onMessage };
   const { graded } = await gradeFolder(submissions, gradeOptions(options), listener, signal);
   if (graded === undefined)
-    throw new UsageError(`The grading has stopped before its end. Grade into ${options.out} again to continue.`);
+    throw new UsageError(`Grading stopped before it finished. Grade into ${options.out} again to continue.`);
   return graded.grades.map((grade) => {
     const { earned, points } = pointsOf(grade);
     return { submission: grade.submission, earned: isGraded(grade) ? earned : undefined, points, labs: grade.labs };

@@ -1,4 +1,4 @@
-/** Hands `run`, `checkHistory` and `gradeClass` their code. It is a built file of its own, because few scripts need its 3 MB. */
+/** Loads the code of `run`, `checkHistory` and `gradeClass` on demand. It is a separate 3 MB bundle that few scripts need. */
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";

@@ -1,4 +1,4 @@
-/** Plays one run for a script, in the script's own process. */
+/** Executes one run for a script, in the script's own process. */
 import { UsageError } from "../../base/usage-error";
 import { checkLab } from "../../course/choose-tests";
 import { checkValue } from "../../course/definition";
@@ -18,7 +18,7 @@ import { compile } from "../../submission/compiler/compile";
 import { showProblem } from "../../submission/compiler/problem";
 import { chooseProtocol, chooseRun } from "../choose";
 
-/** The name of a scenario that a script brings along, and of its lab part. */
+/** The name given to a scenario that a script defines, and to its lab part. */
 const SCRIPT = "script";
 
 /** Everything that a run depends on, apart from the submission. */
@@ -57,7 +57,7 @@ async function play(submission: string, { scenario, protocol, seed, edits }: Ask
   return { verdict, token, violation, message, events: trace.events, traceHash };
 }
 
-/** The run before. Realms share the microtasks of their process, so only one run may go on at a time. */
+/** The previous run. Realms share their process's microtask queue, so only one run may be active at a time. */
 let latest: Promise<unknown> = Promise.resolve();
 
 export const runInTurn: Library["run"] = (submission, test, seed, part) => {
@@ -70,7 +70,7 @@ export const runInTurn: Library["run"] = (submission, test, seed, part) => {
     fits: (path) => typeof path === "string",
   });
   checkValue("run", "the seed", asked.seed, {
-    wanted: "a whole number from 0 on",
+    wanted: "a non-negative integer",
     fits: (value) => Number.isSafeInteger(value) && (value as number) >= 0,
   });
   const result = latest.then(() => play(submission, asked));

@@ -1,4 +1,4 @@
-/** Commands for a live cluster that runs, or has run: `raftlab live kill S1` and its like. */
+/** Commands for a running or finished live cluster, such as `raftlab live kill S1`. */
 import { existsSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { counted } from "../../base/text/counted";
@@ -18,9 +18,9 @@ import { writeAsked } from "../output";
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 
-const NONE_RUNS = "No live cluster runs here. Start one with raftlab live.";
+const NONE_RUNS = "No live cluster is running here. Start one with raftlab live.";
 
-/** `raftlab live kill S1` and its like, for the cluster that runs. @returns the exit code */
+/** Sends a command such as `kill S1` to the running cluster, and returns the exit code. */
 export async function steerLive(verb: string, words: readonly string[], { data }: { data?: string }): Promise<number> {
   // The cluster may have been started in another folder.
   const sent = verb === "network" ? words.map((word) => (existsSync(word) ? resolve(word) : word)) : words;
@@ -39,14 +39,14 @@ export interface LoadAsked {
   history?: string;
 }
 
-/** `raftlab live load`: how fast the cluster that runs answers, and whether it answers right. @returns the exit code */
+/** Runs `raftlab live load`: measures the running cluster's speed and checks its replies. Returns the exit code. */
 export async function loadLive(asked: LoadAsked): Promise<number> {
   const clients = integerIn(asked.clients, 1, 100, "a number of clients");
   const seconds = integerIn(asked.seconds, 1, 3_600, "a number of seconds");
   const data = dataFolder(asked.data);
   if ((await ask(data, "status", [])) === undefined) throw new UsageError(NONE_RUNS);
   if (labPart(startedWith(data).facts.lab).role !== "kv")
-    throw new UsageError("This cluster runs a log. A load needs the key/value service: raftlab live --lab 3a.");
+    throw new UsageError("A load test needs the key/value service. Start the cluster with raftlab live --lab 3a.");
   const bar = progressOn(process.stderr, "seconds");
   const progress = (share: number): void => bar.update(Math.min(seconds, Math.floor(share * seconds)), seconds);
   const randomness = new Randomness(process.pid);
@@ -60,21 +60,21 @@ export async function loadLive(asked: LoadAsked): Promise<number> {
   });
   bar.clear();
   const at = (share: number): Shown => fixed(latenciesMs[Math.floor(latenciesMs.length * share)] ?? 0, 1);
-  say(line`${Math.round(latenciesMs.length / seconds)} operations a second with ${counted(clients, "client")}`);
-  say(line`Half took less than ${at(0.5)} ms, and 99 % less than ${at(0.99)} ms.`);
-  if (unanswered > 0) say(line`${counted(unanswered, "operation")} had no answer in time.`);
+  say(line`${Math.round(latenciesMs.length / seconds)} operations per second with ${counted(clients, "client")}`);
+  say(line`Latency: median ${at(0.5)} ms, 99th percentile ${at(0.99)} ms.`);
+  if (unanswered > 0) say(line`${counted(unanswered, "operation")} timed out.`);
   const file = asked.history ?? relative(process.cwd(), join(data, "load.edn"));
   writeAsked(file, `${history.join("\n")}\n`);
   return checkHistory(file, { model: "auto" });
 }
 
-/** `raftlab live record OUT`: one file that can be replayed anywhere. @returns the exit code */
+/** Runs `raftlab live record OUT`, which writes one file that can be replayed anywhere. Returns the exit code. */
 export function recordLive(file: string, { data }: { data?: string }): number {
   const folder = dataFolder(data);
   if (!existsSync(join(folder, "facts.json")))
     throw new UsageError("No live cluster has run here. Start one with raftlab live.");
   const events = mergeRecords(folder, file);
-  say(line`${events} events written to ${shownLine(file)}. To run them again:`);
+  say(line`${events} events written to ${shownLine(file)}. To replay them:`);
   say(line`  npx raftlab replay ${shownLine(file)}`);
   return EXIT.pass;
 }

@@ -43,16 +43,16 @@ export interface LiveTestAsked {
   jobs?: string;
 }
 
-/** The names of tests are cut at this width, so that a line has 80 columns. */
+/** Test titles are truncated to this width, so that a line fits in 80 columns. */
 const TITLE_WIDTH = 42;
 
-/** Makes the same runs in the simulator and on real processes, and compares them. @returns the exit code */
+/** Executes the same runs in the simulator and on real processes, and compares them. Returns the exit code. */
 export async function testLive(what: readonly string[], asked: LiveTestAsked): Promise<number> {
   const chosen = chooseScenarios(what);
   const scenarios = chosen.filter(canBeReal);
   if (scenarios.length === 0)
     throw new UsageError(
-      "These tests need the simulator: they stop single messages, or measure how fast your code is.",
+      "These tests need the simulator: they intercept individual messages or measure your code's speed.",
     );
   const protocol = protocolFor(scenarios, asked.protocol);
   const impl = checkImpl(asked.impl, protocol);
@@ -83,7 +83,7 @@ export async function testLive(what: readonly string[], asked: LiveTestAsked): P
   };
   const limit = pLimit(jobs);
   const making = runs.flat().map((run) => limit(make, run));
-  // Whoever waits for a result hears of its error, perhaps much later.
+  // Avoids unhandled rejections. The loop below awaits each promise, possibly much later.
   for (const each of making) each.catch(() => undefined);
   const real: ScenarioResult[] = [];
   for (const [i, own] of runs.entries()) {
@@ -102,7 +102,7 @@ function recordOf({ lab, name }: Scenario, seed: number): string {
   return relative(process.cwd(), join(projectRoot(), BUILT, "live-tests", `${lab}-${name}-${seed}.jsonl`));
 }
 
-/** The submission as servers of each role that is needed; the simulator has compiled it already. */
+/** Compiles the submission for each role that the scenarios need. The simulator has already shown that it compiles. */
 async function programsFor(
   scenarios: readonly Scenario[],
   impl: string,
@@ -116,7 +116,7 @@ async function programsFor(
 }
 
 function leftOutText(count: number): Shown {
-  return line`${counted(count, "test")} left out: they need the simulator.`;
+  return line`Skipped ${counted(count, "test")} that can run only in the simulator.`;
 }
 
 function headOf(lab: string, isFirst: boolean): Shown {
@@ -125,7 +125,7 @@ function headOf(lab: string, isFirst: boolean): Shown {
   return isFirst ? head : paragraph([line``, head]);
 }
 
-/** `initial election    3 of 3   4.6 s      3 of 3   4.7 s`: how many runs passed, and how long one took on average. */
+/** Formats a row with the passing runs and their average duration: `initial election 3 of 3 4.6 s 3 of 3 4.7 s`. */
 function rowOf(simulated: ScenarioResult, real: ScenarioResult): Shown {
   const title = padded(cutShown(shownLine(real.title), TITLE_WIDTH - 1), TITLE_WIDTH);
   return line`${title}${aligned(cellOf(simulated), 18)}${aligned(cellOf(real), 20)}`;
@@ -137,7 +137,7 @@ function cellOf({ runs, seedsPlanned }: ScenarioResult): Shown {
   return line`${passed} of ${seedsPlanned}${aligned(fixed(seconds, 1), 6)} s`;
 }
 
-/** Tells what didn't pass, those of the simulator first, and where the two worlds differ. @returns the exit code */
+/** Prints the tests that didn't pass, the simulator's first, and those whose verdicts differ. Returns the exit code. */
 function conclude(impl: string, simulated: SuiteResult, real: SuiteResult): number {
   tell(impl, line`In the simulator:`, simulated.scenarios);
   tell(impl, line`On real processes:`, real.scenarios);
@@ -147,8 +147,8 @@ function conclude(impl: string, simulated: SuiteResult, real: SuiteResult): numb
     simulated.scenarios.some((each) => each.lab === lab && each.scenario === scenario && each.verdict !== verdict),
   );
   const names = differing.map(({ lab, scenario }) => line`${shownLine(lab)}/${shownLine(scenario)}`);
-  if (names.length > 0) say(line`\nSimulator and reality differ in ${joined(names, ", ")}.`);
-  else if (known.length > 0) say(line`\nSimulator and reality agree in ${counted(known.length, "test")}.`);
+  if (names.length > 0) say(line`\nThe simulator and real processes disagree on ${joined(names, ", ")}.`);
+  else if (known.length > 0) say(line`\nThe simulator and real processes agree on ${counted(known.length, "test")}.`);
   return exitCodeOf({ ...real, scenarios: [...simulated.scenarios, ...real.scenarios] });
 }
 

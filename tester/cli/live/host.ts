@@ -16,7 +16,7 @@ export interface HostAsked {
   data?: string;
 }
 
-/** Runs until Ctrl-C. @returns the exit code */
+/** Serves until Ctrl-C, then returns the exit code. */
 export async function hostLive({ listen, data = join(projectRoot(), BUILT, "host") }: HostAsked): Promise<number> {
   const [, address, port] = /^(.+):(\d{1,5})$/.exec(listen) ?? [];
   if (address === undefined) throw new UsageError(`"${listen}" is not an address and a port. Use 127.0.0.1:7110.`);
@@ -28,10 +28,10 @@ export async function hostLive({ listen, data = join(projectRoot(), BUILT, "host
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code !== "EADDRINUSE" && code !== "EADDRNOTAVAIL") throw error;
-    const why = code === "EADDRINUSE" ? "is in use" : "is no address of this machine";
+    const why = code === "EADDRINUSE" ? "is in use" : "is not an address of this machine";
     throw new UsageError(`${listen} ${why}. Choose another one with --listen.`);
   }
-  say(line`Waits for raftlab live --hosts on ${shownLine(address)}:${opened}. Ctrl-C ends it.`);
+  say(line`Waiting for raftlab live --hosts on ${shownLine(address)}:${opened}. Press Ctrl-C to stop.`);
   await ended;
   return EXIT.pass;
 }

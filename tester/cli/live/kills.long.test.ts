@@ -4,7 +4,7 @@ import { live, processes, Running } from "./live.fixture";
 const ROUNDS = 20;
 const CLIENTS = 4;
 
-/** Appends numbers to a key, one after another, until nobody answers any more. @returns those that were acknowledged */
+/** Appends numbers to a key until the cluster stops replying. Returns the acknowledged numbers. */
 async function appendUntilDeath(cluster: Running, key: string, round: number): Promise<string[]> {
   const acknowledged: string[] = [];
   for (let i = 0; ; i++) {
@@ -19,7 +19,7 @@ live("all processes are killed at once under load, again and again, and nothing 
   const keys = Array.from({ length: CLIENTS }, (_, i) => `x${i}`);
   const acknowledged = new Map(keys.map((key) => [key, [] as string[]]));
   for (let round = 0; round <= ROUNDS; round++) {
-    // What wasn't synced goes with a process.
+    // With a lossy disk, killing a process loses its unsynced writes.
     const cluster = new Running("kills", ["--disk", "lossy"]);
     for (const [key, all] of acknowledged) {
       const stored = await cluster.fetch(`/kv/${key}`);

@@ -1,4 +1,4 @@
-/** Live clusters for tests, and what they may leave behind. */
+/** Test helpers that start live clusters and find leftover processes. */
 import { spawn, spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -13,22 +13,22 @@ export const REFERENCE = "solutions-private/reference";
 
 const LISTEN = "require('net').createServer().listen(0, '127.0.0.1', function () { this.close(); })";
 const canListen = spawnSync(process.execPath, ["-e", LISTEN]).status === 0;
-/** A test that is skipped where no port can be bound. */
+/** Defines a test that is skipped if no port can be bound. */
 export const live = (name: string, body: () => Promise<void>): void =>
   canListen ? test(name, body, 300_000) : test.skip(`${name} (skipped: no port can be bound here)`, body);
 
-/** Processes whose command line names our folder. */
+/** Returns the ids of the processes whose command line contains the test folder. */
 export function processes(): string[] {
   return readdirSync("/proc").filter((pid) => {
     try {
       return /^\d+$/.test(pid) && readFileSync(`/proc/${pid}/cmdline`, "utf8").includes(folder);
     } catch {
-      return false; // gone
+      return false; // The process has exited.
     }
   });
 }
 
-/** Resolves with those that are still there after a while. */
+/** Waits up to 2 s for the processes to exit, and returns those that remain. */
 export async function untilNone(): Promise<string[]> {
   for (let tries = 0; tries < 40 && processes().length > 0; tries++) await new Promise((done) => setTimeout(done, 50));
   return processes();
@@ -60,7 +60,7 @@ export class Running {
       if (found !== null) return found;
       await new Promise((done) => setTimeout(done, 50));
     }
-    throw new Error(`it never printed ${String(pattern)}, but ${this.printed}`);
+    throw new Error(`the cluster never printed ${String(pattern)}. Its output: ${this.printed}`);
   }
 
   async fetch(path: string, options?: RequestInit): Promise<string> {

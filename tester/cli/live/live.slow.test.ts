@@ -27,7 +27,7 @@ live("a store outlives the death of a server and of everything, and its record r
   expect((await raftlab(["live", "record", record, "--data", second.data])).code).toBe(0);
   const replayed = await raftlab(["replay", record, "--impl", REFERENCE]);
   expect(replayed.stdout).toMatch(/The replay did the same, byte for byte: \d+ events/);
-  expect(replayed.stdout).toMatch(/No law is broken in \d+ events with 7 crashes\.\nThe 3 operations of clients/);
+  expect(replayed.stdout).toMatch(/No law was broken in \d+ events with 7 crashes\.\nThe 3 operations of clients/);
   expect(replayed.code).toBe(0);
   expect((await raftlab(["export", record, "--to", "log"])).stdout).toContain("CRASHES");
   const stopped = await raftlab(["replay", record, "--impl", REFERENCE, "--break", "violation"]);
@@ -56,7 +56,7 @@ longTests(() => {
     const args = [...torture, "--impl", REFERENCE, "--data", join(folder, "torture")];
     const { stdout, code } = await raftlab(args);
     expect(stdout).toContain("byte for byte");
-    expect(stdout).toMatch(/No law is broken in \d+ events with \d+ crashes/);
+    expect(stdout).toMatch(/No law was broken in \d+ events with \d+ crashes/);
     expect(code).toBe(0);
     expect(await untilNone()).toEqual([]);
   });
@@ -75,7 +75,7 @@ live("what can't be is said in a sentence, and nothing stays behind", async () =
   expect(await said("--servers", "0")).toContain('"0" is not a number of servers');
   expect((await raftlab(["live", "kill", "S7", "--data", holder.data])).stderr).toContain("There is no server S7.");
   expect((await raftlab(["live", "kill", "S1", "--data", join(folder, "bad")])).stderr).toContain(
-    "No live cluster runs here.",
+    "No live cluster is running here.",
   );
   holder.signal("SIGTERM");
   await holder.ended;
@@ -92,7 +92,7 @@ longTests(() => {
     const right = await tested(REFERENCE);
     expect(right.stdout).toContain("1 test left out");
     expect(right.stdout).toMatch(/initial election +1 of 1 +\d+\.\d s +1 of 1/);
-    expect(right.stdout).toContain("Simulator and reality agree in 1 test.");
+    expect(right.stdout).toContain("The simulator and real processes agree on 1 test.");
     expect(right.code).toBe(0);
     const wrong = join(folder, "wrong");
     cpSync(REFERENCE, wrong, { recursive: true });
@@ -100,7 +100,7 @@ longTests(() => {
     writeFileSync(raft, readFileSync(raft, "utf8").replace("isLeader: this", "isLeader: true || this"));
     const { stdout, code } = await tested(wrong);
     const [simulated, real] = stdout.split("On real processes:");
-    // A law that no busy machine can break: a demand that isn't met in time would be forgiven there.
+    // Uses a safety law, because a missed deadline would be excused on a busy machine.
     for (const said of [simulated, real]) expect(said).toContain("leads term 0, but no majority has elected it");
     expect(real).toMatch(/Replay: +npx raftlab replay \S+2a-initial-election-1\.jsonl/);
     expect(code).toBe(1);
@@ -108,7 +108,7 @@ longTests(() => {
   });
 });
 
-/** Other addresses of this machine, where it has some. */
+/** Additional loopback addresses, if the platform has them. */
 const PLACES = process.platform === "linux" ? ["127.0.0.2", "127.0.0.3"] : ["127.0.0.1", "127.0.0.1"];
 
 live("servers on several machines: one goes away and comes back, and the record is whole", async () => {
@@ -139,6 +139,6 @@ live("servers on several machines: one goes away and comes back, and the record 
   const record = join(folder, "spread.jsonl");
   await raftlab(["live", "record", record, "--data", cluster.data]);
   const { stdout } = await raftlab(["replay", record, "--impl", REFERENCE]);
-  expect(stdout).toMatch(/byte for byte[^]+No law is broken in \d+ events with 4 crashes/);
+  expect(stdout).toMatch(/byte for byte[^]+No law was broken in \d+ events with 4 crashes/);
   expect(await untilNone()).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** `raftlab live`: the submission as real processes, until Ctrl-C. */
+/** `raftlab live`: runs the submission as real processes until Ctrl-C. */
 import { counted } from "../../base/text/counted";
 import type { Breach } from "../../laws/violation";
 import { networkNamed } from "../../live/networks";
@@ -23,7 +23,7 @@ import { UsageError } from "../../base/usage-error";
 const RESPAWN_MS = 1_000;
 const PORT_MAX = 65_535;
 
-/** `raftlab live`: runs until Ctrl-C. @returns the exit code */
+/** Runs the cluster until Ctrl-C, then returns the exit code. */
 export async function live(asked: LiveAsked): Promise<number> {
   const facts = factsFor(asked);
   const port = integerIn(asked.port, 0, PORT_MAX, "a port");
@@ -57,7 +57,7 @@ export async function live(asked: LiveAsked): Promise<number> {
   try {
     const picture = pictureHandler(() => session, data, asked.impl);
     const opened = await started(session, port, [page.handle, picture]);
-    // A gap at the boot is known by now.
+    // If a server hit a `todo` while booting, `isOver` is already set.
     if (!isOver) {
       say(greeting(session, program, opened));
       guard = new Guard(session.cluster, data);
@@ -69,21 +69,21 @@ export async function live(asked: LiveAsked): Promise<number> {
     await session.stop();
   }
   if (gap !== undefined) throw new UsageError(gapText(gap));
-  say(line`\nAll processes have ended. What the servers saved is in ${shownLine(data)}.`);
+  say(line`\nAll processes have exited. The servers' data is in ${shownLine(data)}.`);
   return EXIT.pass;
 }
 
-/** A law is broken: that, and how to see why. */
+/** Describes a violation, and how to investigate it. */
 function broken(breach: Breach): Shown {
   return paragraph([
     fitted(shown(breachText(breach)), widthOf(process.stdout, process.env)),
-    line`To see why, type in another terminal:`,
+    line`To see why, run this in another terminal:`,
     line`  npx raftlab live record live.jsonl`,
     line`  npx raftlab replay live.jsonl`,
   ]);
 }
 
-/** Something isn't written yet that the servers need. */
+/** Describes a `todo` that the servers ran into. */
 function gapText({ text, frames, todo }: Thrown): string {
   const [place = ""] = frames;
   const isOfService = labNames().some((lab) => lab === todo!.lab && labPart(lab).role !== "raft");
@@ -107,15 +107,15 @@ function greeting({ cluster, secret }: Session, { role }: Program, port: number)
       ? [line`  curl -X PUT localhost:${port}/kv/x -d hello`, line`  curl localhost:${port}/kv/x`]
       : [line`  curl localhost:${port}/log -d hello`, line`  curl localhost:${port}/log`];
   return paragraph([
-    line`${counted(cluster.size, "server runs", "servers run")}: ${shownLine(own.join(", "))}`,
+    line`${counted(cluster.size, "server is running", "servers are running")}: ${shownLine(own.join(", "))}`,
     ...(role === "kv" || role === "raft" ? ways : []),
     line`Page: http://localhost:${port}/?secret=${shownLine(secret)}`,
-    line`In another terminal: npx raftlab live kill S1. Ctrl-C ends everything.`,
+    line`In another terminal: npx raftlab live kill S1. Press Ctrl-C to stop.`,
     line``,
   ]);
 }
 
-/** One line of news. */
+/** Formats a server's event as one line. */
 function told({ atUs, server, what }: News, servers: number): Shown {
   const name = nameOf(server.id, servers);
   const told = (text: Shown): Shown => line`${secondsOf(atUs)}  ${name} ${text}`;
@@ -123,7 +123,7 @@ function told({ atUs, server, what }: News, servers: number): Shown {
     case "state":
       return told(server.isLeader ? line`leads term ${server.term}` : line`is in term ${server.term}`);
     case "gone":
-      return told(line`is gone (${shown(what.how)})`);
+      return told(line`is down (${shown(what.how)})`);
     case "log":
       return told(line`prints: ${shown(what.text)}`);
     case "throw":

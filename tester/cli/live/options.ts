@@ -1,4 +1,4 @@
-/** What the commands of a live cluster have in common: options, the program, and the folder of its data. */
+/** Code shared by the live commands: options, compiling the program, and the data folder. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../../base/outputs";
@@ -39,16 +39,16 @@ export interface LiveAsked {
 }
 
 const SERVERS_MAX = 9;
-/** The file with the name that a cluster has on other machines. */
+/** The file that stores the id under which other machines know the cluster. */
 const CLUSTER_ID = "cluster-id";
 const SECRET_MIN = 8;
 
-/** Where a cluster keeps its files if nobody says. */
+/** Returns the cluster's data folder: `--data`, or the default. */
 export function dataFolder(data: string | undefined): string {
   return data ?? join(projectRoot(), BUILT, "live");
 }
 
-/** The submission, compiled; its problems have been told where there is none. */
+/** Returns the compiled submission. If it doesn't compile, prints the errors and returns undefined. */
 export async function programFor({
   impl,
   lab,
@@ -63,14 +63,14 @@ export async function programFor({
   return undefined;
 }
 
-/** The machines that `--hosts` names, one for each server. @throws UsageError */
+/** Parses `--hosts` into one address per server. @throws UsageError */
 export function addressesIn(hosts: string): string[] {
   return hosts.split(",").map((each) => {
     const address = each.trim();
     if (address.toLowerCase() === "here") return "here";
     if (/^[^\s;/]+$/.test(address) && URL.canParse(`tcp://${address}`)) return address;
     throw new UsageError(
-      `--hosts takes machines with commas between them, such as here,alice:7110, and "${address}" is none.`,
+      `"${address}" is not a valid host. --hosts takes a comma-separated list such as here,alice:7110.`,
     );
   });
 }
@@ -92,18 +92,18 @@ export function factsFor({
   };
 }
 
-/** The secret that all machines of a cluster know. @throws UsageError */
+/** Returns the secret that all machines of a cluster share. @throws UsageError */
 export function sharedSecret(): string {
   const secret = process.env[SECRET] ?? "";
   if (secret.length >= SECRET_MIN) return secret;
   throw new UsageError(
-    `Whoever knows the secret can run code on these machines. Choose one of at least ${SECRET_MIN} characters, and set ${SECRET} to it on each of them.`,
+    `Set ${SECRET} to the same secret of at least ${SECRET_MIN} characters on every machine. Anyone who knows it can run code on them.`,
   );
 }
 
 /**
- * The servers that `--hosts` puts on other machines: `here,alice:7110`. What their records have more is copied.
- * @throws UsageError where one can't be reached
+ * Returns the servers that `--hosts` places on other machines (`here,alice:7110`), and fetches the new parts of their records.
+ * @throws UsageError if a machine is unreachable
  */
 export async function farServers(
   { hosts }: Pick<LiveAsked, "hosts">,
@@ -122,13 +122,13 @@ export async function farServers(
   return far;
 }
 
-/** @throws UsageError */
+/** Parses `--disk`. @throws UsageError */
 export function diskFor({ disk }: LiveAsked): DiskKind {
   if (disk === "real" || disk === "lossy") return disk;
   throw new UsageError(`There is no disk "${disk}". Use real or lossy.`);
 }
 
-/** Makes the data folder ready: what another program has left there is no use to this one. */
+/** Prepares the data folder. Data from different code or options can't be reused. */
 export async function prepare(
   data: string,
   { fresh, data: named }: LiveAsked,
@@ -137,22 +137,22 @@ export async function prepare(
 ): Promise<void> {
   if ((await ask(data, "status", [])) !== undefined)
     throw new UsageError(
-      `A live cluster already runs in ${data}. End it with Ctrl-C, or name another folder with --data.`,
+      `A live cluster is already running in ${data}. Stop it with Ctrl-C, or name another folder with --data.`,
     );
   if (named !== undefined && isSomebodys(data))
-    throw new UsageError(`${data} has other files than a live cluster's. Name a new or an empty folder with --data.`);
+    throw new UsageError(`${data} contains files that don't belong to a live cluster. Name a new or empty folder with --data.`);
   const before = existsSync(join(data, "facts.json")) ? startedWith(data) : { facts, program };
   const isOther = before.program.hash !== program.hash || JSON.stringify(before.facts) !== JSON.stringify(facts);
   if (isOther && named !== undefined && !fresh)
     throw new UsageError(
-      `${data} holds the data of another submission or of other options. Use --fresh to delete them.`,
+      `${data} holds data from another submission or different options. Use --fresh to delete it.`,
     );
   if (isOther && !fresh)
-    say(line`The code or the options have changed since the last time, so the servers start with empty disks.`);
+    say(line`The code or the options have changed since last time, so the servers start with empty disks.`);
   if (isOther || fresh) rmSync(data, { recursive: true, force: true });
 }
 
-/** Whether a folder has files, and no cluster has made it. */
+/** Whether the folder has files but wasn't created by a cluster. */
 function isSomebodys(folder: string): boolean {
   if (!existsSync(folder) || readdirSync(folder).length === 0) return false;
   return !["facts.json", CLUSTER_ID].some((name) => existsSync(join(folder, name)));

@@ -1,4 +1,4 @@
-/** The page of a live cluster, in a real browser. */
+/** Tests a live cluster's page in a real browser. */
 import { graveFaults } from "../../report/accessibility.fixture";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../../report/chromium";
 import { live, Running } from "./live.fixture";

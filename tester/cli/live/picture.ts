@@ -1,17 +1,17 @@
-/** Draws what a running cluster has done so far, for its page. */
+/** Renders the timeline of a running cluster for its page. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { answer, type Handler } from "../../live/http-service";
 import type { Session } from "../../live/session";
 import { ProcessGroup } from "../../run/sandbox/process-group";
 
-/** One of our own commands, in a process beside this one: the switch must not wait for it. */
+/** Runs a raftlab command in a separate process, so that this one keeps forwarding the cluster's messages. */
 async function raftlab(...args: readonly string[]): Promise<void> {
   const launch = { command: process.execPath, args: [process.argv[1], ...args], env: process.env, isWrapped: false };
   await new ProcessGroup(launch, "ignore").ended;
 }
 
-/** `GET /run`: the timeline of the run until now. */
+/** Returns the handler of `GET /run`, which serves the timeline so far. */
 export function pictureHandler(session: () => Session, data: string, impl: string): Handler {
   return async ({ method, path, secret }) => {
     if (path[0] !== "run" || path.length > 1 || method !== "GET") return undefined;

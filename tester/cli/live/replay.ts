@@ -1,4 +1,4 @@
-/** `raftlab replay FILE`: the record of real processes, run again in their realms and held against the laws. */
+/** `raftlab replay FILE`: replays the record of a live cluster in the simulator's realms, and checks the laws. */
 import { existsSync, statSync } from "node:fs";
 import { counted } from "../../base/text/counted";
 import {
@@ -23,14 +23,14 @@ import { terminalReport } from "../output";
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 
-/** Whether what was typed in a token's place is such a record. */
+/** Whether the argument given as a token is the path of a live cluster's record. */
 export function isLiveRecord(typed: string): boolean {
   return existsSync(typed) && statSync(typed).isFile() && isWholeRun(typed);
 }
 
 /**
- * Says what a replay came to, and what the laws say.
- * @param write does what else was asked for
+ * Replays a record, and reports whether the replay matches it and whether the laws hold.
+ * @param write writes any other requested output
  * @returns the exit code
  */
 export async function replayLive(file: string, impl: string, write?: (suite: SuiteResult) => void): Promise<number> {
@@ -46,8 +46,8 @@ export async function replayLive(file: string, impl: string, write?: (suite: Sui
 }
 
 /**
- * Replays a record in this process, and stops a debugger in the submission's first line of one event.
- * @throws UsageError if the submission isn't the one that ran
+ * Replays a record in this process, and pauses the debugger at the first line that the submission runs for the chosen event.
+ * @throws UsageError if the submission isn't the code that was recorded
  */
 export async function debugLive(file: string, impl: string, choose: ChooseHandedEvent): Promise<number> {
   const { program } = headOf(file);
@@ -68,7 +68,7 @@ export async function debugLive(file: string, impl: string, choose: ChooseHanded
   return EXIT.pass;
 }
 
-/** Tells what is wrong, as a test would. */
+/** Reports the violation, if any, as a failed test. Returns the exit code. */
 function show(file: string, impl: string, judged: Judged, write?: (suite: SuiteResult) => void): number {
   const result = resultOfRecord(file, judged);
   const suite: SuiteResult = { impl, problems: [], scenarios: [result], isInterrupted: false, wallMs: 0 };
@@ -82,25 +82,25 @@ function show(file: string, impl: string, judged: Judged, write?: (suite: SuiteR
 }
 
 function sameText({ events, effects }: Replayed): Shown {
-  return line`The replay did the same, byte for byte: ${events} events, ${counted(effects, "effect")}.`;
+  return line`The replay matches the real run exactly: ${events} events, ${counted(effects, "server action")}.`;
 }
 
 function differenceText({ events, difference }: Replayed, servers: number): Shown {
   const { node, atUs, event, real, again } = difference!;
   return paragraph([
-    line`The replay differs from the real run after ${events} equal events.`,
+    line`The replay differs from the real run after ${events} matching events.`,
     line`  at ${secondsOf(atUs)}, ${nameOf(node, servers)}, on the event "${shownLine(event)}"`,
     line`    real run  ${shown(real)}`,
     line`    replay    ${shown(again)}`,
-    line`Something other than its events reached this server: please report it as an error in raftlab.`,
+    line`Something that wasn't recorded affected this server. Please report this as a bug in raftlab.`,
   ]);
 }
 
 function lawfulText({ events, asked, answered, crashes }: Judged): Shown {
-  const laws = line`No law is broken in ${events} events with ${counted(crashes, "crash", "crashes")}.`;
+  const laws = line`No law was broken in ${events} events with ${counted(crashes, "crash", "crashes")}.`;
   if (asked === 0) return laws;
   return paragraph([
     laws,
-    line`The ${counted(asked, "operation")} of clients (${answered} answered) ${asked === 1 ? "is" : "are"} linearizable.`,
+    line`The ${counted(asked, "client operation")} (${answered} answered) ${asked === 1 ? "is" : "are"} linearizable.`,
   ]);
 }

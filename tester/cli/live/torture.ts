@@ -24,7 +24,9 @@ export interface TortureAsked extends LiveAsked {
   clients: string;
 }
 
-/** `raftlab live torture`: a cluster of its own, faults and clients; then the verdict. @returns the exit code */
+/**
+ * Runs `raftlab live torture`: starts a cluster, injects faults under client load, and checks the record. Returns the exit code.
+ */
 export async function tortureLive(asked: TortureAsked): Promise<number> {
   const facts = factsFor(asked);
   const minutes = /^\d{1,4}(\.\d+)?$/.test(asked.minutes) ? Number(asked.minutes) : 0;
@@ -55,7 +57,7 @@ export async function tortureLive(asked: TortureAsked): Promise<number> {
     await session.start(0);
     guard = new Guard(session.cluster, data);
     const options = { seed: facts.seed, clients, forMs: minutes * 60_000, bearable, guard, progress };
-    if (await torture(session, options)) say(line`A law is broken, so the torture ends early.`);
+    if (await torture(session, options)) say(line`A law was broken, so the torture test stopped early.`);
   } finally {
     guard?.end();
     await session.stop();

@@ -1,4 +1,4 @@
-/** Says whether kept results still hold for a submission, although its files have changed. */
+/** Checks whether saved results are still valid after a submission's files have changed. */
 import pLimit from "p-limit";
 import { KitFault } from "../../base/fault";
 import type { Role } from "../../engine/realm/entries";
@@ -7,12 +7,12 @@ import { gate } from "../../run/suite";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { codeIn, type LatestResult } from "../latest-results";
 
-/** Compiles a program only if its sources have changed, and then once for all its lab parts. */
+/** Compiles a program only if its sources have changed, and only once for all its lab parts. */
 export class CurrentPrograms {
   private readonly hashes = new Map<string, Promise<string | undefined>>();
   private readonly oneAtATime = pLimit(1);
 
-  /** Whether all these results are of the program that the folder has now, in this role. */
+  /** Whether all results came from the program that the folder now compiles to for this role. */
   async haveRun(results: readonly LatestResult[], folder: string, role: Role, protocol: string): Promise<boolean> {
     const code = codeIn(folder);
     const ofOtherSources = results.filter((each) => each.code !== code);

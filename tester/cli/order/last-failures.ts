@@ -1,4 +1,4 @@
-/** Remembers which runs failed the last time, so that a watch runs them first. Nothing else depends on it. */
+/** Remembers the runs that failed last time, so that `--watch` can run them first. Nothing else depends on this cache. */
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { projectRoot } from "../../base/kit-root";
@@ -17,7 +17,7 @@ function isRun(value: Partial<EarlyRun> | null): boolean {
   return typeof value?.lab === "string" && typeof value.name === "string" && typeof value.seed === "number";
 }
 
-/** Returns the failed runs, in the order in which a student would read them. A damaged file has none. */
+/** Returns the failed runs in the order that the student sees them, or none if the file is damaged. */
 export function lastFailures(impl: string, project = projectRoot()): EarlyRun[] {
   try {
     return (JSON.parse(readFileSync(fileOf(impl, project), "utf8")) as EarlyRun[]).filter(isRun);
@@ -27,8 +27,8 @@ export function lastFailures(impl: string, project = projectRoot()): EarlyRun[] 
 }
 
 /**
- * Keeps the failures among these results, with `first` in front. An earlier one stays until its seed has run again. A full disk
- * changes nothing.
+ * Saves the failures among `results`, starting with `first`. An earlier failure stays until its seed is rerun. Write errors are
+ * ignored.
  */
 export function keepLastFailures(
   impl: string,

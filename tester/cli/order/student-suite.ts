@@ -1,4 +1,4 @@
-/** Runs a suite for somebody who waits for it, and passes each result on as soon as it is known. */
+/** Runs a suite interactively, and reports each result as soon as it is known. */
 import type { Program } from "../../engine/realm/program";
 import { withAccount } from "../../explain/explain";
 import { firstToFix } from "../../explain/first-to-fix";
@@ -12,27 +12,27 @@ import type { StudentResult } from "../latest-results";
 import type { SuiteOutput } from "../suite-output";
 import { keepLastFailures, lastFailures } from "./last-failures";
 
-/** Hears what is to be printed. */
+/** The output methods that the suite calls. */
 export type Audience = Pick<
   SuiteOutput,
   "problems" | "warnings" | "progress" | "early" | "scenario" | "tellHeld" | "compared"
 >;
 
 export interface StudentSuite extends SuiteOptions {
-  /** Looks for a smaller run where one fails. */
+  /** Look for a smaller run after a failure. */
   shrinks: boolean;
-  /** Begins with the runs that failed the last time, and shows the first of them that still fails. */
+  /** Start with the runs that failed last time, and show the first one that still fails. */
   isWatched?: boolean;
 }
 
-/** What a suite has found so far: the early runs that failed again, the results of whole tests, and each lab part's program. */
+/** A suite's findings so far: the early runs that failed again, the results of whole tests, and each lab part's program hash. */
 interface Found {
   again: ScenarioResult[];
   results: ScenarioResult[];
   compiled: Map<string, string>;
 }
 
-/** It keeps what later commands need of the failures, and never rejects. */
+/** Runs the suite and saves its failures for later commands. Never rejects. */
 export async function runForStudent(
   options: StudentSuite,
   audience: Audience,
@@ -44,13 +44,13 @@ export async function runForStudent(
   const compare = shrinks ? comparedForFirst(() => firstOf(found)) : undefined;
   const asked = { ...options, early, compare, inspects: "failed", notesBranches: true } as const;
   const suite = await runSuite(asked, listenerFor(options, audience, found), warm);
-  // A suite that was given up may know a failure whose test has no result.
+  // An interrupted suite may have found a failure in a test that has no result yet.
   const known = suite.isInterrupted && found.again.length > 0 ? found.again.slice(0, 1) : suite.scenarios;
   keepLastFailures(impl, known, firstOf(found));
   return { ...suite, compiled: found.compiled };
 }
 
-/** The failure that the student reads. */
+/** Returns the failure that is shown to the student in full. */
 function firstOf({ again, results }: Found): ScenarioResult | undefined {
   const lab = results.find(({ verdict }) => verdict === "fail")?.lab;
   return again[0] ?? firstToFix(results.filter((each) => each.lab === lab).map(withAccount));

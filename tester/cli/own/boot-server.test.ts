@@ -8,7 +8,7 @@ afterAll(() => folders.remove());
 
 const reference = join(kitRoot(), "solutions-private", "reference");
 
-/** It calls S1 after 100 ms, and prints and saves what comes back. */
+/** A server that calls S1 after 100 ms, then prints and saves the reply. */
 const caller = folders.add(
   toyRaft(`console.log("disk", persister.readRaftState());
     clearTimeout(setTimeout(() => console.log("cleared"), 50));

@@ -1,4 +1,4 @@
-/** Compiles the student's code as the tests do, and boots one server of it. */
+/** Compiles the student's code as the tests do, and boots a single server. */
 import { url } from "node:inspector";
 import { resolve } from "node:path";
 import { projectRoot } from "../../base/kit-root";
@@ -25,15 +25,18 @@ import { OneServer, type Surroundings } from "./one-server";
 
 /** The options of `bootServer`. */
 export interface BootOptions extends Partial<Surroundings> {
-  /** The lab part that says which server boots: `3a` is the key/value server, `vr-1` a VR replica. The default is the first. */
+  /**
+   * The lab part, which selects the kind of server: `3a` is the key/value server, `vr-1` a VR replica. The default is the first
+   * lab part.
+   */
   lab?: string;
-  /** The folder of the submission. The default is that of `IMPL=`, or else `starter`. */
+  /** The submission's folder. The default is `IMPL=` if it is set, and `starter` otherwise. */
   impl?: string;
 }
 
 function wholeFrom(least: number): Rule {
   return optional({
-    wanted: `a whole number from ${least} on`,
+    wanted: `an integer of at least ${least}`,
     fits: (value) => Number.isSafeInteger(value) && (value as number) >= least,
   });
 }
@@ -57,7 +60,7 @@ const OPTIONS: Readonly<Record<keyof BootOptions, Rule>> = {
 
 const OWNER = "the options of bootServer";
 
-/** jest loads this module anew for each test file, so an edit is always seen. */
+/** Caches compiled programs. Jest reloads this module for each test file, so edits are always picked up. */
 const programs = new Map<string, Promise<LoadedProgram>>();
 
 async function programOf(folder: string, lab: string): Promise<LoadedProgram> {
@@ -67,7 +70,7 @@ async function programOf(folder: string, lab: string): Promise<LoadedProgram> {
   return new LoadedProgram(isDebugged ? debuggable(compiled.program, folder) : compiled.program);
 }
 
-/** Boots one server of your code. Its peers, its disk and its clock are fakes, and your test plays them. */
+/** Boots one server of your code. Its peers, disk and clock are fakes that your test controls. */
 export async function bootServer(options: BootOptions = {}): Promise<OneServer> {
   checkDefinition(OWNER, options, OPTIONS);
   const { lab = defaultLabs()[0], impl = process.env.IMPL || DEFAULT_IMPL } = options;

@@ -1,4 +1,4 @@
-/** Compiles the file of an own scenario, with all that it imports, into a script that a child process can run. */
+/** Bundles a student's scenario file and its imports into a script that a child process can run. */
 import { parse, type ExpressionStatement, type Node } from "acorn";
 import { mistakeIn } from "../../base/mistake";
 import type { OwnScript } from "../../course/scenario";
@@ -7,12 +7,12 @@ import { BUSY, DROPPED } from "../../run/own/script";
 import { childrenOf, withInsertions, type Insertion } from "../../submission/compiler/insertions";
 import { stepCounts } from "../../submission/compiler/step-count";
 
-/** Steps of a story between two looks at the virtual time. */
+/** The number of steps that a scenario may execute between two checks that virtual time is advancing. */
 const STEPS_BETWEEN_LOOKS = 300_000;
 
 const STEPS = "$raftlabSteps";
 
-/** Hands the value of each call that is a statement of its own to a function. */
+/** Wraps every call whose result is discarded in a hook, which detects a missing `await`. */
 function dropsSeen(node: Node): Insertion[] {
   const within = childrenOf(node).flatMap(([, child]) => dropsSeen(child));
   const { type, expression } = node as ExpressionStatement;
@@ -21,7 +21,7 @@ function dropsSeen(node: Node): Insertion[] {
   return [put(expression.start, `${DROPPED}(`), ...within, put(expression.end, ")")];
 }
 
-/** Returns code that notices a missing await and an endless loop. No line moves, so the source map still finds each line. */
+/** Instruments code to detect a missing `await` or an endless loop. Line numbers don't change, so the source map stays valid. */
 function watched(code: string): string {
   const treeOf = (text: string): Node => parse(text, { ecmaVersion: 2022 });
   const seen = withInsertions(code, dropsSeen(treeOf(code))).text;
@@ -31,8 +31,9 @@ function watched(code: string): string {
 }
 
 /**
- * @param file the path from `root`, with slashes
- * @throws UsageError with the file and the line if it doesn't compile
+ * Compiles a student's scenario.
+ * @param file the path relative to `root`, with slashes
+ * @throws UsageError with the file and line, if it doesn't compile
  */
 export function compileOwn(root: string, file: string): OwnScript {
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- most commands meet no own test, and needn't load esbuild

@@ -1,4 +1,4 @@
-/** A reporter that makes jest fail if the name that was asked for matches no test. jest alone would skip them all, and succeed. */
+/** A reporter that makes jest fail if the requested name matches no test. By default, jest skips them all and succeeds. */
 import type { AggregatedResult, Reporter } from "@jest/reporters";
 import { line } from "../../base/text/shown";
 import { sayAside } from "../say";
@@ -8,7 +8,7 @@ export default class NoMatchReporter implements Pick<Reporter, "onRunComplete" |
 
   onRunComplete(_contexts: unknown, results: AggregatedResult): void {
     if (results.numPassedTests + results.numFailedTests + results.numFailedTestSuites > 0) return;
-    const sentence = line`raftlab: None of your tests has that in its name, so no test has run.`;
+    const sentence = line`raftlab: None of your tests matches that name, so no test was run.`;
     this.error = new Error(sentence);
     sayAside(sentence);
   }

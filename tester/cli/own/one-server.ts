@@ -1,4 +1,4 @@
-/** One server in its realm, with a clock, peers and a disk that a test controls. */
+/** A single server in its realm, with a clock, peers and a disk that a test controls. */
 import type { ApplyMsg, Json, Peer, RaftState, StartResult } from "../../api";
 import { Disk } from "../../engine/cluster/disk";
 import type { Boot, Bootable, Effect, EventIn, Mailbox } from "../../engine/realm/mailbox";
@@ -10,20 +10,20 @@ import { turnInJest } from "./turn-in-jest";
 
 /* eslint-disable @typescript-eslint/no-explicit-any -- only the student knows the types of the messages */
 
-/** A call that the server has made to a peer. */
+/** An RPC that the server has sent to a peer. */
 export interface SentCall {
   to: number;
-  /** Such as `Raft.requestVote`. */
+  /** The method's name, such as `Raft.requestVote`. */
   method: string;
   args: any;
   atMs: number;
-  /** Hands the server this reply now. */
+  /** Delivers this reply to the server now. */
   reply(value: unknown): Promise<void>;
-  /** Tells the server now that no reply comes. By itself, it learns that after 7 s. */
+  /** Fails the call now, as if the reply were lost. Otherwise the call times out after 7 s. */
   lose(): Promise<void>;
 }
 
-/** A request that the server has got. The object stays up to date. */
+/** A request that the server has received. The object is updated when the server replies. */
 export interface Received {
   isAnswered: boolean;
   reply: any;
@@ -31,31 +31,31 @@ export interface Received {
 
 /* eslint-enable @typescript-eslint/no-explicit-any */
 
-/** What the server has on its disk. */
+/** The contents of the server's disk. */
 export interface Saved {
   state?: string | undefined;
   snapshot?: string | undefined;
 }
 
-/** What is around the server. */
+/** The server's environment. */
 export interface Surroundings {
   /** The size of the cluster. The default is 3. */
   servers: number;
   /** This server's number. The default is 0. */
   me: number;
-  /** It decides what `Math.random` returns in the server. The default is 1. */
+  /** The seed of `Math.random` in the server. The default is 1. */
   seed: number;
-  /** What the disk holds at the first boot. By default it is empty. */
+  /** The disk's contents at the first boot. By default, the disk is empty. */
   disk: Saved;
   /** The `maxRaftState` of a key/value server. The default is -1. */
   maxRaftState: number;
   /** The name of the server's group, in a lab part that has groups. The default is `G1`. */
   group?: string | undefined;
-  /** Plays the peers: what it returns is the reply, 1 ms later. If it returns undefined, the call stays open. */
+  /** Simulates the peers. The return value is delivered as the reply 1 ms later. Returning undefined leaves the call pending. */
   peers: (call: SentCall) => unknown;
 }
 
-/** A call without a reply ends after this long, as docs/students/interface.md promises. */
+/** The timeout of a call without a reply, as documented in docs/students/interface.md. */
 const NO_REPLY_US = 7_000_000;
 const LATENCY_US = 1_000;
 
@@ -66,17 +66,20 @@ interface Due {
 
 function jsonOf(value: unknown, what: string): string {
   const text = JSON.stringify(value) as string | undefined;
-  if (text === undefined) throw new Error(`${what} must be a value that JSON can carry, but is ${String(value)}.`);
+  if (text === undefined) throw new Error(`${what} must be serializable as JSON, but is ${String(value)}.`);
   return text;
 }
 
-/** Virtual time stands still between the methods. Each of them rejects with the error if the server's code throws one. */
+/**
+ * A server under test. Virtual time doesn't advance between method calls. If the server's code throws, the method rejects with
+ * that error.
+ */
 export class OneServer {
   /** The calls that the server has made to its peers, in order. */
   readonly sent: SentCall[] = [];
-  /** What it has handed to `applyCh`, in order. */
+  /** The messages that the server has passed to `applyCh`, in order. */
   readonly applied: ApplyMsg[] = [];
-  /** The lines that it has printed. */
+  /** The lines that the server has printed. */
   readonly printed: string[] = [];
   private readonly saved = new Disk();
   private realm!: Mailbox;
@@ -84,10 +87,10 @@ export class OneServer {
   private nowUs = 0;
   private lastState: RaftState = { term: 0, isLeader: false };
   private lastStart!: StartResult;
-  /** By time, and at the same time in the order of planning. */
+  /** Scheduled actions, sorted by time. Ties keep the order in which they were scheduled. */
   private due: Due[] = [];
   private readonly timers = new Set<number>();
-  /** Who waits for the answer to each request, by its number. */
+  /** The reply callback of each request, indexed by request number minus 1. */
   private readonly askers: ((reply: string) => void)[] = [];
   private isBusy = false;
 
@@ -106,24 +109,27 @@ export class OneServer {
     return this.nowUs / 1_000;
   }
 
-  /** What `getState` returns now. */
+  /** The current result of `getState`. */
   get state(): RaftState {
     return this.lastState;
   }
 
-  /** A copy of what the server has saved last. */
+  /** A copy of the data that the server saved last. */
   get disk(): Saved {
     return { state: this.saved.state, snapshot: this.saved.snapshot };
   }
 
-  /** Calls a handler as a peer does. If the handler waits, time passes until it answers. After 7 s the reply is undefined. */
+  /**
+   * Calls an RPC handler as a peer would. If the handler waits, time advances until it replies. Returns undefined after 7 s
+   * without a reply.
+   */
   readonly call = (async (method: string, args: unknown) => {
     const request = await this.receive(method, args);
     await this.runUntil(this.nowUs + NO_REPLY_US, () => request.isAnswered);
     return request.reply as unknown;
   }) as Peer["call"];
 
-  /** Hands the server a request, and lets no time pass. */
+  /** Delivers a request to the server without advancing time. */
   async receive(method: string, args: unknown): Promise<Received> {
     const request: Received = { isAnswered: false, reply: undefined };
     await this.ask(method, jsonOf(args, `The argument of ${method}`), (reply) =>
@@ -132,13 +138,13 @@ export class OneServer {
     return request;
   }
 
-  /** Lets `ms` of virtual time pass, or less if `until` holds earlier. Timers fire on time. */
+  /** Advances virtual time by `ms`, or until `until` returns true. Timers fire when they are due. */
   async advance(ms: number, until = (): boolean => false): Promise<void> {
     if (!Number.isFinite(ms) || ms < 0) throw new Error(`advance needs a number of milliseconds, but got ${ms}.`);
     await this.runUntil(this.nowUs + Math.round(ms * 1_000), until);
   }
 
-  /** Calls `start`, and returns its answer. */
+  /** Calls `start` and returns its result. */
   async start(command: Json): Promise<StartResult> {
     this.checkIsReplica("start");
     await this.turn(["start", jsonOf(command, "A command")]);
@@ -171,7 +177,7 @@ export class OneServer {
 
   private checkIsReplica(method: string): void {
     if (this.role !== "raft")
-      throw new Error(`In this lab part only your own server calls ${method}. Send it a request with call.`);
+      throw new Error(`In this lab part, a test can't call ${method} directly. Use call to send the server a request.`);
   }
 
   private ask(method: string, args: string, answered: (reply: string) => void): Promise<void> {
@@ -187,7 +193,7 @@ export class OneServer {
 
   private async runUntil(endUs: number, isOver: () => boolean): Promise<void> {
     while (!isOver() && this.due.length > 0 && this.due[0].atUs <= endUs) {
-      if (this.due.length > EFFECT_COUNT_MAX) throw new Error("The server sets timers or makes calls without end.");
+      if (this.due.length > EFFECT_COUNT_MAX) throw new Error("The server keeps setting timers or sending RPCs in an endless loop.");
       const { atUs, act } = this.due.shift()!;
       this.nowUs = atUs;
       await act();
@@ -196,7 +202,7 @@ export class OneServer {
   }
 
   private async turn(event: EventIn): Promise<void> {
-    if (this.isBusy) throw new Error("The server is still busy with the step before this one. Put await before that.");
+    if (this.isBusy) throw new Error("The server is still busy with the previous step. Add await before that step.");
     this.isBusy = true;
     await turnInJest(() => this.realm.deliver(this.nowUs, event));
     this.isBusy = false;
@@ -251,7 +257,7 @@ export class OneServer {
     this.plan(NO_REPLY_US, settle);
     if (to === this.around.me) return this.plan(LATENCY_US, () => this.ask(method, args, replySoon));
     const byHand = async (reply?: string): Promise<void> => {
-      if (!isOpen) throw new Error(`This call of ${method} has ended already: it had a reply, or it was lost.`);
+      if (!isOpen) throw new Error(`This call of ${method} has already finished: it was answered or lost.`);
       await settle(reply);
     };
     const call: SentCall = {

@@ -36,7 +36,7 @@ function projectWith(files: Record<string, string>): string {
   return root;
 }
 
-/** The story stands in line 4. */
+/** Returns a scenario file whose body is on line 4. */
 function fileWith(story: string, settings = "", top = ""): string {
   return `import { law, myScenario } from "raftlab/kit";
 ${top}
@@ -86,12 +86,12 @@ test.each([
   [`throw new Error("boom");`, "boom."],
   [`demands.agree("x");`, "Put await before this call"],
   [`cluster.crash(demands.leader());`, "cluster.crash got a promise."],
-  [`cluster.pause(3);`, "cluster.pause got 3, but the servers have the numbers 0 to 2."],
+  [`cluster.pause(3);`, "cluster.pause got 3, but the servers are numbered 0 to 2."],
   [`await cluster.sleep("1");`, "cluster.sleep needs a number of milliseconds"],
   [`cluster.disconect(1);`, "cluster.disconect is not a function."],
   [`while (!cluster.server(0).isLeader) {}`, "This loop doesn't end"],
   [`for (;;) await demands.leader();`, "This loop doesn't end"],
-  [`cluster.kill(0, 1, 2); for (;;) await cluster.sleep(9000);`, "The story hasn't ended after 5 minutes"],
+  [`cluster.kill(0, 1, 2); for (;;) await cluster.sleep(9000);`, "The scenario hasn't finished after 5 minutes"],
   [`Math.floor(Math.random());`, "A run with Math.random can't be replayed."],
   [`new Date();`, "A run with Date can't be replayed."],
   [`await new Promise((done) => setTimeout(done, 5));`, "A run with a real timer can't be replayed."],
@@ -119,7 +119,7 @@ test.each([
     `x.ts:3: raftlab/kit has no "relible". Did`,
   ],
   ["2b/x.ts", "export const x = 1;", `my-tests/2b/x.ts: The file must have "export default`],
-  ["2b/x.ts", `\ntest("x", () => {});`, "x.ts:2: test is not defined. The name of a jest test ends in .test.ts."],
+  ["2b/x.ts", `\ntest("x", () => {});`, "x.ts:2: test is not defined. The file name of a jest test must end in .test.ts."],
   [
     "2b/x.ts",
     `import { bootServer } from "raftlab/testing";\nbootServer;`,

@@ -1,4 +1,4 @@
-/** Finds the files in my-tests/, and loads the scenarios among them. No command that grades comes here. */
+/** Finds the files in my-tests/ and loads the scenarios among them. The grading commands never use this module. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { projectRoot } from "../../base/kit-root";
@@ -11,18 +11,18 @@ import { loadOwnTest } from "../../run/own/own-test";
 import { isTestFile } from "../../submission/file-name";
 import { compileOwn } from "./compile-own";
 
-/** The word for all own tests: `make test-mine`. */
+/** The name that selects all of the student's own tests, as in `make test-mine`. */
 const MINE = "mine";
 
-/** The jest suite that only shows the scenarios in an editor. */
+/** The jest suite that exists only to list the scenarios in an editor. */
 const SCENARIO_SUITE = `${OWN_FOLDER}/scenarios.test.ts`;
 
-/** Whether somebody asks for all own tests, and for nothing else. */
+/** Whether `names` selects all of the student's own tests and nothing else. */
 export function isMine(names: readonly string[]): boolean {
   return names.join().toLowerCase() === MINE && !isLab(MINE);
 }
 
-/** Returns the TypeScript files below a folder, sorted. Editors and systems keep their own files under names with a dot. */
+/** Returns the TypeScript files under a folder, sorted. Skips dotfiles, which editors and operating systems create. */
 function filesBelow(root: string, folder: string): string[] {
   if (!existsSync(join(root, folder))) return [];
   return readdirSync(join(root, folder), { withFileTypes: true })
@@ -32,12 +32,12 @@ function filesBelow(root: string, folder: string): string[] {
     .sort();
 }
 
-/** Returns the TypeScript files in the folder of own tests, from that folder. */
+/** Returns the TypeScript files in the student's test folder, relative to that folder. */
 export function ownFilesIn(folder: string): string[] {
   return filesBelow(folder, ".");
 }
 
-/** Returns the student's jest tests, from the project's folder. */
+/** Returns the student's jest tests, relative to the project's folder. */
 export function ownJestFiles(root = projectRoot()): string[] {
   return filesBelow(root, OWN_FOLDER).filter((file) => isTestFile(file) && file !== SCENARIO_SUITE);
 }
@@ -46,7 +46,7 @@ function isTestOfCourse(lab: string, name: string): boolean {
   return everyTestOf(lab).some((test) => test.name === name);
 }
 
-/** Returns the scenario in a file, or nothing for a helper. */
+/** Returns the scenario in a file, or an empty list for a helper file. */
 function scenarioIn(root: string, file: string): Scenario[] {
   const [, lab, stem, ...deeper] = file.replace(/\.ts$/, "").split("/");
   if (!isLab(lab) || stem === undefined || deeper.length > 0) {
@@ -56,7 +56,7 @@ function scenarioIn(root: string, file: string): Scenario[] {
   }
   const name = `${OWN_PREFIX}${stem}`;
   if (!NAME.fits(stem)) throw new UsageError(`Rename ${file}: the name of a scenario must be ${NAME.wanted}.`);
-  if (isTestOfCourse(lab, name)) throw new UsageError(`Rename ${file}: the course has a test ${lab}/${name}.`);
+  if (isTestOfCourse(lab, name)) throw new UsageError(`Rename ${file}: the course already has a test named ${lab}/${name}.`);
   return [loadOwnTest(lab, name, compileOwn(root, file))];
 }
 
@@ -64,7 +64,7 @@ function scenarioFiles(root: string, folder: string): string[] {
   return filesBelow(root, folder).filter((file) => !isTestFile(file));
 }
 
-/** Returns all own scenarios as their files are now. @throws UsageError if a file has a mistake */
+/** Loads all of the student's scenarios from disk. @throws UsageError if a file is invalid */
 export function ownScenarios(root = projectRoot()): Scenario[] {
   return scenarioFiles(root, OWN_FOLDER).flatMap((file) => scenarioIn(root, file));
 }
@@ -80,11 +80,11 @@ export function testNamed(lab: string, name: string, root = projectRoot()): Scen
   const file = `${OWN_FOLDER}/${lab}/${name.slice(OWN_PREFIX.length)}.ts`;
   const files = scenarioFiles(root, OWN_FOLDER);
   if (files.includes(file)) return scenarioIn(root, file)[0];
-  const near = files.length === 0 ? "" : ` The nearest file is ${nearest(file, files)}.`;
-  throw new UsageError(`The test ${lab}/${name} needs the file ${file}, which isn't there.${near}`);
+  const near = files.length === 0 ? "" : ` Did you mean ${nearest(file, files)}?`;
+  throw new UsageError(`The test ${lab}/${name} needs the file ${file}, which doesn't exist.${near}`);
 }
 
-/** Returns the tests that somebody named, as `chooseScenarios` does, and after them the own ones. @throws UsageError */
+/** Like `chooseScenarios`, but also accepts the student's own tests, which come last. @throws UsageError */
 export function chooseTests(names: readonly string[]): Scenario[] {
   const asked = new Set(names.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.trim()));
   const own = [...asked].map((name) => name.split("/")).filter(([lab, name, more]) => !more && isOwn(lab, name));

@@ -1,11 +1,11 @@
-/** For tests: follows docs/students/own-tests.md in a handout, as its student would. */
+/** Test helper that follows docs/students/own-tests.md in a handout, as a student would. */
 import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { follow, recipeIn } from "../../dev/docs/recipe";
 
-/** A part of the story that nobody waits for throws. */
+/** A scenario that throws in a promise that it never awaits. */
 const STRAY = `import { myScenario } from "raftlab/kit";
 export default myScenario("stray", { servers: 1, seeds: [4] }, async ({ cluster }) => {
   void cluster.sleep(1).then(() => JSON.parse("{"));
@@ -15,7 +15,7 @@ export default myScenario("stray", { servers: 1, seeds: [4] }, async ({ cluster 
 
 const BESIDE = `import { test } from "@jest/globals";\ntest("beside", () => undefined);\n`;
 
-/** @param cli the handout's command, from its folder */
+/** @param cli the path of the handout's command, relative to the handout */
 export function expectOwnTests(handout: string, cli: string): void {
   const node = (...words: string[]) => spawnSync(process.execPath, words, { cwd: handout, encoding: "utf8", env });
   const env = { ...process.env, NO_COLOR: "1", FORCE_COLOR: undefined };

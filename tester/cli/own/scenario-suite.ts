@@ -7,10 +7,10 @@ import { isUsageError } from "../../base/usage-error";
 import type { Scenario } from "../../course/choose-tests";
 import { ownScenarios } from "./own-files";
 
-/** Runs have limits of their own. */
+/** Effectively disables jest's timeout, because runs have their own limits. */
 const NEVER_MS = 2 ** 31 - 1;
 
-/** jest would show a line of this bundle, and would take each line that begins with "at" for a frame. */
+/** Throws with a fake stack. Otherwise jest would show a line of this bundle, and treat lines that start with "at" as frames. */
 function fail(message: string): never {
   const error = new Error(message.replace(/^(\s+)at /gm, "$1in "));
   error.stack = `${String(error)}\n    at node:internal/raftlab:1:1`;

@@ -1,4 +1,4 @@
-/** Turns what a server threw in its realm into an error for jest, which then shows the line of the student's code. */
+/** Converts a server's exception into an error for jest, which then shows the line in the student's code. */
 import { join } from "node:path";
 import type { Thrown } from "../../engine/trace/event";
 

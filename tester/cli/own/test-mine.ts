@@ -1,4 +1,4 @@
-/** `raftlab test mine`: the student's own scenarios, and then the own jest tests. */
+/** `raftlab test mine`: runs the student's own scenarios, then the student's jest tests. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
@@ -23,7 +23,7 @@ interface TestOptions {
   name?: string;
   first?: boolean;
   json?: string;
-  /** Gives up what is under way. */
+  /** Aborts the running tests. */
   signal: AbortSignal;
 }
 
@@ -33,11 +33,11 @@ type Test = (names: readonly string[]) => Promise<number>;
 /** Exit codes, the worst first. */
 const WORST_FIRST: readonly number[] = [EXIT.testerError, EXIT.fail, EXIT.unknown];
 
-/** One submission speaks one protocol, so each protocol gets a suite of its own. */
+/** Runs one suite per protocol, since a submission implements only one. */
 async function testScenarios(scenarios: readonly Scenario[], options: TestOptions, test: Test): Promise<number[]> {
   const protocols = [...new Set(scenarios.map(({ labProtocol }) => labProtocol))];
   if (protocols.length > 1 && options.json !== undefined)
-    throw new UsageError(`--json takes one protocol, and your scenarios are about ${protocols.join(" and ")}.`);
+    throw new UsageError(`--json supports only one protocol, but your scenarios use ${protocols.join(" and ")}.`);
   const codes: number[] = [];
   for (const protocol of protocols) {
     const tests = scenarios.filter(({ labProtocol }) => labProtocol === protocol);
@@ -49,12 +49,12 @@ async function testScenarios(scenarios: readonly Scenario[], options: TestOption
   return codes;
 }
 
-/** @param mustMatch no scenario has the name, so it is an error if no jest test has it either */
+/** @param mustMatch true if no scenario matches the name, so that it is an error if no jest test does either */
 function jestArguments(files: readonly string[], { name, first }: TestOptions, mustMatch: boolean): string[] {
   const root = projectRoot();
   const folder = packageFolder("jest", root);
   if (folder === undefined || !existsSync(join(root, JEST_CONFIG)))
-    throw new UsageError(`${files[0]} needs jest and ${JEST_CONFIG}. A handout has both, once you have run npm ci.`);
+    throw new UsageError(`${files[0]} needs jest and ${JEST_CONFIG}. In a handout, run npm ci to install jest.`);
   const pattern = name === undefined ? [] : [`--testNamePattern=${name.replace(/[^\w ]/g, "\\$&")}`];
   const options = [
     "--config",
@@ -72,7 +72,7 @@ async function runJest(files: readonly string[], options: TestOptions, mustMatch
   const args = jestArguments(files, options, mustMatch);
   const env = { ...process.env, IMPL: options.impl === DEFAULT_IMPL ? "" : resolve(options.impl) };
   await new Promise<void>((done) => whenPrinted(done));
-  // jest reports on standard error. Here its report is the command's answer.
+  // Jest reports on standard error. Here its report is the command's main output, so redirect it.
   const jest = spawn(process.execPath, args, { cwd: projectRoot(), env, stdio: ["ignore", 1, 1] });
   const stop = (): void => void jest.kill();
   if (options.signal.aborted) stop();
@@ -81,14 +81,14 @@ async function runJest(files: readonly string[], options: TestOptions, mustMatch
   return status === 0 ? EXIT.pass : status === 1 ? EXIT.fail : EXIT.unknown;
 }
 
-/** @returns the exit code */
+/** Runs `raftlab test mine` and returns the exit code. */
 export async function testMine(options: TestOptions, test: Test): Promise<number> {
   const [all, files] = [ownScenarios(), ownJestFiles()];
   if (all.length + files.length === 0)
     throw new UsageError(`There is no test in ${OWN_FOLDER}/ yet. docs/students/own-tests.md shows how to write one.`);
   const wanted = options.name?.toLowerCase() ?? "";
   const named = all.filter(({ name, title }) => name.includes(wanted) || title.toLowerCase().includes(wanted));
-  // If nothing else can run, `test` says that no test has the name.
+  // If nothing matches and there are no jest tests, pass all scenarios so that `test` reports the unknown name.
   const codes = await testScenarios(named.length + files.length === 0 ? all : named, options, test);
   const goesOn = !options.first || !WORST_FIRST.some((code) => codes.includes(code));
   if (files.length > 0 && goesOn && !options.signal.aborted) {

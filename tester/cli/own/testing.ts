@@ -1,4 +1,4 @@
-/** "raftlab/testing": what a student's jest tests are written with. A submission can't import it. */
+/** `raftlab/testing`: the API for a student's jest tests. A submission can't import it. */
 import "../../load-course";
 
 export { bootServer, type BootOptions } from "./boot-server";

@@ -1,13 +1,13 @@
-/** Runs one event of a server inside a jest test, so that a rejection which its code doesn't handle still reaches its realm. */
+/** Runs one server event inside a jest test, so that the server's unhandled rejections still reach its realm. */
 import { runInThisContext } from "node:vm";
 import { endOfEvent } from "../../base/platform/end-of-event";
 
-/** jest gives a test a copy of `process`, which hears of no rejection. It listens to the real one itself. */
+/** The real `process`. Jest gives tests a copy that receives no rejection events, and listens to the real one itself. */
 const real = runInThisContext("process") as NodeJS.Process;
 
 const REJECTION = "unhandledRejection";
 
-/** Returns the function that gives jest its listeners back. */
+/** Forwards unhandled rejections to the test's `process`. Returns a function that restores jest's listeners. */
 function forwardRejections(): () => void {
   if (real === process) return () => undefined;
   const ofJest = real.listeners(REJECTION);
@@ -18,7 +18,7 @@ function forwardRejections(): () => void {
   };
 }
 
-/** The event before. Realms share the microtasks of their process, so only one may run at a time. */
+/** The previous event. Realms share their process's microtask queue, so only one may run at a time. */
 let latest: Promise<unknown> = Promise.resolve();
 
 /** Calls `deliver`, and resolves when the event has ended. */

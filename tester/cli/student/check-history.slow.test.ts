@@ -39,7 +39,7 @@ test.each([
 
   const page = readFileSync(html, "utf8");
   expect(page).toContain(headline.slice(1));
-  // It loads nothing: no address, and no element that takes one.
+  // The page is self-contained: it has no URL, and no element that loads one.
   expect(page).not.toMatch(/https?:|\bsrc\s*=|<link|@import|url\(/);
   expect(page).toContain("default-src 'none'");
 });
@@ -91,7 +91,7 @@ test("a history that makes no sense is neither right nor wrong", async () => {
     stdout: "",
     stderr:
       `raftlab: ${name}: line 1 reports ok for client 3, which has no open operation.\n` +
-      "Unknown: the history can't be understood, so it was not checked.\n",
+      "Unknown: the history is malformed, so it was not checked.\n",
   });
   expect(() => readFileSync(html)).toThrow("ENOENT");
   expect(historySchema.parse(JSON.parse(readFileSync(json, "utf8")))).toMatchObject({
@@ -105,10 +105,10 @@ test("neither is one without operations, nor a file that isn't there", async () 
   expect(await raftlab(["check-history", empty])).toMatchObject({
     code: 2,
     stdout: "",
-    stderr: expect.stringContaining(`${empty} has no operations of clients.\n`),
+    stderr: expect.stringContaining(`${empty} contains no client operations.\n`),
   });
   const trace = file([`{"n":0,"atUs":0,"kind":"run","servers":3}`]);
-  expect((await raftlab(["check-history", trace])).stderr).toContain(`${trace} has no operations of clients.\n`);
+  expect((await raftlab(["check-history", trace])).stderr).toContain(`${trace} contains no client operations.\n`);
   const { code, stderr } = await raftlab(["check-history", "nowhere"]);
   expect(code).toBe(2);
   expect(stderr).toMatch(/^raftlab: nowhere can't be read: there is no such file\./);
@@ -148,7 +148,7 @@ test.each([
   if (code === 1) expect(printed.stdout).toContain(`→ ${second[2]}\n`);
 });
 
-/** Judges a file with so little memory that most of it can't be held. */
+/** Checks a file with a memory limit that is too small to hold most of it. */
 function judgedWithin(megabytes: number, name: string): { status: number | null; stdout: string; stderr: string } {
   const command = [`--max-old-space-size=${megabytes}`, join(kitRoot(), builtPath("cli.js")), "check-history", name];
   return spawnSync(process.execPath, command, { encoding: "utf8" });
@@ -168,7 +168,7 @@ test("lines without end are refused in a sentence, and take no memory", () => {
   expect({ status, stdout }).toEqual({ status: 2, stdout: "" });
   expect(stderr).toBe(
     `raftlab: ${name}: line 1 exceeds the limit of 16,777,216 characters: write one event per line.\n` +
-      "Unknown: the history can't be understood, so it was not checked.\n",
+      "Unknown: the history is malformed, so it was not checked.\n",
   );
 });
 
@@ -179,7 +179,7 @@ test("values that nest deeply are refused in a sentence", async () => {
   expect(stderr).toContain("line 1 nests values deeper than the limit of 256 levels.\n");
 });
 
-/** A history of one key as EDN. */
+/** Returns a single-key history as EDN. */
 function written(clients: number, operations: number): string[] {
   const history = simulate(keyValueWorkload(1), { seed: 1, clients, operations, openPpm: 0, flawPpm: 0 });
   const lines: string[] = [];

@@ -23,7 +23,7 @@ function verdictOf(bytes?: Uint8Array): unknown {
   return JSON.parse(readFileSync(json, "utf8"));
 }
 
-/** A client writes one text, and then reads one. */
+/** Returns a history in which a client writes `written` and then reads `seen`. */
 function history(written: string, seen: string, between = ""): string {
   const write = `0\t:invoke\t:write\t"${written}"\r\n0\t:ok\t:write\t"${written}"\r\n`;
   return `${write}${between}0\t:invoke\t:read\tnil\r\n0\t:ok\t:read\t"${seen}"\r\n`;

@@ -27,16 +27,16 @@ export interface CheckHistoryOptions {
   json?: string;
 }
 
-/** A page of more operations than this, or of more text, would be too large for a browser. */
+/** Above these limits on operations and characters, the page would be too large for a browser. */
 const MOST_DRAWN = 100_000;
 const MOST_DRAWN_SIGNS = 64 * 1024 * 1024;
 
-/** More problems than this say no more. */
+/** The maximum number of malformed lines to report. */
 const MOST_PROBLEMS = 10;
 
 const EXITS = { linearizable: EXIT.pass, not: EXIT.fail, unknown: EXIT.unknown } as const;
 
-/** `raftlab check-history FILE`: whether what clients saw has an order that explains it. @returns the exit code */
+/** Runs `raftlab check-history FILE`, which checks a history for linearizability. Returns the exit code. */
 export function checkHistory(file: string, options: CheckHistoryOptions): number {
   const model = modelOf(options.model);
   const budget = { ...BUDGET, steps: options.budget === undefined ? BUDGET.steps : stepsOf(options.budget) };
@@ -67,7 +67,7 @@ function stepsOf(asked: string): number {
   throw new UsageError(`"${asked}" is not a budget. Use a number of steps, such as ${BUDGET.steps}.`);
 }
 
-/** @returns the error of a file that can't be read */
+/** Returns the parsed history, or the error if the file can't be read. */
 function historyIn(file: string, name: string, model: ModelName | "auto"): ParsedHistory | FileError {
   let bytes: Uint8Array;
   try {
@@ -91,17 +91,17 @@ function parsed(bytes: Uint8Array, model: ModelName | "auto", onGuess?: () => vo
   return reader.end();
 }
 
-/** Why there is nothing to judge, a sentence each. */
+/** Returns one sentence for each reason why the history can't be checked. */
 function nonsenseIn(name: string, { problems, operations, failed }: ParsedHistory): string[] {
   const sentences = problems.slice(0, MOST_PROBLEMS).map(({ line, text }) => `${name}: line ${line} ${text}.`);
   const more = problems.length - sentences.length;
-  if (more > 0) sentences.push(`${name}: ${counted(more, "more line")} can't be understood.`);
+  if (more > 0) sentences.push(`${name}: ${counted(more, "more line")} can't be parsed.`);
   if (problems.length === 0 && operations.length + failed === 0)
-    sentences.push(`${name} has no operations of clients.`);
+    sentences.push(`${name} contains no client operations.`);
   return sentences;
 }
 
-/** What can't be judged is neither right nor wrong. */
+/** Reports a malformed history. Its verdict is unknown. */
 function tellNonsense(
   file: string,
   sentences: string[],
@@ -116,7 +116,7 @@ function tellNonsense(
 }
 
 function resultsOfNonsense(file: string, sentences: string[], history?: ParsedHistory): HistoryResults {
-  const headline = "Unknown: the history can't be understood, so it was not checked.";
+  const headline = "Unknown: the history is malformed, so it was not checked.";
   const results = {
     file,
     model: history?.hasModel ? history.name : "auto",
@@ -128,7 +128,7 @@ function resultsOfNonsense(file: string, sentences: string[], history?: ParsedHi
   return { format: "raftlab/history/1", exitCode: EXIT.unknown, ...results, ...none };
 }
 
-/** The same check for a script: it prints nothing. @throws FileError if the file can't be read */
+/** Checks a history for a script, without printing. @throws FileError if the file can't be read */
 export function historyResults(file: string | Uint8Array, model: string, steps = BUDGET.steps): HistoryResults {
   const [name, bytes] = typeof file === "string" ? [file, readFileUpTo(file, FILE_MOST)] : ["the history", file];
   const history = parsed(bytes, modelOf(model));

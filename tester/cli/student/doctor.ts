@@ -1,4 +1,4 @@
-/** `raftlab doctor`: what a bug report needs to say about this machine, and the control run in each sandbox. */
+/** `raftlab doctor`: prints machine details for a bug report, and runs a known program in each sandbox. */
 import { availableParallelism, release, tmpdir, totalmem } from "node:os";
 import { runControl } from "../../grade/execute/control";
 import { system, type System } from "../../base/platform/system";
@@ -17,7 +17,7 @@ import { say } from "../say";
 const LIMITS: Readonly<Record<System["usageFrom"], string>> = {
   proc: "CPU time and memory, from /proc",
   ps: "CPU time and memory, from ps",
-  nobody: "real time, and the size of the heap",
+  nobody: "wall-clock time and heap size",
 };
 
 const LABEL_WIDTH = 10;
@@ -35,12 +35,12 @@ function tellMachine(): void {
   tell("System", `${system.name} ${release()}, ${process.arch}, ${availableParallelism()} cores, ${memoryGb} GB`);
   tell("Limits", LIMITS[system.usageFrom]);
   const has = abilities();
-  const slower = has.drainsMicrotasks ? [] : ["This Node lacks process._tickCallback, so runs take a tenth longer."];
+  const slower = has.drainsMicrotasks ? [] : ["This Node lacks process._tickCallback, so runs take about 10% longer."];
   const lacking = [...promisesLacking(has), ...slower];
-  for (const sentence of lacking.length > 0 ? lacking : ["This Node has all that raftlab needs."]) tell("", sentence);
+  for (const sentence of lacking.length > 0 ? lacking : ["This Node has everything that raftlab needs."]) tell("", sentence);
 }
 
-/** @returns whether it passed */
+/** Runs the control program in a sandbox and prints the result. Returns true if it passed. */
 async function tellControl(sandbox: Sandbox, signal: AbortSignal): Promise<boolean> {
   const beganAtMs = performance.now();
   const failure = await runControl({ confinement: { ...UNCONFINED, sandbox }, signal, staging: tmpdir() });
@@ -50,7 +50,7 @@ async function tellControl(sandbox: Sandbox, signal: AbortSignal): Promise<boole
   return failure === undefined;
 }
 
-/** A language beside TypeScript is optional. @returns false only if it is installed and its control fails */
+/** Checks an optional language. Returns false only if it is installed and its control program fails. */
 async function tellLanguage(language: Language, sandbox: Sandbox, signal: AbortSignal): Promise<boolean> {
   const { name } = language;
   const version = await language.version().catch(() => undefined);
@@ -61,11 +61,11 @@ async function tellLanguage(language: Language, sandbox: Sandbox, signal: AbortS
   return failure === undefined;
 }
 
-/** @returns the exit code */
+/** Runs `raftlab doctor` and returns the exit code. */
 export async function doctor(): Promise<number> {
   const signal = interruptSignal();
   tellMachine();
-  say(line`\nThe control run, in each sandbox:`);
+  say(line`\nRunning a known program in each sandbox:`);
   const strict = findStrict();
   const sandboxes: Sandbox[] = [
     { kind: "none" },
@@ -78,6 +78,6 @@ export async function doctor(): Promise<number> {
   let isWell = working.length === sandboxes.length;
   for (const language of LANGUAGES) if (!(await tellLanguage(language, sandboxes.at(-1)!, signal))) isWell = false;
   if ("missing" in strict) tell("strict", `not available: ${strict.missing}`);
-  say(isWell ? line`\nThis machine can test and grade.` : line`\nPlease put all of this into a bug report.`);
+  say(isWell ? line`\nThis machine can test and grade.` : line`\nPlease include all of this output in a bug report.`);
   return isWell ? EXIT.pass : EXIT.testerError;
 }

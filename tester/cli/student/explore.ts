@@ -39,18 +39,18 @@ function boundsOf(lab: string, options: ExploreOptions): Bounds {
     deviations: integerIn(options.deviations, 0, 4, "a number of deviations"),
     within: integerIn(options.within, 1, 100_000, "a number of events"),
     random: integerIn(options.random, 0, 999_999, "a number of random schedules"),
-    depth: integerIn(options.depth, 1, 9, "a number of things that must come together"),
+    depth: integerIn(options.depth, 1, 9, "a valid depth"),
   };
   checkLab(lab);
   if (labPart(lab).search === undefined) {
     const searched = labNames().filter((each) => labPart(each).search !== undefined);
-    throw new UsageError(`raftlab explore searches only the labs of Raft itself: ${listed(searched)}.`);
+    throw new UsageError(`raftlab explore supports only these lab parts: ${listed(searched)}.`);
   }
   scenarioNamed(lab, `explored-${bounds.servers}`);
   return bounds;
 }
 
-/** `raftlab explore LAB`: every schedule near the quiet one. @returns the exit code */
+/** Runs `raftlab explore LAB`, which tries every schedule close to the fault-free one. Returns the exit code. */
 export async function explore(lab: string, options: ExploreOptions): Promise<number> {
   const bounds = boundsOf(lab, options);
   const impl = submissionFolder(options, protocolOfLab(lab));
@@ -68,7 +68,7 @@ export async function explore(lab: string, options: ExploreOptions): Promise<num
   }).finally(() => progress.clear());
   for (const outcome of coverage.found.slice(0, 1))
     say(line`${failureText(accountOf(outcome), { impl, paint: paintOfOutput() })}\n`);
-  // Numbers and words of the kit's own.
+  // The summary contains only the kit's own text, so its line breaks are safe.
   say(shownLines(summaryOf(bounds, coverage, isComplete, wallMs)));
   if (options.json !== undefined) {
     const found = coverage.found.map(({ token, violation }) => ({ token, law: violation?.law }));
@@ -81,7 +81,7 @@ export async function explore(lab: string, options: ExploreOptions): Promise<num
   return isComplete && coverage.unknown === 0 ? EXIT.pass : EXIT.unknown;
 }
 
-/** What was covered, in sentences. */
+/** Describes what the search covered. */
 function summaryOf(
   bounds: Bounds,
   { runs, alike, found, unknown }: Coverage,
@@ -91,24 +91,24 @@ function summaryOf(
   const { lab, servers, deviations, within } = bounds;
   const rate = Math.round((runs * 1_000) / wallMs);
   const kinds = labPart(lab).search?.mayCrash ? ", or a crash in the middle of an event" : "";
-  const extent = `every schedule of ${counted(servers, "server")} with at most ${counted(deviations, "deviation")} from the quiet one in the first ${counted(within, "event")}`;
+  const extent = `every schedule of ${counted(servers, "server")} with at most ${counted(deviations, "deviation")} from the fault-free run in the first ${counted(within, "event")}`;
   const lines = [
-    `${counted(runs, "run")} in ${(wallMs / 1_000).toFixed(1)} s, ${rate} a second. The search skipped ${counted(alike, "schedule that shows", "schedules that show")} the servers nothing new.`,
+    `${counted(runs, "run")} in ${(wallMs / 1_000).toFixed(1)} s, ${rate} per second. The search skipped ${counted(alike, "schedule that shows", "schedules that show")} the servers nothing new.`,
     `A deviation is a message that is lost, late or delivered twice, or a timer that fires early${kinds}.`,
   ];
   if (found.length > 0) lines.unshift(`${found.length} ${found.length === 1 ? "violation" : "violations"} found.`);
-  else if (!isComplete) lines.unshift("Stopped before the end. The same command continues from here.");
+  else if (!isComplete) lines.unshift("The search stopped early. Run the same command again to continue.");
   else lines.unshift(`No violation in ${extent}${unknown > 0 ? `, ${unknown} of them without a verdict` : ""}.`);
   if (bounds.random > 0) lines.splice(1, 0, randomly(bounds));
   return lines.join("\n");
 }
 
-/** What random schedules are worth. */
+/** Describes the probability that the random schedules find a bug. */
 function randomly({ servers, random, depth, within }: Bounds): string {
   const chance = 1 / (servers * (servers - 1) * within ** (depth - 1));
   const missed = (1 - chance) ** random;
   return (
-    `The search also tried ${counted(random, "random schedule")}. A bug that needs ${counted(depth, "thing")} to come together shows in one such ` +
-    `schedule with a chance of at least 1 in ${Math.round(1 / chance).toLocaleString("en-US")}, and all of them miss it with at most ${(100 * missed).toFixed(1)} %.`
+    `The search also tried ${counted(random, "random schedule")}. If a bug needs ${counted(depth, "thing")} to coincide, each such ` +
+    `schedule finds it with a chance of at least 1 in ${Math.round(1 / chance).toLocaleString("en-US")}. The chance that all of them miss it is at most ${(100 * missed).toFixed(1)}%.`
   );
 }

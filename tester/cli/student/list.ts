@@ -1,4 +1,4 @@
-/** `raftlab list`: the scenarios, with points and seeds. */
+/** `raftlab list`: lists the tests with their points and seeds. */
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { labTitle } from "../../report/terminal/test-lines";
 import { fitted, hung } from "../../report/terminal/fitted";
@@ -11,7 +11,7 @@ import { chooseScenarios, type Scenario } from "../../course/choose-tests";
 import { checkLabsTaken, editionAt } from "../course-numbers";
 import { say } from "../say";
 
-/** A name that is longer than this has a line of its own. */
+/** A longer name gets its own line. */
 const NAME_MAX = 34;
 
 function tokenOf({ lab, name }: Scenario): Shown {
@@ -22,7 +22,7 @@ function numbers(points: Shown | number, servers: Shown | number, seeds: Shown):
   return joined([aligned(points, 7), aligned(servers, 8), aligned(seeds, 6)], "");
 }
 
-/** The scenarios of one lab part under a head, with titles that go on in their own column. */
+/** Formats a lab part's tests as a table. Long titles wrap within their column. */
 function table(scenarios: readonly Scenario[], width: number): Shown[] {
   const names = scenarios.map((each) => tokenOf(each).length);
   const column = Math.max(...names.filter((length) => length <= NAME_MAX));
@@ -40,7 +40,7 @@ function table(scenarios: readonly Scenario[], width: number): Shown[] {
   return [row(line`test`, numbers(line`points`, line`servers`, line`seeds`), line`title`), ...rows];
 }
 
-/** `raftlab list [labs…|lab/scenario…]`: the scenarios, their points, servers and seeds (quick/grade). */
+/** Runs `raftlab list [labs…|lab/scenario…]`, which prints each test's points, servers and seeds (quick/grade). */
 export function list(what: readonly string[], impl = DEFAULT_IMPL): number {
   const edition = editionAt(impl);
   if (edition !== undefined) checkLabsTaken(what, impl, edition);

@@ -1,4 +1,4 @@
-/** The commands about a whole submission follow `--protocol`, and make passes `PROTOCOL` on to them. */
+/** Commands that cover a whole submission respect `--protocol`, and make passes `PROTOCOL` to them. */
 import { spawnSync } from "node:child_process";
 import { kitRoot } from "../../base/kit-root";
 import { raftlab } from "../command.fixture";

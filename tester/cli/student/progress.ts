@@ -1,4 +1,4 @@
-/** `raftlab progress`: the points of all lab parts, as the latest run of each test left them. */
+/** `raftlab progress`: shows the points of all lab parts, based on each test's latest result. */
 import { counted } from "../../base/text/counted";
 import { EXIT } from "../../run/outcome";
 import { scoreOf } from "../../run/points";
@@ -28,19 +28,19 @@ import { latestResults } from "../latest-results";
 import { CurrentPrograms } from "../order/current-programs";
 import { paintOfOutput, say } from "../say";
 
-/** Columns of the bar of one lab part. */
+/** The width of a progress bar, in columns. */
 const BAR = 20;
 
 interface Row {
   lab: string;
   earned: number;
-  /** Of all tests but the hidden ones. */
+  /** The available points, excluding hidden tests. */
   points: number;
   failed: number;
-  /** Tests that came to code which isn't written yet. */
+  /** The number of tests that reached unwritten code. */
   notStarted: number;
   isRun: boolean;
-  /** Some of its results are of a program that has changed since. */
+  /** Whether the code has changed since some of these results. */
   isOld: boolean;
 }
 
@@ -85,7 +85,7 @@ function rowLine({ lab, earned, points, failed, notStarted, isRun, isOld }: Row,
   return line`${padded(labName(lab), 5)}${painter(bar)} ${aligned(earned, 3)}  ${shownLine(title)}${state}`;
 }
 
-/** What to do next: the first lab part without all points. */
+/** Suggests the next step: the first lab part without full points. */
 function nextLine(rows: readonly Row[], protocol: string | undefined, numbers: Numbers | undefined): Shown {
   const next = rows.find(({ earned, points }) => earned < points);
   if (next === undefined) return line`All labs are done.`;
@@ -96,13 +96,13 @@ function nextLine(rows: readonly Row[], protocol: string | undefined, numbers: N
   return line`Next: make test-${name}${variable}. What to build: labs/${name}/README.md`;
 }
 
-/** A protocol comes before the services over it, whatever their names are. */
+/** Sorts a protocol's lab parts before those of the services built on it, regardless of their names. */
 function labsInOrder(labs: readonly string[], protocol: string | undefined): readonly string[] {
   const isService = (lab: string): number => Number(labPart(lab).role !== "raft");
   return protocol === undefined ? labs : [...labs].sort((a, b) => isService(a) - isService(b));
 }
 
-/** `raftlab progress`. @returns the exit code */
+/** Runs `raftlab progress` and returns the exit code. */
 export async function progress({ impl, protocol: named }: { impl: string; protocol?: string }): Promise<number> {
   const asked = chooseProtocol(named);
   const spokenIn = (lab: string): string => asked ?? protocolOfLab(lab);
@@ -114,13 +114,13 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
   const programs = new CurrentPrograms();
   const all = await Promise.all(
     labsInOrder(labs, asked).map((lab) => {
-      // Each protocol has a starter of its own.
+      // Each protocol has its own starter.
       const starter = starterFor(impl, spokenIn(lab));
       const folder = starter === impl ? given : starter;
       return rowOf(lab, folder, spokenIn(lab), programs);
     }),
   );
-  // A course may not have the elective parts, so each shows once it has been run.
+  // A course may skip the elective parts, so they appear only once they have been run.
   const rows = all.filter(({ lab, isRun }) => isRun || !labPart(lab).isElective || defaultLabs().includes(lab));
   const width = widthOf(process.stdout, process.env);
   const protocols = [...new Set(labs.map(spokenIn))];

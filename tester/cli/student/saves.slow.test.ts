@@ -12,10 +12,10 @@ const file = join(folder, "raft.ts");
 const watchers: ReturnType<typeof onSave>[] = [];
 afterEach(() => Promise.all(watchers.splice(0).map((watcher) => watcher.close())));
 
-// A busy machine can pause between two pieces of a save, and then these are two saves.
+// A busy machine can pause in the middle of a save, which then counts as two.
 jest.retryTimes(2);
 
-/** Ways in which editors save. */
+/** The different ways that editors save a file. */
 const WAYS: Record<string, (text: string) => void | Promise<void>> = {
   "in place": (text) => writeFileSync(file, text),
   "by a new file that takes the name": (text) => {

@@ -1,4 +1,4 @@
-/** Notices when a submission's sources are saved, however an editor writes them. */
+/** Detects when a submission's sources are saved, regardless of how the editor writes them. */
 import { readdirSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { watch, type FSWatcher } from "chokidar";
@@ -7,27 +7,27 @@ import { languageOfFile } from "../../submission/languages";
 import { Sources } from "../../submission/sources";
 import { serviceFiles } from "../../course/roles";
 
-/** Editors write a file in several steps. */
+/** The debounce delay. Editors write a file in several steps. */
 const SETTLE_MS = 50;
-/** chokidar tells nothing of a change that follows another within 50 ms, so the files are compared once more. */
+/** chokidar drops a change that follows another within 50 ms, so the files are checked again after this delay. */
 const RECHECK_MS = 150;
 
-/** Folders with thousands of files, and no source among them. */
+/** Folders with thousands of files and no sources. */
 const UNWATCHED = /(^|[/\\])(node_modules|\.git|\.raftlab)([/\\]|$)/;
 
 function sourcesIn(folder: string): string[] {
-  // A file beside the others counts even if it isn't taken: it may be the reason why none is.
+  // Include top-level files that aren't part of the submission, since one of them may be why it is rejected.
   const beside = readdirSync(folder).filter((name) => name.endsWith(".ts"));
   return [...beside, ...new Sources(folder, undefined, serviceFiles()).files.map(({ name }) => name)];
 }
 
-/** The sources with their times and sizes: it differs after each save, and after nothing else. */
+/** Returns a fingerprint of the files' times and sizes, which changes exactly when one is saved. */
 function signatureOf(folder: string, names: readonly string[]): string {
   const stats = names.map((name) => statSync(join(folder, name), { throwIfNoEntry: false }));
   return names.map((name, i) => `${name} ${stats[i]?.mtimeMs} ${stats[i]?.ino} ${stats[i]?.size}`).join("\n");
 }
 
-/** Calls `saved` once after each save in the folder. Many editors write a new file, which then takes the old one's name. */
+/** Calls `saved` once per save in the folder. Many editors save by writing a new file and renaming it. */
 export function onSave(folder: string, saved: () => void, namesIn = sourcesIn): FSWatcher {
   let signature = signatureOf(folder, namesIn(folder));
   let timer: NodeJS.Timeout | undefined;

@@ -1,4 +1,4 @@
-/** `raftlab search` as a command: what it says of programs that don't come as far as a random fault. */
+/** Tests the output of `raftlab search` for programs that stop before the first random fault. */
 import { raftlab } from "../command.fixture";
 
 const search = (...args: string[]): ReturnType<typeof raftlab> =>

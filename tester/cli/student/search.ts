@@ -1,4 +1,4 @@
-/** `raftlab search`: looks for failures for as long as you like, and goes on where it stopped. */
+/** `raftlab search`: searches for failures for a given time, resuming the previous search. */
 import { counted } from "../../base/text/counted";
 import { failureText } from "../../report/failure";
 import { progressOn } from "../../report/terminal/progress";
@@ -30,14 +30,14 @@ export interface SearchOptions extends SubmissionAsked {
   json?: string;
 }
 
-/** @returns the exit code */
+/** Runs `raftlab search` and returns the exit code. */
 export async function search(names: readonly string[], options: SearchOptions): Promise<number> {
   const minutes = Number(options.minutes);
   if (!(minutes > 0)) throw new UsageError(`--minutes takes a number above 0, not "${options.minutes}".`);
   const chosen = chooseScenarios(names);
   const protocol = protocolFor(chosen);
   const roles = new Set(chosen.map(({ role = "raft" }) => role));
-  if (roles.size > 1) throw new UsageError("Name lab parts of Raft or of the key/value service, not of both.");
+  if (roles.size > 1) throw new UsageError("Choose either Raft lab parts or key/value lab parts, not both.");
   const impl = submissionFolder(options, protocol);
   const program = await compiledFor(chosen[0].lab, impl, protocol);
   if (program === undefined) return EXIT.fail;
@@ -64,7 +64,7 @@ export async function search(names: readonly string[], options: SearchOptions): 
 }
 
 function suspicionText({ words, source, what, token }: Suspicion, impl: string): Shown {
-  const rule = line`A run passed, but seems to break a rule (${shownLine(source)}): ${shownLine(words)}`;
+  const rule = line`A run passed, but seems to contain a mistake (${shownLine(source)}): ${shownLine(words)}`;
   const told = fitted(paragraph([rule, line`  ${shownLine(what)}`]), widthOf(process.stdout, process.env));
   return line`${told}\n  ${replayCommand(token, impl)}\n`;
 }
@@ -74,8 +74,8 @@ function summaryOf({ runs, situations, once, unseen, unknown, failed, branches }
     failed === undefined
       ? `No violation in ${counted(runs, "run")}${unknown > 0 ? `, ${unknown} of them without a verdict` : ""}.`
       : `The search ended after ${counted(runs, "run")}.`,
-    `They ran ${branches.ran} of the program's ${branches.all} branches and functions.`,
-    `The runs met ${counted(situations, "situation")}, ${once} of them only once.`,
-    `So about ${unseenText(unseen)} of the situations that a further run meets are new.`,
+    `The runs covered ${branches.ran} of the program's ${branches.all} branches and functions.`,
+    `They reached ${counted(situations, "distinct situation")}, ${once} of them only once.`,
+    `In one more run, about ${unseenText(unseen)} of the situations would be new.`,
   ].join("\n");
 }

@@ -8,7 +8,7 @@ import { raftlab } from "../command.fixture";
 import { gapsIn } from "./submit-check/gaps";
 import { longTest } from "../../dev/sample.fixture";
 
-// Each sentence in one line.
+// Prevents line wrapping.
 process.env.COLUMNS = "1000";
 
 const folders = new Folders();
@@ -88,7 +88,7 @@ longTest("a zip is checked as its folder would be; what is neither is a sentence
 
   expect(await raftlab(["submit-check", "--impl", join(kitRoot(), "package.json")])).toMatchObject({
     stderr: expect.stringContaining(
-      "is neither a folder nor a zip. Name the folder that has raft.ts in it, or a zip of it.",
+      "is neither a folder nor a zip. Name the folder that contains raft.ts, or a zip of it.",
     ),
     code: 1,
   });

@@ -27,10 +27,10 @@ export interface SubmitCheckOptions {
   json?: string;
 }
 
-/** Problems that are shown of each kind; a file of another language has thousands. */
+/** The maximum number of lines per section. A file in another language can have thousands of errors. */
 const SHOWN_MAX = 20;
 
-/** A heading and what stands under it; nothing where there is nothing. */
+/** Returns a heading with indented lines, or nothing if there are no lines. */
 function section(heading: Shown, lines: readonly Shown[]): Shown[] {
   return lines.length === 0 ? [] : [heading, ...few(lines, SHOWN_MAX).map((each) => line`  ${each}`), line``];
 }
@@ -41,13 +41,13 @@ function filesText({ files, ignored, notes }: Submission): Shown[] {
     ({ name, text }) => line`${padded(shownLine(name), column)} ${counted(Buffer.byteLength(text), "byte")}`,
   );
   return [
-    ...section(line`Taken (hash ${shownLine(shortHash(hashOf(files)))}):`, taken),
-    ...section(line`Not taken:`, ignored.map(shown)),
+    ...section(line`Accepted files (hash ${shownLine(shortHash(hashOf(files)))}):`, taken),
+    ...section(line`Ignored files:`, ignored.map(shown)),
     ...notes.flatMap((note) => [shown(note), line``]),
   ];
 }
 
-/** A problem in one line; with a path that one can click on, where its file isn't in a zip. */
+/** Formats a problem as one line, with a clickable path unless the file is in a zip. */
 function problemLine(problem: Problem, impl: string): Shown {
   const isThere = problem.file !== undefined && existsSync(join(impl, problem.file));
   return clickableLine(problem, isThere ? impl : undefined);
@@ -69,7 +69,7 @@ function partText({ lab, isGradable, problems, gaps }: Part, impl: string, paint
 function textOf({ submission, parts, warnings }: Acceptance, impl: string, paint: Paint): Shown {
   const lineOf = (problem: Problem) => problemLine(problem, impl);
   const problems = [...new Set(parts.flatMap((part) => part.problems.map(lineOf)))];
-  // One that is the reason of everything is said below, once a lab.
+  // A single error needs no section, since each lab part's line shows it below.
   const errors = problems.length > 1 ? section(line`Errors:`, problems) : [];
   const doubts = section(line`Warnings:`, warnings.map(lineOf));
   return paragraph([
@@ -81,7 +81,7 @@ function textOf({ submission, parts, warnings }: Acceptance, impl: string, paint
   ]);
 }
 
-/** As docs/reference/json.md says. */
+/** Builds the output described in docs/reference/json.md. */
 function jsonOf({ submission, parts, warnings }: Acceptance): object {
   const files = submission.files.map(({ name, text }) => ({ name, bytes: Buffer.byteLength(text) }));
   const { ignored, notes, problem } = submission;
@@ -97,7 +97,7 @@ function jsonOf({ submission, parts, warnings }: Acceptance): object {
   };
 }
 
-/** `raftlab submit-check [labs…]`: what the grader will accept. @returns the exit code */
+/** Runs `raftlab submit-check [labs…]`, which shows what the grader will accept. Returns the exit code. */
 export async function submitCheck(names: readonly string[], options: SubmitCheckOptions): Promise<number> {
   const named = names.flatMap(partsNamed);
   const protocol = chooseProtocol(options.protocol);

@@ -25,7 +25,7 @@ import { UsageError } from "../../base/usage-error";
 
 /** Options of `raftlab test`, as typed. */
 export interface TestOptions extends SubmissionAsked {
-  /** Only tests with this in their name. */
+  /** Run only tests whose name contains this text. */
   name?: string;
   protocol?: string;
   seeds?: string;
@@ -35,7 +35,7 @@ export interface TestOptions extends SubmissionAsked {
   sandbox: string;
   memory?: string;
   json?: string;
-  /** Write the branches that these tests ran to this file. */
+  /** The output file for branch coverage. */
   lcov?: string;
   keepGoing?: boolean;
   verbose?: boolean;
@@ -43,24 +43,24 @@ export interface TestOptions extends SubmissionAsked {
   marks?: boolean;
   /** Stop at the first test that doesn't pass. */
   first?: boolean;
-  /** Tell every failure in full. */
+  /** Show every failure in full. */
   all?: boolean;
-  /** Run the tests that go beyond the course, in place of those that count. */
+  /** Run the tests that go beyond the course instead of those that count. */
   beyond?: boolean;
   inProcess?: boolean;
-  /** Look for a smaller run where one fails. */
+  /** Look for a smaller run after a failure. */
   shrink?: boolean;
 }
 
-/** What `--watch` hands to each round. */
+/** The state that `--watch` passes to each round. */
 interface Watched {
   warm: WarmProcesses;
   signal: AbortSignal;
-  /** What it prints after the round. */
+  /** The text printed after the round. */
   footer: Shown;
 }
 
-/** Why a round is given up when the next one is due. Its results are those of old code, so they aren't reported. */
+/** The abort reason when a new round replaces the current one. The old round's results are outdated, so they aren't reported. */
 export const SUPERSEDED = "superseded";
 
 function mine(options: TestOptions, watched: Watched | undefined): Promise<number> {
@@ -79,7 +79,7 @@ function howToRun({ jobs, keepGoing = false, first, all, verbose, json, shrink }
   };
 }
 
-/** The tests that the arguments and the options name. @throws UsageError */
+/** Returns the tests that the arguments and options select. @throws UsageError */
 export function testsAskedFor(what: readonly string[], { name, beyond, impl }: TestOptions): Scenario[] {
   const edition = editionAt(impl);
   if (edition !== undefined) checkLabsTaken(what, impl, edition);
@@ -88,7 +88,7 @@ export function testsAskedFor(what: readonly string[], { name, beyond, impl }: T
   return name === undefined ? named : filterScenarios(named, name);
 }
 
-/** `raftlab test [labs…|lab/scenario…]`. @returns the exit code */
+/** Runs `raftlab test [labs…|lab/scenario…]` and returns the exit code. */
 export async function test(what: readonly string[], options: TestOptions, watched?: Watched): Promise<number> {
   if (isMine(what)) return mine(options, watched);
   const scenarios = testsAskedFor(what, options);
@@ -119,7 +119,7 @@ export async function test(what: readonly string[], options: TestOptions, watche
   return exitCodeOf(suite);
 }
 
-/** Tells what a suite that has ended would have told on its way. */
+/** Reports all problems and results of a suite that ran without a listener. */
 export function tellAll(suite: SuiteResult, report: ReturnType<typeof terminalReport>): void {
   if (suite.problems.length > 0) report.problems(suite.problems);
   for (const result of suite.scenarios) report.scenario(result);

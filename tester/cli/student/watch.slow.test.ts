@@ -10,7 +10,7 @@ import { Folders, toyRaft } from "../../run/toy.fixture";
 const folders = new Folders();
 afterAll(() => folders.remove());
 
-/** Right for one server. */
+/** Passes with a single server. */
 const LEADER = toyRaft("").replace("{ term: 0, isLeader: false };", "{ term: 1, isLeader: true };");
 
 test("each save is judged by the same processes, and ends the runs of the old code", async () => {
@@ -35,12 +35,12 @@ test("each save is judged by the same processes, and ends the runs of the old co
     expect(await saved(toyRaft('throw new Error("second");'))).toContain("Error: second");
     expect(childrenOf(child.pid!)).toEqual(processes);
 
-    // The type check may refuse the code while its run is under way, and that ends the run's process.
+    // The type check may reject the code in the middle of a run, which kills the run's process.
     expect(await saved(toyRaft("const x: number = 'a';\n    void x;"))).toContain("error TS2322");
     const ended = processes.filter((pid) => !childrenOf(child.pid!).includes(pid));
     expect(ended.length).toBeLessThanOrEqual(1);
 
-    // It counts no steps, so only the next save ends it soon.
+    // A regular expression uses no steps of the budget, so only the next save stops it quickly.
     void saved(toyRaft('/^(a+)+$/.test("a".repeat(60) + "b");'));
     await new Promise((resolve) => setTimeout(resolve, 1_000));
     expect(await saved(LEADER)).toMatch(/^\n?(The tests start again\.\n\n)?Lab 2A .*\nPassed/);

@@ -1,4 +1,4 @@
-/** `raftlab test … --watch`: the tests again after each change of the submission, in processes that stay warm. */
+/** `raftlab test … --watch`: reruns the tests after each change to the submission, reusing warm processes. */
 import { join } from "node:path";
 import { emitKeypressEvents, type Key } from "node:readline";
 import { projectRoot } from "../../base/kit-root";
@@ -15,14 +15,14 @@ import { say, whenPrinted } from "../say";
 import { checkImpl } from "../submission";
 import { SUPERSEDED, test, testsAskedFor, type TestOptions } from "./test";
 
-/** As shells have it for Ctrl-C. */
+/** The exit code that shells use for Ctrl-C. */
 const INTERRUPTED = 130;
 
-/** Runs the tests anew whenever it is asked to; those that are under way then are given up. */
+/** Restarts the tests on request, aborting any round that is still running. */
 class Rerun {
   private readonly warm: WarmProcesses;
   private controller = new AbortController();
-  /** The end of the latest round. */
+  /** Resolves when the latest round has finished. */
   private ended = Promise.resolve();
   private isEnding = false;
 
@@ -34,7 +34,7 @@ class Rerun {
     this.warm = new WarmProcesses(confinementFrom(options.sandbox, options.memory).confinement, new WarmChecker());
   }
 
-  /** Runs these tests from now on, or the same as before. */
+  /** Starts a new round with these tests, or with the previous ones by default. */
   now(what = this.what): void {
     if (this.isEnding) return;
     this.what = what;
@@ -44,7 +44,7 @@ class Rerun {
     this.ended = this.ended.then(() => this.round(signal));
   }
 
-  /** Ends this process once the round that is under way has said how far it came. */
+  /** Aborts the current round, and exits once it has printed its partial results. */
   end(): void {
     if (this.isEnding) process.exit(INTERRUPTED);
     this.isEnding = true;
@@ -54,15 +54,15 @@ class Rerun {
 
   private async round(signal: AbortSignal): Promise<void> {
     if (signal.aborted) return;
-    const keys = process.stdin.isTTY ? "a: all tests  f: failed tests  Enter: again  q: quit" : "Ctrl-C: quit";
+    const keys = process.stdin.isTTY ? "a: all tests  f: failed tests  Enter: rerun  q: quit" : "Ctrl-C: quit";
     const footer = line`Waiting for a change in ${shownLine(this.folder)}/\n${keys}\n`;
     await test(this.what, this.options, { warm: this.warm, signal, footer }).catch(explain);
-    if (signal.reason === SUPERSEDED) say(line`\nThe tests start again.\n`);
+    if (signal.reason === SUPERSEDED) say(line`\nRestarting the tests.\n`);
     if (!signal.aborted) say(footer);
   }
 }
 
-/** The tests among these whose latest result isn't a pass. */
+/** Returns the tests among `names` whose latest result isn't a pass. */
 function failedOf(names: readonly string[], impl: string): string[] {
   const latest = latestResults(impl);
   const meant = isMine(names) ? Object.keys(latest).filter((name) => name.includes(`/${OWN_PREFIX}`)) : names;
@@ -79,7 +79,7 @@ function listenToKeys(rerun: Rerun, all: readonly string[], impl: string): void 
     if (name === "return") rerun.now();
     if (name !== "f") return;
     const failed = failedOf(all, impl);
-    if (failed.length === 0) say(line`No test failed the last time.`);
+    if (failed.length === 0) say(line`No tests failed last time.`);
     else rerun.now(failed);
   });
 }

@@ -1,13 +1,13 @@
 /* eslint-disable no-restricted-syntax -- a submission: its clock is the simulator's */
 import type { Json, Peer, RaftState, StartResult } from "raftlab";
 
-/** How often a server says that it is alive, and for how long it counts as alive after that, ms. */
+/** The heartbeat interval, and how long a server counts as alive after a heartbeat. */
 const PACE_MS = 50;
 const ALIVE_MS = 300;
 
 /**
- * No Raft, and no consensus: servers say that they are alive, and the first of those that do leads. It agrees on nothing.
- * For tests of what the tester does with a protocol that it doesn't know.
+ * Not Raft, and not consensus: servers send heartbeats, and the live server with the lowest id leads.
+ * Used to test how the tester handles a protocol that it doesn't know.
  */
 export class Replica {
   private readonly heardAt = new Map<number, number>();
@@ -38,7 +38,7 @@ export class Replica {
 
   kill(): void {}
 
-  /** The first server that is alive; −1 as long as some may not have spoken yet. */
+  /** Returns the lowest id of a live server, or −1 until every server has had time to send a heartbeat. */
   private first(): number {
     const now = Date.now();
     if (now < this.bootedAt + ALIVE_MS) return -1;

@@ -1,4 +1,7 @@
-/** Audits passing runs: continues each from a few of its moments, and returns the first continuation that doesn't pass. */
+/**
+ * Audits passing runs: continues a run from a few of its events with extra faults, and returns the first result that doesn't
+ * pass.
+ */
 import type { Scenario } from "../../course/scenario";
 import type { Bootable } from "../../engine/realm/mailbox";
 import { Randomness, type Stream } from "../../engine/sim/random";
@@ -13,13 +16,16 @@ import { witness, type Run } from "../run";
 import { auditsOf, type Wish } from "./choose";
 import { auditsOfGroups } from "./of-a-group";
 
-/** Every run with a crash gets a power cut at a moment without a sign. This share of the other runs gets such an audit. */
+/**
+ * The share of crash-free runs that are audited at a random, unsuspicious event. A run with a crash always gets a power cut
+ * there.
+ */
 const SAMPLED_RUNS_PPM = 500_000;
 
-/** An audit of a run with groups plays that run again, so fewer of these get one. */
+/** Auditing a run with groups replays the whole run, so fewer of those runs are audited. */
 const SAMPLED_RUNS_OF_GROUPS_PPM = 250_000;
 
-/** With continuations, this share of the runs gets a sequel. */
+/** The share of runs that get a sequel (a random continuation), by kind of run. */
 const SEQUELS_PPM = {
   small: 500_000,
   large: 900_000,
@@ -28,13 +34,13 @@ const SEQUELS_PPM = {
   groupsWithSnapshots: 500_000,
 };
 
-/** The audits of one seed of one test. They are a pure function of submission, test and seed. */
+/** Performs the audits for one seed of one test. They are a pure function of the submission, the test and the seed. */
 export class Auditor {
-  /** How many audits have been made. */
+  /** The number of audits performed so far. */
   count = 0;
   private readonly dice: Stream;
 
-  /** @param sample how many moments without a sign are audited in each run, in place of the usual share */
+  /** @param sample the number of unsuspicious events to audit per run; overrides the default share */
   constructor(
     private readonly loaded: Bootable,
     private readonly scenario: Scenario,
@@ -45,9 +51,12 @@ export class Auditor {
     this.dice = new Randomness(seed).stream("audits");
   }
 
-  /** @param edits of the passing run whose events these are; none of them is an audit */
+  /**
+   * Returns the first audit that doesn't pass, if any.
+   * @param edits the edits of the passing run, none of which is an audit
+   */
   async audit(events: readonly TraceEvent[], edits: readonly Edit[]): Promise<Run | undefined> {
-    // All tests have the same seeds, and should not all draw alike.
+    // All tests use the same seeds, so mix in the run's length to get different random choices.
     this.dice.restart(events.length);
     const powerFails = this.powerFails(events);
     for (const audit of this.choose(events, powerFails)) {
@@ -62,7 +71,9 @@ export class Auditor {
     return undefined;
   }
 
-  /** Plays the continuations of a sequel after another run. An edit has moved its moment, so it tries so many others. */
+  /**
+   * Applies a sequel's continuations to another run. Edits have shifted its starting event, so this tries `sample` random ones.
+   */
   async continueLike(
     { draw, names }: Sequel,
     events: readonly TraceEvent[],
@@ -103,10 +114,10 @@ export class Auditor {
     return auditsOf(events, { powerFails, sample, after: 0 }, dice);
   }
 
-  /** A program that saves nothing yet keeps the points of the tests that crash nobody. */
+  /** Decides where audits may cut the power. A program without persistence must still pass the tests that have no crashes. */
   private powerFails(events: readonly TraceEvent[]): Wish["powerFails"] {
     const { abilities, groups } = this.scenario;
-    // The audit of a group crashes its servers itself, while the other groups go on.
+    // A group's audit crashes that group's servers itself, while the other groups keep running.
     if (groups !== undefined) return "nowhere";
     if (protocolOf(this.loaded.program.protocol).differences?.forgets !== undefined) return "nowhere";
     if (events.some(({ kind }) => kind === "crash")) return "anywhere";
@@ -123,7 +134,7 @@ export class Auditor {
     const played = new Playthrough(loaded, scenario, seed, printEdits([...before, audit]), options);
     this.count++;
     await (audit.kind === "powerCut" ? played.afterPowerCut(events) : played.fromTheStart());
-    // A token and a failure name only what the tester has done.
+    // The token and the failure must name only the continuations that actually started.
     const editsUpTo = (n: number): Edit[] => [
       ...before,
       audit.kind === "sequel" ? begunIn(played.trace.events.slice(0, n + 1), audit) : audit,
@@ -131,7 +142,7 @@ export class Auditor {
     if (played.violation !== undefined)
       return witness(loaded, scenario, seed, printEdits(editsUpTo(Infinity)), options);
     if (audit.kind === "powerCut" || powerFails === "nowhere") return undefined;
-    // A leader that has counted an empty acknowledgement applies what few disks have.
+    // A leader that counted an unsaved acknowledgment applies an entry that too few disks have, so try a power cut next.
     const later = auditsOf(played.trace.events, { powerFails, sample: 0, after: audit.n }, this.dice);
     const powerCut = later.find(({ kind }) => kind === "powerCut");
     return powerCut && this.make(powerCut, played.trace.events, editsUpTo(powerCut.n), powerFails);

@@ -1,20 +1,20 @@
-/** Chooses the audits of a passing run: all kinds of suspicious moments, and a sample of the others. */
+/** Chooses where to audit a passing run: at each kind of suspicious event, and at a sample of the other events. */
 import type { Stream } from "../../engine/sim/random";
 import type { Audit } from "../../engine/trace/edit";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { momentsIn, SIGNS, type Moment } from "./moments";
 import { majorityIn } from "../../protocols/protocols";
 
-/** Most audits of one run for each sign. */
+/** The maximum number of audits per run for each kind of suspicious event. */
 const FOR_A_SIGN = 2;
 
-/** What is to be chosen. */
+/** Constraints on the audits to choose. */
 export interface Wish {
-  /** Where the power may fail. Elsewhere an audit only cuts servers off. */
+  /** Where an audit may cut the power. Elsewhere it only disconnects servers. */
   powerFails: "anywhere" | "where few disks have an entry" | "nowhere";
-  /** How many moments without a sign are audited. */
+  /** The number of unsuspicious events to audit. */
   sample: number;
-  /** Only moments after this event count. */
+  /** Only events after this event number are considered. */
   after: number;
 }
 
@@ -37,12 +37,15 @@ export function auditsOf(events: readonly TraceEvent[], wish: Wish, dice: Stream
 }
 
 function isPowerCut({ kind }: Moment, { powerFails }: Wish): boolean {
-  // An acknowledgement promises nothing until the leader has counted it, so the leader must go on.
+  // An acknowledgment has no effect until the leader counts it, so the leader must keep running.
   if (powerFails === "nowhere" || kind === "acknowledged without a save") return false;
   return powerFails === "anywhere" || kind === "applied from few disks";
 }
 
-/** An early moment is cheaper: the laws read the run up to it again, and servers apply their logs again. */
+/**
+ * Picks a random moment, favoring early ones. They are faster, since the laws and the servers' logs are replayed up to that
+ * point.
+ */
 function ordinary(moments: readonly Moment[], dice: Stream): Moment {
   const [a, b] = [dice.pick(moments), dice.pick(moments)];
   return a.n < b.n ? a : b;
@@ -54,6 +57,6 @@ function membersOf({ kind, wanted, unwanted }: Moment, servers: number, size: nu
   const first = isOrdered ? wanted : all.filter((id) => wanted.includes(id));
   const members = [...new Set([...first, ...all.filter((id) => id !== unwanted), ...all])];
   const majority = members.slice(0, size);
-  // A server that has just changed may be the weak candidate or the weak voter.
+  // A server whose state has just changed may be at risk as a candidate or as a voter, so vary the order.
   return kind === "new term" || kind === "snapshot" ? dice.shuffle(majority) : majority;
 }

@@ -21,7 +21,7 @@ function call(number: number, from: number, to: number, args: string, reply: str
   ];
 }
 
-/** The signs in a trace of three servers, as their kinds and the servers that they want. */
+/** Returns the suspicious moments of a three-server trace, each as its kind and its preferred servers. */
 function signs(happenings: Happening[], mustSave = true) {
   const trace = new Trace();
   for (const happening of [runEvent({}), leads(0, 1), ...happenings]) trace.record(0, happening);

@@ -1,16 +1,16 @@
 /**
- * Finds the moments of a passing run at which something was promised, and the signs that a promise was empty.
+ * Finds the events of a passing run at which a server made a promise, and signs that it can't keep one.
  *
- * It knows no program's fields. It looks for a command's text in saves and messages, and for `true` in replies. A sign only
- * chooses where to audit, so a wrong guess costs time and no point.
+ * This module knows nothing about a program's fields. It searches for a command's text in saves and messages, and for `true` in
+ * replies. A sign only selects where to audit, so a wrong guess costs time but never points.
  */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import { majorityIn } from "../../protocols/protocols";
 
-/** What every correct program promises now and then. */
+/** The kinds of promise that every correct program makes. */
 type Promised = "applied" | "first applied in a term" | "elected" | "new term" | "snapshot" | "answered";
 
-/** What few correct programs do. */
+/** Suspicious behaviors that few correct programs show. */
 export const SIGNS = ["applied from few disks", "acknowledged without a save", "voted for a laggard"] as const;
 type Sign = (typeof SIGNS)[number];
 
@@ -18,35 +18,35 @@ type Sign = (typeof SIGNS)[number];
 export interface Moment {
   n: number;
   kind: Promised | Sign;
-  /** These servers should belong to the majority. The first one should campaign first. */
+  /** The servers to include in the surviving majority. The first one should start an election first. */
   wanted: readonly NodeId[];
-  /** This server knows too much, and should stay away. */
+  /** A server to exclude from the majority, because its state is too up to date to expose a bug. */
   unwanted?: NodeId | undefined;
 }
 
-/** An acknowledgement is checked for so many of the commands that are applied next. */
+/** The number of upcoming commands that an acknowledgment is checked against. */
 const LOOKED_AHEAD = 3;
 
-/** A new command most likely stands in so many of a save's last characters. */
+/** A new command is usually within this many characters of the end of a save. */
 const TAIL_CHARS = 2_048;
 
-/** What the trace shows of one server. */
+/** A server's state, as far as the trace shows it. */
 interface Seen {
   id: NodeId;
   saved: string;
-  /** The event of that save; 0 if there is none. */
+  /** The event number of the last save, or 0 if there is none. */
   savedAt: number;
   term: number;
   isLeader: boolean;
-  /** The highest index that it has ever applied. */
+  /** The highest index that the server has ever applied. */
   applied: number;
-  /** The requests and replies that have reached it. */
+  /** The requests and replies that the server has received. */
   heard: string[];
 }
 
 /**
- * Returns the moments of a run, in order. It ends where the scenario kills a server, because that server owes nothing.
- * @param mustSave whether the servers owe it to save their logs
+ * Returns a run's moments in order. Stops at the first `kill`, because a killed server has no obligations.
+ * @param mustSave whether the servers are required to persist their logs
  */
 export function momentsIn(events: readonly TraceEvent[], mustSave: boolean): Moment[] {
   const reader = new MomentReader(events, mustSave);
@@ -67,7 +67,7 @@ class MomentReader {
   private readonly startedAt = new Map<JsonText, number>();
   private readonly requests = new Map<number, JsonText>();
   private readonly replies = new Map<number, JsonText>();
-  /** The highest index that any server has applied so far, and that server's term then. */
+  /** The highest index that any server has applied so far, and that server's term at the time. */
   private highest = 0;
   private highestTerm = -1;
   /** Whether a save has been seen to contain a command. */
@@ -148,7 +148,7 @@ class MomentReader {
     this.highestTerm = server.term;
   }
 
-  /** If saves can't be read, a server at least lacks what was started after its last save. */
+  /** Returns the servers whose disks lack a command. If saves are unreadable, those that haven't saved since it was started. */
   private disksWithout(command: JsonText): Seen[] | undefined {
     const { servers } = this;
     const lacking = servers.filter(({ saved }) => !contains(saved, command));
@@ -159,7 +159,7 @@ class MomentReader {
     return servers.filter(({ savedAt }) => savedAt < startedAt);
   }
 
-  /** A server says yes to something. */
+  /** Handles a reply that contains `true`, such as a granted vote or an acknowledgment. */
   private agrees(server: Seen, event: EventOf<"answer">): void {
     const asker = this.servers[event.to];
     if (asker === undefined || asker === server) return;

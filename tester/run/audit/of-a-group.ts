@@ -1,6 +1,7 @@
 /**
- * The audit of a run with several groups. A leader has just answered a client. Then the power of its group fails, and only
- * the others come back. The audit demands no progress, because it doesn't know what the story has broken: the laws judge alone.
+ * Audits a run with several groups. Right after a leader replies to a client, its group loses power and a majority restarts,
+ * without that leader if possible. The scenario may have left faults in place, so the audit requires no progress and checks only
+ * the laws.
  */
 import type { Json } from "../../api";
 import { LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
@@ -18,10 +19,10 @@ import { protocolIn } from "../../protocols/protocols";
 /** A read may need an election in a group that has just restarted. */
 const READ_MS = 1_500;
 
-/** The clerk reads what so many of the last writes were about. */
+/** The number of most recently written keys that the clerk reads. */
 const KEYS_READ = 2;
 
-/** Returns so many audits. Each method that leaders answer is as likely as any other, however rarely it is called. */
+/** Returns `count` audits. Every RPC method that leaders answer is equally likely, however rarely it is called. */
 export function auditsOfGroups(events: readonly TraceEvent[], count: number, dice: Stream): Audit[] {
   const run = events[0] as EventOf<"run">;
   const methods = new Map<number, string>();
@@ -45,7 +46,10 @@ export function auditsOfGroups(events: readonly TraceEvent[], count: number, dic
   });
 }
 
-/** Takes over from the scenario. Operations that are open go on. @param past the run's events up to this moment */
+/**
+ * Takes over from the scenario. Pending operations continue.
+ * @param past the run's events so far
+ */
 export async function auditGroup(
   cluster: ClusterEngine,
   audit: Audit,

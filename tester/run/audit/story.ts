@@ -1,6 +1,6 @@
 /**
- * The story of an audit. It takes over from a scenario, and does the worst that the rules allow: only a chosen majority
- * goes on, and its first member campaigns before all others. In the end everybody comes back.
+ * The fault schedule of an audit. It takes over from a scenario and creates the worst legal case: only a chosen majority keeps
+ * running, and its first member starts an election before the others. Finally, all servers come back.
  */
 import type { Json } from "../../api";
 import type { Abilities } from "../../course/scenario";
@@ -15,19 +15,19 @@ import type { Audit } from "../../engine/trace/edit";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { argumentsOf, isWrite } from "../../engine/trace/operations";
 
-/** The first member has this long to begin a campaign. That is enough for timeouts of up to two seconds. */
+/** The time that the first member gets to start an election. It allows for election timeouts of up to two seconds. */
 const HEAD_START_MS = 2_200;
 
-/** Its requests have arrived after this time. */
+/** The time for the first member's requests to arrive. */
 const ARRIVAL_MS = 3;
 
-/** A majority that can't be asked for progress is left alone for this long. */
+/** How long to run a majority that can't be required to make progress. */
 const UNASKED_MS = 1_000;
 
-/** A log may have this many entries that nobody has applied. */
+/** The maximum number of unapplied entries to expect in a log. */
 export const UNAPPLIED_MAX = 20;
 
-/** The clerk reads what the last writes were about, and at most so many of these keys. */
+/** The maximum number of most recently written keys that the clerk reads. */
 const KEYS_READ = 2;
 
 /** One audit of one cluster. */
@@ -36,7 +36,7 @@ export class AuditStory {
   private readonly clients: Clients;
   private clerk: Clerk | undefined;
 
-  /** @param past the run's events up to the moment of the audit */
+  /** @param past the run's events before the audit starts */
   constructor(
     private readonly cluster: ClusterEngine,
     private readonly audit: Audit,
@@ -78,13 +78,13 @@ export class AuditStory {
     return `audit: only ${this.cluster.name(...members)} ${members.length === 1 ? "goes" : "go"} on`;
   }
 
-  /** Returns the first of these servers, and others if they are too few, so that they are just a majority. */
+  /** Returns an exact majority: the first of `wanted`, filled up with other servers if needed. */
   private majorityWith(wanted: readonly NodeId[]): NodeId[] {
     const { servers, majority } = this.cluster;
     return [...new Set([...wanted.filter((id) => servers.includes(id)), ...servers])].slice(0, majority);
   }
 
-  /** Stops all other servers, lets the first member campaign, and demands progress. */
+  /** Pauses all other servers, lets the first member start an election, and requires progress. */
   private async leaveItTo(members: readonly NodeId[]): Promise<void> {
     const { cluster } = this;
     const [first, ...rest] = members;
@@ -129,7 +129,7 @@ export class AuditStory {
     if (!keys.includes(args[0])) await this.ask(walk.read);
   }
 
-  /** Returns the first arguments of the last writes. A service's read of one argument takes the same. */
+  /** Returns the first arguments of the latest writes. A service's one-argument read accepts the same values. */
   private lastKeys(): Json[] {
     const keys = new Set<Json>();
     for (let n = this.past.length - 1; n >= 0 && keys.size < KEYS_READ; n--) {
@@ -140,7 +140,10 @@ export class AuditStory {
     return [...keys];
   }
 
-  /** The usual limit for an answer counts the entries that running servers have applied. After a power cut there are none. */
+  /**
+   * Runs an operation with extra time. The usual deadline counts entries that running servers applied, which is 0 after a power
+   * cut.
+   */
   private async ask([op, ...args]: Walk["read"]): Promise<void> {
     const { cluster, clients } = this;
     const clerk = (this.clerk ??= await clients.clerk());

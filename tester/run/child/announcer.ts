@@ -1,7 +1,9 @@
 import { writeSync } from "node:fs";
 import { SIGHTING_FD, type Sighting } from "./child-messages";
 
-/** Says before each event which server is about to run, and when: the last word before an endless loop names it. */
+/**
+ * Reports the server and the time to the parent before each event. After an endless loop, the last report identifies the server.
+ */
 export class Announcer {
   atUs = 0;
   private current = -1;
@@ -14,7 +16,7 @@ export class Announcer {
     this.tell();
   }
 
-  /** A run begins now. */
+  /** Marks the start of a run. */
   begin(): void {
     this.atUs = 0;
     this.server = -1;

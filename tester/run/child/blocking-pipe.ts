@@ -1,13 +1,13 @@
 /**
- * A child's end of the pipe to its parent. The child has nothing to do while it waits, so its calls block. A socket would need
- * the permission to use the network from Node 25 on.
+ * The child process's end of the pipe to its parent. The calls block, since the child has nothing else to do. A socket would
+ * require network permission in Node 25 and later.
  */
 import { readSync, writeSync } from "node:fs";
 import { StringDecoder } from "node:string_decoder";
 
 const CHUNK_BYTES = 65_536;
 
-/** The lines that come through a pipe, until its other end is closed. */
+/** Yields the lines read from a pipe until the other end closes. */
 export function* linesOf(fd: number): Generator<string> {
   const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
   const decoder = new StringDecoder("utf8");
@@ -20,7 +20,7 @@ export function* linesOf(fd: number): Generator<string> {
   }
 }
 
-/** Returns when all of the line is written. */
+/** Writes a line, and blocks until all of it is written. */
 export function writeLine(fd: number, line: string): void {
   const bytes = Buffer.from(`${line}\n`);
   for (let written = 0; written < bytes.length;) written += writeSync(fd, bytes, written);

@@ -1,4 +1,4 @@
-/** Children that end without an answer: whose fault that is, the submission's or the machine's. */
+/** Tests whether the submission or the machine is blamed when a child process exits without replying. */
 import { BUILT, builtPath } from "../../base/outputs";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -22,7 +22,7 @@ const ANSWERS_CONTROL = `say(${JSON.stringify({
   residentMb: 50,
 })});`;
 
-/** A kit whose child runs `code` when it is asked for a run, and `selfTest` when that run is without the submission. */
+/** Returns a kit whose child process runs `code` for each request, or `selfTest` for a run without the submission. */
 function kitWith(code: string, selfTest = ANSWERS_CONTROL): string {
   const kit = mkdtempSync(join(root, "kit-"));
   mkdirSync(join(kit, BUILT));
@@ -41,7 +41,7 @@ function kitWith(code: string, selfTest = ANSWERS_CONTROL): string {
   return kit;
 }
 
-/** What a pool makes of it. */
+/** Returns the pool's result for a run. */
 async function judged(
   code: string,
   selfTest?: string,
@@ -58,7 +58,7 @@ async function judged(
   }
 }
 
-/** How a child ends. */
+/** Returns how a child process that runs `code` ends. */
 async function ending(code: string): Promise<Ending> {
   const runner = new ChildRunner(PROGRAM, "plain", { kit: kitWith(code), confinement: CONFINEMENT });
   try {
@@ -73,7 +73,7 @@ test.each([
   ["is hit by the engine's own error", "process.kill(process.pid, 'SIGSEGV');", "SIGSEGV"],
   ["ends by itself", "process.exit(0);", "exit code 0"],
   ["ends with an error", "process.exit(7);", "exit code 7"],
-  ["answers nonsense", "parent.write('full marks\\n');", "a message that isn't JSON"],
+  ["answers nonsense", "parent.write('full marks\\n');", "a message isn't valid JSON"],
 ])("a run whose child %s twice, while one without the submission works, fails", async (_what, code, how) => {
   expect(await judged(code)).toEqual({
     verdict: "fail",
@@ -87,16 +87,16 @@ test("what a child prints as it breaks down is told to nobody", async () => {
 });
 
 test("where no child works it is the machine's fault", async () => {
-  expect(await judged("process.abort();", "process.exit(1);")).toMatch(/^its process ended twice without an answer/);
+  expect(await judged("process.abort();", "process.exit(1);")).toMatch(/^a child process exited twice without replying/);
 });
 
 test("where the child is an empty file, as while the kit is being built, it is the machine's fault", async () => {
-  expect(await judged("process.exit(0);", "process.exit(0);")).toMatch(/^its process ended twice without an answer/);
+  expect(await judged("process.exit(0);", "process.exit(0);")).toMatch(/^a child process exited twice without replying/);
 });
 
 test.each(["SIGKILL", "SIGTERM", "SIGHUP"])("%s from outside is the machine's fault", async (signal) => {
   expect(await judged(`process.kill(process.pid, "${signal}");`)).toBe(
-    `its process ended twice without an answer (${signal})`,
+    `a child process exited twice without replying (${signal})`,
   );
 });
 

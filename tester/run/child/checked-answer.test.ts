@@ -15,7 +15,7 @@ beforeAll(async () => {
   reply = { outcome, trace: trace.jsonl() };
 });
 
-/** What is read of a reply whose trace is this one, with its own hash unless another is given. */
+/** Parses a reply that contains `trace`. The hash is correct unless `traceHash` overrides it. */
 function read(trace: string, traceHash = createHash("sha256").update(trace).digest("hex")) {
   const outcome = { ...reply.outcome, traceHash };
   return messageFrom(JSON.stringify({ kind: "reply", reply: { outcome, trace }, residentMb: 1 }), REQUEST);
@@ -34,7 +34,7 @@ test.each<[string, (trace: string) => string, string]>([
     (trace) => `${trace}{"n":${trace.split("\n").length - 1},"atUs":0,"kind":"end"}\n`,
     "is not event",
   ],
-  ["is another run's", (trace) => trace.replace('"seed":3', '"seed":4'), "the trace is another run's"],
+  ["is another run's", (trace) => trace.replace('"seed":3', '"seed":4'), "the trace belongs to another run"],
   ["has an older format", (trace) => trace.replace('"format":2', '"format":1'), "the trace has an older format"],
   ["ends before the violation", (trace) => trace.split("\n", 1)[0], "the trace ends before the violation"],
 ])("a trace that %s is not", (_, change, complaint) => {
@@ -43,7 +43,7 @@ test.each<[string, (trace: string) => string, string]>([
 });
 
 test("nor is one with another hash", () => {
-  expect(() => read(reply.trace!, "0".repeat(64))).toThrow("trace has another hash");
+  expect(() => read(reply.trace!, "0".repeat(64))).toThrow("the trace doesn't match its hash");
 });
 
 test.each<[string, true | undefined, string, boolean]>([
@@ -55,5 +55,5 @@ test.each<[string, true | undefined, string, boolean]>([
   const text = JSON.stringify({ kind: "reply", reply: { outcome }, residentMb: 1 });
   const reading = () => messageFrom(text, { ...REQUEST, followsUp });
   if (isBelieved) expect(reading()).toMatchObject({ reply: { outcome: { edits } } });
-  else expect(reading).toThrow("the answer is to another run than 2a/lone-server/3");
+  else expect(reading).toThrow("the reply is not for the run 2a/lone-server/3");
 });

@@ -1,9 +1,8 @@
 /**
- * What a child says, looked at before it is believed.
+ * Validates the messages from a child process.
  *
- * A child runs a submission. Should that get out of its realm, the child is its own, and says what it likes. It can't be
- * kept from forging its own outcomes; but it can answer for no other run than the one that was asked for, and nothing it
- * sends has another shape than an answer has. Only the fields that the schemas know are copied.
+ * A submission that escapes its realm controls the child and can send anything. It can then forge its own outcomes, but it can't
+ * reply for a different run or send a malformed message. Only the fields in the schemas are copied.
  */
 import * as z from "zod";
 import { sha256 } from "../../base/platform/sha256";
@@ -21,7 +20,7 @@ import type { Situation } from "../situations";
 import type { RunName } from "../../course/run-name";
 import { tokenOf } from "../../course/token";
 
-/** A message that no child of ours would send; the text says what is wrong with it. */
+/** Thrown for a message that an intact child process would never send. */
 export class Distrusted extends Error {}
 
 /** The edits that a run offers to a search. */
@@ -83,7 +82,7 @@ const sighting = z.object({
   goesOn: z.literal(true).optional(),
 }) satisfies z.ZodType<Sighting>;
 
-/** What a child adds to an outcome where it is asked to, and the word of the request that asks. */
+/** Maps each optional field of a reply to the request field that asks for it. */
 const ASKED_BY = {
   choices: "choices",
   extent: "extent",
@@ -93,7 +92,7 @@ const ASKED_BY = {
   states: "inspects",
 } as const;
 
-/** True if an outcome, or a trace's first event, names the run that was asked for. */
+/** Whether an outcome, or a trace's first event, names the requested run. */
 function isOf(request: RunName, run: RunName): boolean {
   const names = ["lab", "scenario", "seed", "edits"] as const;
   return names.every((name) => run[name] === request[name]);
@@ -101,23 +100,23 @@ function isOf(request: RunName, run: RunName): boolean {
 
 function holdAgainst(request: RunRequest, { outcome, trace, ...added }: RunReply): void {
   const { verdict, violation, traceHash } = outcome;
-  if (!/^[0-9a-f]{64}$/.test(traceHash)) throw new Distrusted("traceHash is no hash");
+  if (!/^[0-9a-f]{64}$/.test(traceHash)) throw new Distrusted("traceHash is not a hash");
   const isBroken = verdict === "fail" || verdict === "not-started";
   if (isBroken !== (violation !== undefined)) throw new Distrusted("verdict and violation contradict each other");
-  if (trace !== undefined && request.trace === "never") throw new Distrusted("a trace that nobody asked for");
+  if (trace !== undefined && request.trace === "never") throw new Distrusted("the reply has an unrequested trace");
   for (const [name, word] of Object.entries(ASKED_BY) as [keyof typeof ASKED_BY, keyof RunRequest][]) {
-    if (added[name] !== undefined && request[word] === undefined) throw new Distrusted(`${name} that nobody asked for`);
+    if (added[name] !== undefined && request[word] === undefined) throw new Distrusted(`the reply has unrequested ${name}`);
   }
   if (trace !== undefined) holdTrace(trace, outcome, request);
 }
 
-/** A trace that is that run's, event by event: who reads it, for a picture or a diagnosis, needn't ask again. */
+/** Checks that a trace is well formed and belongs to the run, so that pages and the diagnosis can trust it. */
 function holdTrace(jsonl: string, { traceHash, violation }: RunOutcome, request: RunRequest): void {
-  if (sha256([jsonl]) !== traceHash) throw new Distrusted("trace has another hash");
+  if (sha256([jsonl]) !== traceHash) throw new Distrusted("the trace doesn't match its hash");
   const { events, isMigrated } = parsedTrace(jsonl);
   if (isMigrated) throw new Distrusted("the trace has an older format");
   const [run] = events;
-  if (run?.kind !== "run" || !isOf(request, run)) throw new Distrusted("the trace is another run's");
+  if (run?.kind !== "run" || !isOf(request, run)) throw new Distrusted("the trace belongs to another run");
   if (violation !== undefined && violation.n >= events.length)
     throw new Distrusted("the trace ends before the violation");
 }
@@ -130,10 +129,7 @@ function parsedTrace(jsonl: string): Trace {
   }
 }
 
-/**
- * A child's answer to `request`.
- * @throws Distrusted
- */
+/** Parses and validates a child's reply to `request`. @throws Distrusted */
 export function messageFrom(line: string, request: RunRequest): FromChild | FollowUpBegins {
   const { data, error } = message.safeParse(parsed(line));
   if (error !== undefined) {
@@ -141,13 +137,13 @@ export function messageFrom(line: string, request: RunRequest): FromChild | Foll
     throw new Distrusted(`${["message", ...path].join(".")}: ${complaint}`);
   }
   if (data.kind === "follow-up" && !(request.followsUp && areEdits(data.edits)))
-    throw new Distrusted("a further run that nobody asked for");
+    throw new Distrusted("it started an unrequested follow-up run");
   if (data.kind !== "reply") return data;
   const { outcome } = data.reply;
   const isFollowUp = request.followsUp && outcome.verdict !== "pass" && areEdits(outcome.edits);
   const answered = isFollowUp ? { ...request, edits: outcome.edits } : request;
   if (outcome.token !== tokenOf(answered) || !isOf(answered, outcome))
-    throw new Distrusted(`the answer is to another run than ${tokenOf(request)}`);
+    throw new Distrusted(`the reply is not for the run ${tokenOf(request)}`);
   holdAgainst(answered, data.reply);
   return data;
 }
@@ -161,7 +157,7 @@ function areEdits(edits: string): boolean {
   }
 }
 
-/** What a watched child says of itself; `undefined` for nonsense. */
+/** Parses a monitored child's position report. Returns undefined if it is invalid. */
 export function sightingFrom(line: string): Sighting | undefined {
   try {
     return sighting.safeParse(parsed(line)).data;
@@ -175,6 +171,6 @@ function parsed(line: string): unknown {
   try {
     return JSON.parse(line);
   } catch {
-    throw new Distrusted("a message that isn't JSON");
+    throw new Distrusted("a message isn't valid JSON");
   }
 }

@@ -8,87 +8,92 @@ import type { Situation } from "../situations";
 import type { OwnScript } from "../../course/scenario";
 import type { RunName } from "../../course/run-name";
 
-/** When a run's trace is wanted too, as JSONL. */
+/** When the reply should include the run's trace as JSONL. */
 type TracePolicy = "never" | "unless passed" | "always";
 
-/** One run to be done. */
+/** A request for one run. */
 export interface RunRequest extends RunName {
   trace: TracePolicy;
-  /** A trace with more characters is left out. */
+  /** The maximum length of the trace, in characters. A longer trace is omitted. */
   traceMax?: number;
-  /** Asks where else the run could have gone, among its first `within` events. */
+  /** Requests the alternative choices in the run's first `within` events. */
   choices?: { within: number; mayCrash: boolean };
-  /** Asks how much there is of it. */
+  /** Requests the run's size. */
   extent?: true;
-  /** Asks which situations the cluster was in. */
+  /** Requests the situations that the cluster reached. */
   situations?: true;
-  /** Asks for further runs if this one passes (follow-up.ts). The reply may then be about the same seed with other edits. */
+  /**
+   * Requests follow-up runs if this one passes (follow-up.ts). The reply may then describe the same seed with different edits.
+   */
   followsUp?: true | undefined;
-  /** Asks which branches of the submission ran, in the run and in its follow-ups. */
+  /** Requests the branch coverage of the run and its follow-ups. */
   branches?: true | undefined;
-  /** A law or a demand that is switched off. */
+  /** A law or demand to disable. */
   without?: string | undefined;
-  /** Asks what the servers' Rafts remember, event by event. They come only with `never` or with the run's trace. */
+  /** Requests each server's Raft fields after every event. They are sent only along with the trace, or if `trace` is `never`. */
   inspects?: true;
 }
 
-/** A run that came to an end. */
+/** The reply for a finished run. */
 export interface RunReply {
   outcome: RunOutcome;
   trace?: string | undefined;
   choices?: Choices | undefined;
   extent?: Extent | undefined;
   situations?: Situation[] | undefined;
-  /** With the situations: when each random fault began. */
+  /** The start time of each random fault. Sent along with `situations`. */
   faultsAtUs?: number[] | undefined;
   branches?: BranchTimes | undefined;
   states?: Inspected[] | undefined;
 }
 
-/** From the parent to a child. `load` comes first, and again for another program. A child has one run at a time: `run` is also its beginning. */
+/**
+ * A message from the parent to a child. `load` comes first, and again when the program changes. `run` starts a run; a child
+ * executes one at a time.
+ */
 export type ToChild =
   | { kind: "load"; program: Program }
-  /** `own` is there if the scenario is a student's own: no child has that built in. `scope` is the parent's. */
+  /** `own` carries a student's own scenario, which isn't built into the child. `scope` is the parent's scope. */
   | { kind: "run"; request: RunRequest; scope?: string; own?: OwnScript | undefined };
 
-/** From a child to its parent, one for each `run`. */
+/** A child's reply to its parent, one per `run`. */
 export type FromChild =
   | { kind: "reply"; reply: RunReply; residentMb: number }
-  /** The submission's script isn't one: what V8 says. */
+  /** V8 couldn't load the submission's script. `text` is V8's error. */
   | { kind: "unloadable"; text: string }
-  /** The kit itself threw: no verdict. */
+  /** The kit itself threw an error, so there is no verdict. */
   | { kind: "fault"; text: string };
 
-/** From a child to its parent, before its answer: the requested run has passed, and the run with these edits begins. */
+/** Sent by a child before its reply: the requested run has passed, and a run with these edits is starting. */
 export interface FollowUpBegins {
   kind: "follow-up";
   edits: string;
 }
 
-/** The pipe of messages, a line of JSON each, both ways. */
+/** The two-way pipe for messages, one line of JSON each. */
 export const MESSAGE_FD = 3;
 
-/** Most bytes of a message. The longest traces have some 20 MB. */
+/** The maximum size of a message. The longest traces are about 20 MB. */
 export const MESSAGE_MAX_BYTES = 256 * 1_048_576;
 
 /**
- * How a child is watched: not at all; by a thread that says where in the code a run is (watcher.ts); or by its own word
- * before each event, where a sandbox leaves it no debugger.
+ * How a child is monitored. `plain`: not at all. `watched`: a thread reports the current position in the code (watcher.ts).
+ * `announced`: the child reports before each event, for sandboxes that allow no debugger.
  */
 export type Mode = "plain" | "watched" | "announced";
 
-/** What a child that repeats a run writes to {@link SIGHTING_FD}, a line of JSON each. */
+/** A position report. A child that repeats a run writes these to {@link SIGHTING_FD}, one line of JSON each. */
 export interface Sighting {
-  /** The server that is running, and since when (virtual). −1 before the first event. */
+  /** The running server, or −1 before the first event. `atUs` is the virtual time of its event. */
   server: number;
   atUs: number;
-  /** Once the watcher has looked: where it is, innermost first, in the compiled script, as far as that is known. */
+  /** The known stack frames in the compiled script, innermost first. Set once the watcher has sampled them. */
   frames?: string[] | undefined;
-  /** The run goes on from event to event, and only takes long: no server and no place is to blame. */
+  /** Set if the run is slow but still advancing from event to event, so no single server or line is to blame. */
   goesOn?: true | undefined;
 }
 
-/** The pipe of a child that is watched. */
+/** The pipe for a monitored child's position reports. */
 export const SIGHTING_FD = 4;
-/** Most bytes of a sighting. */
+/** The maximum size of a position report. */
 export const SIGHTING_MAX_BYTES = 65_536;

@@ -17,7 +17,7 @@ import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
 import { Distrusted, messageFrom, sightingFrom } from "./checked-answer";
 import { Standstill, STOOD_STILL } from "../sandbox/standstill";
 
-/** The audit or walk that was under way when a request ended. `number` counts from 1. */
+/** The audit or walk that was running when a request ended. `number` starts at 1. */
 export interface FollowUp {
   edits: string;
   number: number;
@@ -28,46 +28,46 @@ export type Ending = RunEnding & { followUp?: FollowUp | undefined };
 
 type RunEnding =
   | { kind: "reply"; reply: RunReply }
-  /** It took too much, and the child is gone; `cpuMs` is the CPU time at the last look. */
+  /** The run exceeded a limit, and the child has exited. `cpuMs` is the last CPU time measured. */
   | { kind: "cpu" | "memory"; sighting: Sighting | undefined; cpuMs: number }
-  /** V8 takes the submission's script for none, and says why. */
+  /** V8 couldn't load the submission's script. `text` is V8's error. */
   | { kind: "unloadable"; text: string }
-  /** The kit's own error. */
+  /** An internal error in the kit. */
   | { kind: "fault"; text: string }
-  /** The child broke down, or answered what no child of ours would: the submission's doing, or the machine's. */
+  /** The child crashed or sent an invalid message. Either the submission or the machine may be at fault. */
   | { kind: "died"; how: string }
-  /** The child was ended from outside, or couldn't be started: whatever a submission does, it can't do that. */
+  /** The child was killed from outside or couldn't start. A submission can't cause this. */
   | { kind: "killed"; how: string }
-  /** We ended it, as its run was given up. */
+  /** We killed the child because its run was canceled. */
   | { kind: "stopped" };
 
-/** What V8 prints before it aborts. */
+/** Matches V8's output when it aborts for lack of memory. */
 const OUT_OF_HEAP = /out of memory|Reached heap limit|invalid size error|bad_alloc/;
-/** What is kept of what a child prints on standard error. */
+/** The number of characters to keep from the end of a child's standard error. */
 const PRINTED_MAX = 16_384;
-/** An event that has lasted for this share of a run's CPU time is what the run is stuck in. */
+/** A run counts as stuck in an event that has used this share of its CPU limit. */
 const STUCK_SHARE = 0.5;
 
-/** A child that the kernel ended while it had this share of what it may have took too much for this machine. */
+/** If the kernel kills a child that uses this share of its memory limit, the run counts as out of memory. */
 const LARGE_SHARE = 0.5;
 
-/** Each follow-up gets the CPU time of a run, so their number needs a limit. A search has a few dozen. */
+/** Each follow-up gets a fresh CPU limit, so their number must be limited too. A search has a few dozen. */
 const FOLLOW_UPS_MAX = 10_000;
 
 type Reason = "cpu" | "memory" | "stopped" | "distrusted" | "still";
 
 /** Where and how a child is started. */
 export interface ChildRunnerOptions {
-  /** The folder of a built kit; this one if absent. */
+  /** The folder of a built kit. Defaults to this kit. */
   kit?: string;
   confinement?: Confinement;
-  /** CPU time that one run may take, ms. */
+  /** The CPU time limit per run. */
   cpuLimitMs?: number;
 }
 
-/** One child process, seen from its parent: takes one run at a time, and is ended when that takes too much. */
+/** The parent's handle on one child process. It executes one run at a time, and kills the child if the run exceeds a limit. */
 export class ChildRunner {
-  /** Resident memory when it last answered, MB. */
+  /** The child's resident memory at its last reply. */
   keptMb = 0;
   private readonly group: ProcessGroup;
   private readonly timer: NodeJS.Timeout;
@@ -78,16 +78,16 @@ export class ChildRunner {
   private settle: ((ending: Ending) => void) | undefined;
   private printed = "";
   private sighting: Sighting | undefined;
-  /** CPU time of the run at the last look that found another sighting than before, ms. */
+  /** The run's CPU time when the watchdog last saw a new position report. */
   private sightedAtMs = 0;
   private lastSeen: Sighting | undefined;
-  /** Why we are ending it. */
+  /** The reason why we are killing the child. */
   private verdict: Reason | undefined;
   private complaint = "";
   private meter = new Meter();
-  /** CPU time of the run under way at the last look, ms. */
+  /** The current run's CPU time at the last watchdog check. */
   private runMs = 0;
-  /** Resident memory at the last look that found any, MB. */
+  /** The last nonzero measurement of resident memory. */
   private residentMb = 0;
   private readonly cpuLimitMs: number;
   private standstill = new Standstill();
@@ -103,14 +103,14 @@ export class ChildRunner {
     const launch = launchOf(runCommand(kit, [mode], confinement.limits), confinement.sandbox);
     this.group = new ProcessGroup(launch, ["ignore", "ignore", "pipe", "pipe", mode === "plain" ? "ignore" : "pipe"]);
     void this.group.ended.then((end) => this.onGone(end));
-    // Where nothing could be started there are no pipes; its end tells.
+    // A process that failed to start has no pipes. `onGone` reports the failure.
     if (this.group.isStarted) this.listen();
     this.timer = setInterval(() => this.look(), WATCH_INTERVAL_MS);
     this.timer.unref();
     if (program !== undefined) this.load(program);
   }
 
-  /** Further runs are of this program. */
+  /** Loads the program for subsequent runs. */
   load(program: Program): void {
     if (program !== this.program) this.tell({ kind: "load", program });
     this.program = program;
@@ -120,16 +120,16 @@ export class ChildRunner {
     return this.cpuLimitMs * ((this.program && languageOf(this.program)?.cpuFactor) ?? 1);
   }
 
-  /** Can take a further run. */
+  /** Whether the child can accept another run. */
   get isFit(): boolean {
     return !this.isGone && this.keptMb <= this.confinement.limits.retireMb && this.verdict === undefined;
   }
 
   run(request: RunRequest): Promise<Ending> {
     return new Promise((resolve) => {
-      if (this.isGone) return resolve({ kind: "killed", how: this.printed.trim() || "it was gone before" });
+      if (this.isGone) return resolve({ kind: "killed", how: this.printed.trim() || "it had already exited" });
       this.settle = resolve;
-      // The child's answer names what the program speaks.
+      // The child's reply will name the program's protocol, so the request must match.
       this.request = { protocol: this.program!.protocol, ...request };
       this.followUp = undefined;
       this.resetMeter();
@@ -145,14 +145,14 @@ export class ChildRunner {
   }
 
   private beginFollowUp(edits: string): void {
-    // A child that is being ended may still have got further.
+    // A child that is being killed may still send messages.
     if (this.verdict !== undefined) return;
     this.followUp = { edits, number: (this.followUp?.number ?? 0) + 1 };
-    if (this.followUp.number > FOLLOW_UPS_MAX) this.distrust("it began further runs without an end");
+    if (this.followUp.number > FOLLOW_UPS_MAX) this.distrust("it started too many follow-up runs");
     this.resetMeter();
   }
 
-  /** Ends the child, whatever it is doing. */
+  /** Kills the child immediately. */
   stop(): void {
     this.end("stopped");
   }
@@ -173,7 +173,7 @@ export class ChildRunner {
     group.pipe<Readable>(2).on("data", (text: string) => {
       this.printed = (this.printed + text).slice(-PRINTED_MAX);
     });
-    const tooLong = (): void => this.distrust("it sent a message without an end");
+    const tooLong = (): void => this.distrust("it sent a message that is too long");
     readLines(group.pipe(MESSAGE_FD), MESSAGE_MAX_BYTES, (line) => this.onMessage(line), tooLong);
     if (this.mode === "plain") return;
     const sighted = (line: string): void => void (this.sighting = sightingFrom(line) ?? this.sighting);
@@ -181,13 +181,13 @@ export class ChildRunner {
   }
 
   private tell(message: ToChild): void {
-    // An error here means that the child is gone, which its end tells too.
+    // A write error means that the child has exited, which `onGone` reports.
     if (this.group.isStarted)
       this.group.pipe<Duplex>(MESSAGE_FD).write(`${JSON.stringify(message)}\n`, () => undefined);
   }
 
   private onMessage(line: string): void {
-    if (this.request === undefined) return this.distrust("it answered what nobody had asked");
+    if (this.request === undefined) return this.distrust("it sent a reply without a request");
     try {
       const message = messageFrom(line, this.request);
       if (message.kind === "follow-up") return this.beginFollowUp(message.edits);
@@ -212,7 +212,7 @@ export class ChildRunner {
     else this.finish(this.brokenDown(end));
   }
 
-  /** The kernel ends whoever takes most of a memory that is less than what we allow. */
+  /** Detects the kernel's out-of-memory killer, which strikes first if the machine has less memory than our limit. */
   private isTooLarge(end: ProcessEnd): boolean {
     return signalOf(end) === "SIGKILL" && this.residentMb > this.confinement.limits.memoryMb * LARGE_SHARE;
   }
@@ -224,8 +224,8 @@ export class ChildRunner {
   }
 
   /**
-   * What a child announced last, where it is stuck in that event. One that went on from event to event was stopped at
-   * an event that depends on the machine, and of one that took too much memory nobody knows: then it names nobody.
+   * Returns the child's last position report if it is stuck in that event. Otherwise no server is blamed: a slow run stops at a
+   * machine-dependent event, and the source of excess memory is unknown.
    */
   private announced(): Sighting {
     const isStuck = this.verdict === "cpu" && this.sightedAtMs < this.allowedMs * STUCK_SHARE;
@@ -238,11 +238,11 @@ export class ChildRunner {
     settle?.({ ...ending, ...(this.followUp && { followUp: this.followUp }) });
   }
 
-  /** The watchdog. What the child used up to its first look isn't counted: at most one interval. */
+  /** The watchdog. Usage before its first check isn't counted, which is at most one interval. */
   private look(): void {
     if (this.settle === undefined) return;
     const usage = this.meter.look(this.group.worker);
-    // One that has just ended has no memory any more.
+    // A process that has just exited reports no memory.
     this.residentMb = usage.residentMb || this.residentMb;
     this.runMs = usage.cpuMs;
     if (this.sighting !== this.lastSeen) [this.lastSeen, this.sightedAtMs] = [this.sighting, this.runMs];

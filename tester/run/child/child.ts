@@ -1,8 +1,8 @@
 /**
- * A child process: runs what its parent asks, one run at a time, and answers with the outcome.
+ * The entry point of a child process. It executes the parent's requests one at a time, and replies with each outcome.
  *
- * `node child.js plain|watched|announced`: the latter two repeat a run that took too much, and say on a pipe of its own
- * where it is. `node child.js self-test` only shows that a sandbox can start it, and ends.
+ * `node child.js plain|watched|announced`: the last two modes repeat a run that exceeded a limit, and report its position on a
+ * separate pipe. `node child.js self-test` exits immediately, to show that a sandbox can start it.
  */
 import "../../load-course";
 import { builtPath } from "../../base/outputs";
@@ -34,7 +34,7 @@ function announce(edits: string): void {
 }
 
 async function answer({ request, scope, own }: ToChild & { kind: "run" }): Promise<FromChild> {
-  if (loaded === undefined) return { kind: "fault", text: "asked for a run before there was a program" };
+  if (loaded === undefined) return { kind: "fault", text: "a run was requested before a program was loaded" };
   if ("unloadable" in loaded) return { kind: "unloadable", text: loaded.unloadable };
   useScope(scope);
   try {
@@ -46,7 +46,7 @@ async function answer({ request, scope, own }: ToChild & { kind: "run" }): Promi
   }
 }
 
-/** What esbuild passes and V8 refuses is the submission's: nested too deeply, or no script at all. */
+/** If V8 rejects a script that esbuild accepted, for example for deep nesting, the submission is at fault. */
 function load(message: ToChild & { kind: "load" }): Bootable | { unloadable: string } {
   try {
     return loadProgram(message.program);
@@ -60,13 +60,13 @@ async function serve(): Promise<void> {
     const message = JSON.parse(line) as ToChild;
     if (message.kind === "load") loaded = load(message);
     else writeLine(MESSAGE_FD, JSON.stringify(await answer(message)));
-    // What is left of a run ends before the next one begins.
+    // Let the run's leftover callbacks finish before the next run starts.
     await new Promise((resolve) => setImmediate(resolve));
   }
   process.exit();
 }
 
-// On Windows Ctrl-C reaches children too: the parent decides when they end, and says what is done so far.
+// On Windows, Ctrl-C also reaches child processes. Ignore it, since the parent stops them and reports partial results.
 process.on("SIGINT", () => undefined);
 
 if (watch instanceof Watch) {

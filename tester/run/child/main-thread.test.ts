@@ -1,4 +1,4 @@
-/** Looks at a thread that doesn't come to rest: the main one of a process of its own, as in watcher.ts. */
+/** Samples a busy thread: the main thread of a separate process, as in watcher.ts. */
 import { spawnSync } from "node:child_process";
 import { buildSync } from "esbuild";
 import type { Place } from "./places";
@@ -19,7 +19,7 @@ const LOOKER = `
   setInterval(() => undefined, 1_000);
 `;
 
-/** What the looks met in a function that goes on until `isOver`. */
+/** Returns the stacks sampled from a function that loops until `isOver`. */
 function looksAt(spin: string): Place[][] {
   const stdin = { contents: LOOKER, resolveDir: __dirname, loader: "ts" as const };
   const looker = buildSync({ stdin, bundle: true, platform: "node", write: false }).outputFiles[0].text;

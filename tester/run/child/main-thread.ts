@@ -1,17 +1,17 @@
 import { Session, type Debugger } from "node:inspector";
 import type { Place } from "./places";
 
-/** Native code can't be stopped: then a look has met nothing. */
+/** The timeout for one sample. Native code can't be paused, so such a sample is empty. */
 const LOOK_LIMIT_MS = 1_000;
 
-/** The main thread of this process, seen by another one: V8's debugger stops it for a moment, whatever it is doing. */
+/** Samples this process's main thread from another thread. V8's debugger pauses it briefly, whatever it is doing. */
 export class MainThread {
   private readonly session = new Session();
-  /** The frames themselves name no script: their url is empty where it is none, and `submission.js` is none. */
+  /** The ids of the matching scripts. A frame's `url` is empty unless the script's name is a URL, which `submission.js` isn't. */
   private readonly scripts = new Set<string>();
   private answer: ((places: Place[]) => void) | undefined;
 
-  /** `script` is the name of the script whose places are wanted. */
+  /** @param script the name of the script to report positions in */
   constructor(script: string) {
     this.session.connectToMainThread();
     this.session.on("Debugger.scriptParsed", ({ params: { scriptId, url } }) => {
@@ -21,7 +21,7 @@ export class MainThread {
     this.session.post("Debugger.enable");
   }
 
-  /** Where in the script it is now, or comes to next: its places on the stack, innermost first. None if it can't be stopped. */
+  /** Returns the script's stack frames, innermost first, now or when it next runs. Empty if the thread can't be paused. */
   look(): Promise<Place[]> {
     return new Promise((resolve) => {
       const timer = setTimeout(() => this.answer?.([]), LOOK_LIMIT_MS);
@@ -35,21 +35,21 @@ export class MainThread {
   }
 
   /**
-   * Leaves it alone: while its debugger is there, V8 lets the heap grow past the limit. The thread that looked must live on
-   * for a while, as Node aborts if it ends at once.
+   * Detaches the debugger, because V8 lets the heap exceed its limit while one is attached. The sampling thread must stay alive
+   * for a while afterward, or Node aborts.
    */
   disconnect(): void {
     this.session.disconnect();
   }
 
   /**
-   * Between two reactions of promises nobody's code is on the stack: the next step is into one. What stops after its look
-   * was given up goes on too: nobody else would let it, and standing still it would use no CPU time for ever.
+   * Between two promise callbacks the stack has no script code, so step into the next one. A pause that arrives after its sample
+   * timed out must be resumed too. Otherwise the thread would hang forever without using CPU time.
    */
   private onPaused(frames: Debugger.CallFrame[]): void {
     const places = this.placesOf(frames);
     if (this.answer !== undefined && places.length === 0) return this.session.post("Debugger.stepInto");
-    // Until it goes on, a further look would be lost.
+    // A pause request sent before the thread resumes would be lost.
     this.session.once("Debugger.resumed", () => this.answer?.(places));
     this.session.post("Debugger.resume");
   }

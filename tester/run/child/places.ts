@@ -1,14 +1,14 @@
-/** Where a paused thread was, in one function of the compiled script. Lines and columns from 1. */
+/** A paused thread's position in one function of the compiled script. Lines and columns start at 1. */
 export interface Place {
-  /** The function's name, `""` for one that has none. */
+  /** The function's name, or `""` if it is anonymous. */
   name: string;
-  /** Where the function begins: tells apart those of the same name. */
+  /** The function's start position, which distinguishes functions with the same name. */
   start: string;
   line: number;
   column: number;
 }
 
-/** Frames that are kept, the innermost, and characters of a name: a stack can be thousands deep, and a name as long. */
+/** Limits on the (innermost) frames to keep and the length of a name. Either could otherwise run into the thousands. */
 const FRAMES_MAX = 12;
 const NAME_MAX = 200;
 
@@ -17,8 +17,8 @@ function isBefore(a: Place, b: Place): boolean {
 }
 
 /**
- * Of several looks at one loop (stacks, innermost first): the calls that all of them are in, innermost first, each at
- * the first place that was seen in it, as lines of a stack. The innermost is the function that loops.
+ * Returns the frames common to several stack samples of one loop, as stack trace lines. Each has the earliest position seen in
+ * its function. Input and output are innermost first, so the first frame is the function that loops.
  */
 export function commonFrames(stacks: readonly Place[][]): string[] {
   if (stacks.length === 0) return [];

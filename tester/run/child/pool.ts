@@ -1,4 +1,6 @@
-/** The runner for Node: it keeps child processes, and decides what a run that took too much or had no answer comes to. */
+/**
+ * The runner for Node. It manages a pool of child processes, and decides the outcome of runs that exceed a limit or get no reply.
+ */
 import pLimit from "p-limit";
 import type { Program } from "../../engine/realm/program";
 import { kitRoot } from "../../base/kit-root";
@@ -13,10 +15,10 @@ import { ChildRunner, type Ending } from "./child-runner";
 import type { SpareChildren } from "./spare-children";
 import type { Runner } from "../runner";
 
-/** A run took too much, and its child is gone. */
+/** A run exceeded a limit, and its child has exited. */
 type Excessive = Extract<Ending, { kind: "cpu" | "memory" }>;
 
-/** A run has no answer. */
+/** A run got no reply. */
 type Failed = Extract<Ending, { kind: "fault" | "died" | "killed" }>;
 
 function isFailed(ending: Ending): ending is Failed {
@@ -31,34 +33,34 @@ function withoutFollowUps(request: RunRequest): RunRequest {
   return { ...request, followsUp: undefined };
 }
 
-/** Returns the request for just the run that was under way at an ending. */
+/** Returns a request for only the run that was executing when the request ended. */
 function runOf(request: RunRequest, { followUp }: Ending): RunRequest {
   return withoutFollowUps({ ...request, edits: followUp?.edits ?? request.edits });
 }
 
-/** Marks the reply as a follow-up's, if the ending came in one. */
+/** Marks the reply as a follow-up's if the request ended during one. */
 function endedIn({ followUp }: Ending, reply: RunReply): RunReply {
   return followUp === undefined ? reply : { ...reply, outcome: { ...reply.outcome, followUps: followUp.number } };
 }
 
-/** Runs one submission in up to `jobs` children, which live from run to run. */
+/** Runs one submission in up to `jobs` child processes, which are reused between runs. */
 export class Pool implements Runner {
   private readonly limit: pLimit.Limit;
   private readonly positions: Positions;
   private idle: ChildRunner[] = [];
   private readonly all = new Set<ChildRunner>();
   private hasClosed = false;
-  /** Whether the run that ended last took too much, also alone: the next one most likely does, too. */
+  /** Whether the last run exceeded a limit even in a fresh child. If so, the next one probably will too. */
   private ranAway = false;
 
-  /** `jobs` is the number of children at a time, or the turns of another pool, to be shared with it. */
+  /** @param jobs the number of parallel children, or another pool's limiter to share */
   constructor(
     private readonly program: Program,
     jobs: number | pLimit.Limit,
     private readonly confinement: Confinement = UNCONFINED,
     /** The folder of a built kit. */
     private readonly kit: string = kitRoot(),
-    /** Where children wait between runs, if they are to outlive this pool. */
+    /** Holds idle children that should outlive this pool. */
     private readonly spare?: SpareChildren,
   ) {
     this.limit = typeof jobs === "number" ? pLimit(jobs) : jobs;
@@ -77,19 +79,19 @@ export class Pool implements Runner {
     });
   }
 
-  /** It takes no more runs. */
+  /** Whether the pool has stopped accepting runs. */
   get isClosed(): boolean {
     return this.hasClosed;
   }
 
-  /** Ends the idle children that hold more memory than this. Later runs get new ones. */
+  /** Kills the idle children that use more than `residentMb`. Later runs get new ones. */
   dismissAbove(residentMb: number): void {
     const large = this.idle.filter(({ keptMb }) => keptMb > residentMb);
     this.idle = this.idle.filter((runner) => !large.includes(runner));
     for (const runner of large) this.dismiss(runner);
   }
 
-  /** Ends all children. What was under way is given up. */
+  /** Kills all children and cancels the runs in progress. */
   close(): void {
     this.hasClosed = true;
     for (const runner of this.all) runner.stop();
@@ -105,12 +107,12 @@ export class Pool implements Runner {
     return isExcessive(ending) ? this.repeatAlone(request, ending) : this.replyOf(request, ending);
   }
 
-  /** Repeats the one run that took too much: the requested run, or the audit or walk that followed it. */
+  /** Repeats only the run that exceeded a limit: the requested run, or the audit or walk that followed it. */
   private async repeatAlone(request: RunRequest, ending: Excessive, failed?: Failed): Promise<RunReply> {
     return endedIn(ending, await this.alone(runOf(request, ending), ending, failed));
   }
 
-  /** What came of a run that didn't take too much. */
+  /** Returns the reply for a run that stayed within the limits. */
   private async replyOf(request: RunRequest, ending: Exclude<Ending, Excessive>): Promise<RunReply> {
     switch (ending.kind) {
       case "reply":
@@ -147,9 +149,8 @@ export class Pool implements Runner {
   }
 
   /**
-   * A run in a fresh child that has nothing else to do and is watched: one that has taken too much `before`, or that
-   * comes after one that did so twice, and then isn't tried unwatched first. `failed` is an attempt without an answer that
-   * came before: a second one is the last.
+   * Executes a run in a fresh, monitored child. This is for a run that has exceeded a limit (`before`), or whose predecessor did
+   * so twice. `failed` is an earlier attempt without a reply; there is no retry after a second one.
    */
   private async alone(request: RunRequest, before?: Excessive, failed?: Failed): Promise<RunReply> {
     const { sandbox, limits } = this.confinement;
@@ -165,29 +166,29 @@ export class Pool implements Runner {
     }
     if (failed !== undefined && isFailed(ending)) return this.withoutAnswer(request, failed, ending);
     const reply = await this.replyOf(request, ending);
-    // A run is a pure function: when the repetition finds a law broken, it is broken.
+    // Runs are deterministic, so a violation in the repeated run is real.
     if (before === undefined || reply.outcome.verdict !== "pass") return reply;
     return { outcome: unknownOutcome(before.kind, reply.outcome, language) };
   }
 
-  /** No answer came: tried once more. */
+  /** Retries a run that got no reply, once. */
   private async retry(request: RunRequest, before: Failed): Promise<RunReply> {
     const ending = await this.once(request, "plain");
     if (isExcessive(ending)) return this.repeatAlone(request, ending, before);
     return isFailed(ending) ? this.withoutAnswer(request, before, ending) : this.replyOf(request, ending);
   }
 
-  /** Two attempts had no answer: the kit's fault, the machine's, or the submission's. */
+  /** After two attempts without a reply, decides whether the kit, the machine or the submission is at fault. */
   private async withoutAnswer(request: RunRequest, ...failed: readonly [Failed, Failed]): Promise<RunReply> {
     for (const each of failed) if (each.kind === "fault") throw new KitFault(each.text);
     const [before, last] = failed.map((each) => (each as Exclude<Failed, { kind: "fault" }>).how);
     const isOwn = failed.every(({ kind }) => kind === "died") && (await this.works());
     if (this.hasClosed) throw new GivenUp();
     if (isOwn) return endedIn(failed[1], { outcome: brokenDownOutcome(runOf(request, failed[1]), last) });
-    throw new KitFault(`its process ended twice without an answer (${before})`);
+    throw new KitFault(`a child process exited twice without replying (${before})`);
   }
 
-  /** Whether a child does a whole run here without the submission's code: then it was that code that broke the others. */
+  /** Whether a child can complete a run without the submission's code. If so, that code caused the crashes. */
   private async works(): Promise<boolean> {
     const runner = this.hire("plain", { ...this.program, script: "" });
     const { kind } = await runner.run(CONTROL_REQUEST);

@@ -4,7 +4,7 @@ import { runawayOutcome, unknownOutcome } from "./runaway";
 import { outcomeWith } from "../result.fixture";
 
 const REQUEST = { lab: "2a", scenario: "initial-election", seed: 3, edits: "", trace: "never" as const };
-/** Line 1 of the script is line 1 of raft.ts. */
+/** Maps line 1 of the script to line 1 of raft.ts. */
 const MAP = JSON.stringify({ version: 3, sources: ["submission:raft.ts"], names: [], mappings: "AAAA" });
 const positions = new Positions(MAP);
 

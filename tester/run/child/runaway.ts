@@ -6,7 +6,7 @@ import type { RunRequest, Sighting } from "./child-messages";
 import type { RunOutcome, Verdict } from "../outcome";
 import { tokenOf } from "../../course/token";
 
-/** What a run had too much of. Of V8's heap or of memory altogether: which of them shows first is chance. */
+/** The limit that a run exceeded. Heap and total memory count as one, since which is hit first is a matter of chance. */
 export type Excess = "cpu" | "memory";
 
 function cpuSecondsOf(language?: Language): number {
@@ -14,21 +14,21 @@ function cpuSecondsOf(language?: Language): number {
 }
 
 const EXPECTED: Readonly<Record<Excess, (limits: Limits, cpuSeconds: number) => string>> = {
-  cpu: (_, cpuSeconds) => `at most ${cpuSeconds} s of CPU time for a whole run, which needs a few milliseconds`,
+  cpu: (_, cpuSeconds) => `at most ${cpuSeconds} s of CPU time per run; a normal run needs a few milliseconds`,
   memory: ({ memoryMb, heapMb }) => `at most ${memoryMb} MB of memory, of which ${heapMb} MB are for objects`,
 };
 
 const OFTEN: Readonly<Record<Excess, string>> = {
   cpu:
-    "a loop without an end. Virtual time stands still until an event is done, so a loop that waits must " +
-    "`await sleep(…)`; awaiting something that has settled already isn't enough.",
-  memory: "a list that grows in a loop without an end.",
+    "an endless loop. Virtual time doesn't advance while your code runs, so a loop that waits must " +
+    "`await sleep(…)`; awaiting an already resolved promise isn't enough.",
+  memory: "an array that grows in an endless loop.",
 };
 
-/** Where virtual time goes on, each event ends. */
-const BUSY = "messages without an end: a retry comes without a pause, or each message carries the whole log.";
+/** The usual cause for a slow run whose virtual time still advances, so that no single event is stuck. */
+const BUSY = "too much traffic: retries have no delay, or each message carries the whole log.";
 
-/** What is known of a run that ended nowhere: neither statistics nor a trace. */
+/** Returns the outcome of a run that never finished, which has no statistics or trace. */
 export function unfinished(request: RunRequest, verdict: Verdict): RunOutcome {
   const { lab, scenario, seed, edits } = request;
   const stats = { virtualUs: 0, servers: 0, rpcs: 0, bytes: 0, commits: 0, events: 0 };
@@ -36,17 +36,17 @@ export function unfinished(request: RunRequest, verdict: Verdict): RunOutcome {
   return { token: tokenOf(request), lab, scenario, seed, edits, verdict, ...rest };
 }
 
-/** Whether it failed without coming to an end of its own: by a limit of time or memory, or in a process that broke down. */
+/** Whether the run failed without finishing: it hit the time or memory limit, or its process crashed. */
 export function isEndedFromOutside({ verdict, traceHash }: RunOutcome): boolean {
   return verdict === "fail" && traceHash === "";
 }
 
-/** Whether the watchdog ended it for the time that it took. */
+/** Whether the watchdog killed the run for exceeding the CPU limit. */
 export function isTimedOut(outcome: RunOutcome): boolean {
   return isEndedFromOutside(outcome) && outcome.violation?.law === ENDLESS_EVENT;
 }
 
-/** Where in its line a loop is seen is chance, and a result mustn't hang on that. */
+/** Drops the column, which depends on when the loop was sampled. Results must be deterministic. */
 function withoutColumn(frame: string): string {
   return frame.replace(/:\d+(\)?)$/, "$1");
 }
@@ -63,16 +63,15 @@ function sentence(
 ): string {
   const isKnown = sighting !== undefined && sighting.server >= 0;
   const who = isKnown ? `S${sighting.server}` : "A server";
-  if (excess !== "cpu") return `${who} took more memory than a run may have${placeOf(frames)}.`;
+  if (excess !== "cpu") return `${who} exceeded the memory limit${placeOf(frames)}.`;
   if (sighting?.goesOn) {
     if (!isKnown) return `The run took more than ${cpuSeconds} s of CPU time.`;
-    return `The run took more than ${cpuSeconds} s of CPU time; it was at ${who}'s events then.`;
+    return `The run took more than ${cpuSeconds} s of CPU time. ${who} was running when it was stopped.`;
   }
-  const at = frames.length === 0 ? "" : `: it is${placeOf(frames)}, and goes on`;
-  return `${who} doesn't come to the end of an event${at}.`;
+  return `${who} is stuck${placeOf(frames)} and never finishes handling an event.`;
 }
 
-/** The outcome of a run that took too much, alone and watched, and not for the first time. */
+/** Returns the outcome of a run that exceeded a limit again when repeated in a fresh, monitored child. */
 export function runawayOutcome(
   request: RunRequest,
   excess: Excess,
@@ -87,39 +86,39 @@ export function runawayOutcome(
   outcome.stats.virtualUs = sighting?.atUs ?? 0;
   outcome.violation = {
     law: excess === "cpu" ? ENDLESS_EVENT : "budget",
-    title: "Your code must not loop forever, within its means",
+    title: excess === "cpu" ? "Your code must not loop forever" : "Your code must stay within the memory limit",
     source: "",
     n: 0,
     atUs: sighting?.atUs ?? 0,
     servers: sighting === undefined || sighting.server < 0 ? [] : [sighting.server],
     what: sentence(excess, sighting, frames, cpuSeconds),
     expected: EXPECTED[excess](limits, cpuSeconds),
-    got: "more, and not just once",
+    got: "more than that, repeatedly",
     often: excess === "cpu" && sighting?.goesOn ? BUSY : (language?.oftenRunsAway ?? OFTEN[excess]),
     frames,
   };
   return outcome;
 }
 
-/** The outcome of a run that took too much once, and then not again. `again` is what it came to then. */
+/** Returns the outcome of a run that exceeded a limit only once. `again` is the outcome of the repetition. */
 export function unknownOutcome(excess: Excess, again: RunOutcome, language?: Language): RunOutcome {
   const what =
-    excess === "cpu" ? `more than ${cpuSecondsOf(language)} s of CPU time` : "more memory than a run may have";
-  const reason = `The run took ${what}, and not again when it was repeated alone.`;
+    excess === "cpu" ? `more than ${cpuSecondsOf(language)} s of CPU time` : "too much memory";
+  const reason = `The run used ${what} once, but not when it was repeated alone.`;
   return { ...again, verdict: "unknown", reason };
 }
 
-/** The outcome of a run whose script V8 takes for none, though it could be compiled. `text` is what V8 says. */
+/** Returns the outcome for a script that compiled but that V8 can't load. `text` is V8's error. */
 export function unloadableOutcome(request: RunRequest, text: string): RunOutcome {
   const outcome = unfinished(request, "fail");
   outcome.violation = {
     law: "submission",
-    title: "The submission can be loaded",
+    title: "Your code must load",
     source: "",
     n: 0,
     atUs: 0,
     servers: [],
-    what: `The JavaScript engine refuses the submission's code: ${text}.`,
+    what: `The JavaScript engine can't load the submission: ${text}.`,
     expected: "",
     got: "",
     often: "code that is nested too deeply.",
@@ -128,24 +127,24 @@ export function unloadableOutcome(request: RunRequest, text: string): RunOutcome
   return outcome;
 }
 
-/** More of a breakdown than its first words is the engine's business. */
+/** The number of characters to show of a crash description. The rest is engine detail. */
 const HOW_MAX = 60;
 
 /**
- * The outcome of a run whose process broke down twice, while one without the submission works. `how` begins with what the
- * system says of it: what comes after a colon was printed by the process, and is nobody's word.
+ * Returns the outcome of a run whose process crashed twice, although a run without the submission works. `how` starts with the
+ * exit status. Anything after a colon was printed by the process and can't be trusted.
  */
 export function brokenDownOutcome(request: RunRequest, how: string): RunOutcome {
   const outcome = unfinished(request, "fail");
   const said = how.split(/[:\n]/, 1)[0].slice(0, HOW_MAX);
   outcome.violation = {
     law: "submission",
-    title: "A run comes to its end",
+    title: "Your code must not crash the JavaScript engine",
     source: "",
     n: 0,
     atUs: 0,
     servers: [],
-    what: `The process that ran the submission broke down, and again when it was repeated alone (${said}).`,
+    what: `The process running the submission crashed twice on this run (${said}).`,
     expected: "",
     got: "",
     often: "values so large or nested so deeply that the JavaScript engine itself gives up.",

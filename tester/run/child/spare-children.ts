@@ -1,23 +1,23 @@
-/** Children that wait for work. They start before the submission is compiled, and outlive a pool, so they stay warm. */
+/** Idle child processes. They start before the submission is compiled and outlive a pool, so they stay warm. */
 import type { Program } from "../../engine/realm/program";
 import type { Confinement } from "../sandbox/sandbox";
 import { ChildRunner } from "./child-runner";
 
-/** For the versions of one person's code. A grader never lets two submissions share a child. */
+/** Only for successive versions of one student's code. A grader never lets two submissions share a child. */
 export class SpareChildren {
   private idle: ChildRunner[] = [];
   private isClosed = false;
 
   constructor(private readonly confinement: Confinement) {}
 
-  /** Starts children until so many are idle. */
+  /** Starts children until `count` are idle. */
   fill(count: number): void {
     this.idle = this.idle.filter(({ isFit }) => isFit);
     while (!this.isClosed && this.idle.length < count)
       this.idle.unshift(new ChildRunner(undefined, "plain", { confinement: this.confinement }));
   }
 
-  /** Returns the child that worked last, with this program loaded, or undefined if none is idle. */
+  /** Returns the most recently used child with this program loaded, or undefined if none is idle. */
   take(program: Program): ChildRunner | undefined {
     let child = this.idle.pop();
     while (child?.isFit === false) child = this.idle.pop();

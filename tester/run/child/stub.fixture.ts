@@ -1,4 +1,4 @@
-/** For tests whose child is a stub: it is asked for a run of a program that is none. */
+/** An empty program and a request, for tests whose child process is a stub. */
 import type { Program } from "../../engine/realm/program";
 import { interfaceOf } from "../gate/compile";
 import type { RunRequest } from "./child-messages";
@@ -16,7 +16,7 @@ export const PROGRAM: Program = {
 
 export const REQUEST: RunRequest = { lab: LONE.lab, scenario: LONE.name, seed: 1, edits: "", trace: "never" };
 
-/** What a reply must say of that run. */
+/** The fields that identify that run in a reply. */
 export const NAMED = {
   lab: REQUEST.lab,
   scenario: REQUEST.scenario,

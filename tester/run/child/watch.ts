@@ -1,12 +1,12 @@
 import { cpuMs } from "../../base/platform/cpu-clock";
 
-/** Fields of the shared memory. */
+/** Indexes into the shared memory. */
 const SERVER = 0;
 const AT_US = 1;
 const CPU_BEFORE_MS = 2;
 const FIELDS = 3;
 
-/** What a run is doing right now, for a thread that watches it: shared memory, as the run may never yield. */
+/** A run's current position, for the watcher thread. It uses shared memory because the run may never yield. */
 export class Watch {
   private readonly fields: Float64Array;
 
@@ -14,7 +14,7 @@ export class Watch {
     this.fields = new Float64Array(memory);
   }
 
-  /** The server whose event is being handled, −1 before the first. */
+  /** The server whose event is being handled, or −1 before the first event. */
   get server(): number {
     return this.fields[SERVER];
   }
@@ -22,7 +22,7 @@ export class Watch {
     this.fields[SERVER] = server;
   }
 
-  /** Virtual time of that event, µs. */
+  /** The virtual time of the current event. */
   get atUs(): number {
     return this.fields[AT_US];
   }
@@ -30,12 +30,12 @@ export class Watch {
     this.fields[AT_US] = us;
   }
 
-  /** CPU time that the process had used before the run, ms. */
+  /** The CPU time that the process had used before the run. */
   get cpuBeforeMs(): number {
     return this.fields[CPU_BEFORE_MS];
   }
 
-  /** A run begins now. */
+  /** Marks the start of a run. */
   begin(): void {
     this.server = -1;
     this.atUs = 0;

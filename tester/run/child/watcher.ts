@@ -1,9 +1,9 @@
 /**
- * The watching thread of a watched child: tells which server is running, and when the run takes too much, where it is.
+ * The watcher thread of a monitored child. It reports which server is running and, when the run nears a limit, the code location.
  *
- * The main thread may be in an endless loop and answer nothing. V8's debugger can stop it anyway, in a synchronous loop
- * and in an endless chain of promises. A loop is caught somewhere in its body, so the watcher looks several times and
- * names the innermost function that all looks have in common, at the first of its lines seen.
+ * The main thread may be stuck in an endless loop. V8's debugger can still pause it, both in a synchronous loop and in an endless
+ * chain of promises. A sample lands anywhere in the loop's body, so the watcher takes several. It reports the innermost function
+ * common to all of them, at the earliest line seen.
  */
 import { writeSync } from "node:fs";
 import { workerData } from "node:worker_threads";
@@ -15,15 +15,18 @@ import { cpuMs } from "../../base/platform/cpu-clock";
 import { Watch } from "./watch";
 
 const INTERVAL_MS = 10;
-/** Looks early enough to be done before the parent ends the run. */
+/** Sampling starts early enough to finish before the parent kills the run. */
 const LOOK_AT_CPU_MS = RUN_CPU_LIMIT_MS * 0.5;
-/** In memory as large as this part of what the heap may have. */
+/** Sampling also starts when resident memory reaches this share of the heap limit. */
 const LOOK_AT_HEAP = 0.7;
-/** Looks that met the submission's code, and all looks. So many that a loop that goes through two functions shows both. */
+/**
+ * The number of samples wanted inside the submission's code, and the limit on all samples. A loop that spans two functions must
+ * show both.
+ */
 const LOOKS_WANTED = 20;
 const LOOKS_MAX = 60;
 const PAUSE_BETWEEN_LOOKS_MS = 5;
-/** The name under which realms run a submission. */
+/** The script name under which realms run a submission. */
 const SCRIPT = "submission.js";
 
 const { memory, heapMb } = workerData as { memory: SharedArrayBuffer; heapMb: number };
@@ -56,7 +59,7 @@ async function look(): Promise<void> {
     const places = await thread.look();
     if (places.length > 0) stacks.push(places);
     const isStuck = watch.server === server && watch.atUs === atUs;
-    // Told after each look, as the parent may end the run at any time.
+    // Report after every sample, since the parent may kill the run at any time.
     tell({
       server: watch.server,
       atUs: watch.atUs,
@@ -68,5 +71,5 @@ async function look(): Promise<void> {
   thread.disconnect();
 }
 
-// Not unref'd: the thread itself is, and the interval is all that keeps it going.
+// Don't unref this interval: it is all that keeps the thread alive. The thread itself is unref'd.
 setInterval(tick, INTERVAL_MS);

@@ -1,4 +1,4 @@
-/** Lends child processes to a piece of work, and ends them after it. */
+/** Runs a task with a pool of child processes, and closes the pool afterward. */
 import type { Program } from "../../engine/realm/program";
 import type { Runner } from "../runner";
 import type { Confinement } from "../sandbox/sandbox";
@@ -6,7 +6,7 @@ import { Pool } from "./pool";
 
 export interface PoolOptions {
   jobs: number;
-  /** Gives up the runs that are under way, and so ends the work. */
+  /** Cancels the runs in progress, which ends the task. */
   signal: AbortSignal;
   confinement?: Confinement;
 }

@@ -1,4 +1,4 @@
-/** Is a server that caught up as good as the others? It misses a long stretch and comes back. */
+/** Continuations that check whether a server is fully functional after it misses many entries and catches up. */
 import { SETTLE_MS } from "../../engine/cluster/bounds";
 import type { Capture } from "../../engine/cluster/verbs";
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from "../../engine/faults/walk-moves";
@@ -7,10 +7,10 @@ import { demandCatchingUp } from "./silence";
 import type { Stage } from "./stage";
 import { COMMAND_LABEL } from "./workload";
 
-/** A long stretch has more entries than most programs put into one message. */
+/** A number of entries larger than most programs send in one message. */
 const LONG = 40;
 
-/** The server catches up without a new command, and then campaigns. */
+/** Lets a server catch up without any new command, then start an election. */
 export async function caughtUp(stage: Stage): Promise<void> {
   const { cluster, dice } = stage;
   const { absent, leader, wasBusy } = await absence(stage);
@@ -24,7 +24,7 @@ export async function caughtUp(stage: Stage): Promise<void> {
   if (last !== absent) await stage.electFirst(stage.majorityWith([absent], last));
 }
 
-/** The server hears a leader only for a moment, and nobody else does. */
+/** Lets only the returning server hear from a leader, and only briefly. */
 export async function halfCaughtUp(stage: Stage): Promise<void> {
   const { cluster, dice } = stage;
   const { absent, leader, wasBusy } = await absence(stage);
@@ -34,7 +34,7 @@ export async function halfCaughtUp(stage: Stage): Promise<void> {
   await stage.hear(absent, last);
 }
 
-/** Keeps a server away while the others go on. Returns it, their leader, and whether a burst came first. */
+/** Disconnects a server while the others continue. Returns that server, the others' leader, and whether a burst came first. */
 async function absence(stage: Stage): Promise<{ absent: NodeId; leader: NodeId; wasBusy: boolean }> {
   const { cluster, dice, workload } = stage;
   await stage.endFaults();
@@ -53,7 +53,7 @@ async function absence(stage: Stage): Promise<{ absent: NodeId; leader: NodeId; 
   return { absent, leader, wasBusy };
 }
 
-/** The leader gets many commands. Mostly the answers to their last messages are lost, so it doesn't know who has them. */
+/** Gives the leader many commands. Usually the last replies are lost, so the leader doesn't know who has the entries. */
 async function burst(stage: Stage, leader: NodeId): Promise<void> {
   const { cluster, dice, workload } = stage;
   await cluster.sleep(2 * ROUND_TRIP_MS);
@@ -68,7 +68,7 @@ async function burst(stage: Stage, leader: NodeId): Promise<void> {
   sent.close();
 }
 
-/** A leader that sends a few entries at a time goes on only if it hears its followers. So only the replies to entries are lost. */
+/** Drops only the replies to entries. A leader that sends entries in small batches needs the other replies to continue. */
 async function loseReplies({ cluster }: Stage, leader: NodeId, sent: Capture): Promise<void> {
   cluster.heal();
   const replies = cluster.hold({
@@ -80,7 +80,10 @@ async function loseReplies({ cluster }: Stage, leader: NodeId, sent: Capture): P
   replies.drop();
 }
 
-/** If the service takes snapshots, the stretch lasts until the leader has two new ones. The first may cover too little. */
+/**
+ * Commits a series of entries. If the service takes snapshots, continues until the leader has two new ones, since the first may
+ * cover too little.
+ */
 export async function stretch({ cluster, dice, workload, past }: Stage, leader: NodeId): Promise<void> {
   const { disk } = cluster.server(leader);
   const snapshots = new Set([disk.snapshot]);
@@ -89,13 +92,13 @@ export async function stretch({ cluster, dice, workload, past }: Stage, leader: 
   await workload.fill(leader, count, () => snapshots.add(disk.snapshot).size > 2);
 }
 
-/** Lets the servers that are present elect anew. Returns their leader at the instant of its election. */
+/** Makes the connected servers hold a new election. Returns the leader as soon as it is elected. */
 async function successor(stage: Stage, leader: NodeId, absent: NodeId): Promise<NodeId> {
   const { cluster, dice } = stage;
-  // With PreVote, nobody deposes a leader that is heard. So it takes part only if a majority needs it.
+  // With PreVote, a reachable leader is never deposed, so include it only if the majority needs it.
   const followers = dice.shuffle(stage.except(absent, leader));
   const members = followers.length >= stage.majority ? followers : [...followers, leader];
-  // The followers learn what is committed.
+  // Give the followers time to learn what is committed.
   await cluster.sleep(HEARTBEAT_MS);
   return stage.elect(members);
 }

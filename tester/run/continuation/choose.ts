@@ -1,4 +1,4 @@
-/** Chooses where a passing run is continued, and how. */
+/** Chooses the event from which a passing run is continued, and the continuations to play. */
 import type { Scenario } from "../../course/scenario";
 import type { Stream } from "../../engine/sim/random";
 import { CONTINUATION_NAMES, type ContinuationName, type Sequel } from "../../engine/trace/edit";
@@ -7,13 +7,14 @@ import { groupsIn } from "../../engine/trace/groups";
 import { CONTINUATIONS, replicatedGroups, SERVERS_MIN } from "./continuations";
 import { DRAW_MAX } from "./stage";
 
-/** After so many continuations, a run ends in silence. */
+/** After this many continuations, the next one is always `silence`. */
 const IN_A_ROW_MAX = 3;
 
 /**
- * Returns undefined if the run can't be continued.
- * @param names the continuations, in place of drawn ones
- * @param waitsForService a replica waits until its service has taken an entry, so a slow service matters even without snapshots
+ * Returns a random sequel for a run, or undefined if the run can't be continued.
+ * @param names the continuations to use instead of random ones
+ * @param waitsForService whether a replica blocks until its service accepts an entry, so that a slow service matters even without
+ * snapshots
  */
 export function sequelOf(
   events: readonly TraceEvent[],
@@ -23,7 +24,7 @@ export function sequelOf(
   waitsForService = false,
 ): Sequel | undefined {
   const run = events[0] as EventOf<"run">;
-  // A server that the scenario kills owes nothing.
+  // A server that the scenario kills has no obligations.
   if (run.servers < SERVERS_MIN || events.some(({ kind }) => kind === "kill")) return undefined;
   const chosen = names ?? namesFor(scenario, run.servers, dice, waitsForService);
   const place = scenario.groups === undefined ? placeInCluster(events, dice, chosen[0]) : placeInGroup(events, dice);
@@ -42,7 +43,7 @@ function namesFor(scenario: Scenario, servers: number, dice: Stream, waitsForSer
 
 type Weights = Partial<Record<ContinuationName, number>>;
 
-/** Returns the continuations that may come first, each as often as it should. */
+/** Returns the continuations that may come first, each repeated according to its weight. */
 function firstOnes(scenario: Scenario, servers: number, waitsForService: boolean): ContinuationName[] {
   const { abilities, service, maxRaftState = -1, snapshotEvery } = scenario;
   const weights: Weights = {
@@ -54,7 +55,7 @@ function firstOnes(scenario: Scenario, servers: number, waitsForService: boolean
   return CONTINUATION_NAMES.flatMap((name) => Array<ContinuationName>(weights[name] ?? 0).fill(name));
 }
 
-/** The lab parts before a service have tested its replicas. */
+/** The weights for a service. Earlier lab parts have already tested its replicas. */
 const OF_A_SERVICE: Weights = {
   "old-messages": 1,
   "second-reign": 8,
@@ -65,7 +66,9 @@ const OF_A_SERVICE: Weights = {
 
 const WITH_SNAPSHOTS: Weights = { "caught-up": 16, "slow-service": 14 };
 
-/** More servers make more different majorities. Two rivals need a majority each, without the leader. */
+/**
+ * The weights without a service. More servers allow more distinct majorities. Two rivals each need a majority without the leader.
+ */
 function ofReplicas(servers: number, hasLog: boolean, waitsForService: boolean): Weights {
   return {
     "old-messages": 7,
@@ -83,8 +86,8 @@ function ofReplicas(servers: number, hasLog: boolean, waitsForService: boolean):
 type Place = Pick<Sequel, "n" | "draw">;
 
 /**
- * The run is repeated up to the moment, so an early one is cheaper. But silence makes no faults of its own, and needs the
- * story's. All servers must have booted by then.
+ * Picks the starting event, after all servers have booted. Early events are faster, because the run is replayed up to that point.
+ * `silence` gets no such bias, since it relies on the scenario's faults.
  */
 function placeInCluster(events: readonly TraceEvent[], dice: Stream, first: ContinuationName): Place | undefined {
   const booted = allBootedAt(events);
@@ -97,8 +100,8 @@ function placeInCluster(events: readonly TraceEvent[], dice: Stream, first: Cont
 }
 
 /**
- * A continuation can't make up what a controller does. So it begins with an operation, of another client than a clerk if there
- * is one, and takes the first group that this operation calls.
+ * Picks the starting event and the group. A continuation can't simulate a controller, so it starts at an existing operation,
+ * preferably of a client that isn't a clerk. It targets the first group that this operation calls.
  */
 function placeInGroup(events: readonly TraceEvent[], dice: Stream): Place | undefined {
   const groups = replicatedGroups(groupsIn(events[0] as EventOf<"run">));

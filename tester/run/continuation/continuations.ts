@@ -1,4 +1,7 @@
-/** The list of continuations. Each asks one question of a passing run, and knows no program's fields (docs/internals/audits.md). */
+/**
+ * The list of continuations. Each extends a passing run to test one property, using none of the program's fields
+ * (docs/internals/audits.md).
+ */
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import { reliable } from "../../engine/net/profile";
 import type { ContinuationName, Sequel } from "../../engine/trace/edit";
@@ -16,61 +19,61 @@ import { slowService } from "./slow-service";
 import { Stage, type Past } from "./stage";
 
 interface Continuation {
-  /** What the tester did, as the end of a sentence that begins with "The tester". */
+  /** Describes the continuation, completing a sentence that starts with "The tester". */
   deed: string;
-  /** It may begin in any state, and may leave faults behind. */
+  /** Plays the continuation. It may start in any state, and may leave faults in place. */
   play: (stage: Stage) => Promise<void>;
-  /** The continuations that may follow it, each as often as it should. The last one of a run demands progress. */
+  /** The continuations that may follow, each repeated according to its weight. A run's last continuation requires progress. */
   next: readonly ContinuationName[];
 }
 
 export const CONTINUATIONS: Readonly<Record<ContinuationName, Continuation>> = {
-  loss: { deed: "let only a bare majority go on", play: loss, next: [] },
-  silence: { deed: "ended all faults and waited before it asked for more", play: silence, next: [] },
+  loss: { deed: "kept only a bare majority running", play: loss, next: [] },
+  silence: { deed: "ended all faults and waited before sending new work", play: silence, next: [] },
   "second-reign": {
-    deed: "let one server lead or campaign twice with another leader in between",
+    deed: "made one server leader or candidate twice, with another leader in between",
     play: secondReign,
     next: ["silence", "silence", "loss", "second-reign", "old-messages"],
   },
   "late-rival": {
-    deed: "let two servers campaign at once, and delivered the loser's requests late",
+    deed: "let two candidates run in the same term and delivered the loser's requests late",
     play: lateRival,
     next: ["silence", "loss"],
   },
   "old-messages": { deed: "delivered old messages again", play: oldMessages, next: ["loss"] },
   "late-answers": {
-    deed: "delivered answers long after their requests",
+    deed: "delivered replies long after their requests",
     play: lateAnswers,
     next: ["loss", "loss", "silence"],
   },
-  "old-requests": { deed: "delivered old requests of clients again", play: oldRequests, next: ["silence"] },
+  "old-requests": { deed: "delivered old client requests again", play: oldRequests, next: ["silence"] },
   "caught-up": {
-    deed: "kept one server away and then let it campaign",
+    deed: "cut one server off and then let it start an election",
     play: caughtUp,
     next: ["old-requests", "old-requests", "old-requests", "silence", "old-messages"],
   },
   "half-caught-up": {
-    deed: "kept one server away and then let it hear a leader for a moment",
+    deed: "cut one server off and then briefly connected it to a leader",
     play: halfCaughtUp,
     next: ["loss", "loss", "silence"],
   },
-  "long-outage": { deed: "left one server alone for a long time", play: longOutage, next: [] },
+  "long-outage": { deed: "isolated one server for a long time", play: longOutage, next: [] },
   "slow-service": {
-    deed: "let the service above one server fall behind",
+    deed: "let the service on one server fall behind",
     play: slowService,
     next: ["silence", "silence", "loss"],
   },
 };
 
-/** Returns the groups that a continuation can take. A sequel's draw, modulo their number, chooses one. */
+/** Returns the groups that a continuation can target. A sequel's `draw`, modulo their number, selects one. */
 export function replicatedGroups(groups: readonly Group[]): Group[] {
   return groups.filter(({ isPlain, servers }) => !isPlain && servers.length >= SERVERS_MIN);
 }
 
-/** A smaller cluster has no majority that leaves a server out. */
+/** In a smaller cluster, every majority includes all servers. */
 export const SERVERS_MIN = 3;
 
-/** Takes over from the scenario, and plays the continuations one after the other. */
+/** Takes over from the scenario, and plays the continuations in order. */
 export async function playSequel(cluster: ClusterEngine, { draw, names }: Sequel, past: Past): Promise<void> {
   const groups = cluster.groups && replicatedGroups(cluster.groups);
   const servers = groups === undefined ? cluster.servers : (groups[draw % groups.length]?.servers ?? []);
@@ -85,13 +88,15 @@ export async function playSequel(cluster: ClusterEngine, { draw, names }: Sequel
   }
 }
 
-/** Continuations open all links. But a lab may promise that a controller which is cut off never comes back. */
+/**
+ * Crashes disconnected controllers. Continuations restore all links, but a lab may promise that such a controller never returns.
+ */
 function endCutOffClients(cluster: ClusterEngine, { events }: Past): void {
   for (const { server: client } of new Operations(events).open("other clients"))
     if (!cluster.servers.some((id) => cluster.network.links.isOpen(client, id))) cluster.crash(client);
 }
 
-/** Returns a sequel without the continuations that haven't begun in these events. Up to there it is the same run. */
+/** Drops the continuations that haven't started within these events. The run is identical up to that point. */
 export function begunIn(events: readonly TraceEvent[], sequel: Sequel): Sequel {
   const steps = new Set(sequel.names.map(stepOf));
   const begun = events.filter((event) => event.kind === "step" && steps.has(event.text));

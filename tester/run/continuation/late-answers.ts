@@ -1,4 +1,4 @@
-/** Does a late answer do harm? A server asks again and moves on, and then the answers to its first requests arrive. */
+/** Checks that late replies are harmless. A server retries and moves on, and then the replies to its first requests arrive. */
 import type { Hold } from "../../engine/cluster/verbs";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "../../engine/faults/walk-moves";
 import type { NodeId } from "../../engine/trace/event";
@@ -21,14 +21,14 @@ export async function lateAnswers(stage: Stage): Promise<void> {
   const leader = await stage.leaderOf();
   stage.split(stage.majorityWith([asker, leader]));
   await stage.commit(leader, dice.int(1, 2));
-  // The leader may not repair the harm.
+  // Usually pause the leader, so that it can't repair any damage.
   if (leader !== asker && dice.chance(750_000)) cluster.pause(leader);
   cluster.heal();
   cluster.release(late);
   await cluster.sleep(ROUND_TRIP_MS);
 }
 
-/** Holds the answers to the first requests that a server sends after `begin`, or while it lasts. */
+/** Holds the replies to the first requests that a server sends during or after `begin`. */
 async function heldAnswers({ cluster, servers }: Stage, asker: NodeId, begin: () => Promise<void>): Promise<Hold> {
   const late = cluster.hold({ from: servers, to: asker, part: "answer" });
   await begin();
@@ -46,7 +46,7 @@ async function campaigns(stage: Stage, id: NodeId, leader: NodeId): Promise<void
   await stage.stand(members);
 }
 
-/** The others go on without the server, and then it is back. */
+/** Lets the others continue without the server, which then reconnects. */
 async function returns(stage: Stage, id: NodeId, leader: NodeId): Promise<void> {
   const rest = stage.except(id);
   if (id === leader) await stage.commit(id, stage.dice.int(0, 2));

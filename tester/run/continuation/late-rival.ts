@@ -1,4 +1,7 @@
-/** Does a vote last for its whole term? Two servers campaign in one term, and the loser's requests arrive long after the winner's. */
+/**
+ * Checks that a vote lasts for its whole term. Two candidates run in one term, and the loser's requests arrive long after the
+ * winner's.
+ */
 import type { Hold } from "../../engine/cluster/verbs";
 import { ELECTION_MS, HEARTBEAT_MS } from "../../engine/faults/walk-moves";
 import type { NodeId } from "../../engine/trace/event";
@@ -19,10 +22,10 @@ export async function lateRival(stage: Stage): Promise<void> {
   const requests = await heldCampaign(stage, rival, voters);
 
   cluster.resume(winner);
-  // A new entry would put the rival's log out of date.
+  // Add no entry here, since that would make the rival's log out of date.
   await stage.elect([winner, ...voters]);
   await cluster.sleep(dice.pick([1, 2]) * HEARTBEAT_MS);
-  // A voter may refuse everybody for a while after it has heard a leader.
+  // A voter may reject all candidates for a while after it hears from a leader.
   for (const id of voters) cluster.pause(id);
   stage.split([rival, ...voters]);
   await cluster.sleep(ELECTION_MS);
@@ -42,13 +45,13 @@ async function heldCampaign(stage: Stage, id: NodeId, voters: readonly NodeId[])
   stage.split([id, ...voters]);
   const first = cluster.hold({ from: id, part: "request" });
   await stage.stand([id, ...voters]);
-  // With PreVote, these requests are only a poll.
+  // With PreVote, the first requests are only a poll.
   const requests = server.term > term ? first : await afterPoll(stage, id, first);
   cluster.pause(id);
   return requests;
 }
 
-/** Delivers a candidate's poll, and holds what it sends next. */
+/** Delivers a candidate's PreVote requests, and holds the requests that follow. */
 async function afterPoll({ cluster }: Stage, id: NodeId, poll: Hold): Promise<Hold> {
   const { nowUs } = cluster;
   cluster.release(poll);

@@ -1,4 +1,6 @@
-/** Can it wait? One server and the clerks get no answer for up to two minutes. Then the others come back, but not all. */
+/**
+ * Checks recovery from a long outage. One server and the clerks get no replies for up to two minutes. Then a majority comes back.
+ */
 import { LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Stage } from "./stage";
@@ -6,10 +8,10 @@ import { owing } from "./workload";
 
 const OUTAGE_MS = 120_000;
 
-/** Virtual time is free, but events are not. A program that pauses longer and longer makes few, and gets the whole outage. */
+/** The event budget for an outage. Virtual time is free, but events are not. A program that backs off gets the whole outage. */
 const EVENTS_MAX = 2_500;
 
-/** A timer is cheap, and a program that polls has many. So many of their events count as one. */
+/** This many timer events count as one, since they are cheap and a polling program has many. */
 const TIMER_EVENTS = 10;
 
 export async function longOutage(stage: Stage): Promise<void> {
@@ -29,12 +31,12 @@ export async function longOutage(stage: Stage): Promise<void> {
   cluster.heal();
   cluster.disconnect(...stage.except(...members));
   for (const id of members) cluster.resume(id);
-  // The pauses between a program's attempts may have grown.
+  // The program may have backed off, so allow extra time.
   await cluster.waitUpTo(LEADER_WITHIN_MS, () => cluster.claimant(members) !== undefined);
   if (owing(cluster, servers) !== undefined) await workload.demandProgress();
 }
 
-/** Returns a condition: the trace has grown by too much. */
+/** Returns a predicate that becomes true once the trace exceeds the event budget. */
 function hasGrown(events: readonly TraceEvent[]): () => boolean {
   let [read, count] = [events.length, 0];
   return () => {

@@ -1,4 +1,4 @@
-/** Does a promise survive a loss? Only a bare majority goes on, without the leader. */
+/** Checks that promises survive the loss of a minority. Only a bare majority continues, without the leader. */
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import type { Audit } from "../../engine/trace/edit";
 import { auditGroup } from "../audit/of-a-group";
@@ -6,7 +6,7 @@ import { AuditStory } from "../audit/story";
 import { silence } from "./silence";
 import { DRAW_MAX, type Past, type Stage } from "./stage";
 
-/** Plays a loss whose majority is given, as the edits `a` and `i` do. */
+/** Plays a loss with a given majority, as for the token edits `a` and `i`. */
 export function playLoss(
   cluster: ClusterEngine,
   audit: Audit,
@@ -16,16 +16,16 @@ export function playLoss(
   return new AuditStory(cluster, audit, scenario.abilities, [...events]).tell();
 }
 
-/** Keeps the servers that have applied the least. */
+/** Plays a loss that keeps the servers that have applied the fewest entries. */
 export async function loss(stage: Stage): Promise<void> {
   const { cluster, dice } = stage;
   // The leader may be paused.
   const leaders = stage.servers.filter((id) => cluster.server(id).isLeader);
   const [leader] = leaders.sort((a, b) => cluster.server(b).term - cluster.server(a).term);
   const members = dice.shuffle(stage.majorityWith(stage.laggardsFirst(stage.servers), leader));
-  // The loss of a group leaves the links as they are.
+  // A group's audit doesn't restore the links by itself.
   if (cluster.groups !== undefined) cluster.heal();
   await playLoss(cluster, { kind: "isolation", n: dice.int(1, DRAW_MAX), members }, stage.past);
-  // The loss of a group demands nothing by itself.
+  // A group's audit doesn't require progress by itself.
   if (cluster.groups !== undefined) await silence(stage);
 }

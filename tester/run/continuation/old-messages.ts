@@ -1,16 +1,19 @@
-/** Does an old message do harm? Requests of long ago arrive again, after their receivers have moved on. */
+/** Checks that old messages are harmless. Old requests are delivered again after their receivers have moved on. */
 import { ROUND_TRIP_MS } from "../../engine/faults/walk-moves";
 import type { Message } from "../../engine/net/message";
 import type { NodeId } from "../../engine/trace/event";
 import type { Stage } from "./stage";
 
-/** At most so many requests arrive again. */
+/** The maximum number of requests to redeliver. */
 const REPEATED_MAX = 48;
 
-/** Requests are of one kind if so many of their first characters differ only in digits. */
+/** Two requests are of the same kind if their prefixes of this length differ only in digits. */
 const KIND_CHARS = 32;
 
-/** A bare majority commits something. Then the servers get each other's old requests, and the leader may not repair the harm. */
+/**
+ * Lets a bare majority commit, then redelivers the servers' old requests. The leader is usually paused so that it can't repair
+ * any damage.
+ */
 export async function oldMessages(stage: Stage): Promise<void> {
   const { cluster, dice, servers } = stage;
   await stage.endFaults();
@@ -26,7 +29,7 @@ export async function oldMessages(stage: Stage): Promise<void> {
   await repeat(stage, old);
 }
 
-/** One of the majority has just restarted or begun a campaign. It gets its old requests before it hears anything new. */
+/** Redelivers old requests to a server that has just restarted or started an election, before it receives anything new. */
 async function atAWeakMoment(stage: Stage, leader: NodeId, old: readonly Message[]): Promise<void> {
   const { cluster, dice, servers } = stage;
   const weak = dice.pick(cluster.healthy(servers) ?? servers);
@@ -49,7 +52,7 @@ async function atAWeakMoment(stage: Stage, leader: NodeId, old: readonly Message
   );
 }
 
-/** The servers get the clients' old requests. */
+/** Redelivers the clients' old requests to the leader. */
 export async function oldRequests(stage: Stage): Promise<void> {
   const { cluster, servers } = stage;
   const old = stage.past.requests().filter(({ from }) => from >= cluster.size);
@@ -61,7 +64,10 @@ export async function oldRequests(stage: Stage): Promise<void> {
   await cluster.sleep(10 * ROUND_TRIP_MS);
 }
 
-/** Takes the last request of each kind and a drawn one. Mostly the newest comes first, because it might undo an older one's harm. */
+/**
+ * Redelivers the last request of each kind, plus a random one. The newest usually goes first, or it might undo an older one's
+ * damage.
+ */
 async function repeat({ cluster, dice }: Stage, requests: readonly Message[]): Promise<void> {
   const kinds = new Map<string, Message[]>();
   for (const request of requests) {

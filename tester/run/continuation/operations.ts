@@ -1,4 +1,6 @@
-/** Follows the operations of all clients in a growing trace. The scenario's handles on its clerks stop when it is left. */
+/**
+ * Tracks all client operations in a growing trace. The scenario's own clerk handles stop working once a continuation takes over.
+ */
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 
 export class Operations {
@@ -9,13 +11,13 @@ export class Operations {
 
   constructor(private readonly events: readonly TraceEvent[]) {}
 
-  /** Returns the open operations of the service's clerks, or of its `otherClients`. A crash leaves an operation open. */
+  /** Returns the pending operations of the clerks or of the other clients. An operation stays pending after a crash. */
   open(of: "clerks" | "other clients"): EventOf<"invoke">[] {
     this.readOn();
     return [...this.byClient.values()].filter(({ server }) => this.otherClients.has(server) === (of !== "clerks"));
   }
 
-  /** Counts the different requests of the `otherClients`. A request that is only sent again is no step. */
+  /** Counts the distinct requests of the clients that aren't clerks. Retries don't count. */
   steps(): number {
     this.readOn();
     return this.requests.size;

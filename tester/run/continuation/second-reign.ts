@@ -1,4 +1,4 @@
-/** Is anything left of an earlier reign? A server leads or stands twice, with another's reign in between. */
+/** Checks for state left over from an earlier term. A server is leader or candidate twice, with another leader in between. */
 import type { Hold } from "../../engine/cluster/verbs";
 import { ROUND_TRIP_MS } from "../../engine/faults/walk-moves";
 import type { NodeId } from "../../engine/trace/event";
@@ -8,7 +8,7 @@ export async function secondReign(stage: Stage): Promise<void> {
   const { cluster, dice, servers, majority, workload } = stage;
   await stage.endFaults();
   const leader = await stage.leaderOf();
-  // A minority of one server has no voters, so small clusters mostly test a leader.
+  // A minority of one has no other voters, so small clusters mostly test the leader case.
   const onlyStands = dice.chance(servers.length > 3 && !cluster.hasService ? 550_000 : 200_000);
   const first = onlyStands ? dice.pick(stage.except(leader)) : leader;
   const minority = [first, ...dice.sample(stage.except(first, leader), servers.length - majority - 1)];
@@ -20,7 +20,7 @@ export async function secondReign(stage: Stage): Promise<void> {
   else await workload.offer(first, doomedCommands(stage));
   await cluster.sleep(2 * ROUND_TRIP_MS);
   late?.close();
-  // Nothing of the first time wears off while they stand still.
+  // Pause the minority, so that its state from the first term doesn't expire.
   for (const id of minority) cluster.pause(id);
   const next = await stage.elect(rest);
   const audience = await reign(stage, next, minority);
@@ -32,12 +32,14 @@ export async function secondReign(stage: Stage): Promise<void> {
   await stage.commit(last, dice.pick([0, 0, 1]));
 }
 
-/** Draws the number of commands that a leader gets while it is in a minority. */
+/** Picks the number of commands that a leader gets while it is in a minority. */
 function doomedCommands({ cluster, dice }: Stage): number {
   return dice.pick(cluster.hasService ? [0, 1, 2, 2] : [0, 2, 4, 4]);
 }
 
-/** The leader gets commands while it reaches one server too few. Only a follower of its first reign could seem to have them. */
+/**
+ * Gives the leader commands while it is one server short of a majority. Only stale state about an old follower could commit them.
+ */
 async function withoutItsMajority(
   stage: Stage,
   leader: NodeId,
@@ -54,7 +56,7 @@ async function withoutItsMajority(
   unheard.drop();
 }
 
-/** The leader in between reaches another majority than the one that elected it. Returns that majority. */
+/** Connects the intermediate leader to a different majority than the one that elected it. Returns that majority. */
 async function reign(stage: Stage, leader: NodeId, [first, ...followers]: readonly NodeId[]): Promise<NodeId[]> {
   const { cluster, dice } = stage;
   const audience = stage.majorityWith([leader, ...followers], first);

@@ -1,11 +1,11 @@
-/** Does it finish without being pushed? The faults end, and no new command or request follows. */
+/** Checks that pending work finishes by itself. The faults end, and no new command or request follows. */
 import { BACKUP_PER_ENTRY_MS } from "../../engine/cluster/bounds";
 import type { NodeId } from "../../engine/trace/event";
 import { UNAPPLIED_MAX } from "../audit/story";
 import type { Stage } from "./stage";
 import { demandsOn, owing } from "./workload";
 
-/** A server that comes back may depose the leader. The demand begins anew with each of so many leaders. */
+/** A returning server may depose the leader. The deadline restarts for each new leader, up to this many. */
 const LEADERS_MAX = 3;
 
 export async function silence(stage: Stage): Promise<void> {
@@ -16,8 +16,8 @@ export async function silence(stage: Stage): Promise<void> {
 }
 
 /**
- * Demands that every server applies what the leader has applied. A new leader may not know what is committed until it gets a
- * command (Raft §5.4.2), so nothing beyond that is demanded.
+ * Requires every server to apply what the leader has applied. A new leader may not know what is committed until it gets a command
+ * (Raft §5.4.2), so nothing more is required.
  */
 export async function demandCatchingUp(stage: Stage): Promise<void> {
   const { cluster, servers } = stage;
@@ -29,18 +29,18 @@ export async function demandCatchingUp(stage: Stage): Promise<void> {
     if (id === undefined) return;
     const leader = cluster.server(id);
     const { term } = leader;
-    // A leader that has only read a snapshot need not count it as committed.
+    // A leader that has only loaded a snapshot isn't required to treat it as committed.
     const index = leader.applied > leader.restored ? leader.applied : 0;
     const isDeposed = (): boolean => !leader.isLeader || leader.term !== term || cluster.claimant(members) !== id;
     const isOver = (): boolean => isDeposed() || members.every((member) => mayHave(stage, member, index));
-    // The usual limit counts the commands that the tester has started, and a service starts its own.
+    // Allow extra time: the usual deadline counts only the tester's commands, and a service starts its own.
     if (cluster.hasService) await cluster.waitUpTo((index + UNAPPLIED_MAX) * BACKUP_PER_ENTRY_MS, isOver);
     await demands.applied(index, isOver);
     if (!isDeposed()) return;
   }
 }
 
-/** The tester can't read a service's own snapshot, which may cover the index. */
+/** Whether a server may have reached the index. The tester can't read a service's snapshot, so any snapshot counts. */
 function mayHave({ cluster }: Stage, id: NodeId, index: number): boolean {
   const { applied, disk } = cluster.server(id);
   return applied >= index || !cluster.remembers(id) || (cluster.hasService && disk.snapshot !== undefined);

@@ -1,10 +1,10 @@
-/** Can the layer above be slow? The service at one server falls behind, and its calls into the replica come late. */
+/** Checks that a slow service is harmless. The service on one server falls behind, and its calls into the replica arrive late. */
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from "../../engine/faults/walk-moves";
 import type { NodeId } from "../../engine/trace/event";
 import { stretch } from "./caught-up";
 import type { Stage } from "./stage";
 
-/** A replica with threads may hold its lock meanwhile, and a wait of 2 s would count as a deadlock. A pause may add 500 ms. */
+/** The service's delay. A threaded replica may hold its lock meanwhile, and 2 s counts as a deadlock. A pause can add 500 ms. */
 const SLOW_MS = 1_400;
 
 export async function slowService(stage: Stage): Promise<void> {
@@ -16,7 +16,7 @@ export async function slowService(stage: Stage): Promise<void> {
   const { applied } = server;
   const endMs = cluster.nowMs + SLOW_MS;
   cluster.slowDown(slow, SLOW_MS);
-  // The service stops at this entry, and further ones may queue up behind it.
+  // The service blocks on this entry, and later ones may queue up behind it.
   await stage.commit(leader, 1);
   await cluster.waitUpTo(2 * HEARTBEAT_MS, () => server.applied > applied);
   for (let batches = dice.pick([0, 0, 1, 3]); batches > 0; batches--) await stage.commit(leader, dice.int(1, 2));
@@ -30,7 +30,7 @@ export async function slowService(stage: Stage): Promise<void> {
   if (dice.chance(500_000)) await stage.elect(stage.majorityWith([slow], leader));
 }
 
-/** The others go on without the slow server. If they take snapshots, it gets one of theirs when it is back. */
+/** Lets the others continue without the slow server. If they take snapshots, it receives one when it reconnects. */
 async function overtake(stage: Stage, slow: NodeId, leader: NodeId): Promise<void> {
   const rest = stage.except(slow);
   stage.split(rest);
@@ -41,10 +41,10 @@ async function overtake(stage: Stage, slow: NodeId, leader: NodeId): Promise<voi
   await stage.wakeBy(slow, next);
 }
 
-/** A new term begins. The slow server loses its office, or may win it. */
+/** Starts a new term. The slow server steps down if it was leader, and otherwise may be elected. */
 async function changeLeader(stage: Stage, slow: NodeId, leader: NodeId): Promise<void> {
   const next = await stage.elect(stage.majorityWith(slow === leader ? [] : [slow], leader));
-  // A leader's service may lack writes that another server has answered.
+  // The new leader's service may lack writes that another server has acknowledged.
   await stage.workload.readAt(next);
   await stage.commit(next, stage.dice.int(1, 2));
 }

@@ -1,4 +1,4 @@
-/** What a continuation works with: one set of replicas, and the steps that several continuations take. */
+/** The context of a continuation: one set of replicas, and the steps that several continuations share. */
 import type { Scenario } from "../../course/scenario";
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "../../engine/faults/walk-moves";
@@ -8,19 +8,19 @@ import type { Stream } from "../../engine/sim/random";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { workloadOf, type Workload } from "./workload";
 
-/** The run that is continued. */
+/** The run being continued. */
 export interface Past {
   scenario: Scenario;
-  /** Its trace, which goes on growing. */
+  /** The run's trace, which keeps growing. */
   events: readonly TraceEvent[];
   /** Returns every request that has been sent to a server. */
   requests: () => readonly Message[];
 }
 
-/** Draws that stand in a token or begin a story go from 1 to this. */
+/** The upper bound for the random numbers in tokens and audit seeds. They start at 1. */
 export const DRAW_MAX = 999;
 
-/** A step waits this long for an election. A step that misses its point fails nobody. */
+/** How long a step waits for an election. If there is none, the run doesn't fail. */
 const ELECTED_WITHIN_MS = 3 * ELECTION_MS;
 
 export class Stage {
@@ -39,7 +39,7 @@ export class Stage {
     this.workload = workloadOf(cluster, servers, past);
   }
 
-  /** A program that saves nothing yet keeps the points of the tests that crash nobody. */
+  /** Crashes are allowed only if the scenario had one, so that a program without persistence still passes the other tests. */
   get mayCrash(): boolean {
     return this.past.events.some(({ kind }) => kind === "crash");
   }
@@ -48,24 +48,27 @@ export class Stage {
     return this.servers.filter((id) => !servers.includes(id));
   }
 
-  /** Returns a bare majority. It has the `wanted` servers in their order, and the `unwanted` one only if it must. */
+  /** Returns a bare majority that starts with the `wanted` servers in order, and includes `unwanted` only if necessary. */
   majorityWith(wanted: readonly NodeId[], unwanted?: NodeId): NodeId[] {
     const all = new Set([...wanted, ...this.dice.shuffle(this.servers)]);
     return [...all].sort((a, b) => Number(a === unwanted) - Number(b === unwanted)).slice(0, this.majority);
   }
 
-  /** Returns these servers in a drawn order, but those that have applied the least come first. */
+  /** Sorts servers by applied index, lowest first. Ties are in random order. */
   laggardsFirst(servers: readonly NodeId[]): NodeId[] {
     return this.dice.shuffle(servers).sort((a, b) => this.cluster.server(a).applied - this.cluster.server(b).applied);
   }
 
-  /** Lets the members of each side reach each other, and leaves every other server alone. */
+  /** Partitions the network into these sides, and isolates every other server. */
   split(...sides: readonly (readonly NodeId[])[]): void {
     this.cluster.heal();
     this.cluster.partition(...sides, ...this.except(...sides.flat()).map((id) => [id]));
   }
 
-  /** Opens all links, and wakes and restarts all servers of the run. One without a replica need not have saved anything, and stays down. */
+  /**
+   * Restores all links, and resumes or restarts all servers. An unreplicated server stays down, since it isn't required to save
+   * anything.
+   */
   async endFaults(): Promise<void> {
     const { cluster } = this;
     cluster.heal();
@@ -75,7 +78,7 @@ export class Stage {
     if (down.length > 0) await cluster.restart(...down);
   }
 
-  /** Waits until one of these servers leads the latest of their terms. Returns it, or any of them if none does. */
+  /** Waits until one of these servers leads their latest term, and returns it. Falls back to any of them on timeout. */
   async leaderOf(members: readonly NodeId[] = this.servers): Promise<NodeId> {
     const { cluster } = this;
     const isCurrent = (id: NodeId | undefined): boolean =>
@@ -86,14 +89,14 @@ export class Stage {
     return cluster.claimant(members) ?? members[0];
   }
 
-  /** Lets only these servers reach each other, and gives the first one the first try. Returns their leader. */
+  /** Connects only these servers, lets the first one start an election, and returns their leader. */
   async elect(members: readonly NodeId[]): Promise<NodeId> {
     this.split(members);
     await this.stand(members);
     return this.leaderOf(members);
   }
 
-  /** Like {@link elect}, but the first server gets further tries: its log may be behind, or the leaders may take turns. */
+  /** Like {@link elect}, but retries until the first server wins. Its log may be behind, or leadership may rotate. */
   async electFirst(members: readonly NodeId[]): Promise<NodeId> {
     const [wanted] = members;
     let leader = await this.elect(members);
@@ -104,12 +107,12 @@ export class Stage {
     return leader;
   }
 
-  /** Waits until the first of these servers asks for votes. The others stand still meanwhile. */
+  /** Pauses the other servers until the first one requests votes. */
   stand([candidate, ...voters]: readonly NodeId[]): Promise<void> {
     return campaign(this.cluster, candidate, voters);
   }
 
-  /** Waits for a leader's next message to a server. A paused server resumes then, and gets it before its timers fire. */
+  /** Waits for a leader's next message to a server, then resumes the server. The message arrives before its timers fire. */
   async wakeBy(id: NodeId, leader: NodeId): Promise<void> {
     const { cluster } = this;
     const sent = cluster.capture({ from: leader, to: id });
@@ -119,7 +122,7 @@ export class Stage {
     cluster.resume(id);
   }
 
-  /** Lets only this server hear a leader, and only for a moment. The leader may not hear it. */
+  /** Briefly connects a leader to only this server. The server's replies may be lost. */
   async hear(id: NodeId, leader: NodeId): Promise<void> {
     const { cluster, dice } = this;
     this.split([id, leader]);
@@ -128,7 +131,7 @@ export class Stage {
     await cluster.sleep(dice.pick([1, ROUND_TRIP_MS, 3 * ROUND_TRIP_MS]));
   }
 
-  /** Gives a leader so many commands, and some time to commit them. */
+  /** Gives a leader `count` commands, and some time to commit them. */
   async commit(leader: NodeId, count: number): Promise<void> {
     if (count === 0) return;
     const server = this.cluster.server(leader);

@@ -1,4 +1,7 @@
-/** How a continuation gives the servers work, and demands that it gets done: by commands, or by the clerks of a service. */
+/**
+ * Gives the servers work during a continuation, and checks that it completes. The work is commands, or a service's clerk
+ * operations.
+ */
 import type { Json } from "../../api";
 import type { Scenario } from "../../course/scenario";
 import type { Walk } from "../../course/service";
@@ -17,33 +20,33 @@ import { UNAPPLIED_MAX } from "../audit/story";
 import { Operations } from "./operations";
 
 export interface Workload {
-  /** Brings so many commands to this server, and demands nothing. Returns false if the lab part has no commands. */
+  /** Sends `count` commands to this server, without requiring a result. Returns false if the lab part has no commands. */
   offer(server: NodeId, count: number): Promise<boolean>;
-  /** Lets this leader commit so many commands, or fewer if `isEnough` holds before. It demands nothing. */
+  /** Lets this leader commit up to `count` commands, stopping early if `isEnough` returns true. No result is required. */
   fill(leader: NodeId, count: number, isEnough: () => boolean): Promise<void>;
-  /** Lets a clerk read what was written last, while the service's other clients wait. It demands nothing. */
+  /** Lets a clerk read the most recently written keys while the service's other clients wait. No result is required. */
   lookAround(): Promise<void>;
-  /** Brings a clerk's read to this server, and demands nothing. */
+  /** Sends a clerk's read to this server, without requiring a result. */
   readAt(server: NodeId): Promise<void>;
-  /** Demands an answer to every operation that waits. */
+  /** Requires a reply to every pending operation. */
   demandAnswers(): Promise<void>;
-  /** Demands that a new command or operation succeeds. */
+  /** Requires a new command or operation to succeed. */
   demandProgress(): Promise<void>;
 }
 
-/** The commands of a continuation begin with this word. */
+/** The prefix of a continuation's commands. */
 export const COMMAND_LABEL = "audit";
 
-/** A clerk reads what so many of the last writes were about. */
+/** The number of most recently written keys that a clerk reads. */
 const KEYS_READ = 4;
 
-/** A continuation starts at most so many clerks, because each boot is dear. */
+/** The maximum number of clerks that a continuation starts, since booting one is slow. */
 const CLERKS_MAX = 3;
 
-/** An operation that nobody demands gets this long. */
+/** How long to wait for an operation that isn't required to finish. */
 const OPERATION_MS = 1_500;
 
-/** The time of another client begins anew at most so often, because it may number its attempts. */
+/** The maximum number of deadline resets for a non-clerk client. If it numbers its retries, each one looks like progress. */
 const STEPS_MAX = 100;
 
 export function workloadOf(
@@ -55,14 +58,14 @@ export function workloadOf(
   return new CommandWorkload(cluster, scenario.abilities?.mayStart === true);
 }
 
-/** Returns the servers that owe progress now, or undefined if too few are healthy and remember the log. */
+/** Returns the servers that must make progress now, or undefined if too few are healthy and still have their log. */
 export function owing(cluster: ClusterEngine, servers: readonly NodeId[]): NodeId[] | undefined {
   const members = cluster.healthy(servers);
   const able = members?.filter((id) => cluster.remembers(id)) ?? [];
   return able.length >= cluster.majorityOf(servers).size ? members : undefined;
 }
 
-/** Returns the demands on these servers, which are the whole cluster or one group. */
+/** Returns the progress checks for these servers, which are the whole cluster or one group. */
 export function demandsOn(cluster: ClusterEngine, servers: readonly NodeId[]): GroupDemands {
   const group = cluster.groups?.find((each) => each.servers.includes(servers[0]));
   return group === undefined ? new Demands(cluster) : new Groups(cluster).demands(group.name);
@@ -101,7 +104,7 @@ class CommandWorkload implements Workload {
   }
 }
 
-/** A service without a `walk` names no write that is always allowed, so its clerks only read. */
+/** The workload of a service. Without a `walk`, no write is known to be always valid, so the clerks only read. */
 class ClerkWorkload implements Workload {
   private readonly clerks: Clerk[] = [];
   private readonly operations: Operations;
@@ -168,11 +171,11 @@ class ClerkWorkload implements Workload {
     const lastStep = this.operations.steps() + STEPS_MAX;
     const steps = (): number => Math.min(this.operations.steps(), lastStep);
     await this.demandEnd(() => this.others().filter(({ server }) => cluster.isUp(server)), limitMs, steps);
-    // A controller that has crashed may have left a key in the middle of its move.
+    // A crashed controller may have left a key half moved, in which case clerks can't finish.
     if (this.others().length === 0) await this.demandEnd(() => this.waiting(), this.owedWithinMs() ?? limitMs);
   }
 
-  /** Demands that these operations end. The time begins anew when one does, and after each of their `steps`. */
+  /** Requires these operations to finish. The deadline resets whenever one finishes or `steps` increases. */
   private async demandEnd(open: () => EventOf<"invoke">[], limitMs: number, steps = (): number => 0): Promise<void> {
     const { cluster } = this;
     for (let count; (count = open().length) > 0;) {
@@ -195,25 +198,25 @@ class ClerkWorkload implements Workload {
     }
   }
 
-  /** The service's other operations may wait for good reasons, as a lock does. */
+  /** Returns the clerks' pending plain reads and writes. Other operations, such as taking a lock, may block legitimately. */
   private waiting(): EventOf<"invoke">[] {
     const plain = [this.read, this.walk?.read[0], this.walk?.write("")[0]];
     return this.operations.open("clerks").filter(({ op, server }) => plain.includes(op) && this.cluster.isUp(server));
   }
 
-  /** With groups, a clerk may have to wait for another client, such as a controller that moves its key. */
+  /** Returns the pending operations that a clerk may have to wait for, such as a controller's moving its key between groups. */
   private others(): EventOf<"invoke">[] {
     return this.cluster.groups === undefined ? [] : this.operations.open("other clients");
   }
 
-  /** Returns the time for an answer, or undefined if none is owed. An operation may need any group. */
+  /** Returns the deadline for a reply, or undefined if none is required. An operation may need any group. */
   private owedWithinMs(): number | undefined {
     const { cluster } = this;
     if (!this.owesAnswers) return undefined;
     const groups = cluster.groups?.map(({ servers }) => servers) ?? [cluster.servers];
     if (groups.some((servers) => owing(cluster, servers) === undefined)) return undefined;
     const eachMs = groups.map((servers) => operationWithinMs(cluster, servers, owing(cluster, servers)!));
-    // After a restart, the servers haven't applied the entries over which a leader may have to back up.
+    // Use `appliedBefore`, since a leader may have to back up over entries that restarted servers haven't reapplied.
     const applied = Math.max(...cluster.servers.map((id) => cluster.server(id).appliedBefore));
     const entries = applied + UNAPPLIED_MAX + this.requestsDelivered();
     return Math.min(2, groups.length) * Math.max(...eachMs) + entries * BACKUP_PER_ENTRY_MS;
@@ -225,16 +228,16 @@ class ClerkWorkload implements Workload {
     return this.events.slice(this.begunAt).filter(isOfClerk).length;
   }
 
-  /** Returns an operation that likely goes through a log. Different varieties may go to different groups. */
+  /** Returns an operation that probably goes through a log. Different `variety` values may reach different groups. */
   private work(variety: number): Walk["read"] | undefined {
     if (this.walk !== undefined) return this.walk.write(this.cluster.command(COMMAND_LABEL));
     const { keys } = this;
     if (keys.length === 0) return undefined;
-    // A service that promises nothing may know only the keys that its tests use.
+    // A service without a progress guarantee may support only the keys that its tests use.
     return [this.read!, this.owesAnswers ? (keys[variety] ?? `audit ${variety}`) : keys[variety % keys.length]];
   }
 
-  /** Returns the clerk that has begun the operation, or undefined if all of them wait. */
+  /** Starts the operation on an idle clerk and returns that clerk, or undefined if all are busy. */
   private async begin(call: Walk["read"] | undefined): Promise<Clerk | undefined> {
     if (call === undefined) return undefined;
     const idle = (): Clerk | undefined => this.clerks.find(({ open }) => open === undefined);
@@ -244,7 +247,7 @@ class ClerkWorkload implements Workload {
     return clerk;
   }
 
-  /** Returns whether the operation has ended soon. */
+  /** Starts an operation, and returns whether it finishes within `OPERATION_MS`. */
   private async attempt(call: Walk["read"] | undefined): Promise<boolean> {
     const clerk = await this.begin(call);
     return clerk !== undefined && this.cluster.until(() => clerk.open === undefined, OPERATION_MS);

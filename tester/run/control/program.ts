@@ -1,6 +1,6 @@
 /**
- * The control program: servers that count each other's calls. It is no Raft. It uses what every submission uses: two files,
- * timers, promises, random numbers, calls, the disk and the console.
+ * The control program, in which servers count each other's calls. It isn't Raft, but it uses the same features as a submission:
+ * multiple files, timers, promises, random numbers, RPCs, the disk and the console.
  */
 
 const COUNTER = `import type { Persister } from "raftlab";
@@ -50,11 +50,11 @@ export class Raft {
 }
 `;
 
-/** Its files, by name. */
+/** The control program's files, by name. */
 export const CONTROL_FILES: Readonly<Record<string, string>> = { "raft.ts": SERVER, "counter.ts": COUNTER };
 
-/** The protocol that it is compiled for, whatever dialect a course has. */
+/** The protocol that the control program is compiled for, regardless of the course's dialect. */
 export const CONTROL_PROTOCOL = "raft";
 
-/** The hash of its run's trace, on every machine. It changes only with the program, the scenario or the simulator. */
+/** The hash of the control run's trace on every machine. It changes only with the program, the scenario or the simulator. */
 export const CONTROL_TRACE_HASH = "b33fd405a94800ac0b78fb0d9d32653623d0af48d3075d7d21963abc5058a538";

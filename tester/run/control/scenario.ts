@@ -1,4 +1,4 @@
-/** The run with which the kit tests the machine. It belongs to no lab part and demands nothing, so no setting changes it. */
+/** The scenario that the kit uses to test the machine. It belongs to no lab part and has no checks, so no setting affects it. */
 import { reliable } from "../../engine/net/profile";
 import type { Scenario } from "../../course/scenario";
 import type { RunRequest } from "../child/child-messages";
@@ -23,7 +23,7 @@ export const CONTROL: Scenario = {
   },
 };
 
-/** With its trace, so that a long answer crosses the pipe and is checked. */
+/** The control run's request. It includes the trace, so that a long reply crosses the pipe and is validated. */
 export const CONTROL_REQUEST: RunRequest = {
   lab: CONTROL.lab,
   scenario: CONTROL.name,

@@ -4,7 +4,7 @@ import type { Program } from "../../engine/realm/program";
 import { OWN_SOURCE } from "../../engine/realm/entries";
 import { SUBMISSION_NAME } from "../../engine/realm/entries";
 
-/** Where editors and browsers look for a program to debug. */
+/** The default port where editors and browsers look for a debug target. */
 const PORT = 9229;
 
 function say(text: string): void {
@@ -16,14 +16,14 @@ function awaitDebugger(): void {
   if (url() !== undefined) return;
   open(PORT);
   if (url() === undefined) open(0);
-  say("the run waits for a debugger: attach one to the address above, by chrome://inspect or from an editor");
+  say("waiting for a debugger: attach one to the address above from chrome://inspect or your editor");
   waitForDebugger();
 }
 
 /**
- * Stops whatever debugger is attached in the submission's next line, whichever that is: a handler's first, or the one
- * after an `await`. For that a session of this process's own sets a breakpoint on each line of the submission, and takes
- * all away when the first is hit: so the debugger steps on as ever, and the run doesn't notice.
+ * Pauses the attached debugger at the next line that the submission executes: a handler's first line, or the one after an
+ * `await`. An in-process inspector session sets a breakpoint on every line, and removes them all at the first hit. Stepping then
+ * works normally, and the run is unaffected.
  */
 export class Stop {
   private readonly session = new Session();
@@ -34,7 +34,7 @@ export class Stop {
     awaitDebugger();
   }
 
-  /** The submission's next line stops. */
+  /** Makes the debugger pause at the submission's next line. */
   arm(): void {
     const scripts = new Set<string>();
     this.session.connect();
@@ -49,7 +49,7 @@ export class Stop {
     for (const scriptId of scripts) this.setAll(scriptId);
   }
 
-  /** The turn is over. */
+  /** Removes the breakpoints at the end of the event. */
   disarm(): void {
     this.clear();
     this.session.disconnect();
@@ -63,7 +63,7 @@ export class Stop {
       return "originalSource" in entry && entry.originalSource.startsWith(OWN_SOURCE);
     };
     this.session.post("Debugger.getPossibleBreakpoints", { start: { scriptId, lineNumber: 0 } }, (error, found) => {
-      if (error !== null) throw new Error(`no place to stop at: ${error.message}`);
+      if (error !== null) throw new Error(`can't set a breakpoint: ${error.message}`);
       for (const location of found.locations.filter(isOwn)) this.set(location);
     });
   }

@@ -5,21 +5,21 @@ import type { Trace } from "../../engine/trace/trace";
 import { isTrigger, type Trigger } from "../../engine/trace/turns";
 import type { MailboxWrapper } from "../playthrough";
 
-/** One event of one node's: its code is handed a text, runs, and what it does is recorded. */
+/** An event as delivered to a node: its code receives an input and runs, and its actions are recorded. */
 export interface HandedEvent {
-  /** From 1, in the run. */
+  /** The position among the run's deliveries, starting at 1. */
   number: number;
   node: NodeId;
   atUs: number;
-  /** The trace's event that tells of what was handed in, as far as one does. */
+  /** The number of the trace event that records the input, if there is one. */
   cause: number | undefined;
-  /** The trace's events from this number on, up to the next one's, tell of what it did. */
+  /** The first trace event that records the node's actions. They extend to the next delivery's `from`. */
   from: number;
 }
 
-/** The mailbox's word for what is handed in, by the kind of the trace's event that tells of it. */
+/** Maps the kind of a trace event to the name of the mailbox input that it records. */
 const WORDS: Readonly<Record<Trigger["kind"], EventIn[0] | undefined>> = {
-  // What has waited is handed in by its own word.
+  // Inputs that were queued during a pause are delivered under their own names.
   resume: undefined,
   boot: "boot",
   deliver: "request",
@@ -34,14 +34,14 @@ function wordOf(event: TraceEvent): EventIn[0] | undefined {
   return isTrigger(event) ? WORDS[event.kind] : undefined;
 }
 
-/** What a trace tells of, and nobody has been handed yet. A paused node gets its messages later. */
+/** An input that the trace records but that hasn't been delivered yet. A paused node gets its messages later. */
 interface Waiting {
   n: number;
   node: NodeId;
   word: EventIn[0];
 }
 
-/** Watches a realm's mailbox. */
+/** Wraps a realm's mailbox, with callbacks before and after each event. */
 class Watched implements Mailbox {
   private node: NodeId | undefined;
 
@@ -64,18 +64,18 @@ class Watched implements Mailbox {
   }
 }
 
-/** A realm's first event is its boot, which has just been recorded. */
+/** Returns the node that has just booted. A realm's first event is its boot, which is the last event in the trace. */
 function bootedLast({ events }: Trace): NodeId {
   const last = events.at(-1);
   if (last?.kind !== "boot") throw new Error("a realm's first event isn't its boot");
   return last.server;
 }
 
-/** All that the nodes of a run are handed, noted as it comes. */
+/** Records every event that is delivered to the nodes of a run. */
 export class HandedEvents {
   readonly all: HandedEvent[] = [];
   private readonly waiting: Waiting[] = [];
-  /** Events of the trace looked at so far. */
+  /** The number of trace events read so far. */
   private seen = 0;
 
   readonly around: MailboxWrapper = (realm, trace) =>
@@ -103,8 +103,8 @@ export class HandedEvents {
 }
 
 /**
- * What a node was handed when the trace's event `n` came to be. For what no node did, the next one; for a demand that
- * wasn't met, and at the end, the last one before.
+ * Returns the delivery that produced trace event `n`. If no node produced it, returns the next delivery. For an unmet demand or
+ * at the end of the run, returns the previous one.
  */
 export function handedEventOf(n: number, events: readonly TraceEvent[], handed: readonly HandedEvent[]): HandedEvent {
   const event = events[n];
@@ -118,13 +118,13 @@ function isDoneIn(event: TraceEvent, handed: HandedEvent | undefined): boolean {
   return wordOf(event) === undefined && "server" in event && event.server === handed?.node;
 }
 
-/** Told when a node begins to handle an event, and when it ends. */
+/** Callbacks for when a node starts and finishes handling an event. */
 export interface Stopping {
   arm(): void;
   disarm(): void;
 }
 
-/** Arms `stop` for the event of that number. */
+/** Arms `stop` for the delivery with this number. */
 export function stopIn(number: number, stop: Stopping): MailboxWrapper {
   let begun = 0;
   return (realm, trace) =>

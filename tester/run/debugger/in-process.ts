@@ -17,7 +17,7 @@ import type { Planned } from "../suite";
 import type { ScenarioResult, SuiteResult } from "../result";
 import { HandedEvents, stopIn, type HandedEvent } from "./handed-events";
 
-/** The script with its map in it, and the map with the files' own places: what a debugger needs to find the source. */
+/** Returns the program with an inline source map that points to the real files, so that a debugger can find the sources. */
 export function debuggable(program: Program, impl: string): Program {
   const map = JSON.parse(program.map) as { sources: string[] };
   const sources = map.sources.map((source) =>
@@ -28,14 +28,14 @@ export function debuggable(program: Program, impl: string): Program {
   return { ...program, script: `${program.script}\n//# sourceMappingURL=${url}` };
 }
 
-/** Chooses where a debugger shall stop, once the run is known. */
+/** Chooses where the debugger should pause, given the finished run. */
 export type ChooseHandedEvent = (outcome: RunOutcome, trace: Trace, handed: readonly HandedEvent[]) => HandedEvent;
 
 /**
- * One run in this very process: no child, no watchdog, so that a debugger's breakpoints hit and time may pass.
+ * Executes one run in this process without a watchdog, so that breakpoints work and pauses don't time out.
  *
- * The trace is the same as in a child. The type check is left out. With `choose` it is run twice, and the second time it
- * stops in the submission's first line of the turn that was chosen.
+ * The trace is the same as in a child process. The type check is skipped. With `choose`, the run executes twice, and the second
+ * time it pauses at the submission's first line for the chosen event.
  */
 export async function runInProcess(
   impl: string,
@@ -72,7 +72,7 @@ export async function runInProcess(
   return { ...suite, submissionHash: compiled.program.hash, scenarios: [result], wallMs };
 }
 
-/** Runs once to see what its nodes are handed, under a name that no breakpoint of an editor's belongs to. */
+/** Does a first run to record the deliveries. That script has no source map, so the editor's breakpoints don't apply. */
 async function stopAt(
   choose: ChooseHandedEvent,
   program: Program,

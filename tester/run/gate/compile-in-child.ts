@@ -13,13 +13,13 @@ import { roleInterface } from "../../course/roles";
 import type { RoleInterface } from "../../engine/realm/entries";
 import { GateWorkshop } from "./workshop";
 
-/** esbuild gives up its whole process over code that is nested too deeply. */
+/** Matches the crash of esbuild's process on code that is nested too deeply. */
 const OVERFLOWN = /stack overflow|stack exceeds|service (was stopped|is no longer running)/i;
 
 /**
- * Compiles the submission in `dir`: in this process where it is one's own, else in one that can be ended, as a few lines
- * of text can keep a compiler busy for minutes.
- * @throws KitFault when the compilation itself goes wrong
+ * Compiles the submission in `dir`. Without a sandbox, this happens in the current process. Otherwise it uses a killable child,
+ * since a few lines can keep a compiler busy for minutes.
+ * @throws KitFault if the compiler itself fails
  */
 export async function compileIn(
   sandbox: Sandbox,
@@ -39,7 +39,7 @@ export async function compileIn(
   return compiledOf(await new GateStep<Compiled>("The compilation", commandFor, word, sandbox, options).said);
 }
 
-/** Returns undefined for a submission in TypeScript. */
+/** Builds a submission in another language. Returns undefined for TypeScript. */
 export async function buildInOtherLanguage(
   sandbox: Sandbox,
   dir: string,
@@ -59,5 +59,5 @@ function compiledOf(said: StepResult<Compiled>): Compiled {
 
 function breakdownOf(how: string): string {
   if (OVERFLOWN.test(how)) return NESTED_TOO_DEEPLY;
-  return "The compiler itself breaks down over this code.";
+  return "The compiler crashed on this code.";
 }

@@ -1,4 +1,4 @@
-/** Compiles a submission for a protocol that is given by its name. */
+/** Compiles a submission for a named protocol. */
 import { compile as compileFor, type Compiled, type Origin, type Role } from "../../submission/compiler/compile";
 import type { ProtocolInterface } from "../../engine/realm/entries";
 import { protocolOf } from "../../protocols/protocols";
@@ -7,13 +7,13 @@ import { roleInterface } from "../../course/roles";
 
 export { HUNT_FILE } from "../../engine/realm/entries";
 
-/** What a protocol demands of a submission, as data that goes to another process. */
+/** Returns a protocol's required interface, as plain data that can be sent to another process. */
 export function interfaceOf(protocol = defaultProtocol()): ProtocolInterface {
   const { name, replica } = protocolOf(protocol);
   return { name, replica };
 }
 
-/** As submission/compiler/compile.ts does it. */
+/** Calls submission/compiler/compile.ts with the interfaces of the named role and protocol. */
 export function compile(origin: Origin, role: Role, protocol?: string, isDebugged = false): Promise<Compiled> {
   return compileFor(origin, roleInterface(role), interfaceOf(protocol), isDebugged);
 }

@@ -1,11 +1,11 @@
-/** Tells programs apart by what they do, where `Program.hash` tells their sources apart. */
+/** Identifies a program by its compiled code, whereas `Program.hash` identifies its sources. */
 import { sha256 } from "../../base/platform/sha256";
 import type { Program } from "../../engine/realm/program";
 import { languageOf } from "../../submission/languages";
 
 /**
- * SHA-256 of all that a run gets of a program, hex. Programs with the same hash have the same verdicts. Only the places in their
- * sources may differ. If a script holds its own line numbers, a line that moves changes the hash.
+ * Returns the hex SHA-256 of everything in a program that affects a run. Programs with equal hashes get equal verdicts, though
+ * source positions may differ. If a script embeds its own line numbers, moving a line changes the hash.
  */
 export function compiledHash(program: Program): string {
   const { role, protocol, replica, service, isHunt, script } = program;

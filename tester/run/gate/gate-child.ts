@@ -9,25 +9,25 @@ import { ProcessGroup } from "../sandbox/process-group";
 import type { Sandbox } from "../sandbox/sandbox";
 import { Standstill, STOOD_STILL } from "../sandbox/standstill";
 
-/** CPU time for the type check or the compilation of one submission: some twenty times what they need. */
+/** The CPU limit for type-checking or compiling one submission, about twenty times the usual need. */
 export const GATE_CPU_LIMIT_MS = 20_000;
-/** Of what it prints. A compiled submission has some 100,000. */
+/** The limit on the process's output. A compiled submission is about 100 kB. */
 const PRINTED_MAX_BYTES = 64 * 1_048_576;
 const ERRORS_MAX = 16_384;
 
-/** How it ended: with what it printed, too much of something, badly, or by somebody else's hand. */
+/** How the process ended: it printed a result, exceeded a limit, was stopped, crashed, or was killed from outside. */
 export type Ended =
   | { kind: "printed"; text: string }
   | { kind: "cpu" | "memory" | "output" | "stopped" }
   | { kind: "died" | "killed"; how: string };
 
-/** Why we end it. */
+/** A reason for us to kill the process. */
 type Reason = "cpu" | "memory" | "output" | "stopped" | "still";
 
-/** Repetitions, one at a time: what was slow among others may be quick alone. */
+/** Retries run one at a time, since a step that was slow under load may be fast alone. */
 const alone = pLimit(1);
 
-/** One program that reads student text, in a process that can be ended. */
+/** One execution of a tool that reads student code, in a killable process. */
 export class Attempt {
   private readonly group: ProcessGroup;
   private readonly timer: NodeJS.Timeout;
@@ -35,9 +35,9 @@ export class Attempt {
   private bytes = 0;
   private readonly meter = new Meter();
   private readonly standstill = new Standstill();
-  /** Why we have ended it. */
+  /** The reason why we killed the process, if we did. */
   verdict: Reason | undefined;
-  /** The end of its error output. */
+  /** The tail of the process's standard error. */
   errors = "";
   cpuMs = 0;
   readonly ended: Promise<ProcessEnd>;
@@ -84,7 +84,7 @@ export class Attempt {
   }
 }
 
-/** Reads the end of a program of the kit's own. */
+/** Waits for one of the kit's own tools to exit, and classifies the result. */
 async function endOf(attempt: Attempt): Promise<Ended> {
   const end = await attempt.ended;
   const [{ verdict, errors }, text] = [attempt, attempt.printed()];
@@ -92,12 +92,12 @@ async function endOf(attempt: Attempt): Promise<Ended> {
   if (verdict !== undefined) return { kind: verdict };
   if (end.code === 0 && text !== "") return { kind: "printed", text };
   if (/out of memory|heap limit/i.test(errors)) return { kind: "memory" };
-  // A program of ours that ends well has printed something. This one may be just being replaced, by a build.
+  // Our tools always print something on success. Empty output can mean that a build is replacing the tool right now.
   const how = errors.trim() || (end.code === 0 ? "it printed nothing" : endInWords(end));
   return { kind: isFromOutside(end) ? "killed" : "died", how };
 }
 
-/** The command, done in a process of its own; what took too much, or ended badly, is done once more, alone. */
+/** Runs a command in a separate process. If it exceeds a limit or crashes, it is retried once, alone. */
 export class GateChild {
   private attempt: Attempt | undefined;
   private isStopped = false;
@@ -111,7 +111,7 @@ export class GateChild {
     this.ended = this.run(command, sandbox);
   }
 
-  /** Ends it; its answer is no longer wanted. */
+  /** Kills the process and discards its result. */
   stop(): void {
     this.isStopped = true;
     this.attempt?.end("stopped");

@@ -8,52 +8,52 @@ import { GATE_MEMORY_MB, type ChildCommand } from "../sandbox/child-command";
 import type { Sandbox } from "../sandbox/sandbox";
 import { answerUnderSeal, checkSeal } from "./seal";
 
-/** Options of one step of the gate. */
+/** The options for compiling or type-checking a submission. */
 export interface StepOptions {
-  /** Name of the protocol that the submission is to speak; `"raft"` if absent. */
+  /** The protocol that the submission must implement. Defaults to the course's protocol. */
   protocol?: string | undefined;
-  /** Hash of the folder's files, where the kit has written them itself: a result from other files doesn't count. */
+  /** The hash of the folder's files, if the kit staged them itself. A result from different files is rejected. */
   seal?: string;
-  /** Gives it up. */
+  /** Cancels the step. */
   signal?: AbortSignal | undefined;
-  /** CPU time for the step, ms; {@link GATE_CPU_LIMIT_MS} if absent. */
+  /** The step's CPU limit. Defaults to {@link GATE_CPU_LIMIT_MS}. */
   cpuLimitMs?: number;
-  /** Variables that a program in another language finds in its environment, beside those of every run. */
+  /** Extra environment variables for a program in another language. */
   environment?: Readonly<Record<string, string>> | undefined;
 }
 
-/** The result of a step: its answer, or why the submission has none. */
+/** A step's answer, or the limit or crash that prevented one. */
 export type StepResult<T> = { answer: T } | { excess: string } | { breakdown: string };
 
-/** The word with which a step's program only shows that it works, in the same sandbox and on the same folder. */
+/** The argument that makes a step's tool only check that it works, in the same sandbox and folder. */
 const SELF_TEST = "self-test";
 
 const TOO_LONG = `took too long: more than ${GATE_CPU_LIMIT_MS / 1_000} s of CPU time, twice.`;
 
-/** Whether the gate ran out of time, and found nothing in the code. */
+/** Whether the problem is a timeout of the compiler or type check, rather than an error in the code. */
 export function isOutOfTime({ file, text }: Problem): boolean {
   return file === undefined && text.endsWith(TOO_LONG);
 }
 
-/** What took too much, in the words of a problem. */
+/** Returns the problem text for a step that exceeded a limit. */
 export function excessOf(what: string, kind: "cpu" | "memory" | "output"): string {
   if (kind === "cpu") return `${what} ${TOO_LONG}`;
   return `${what} took too much memory: more than ${GATE_MEMORY_MB} MB, twice.`;
 }
 
-/** Without links; as it was named where there is none, so that whoever reads it says so. */
+/** Resolves symlinks. A missing folder is only made absolute, so that its reader reports the error. */
 export function folderAt(dir: string): string {
   return existsSync(dir) ? realpathSync(dir) : resolve(dir);
 }
 
-/** One step of the gate, the compilation or the type check, done in a process that can be ended. */
+/** Compiles or type-checks a submission in a killable process. */
 export class GateStep<T extends object> {
   private apart: GateChild;
   private isStopped = false;
-  /** Rejects with a KitFault when the machine or the kit is at fault. */
+  /** The step's result. Rejects with a KitFault if the machine or the kit is at fault. */
   readonly said: Promise<StepResult<T>>;
 
-  /** @param commandFor the program that does the step, given a role or the word for its self-test */
+  /** @param commandFor returns the step's command for a role or for `SELF_TEST` */
   constructor(
     private readonly what: string,
     private readonly commandFor: (word: string) => ChildCommand,
@@ -70,11 +70,11 @@ export class GateStep<T extends object> {
     this.said = this.apart.ended
       .then((ended) => this.read(ended, command.folder!))
       .finally(() => signal?.removeEventListener("abort", stop));
-    // A step that was given up is read by nobody.
+    // A canceled step's result is never awaited, so avoid an unhandled rejection.
     this.said.catch(() => undefined);
   }
 
-  /** Ends it; its answer is no longer wanted. */
+  /** Cancels the step and discards its result. */
   stop(): void {
     this.isStopped = true;
     this.apart.stop();
@@ -85,18 +85,18 @@ export class GateStep<T extends object> {
       case "printed":
         return { answer: answerUnderSeal(JSON.parse(ended.text) as T | Unsealed) };
       case "stopped":
-        throw new KitFault(`${this.what} was given up.`);
+        throw new KitFault(`${this.what} was canceled.`);
       case "killed":
       case "died":
         checkSeal(folder, this.options.seal);
         if (ended.kind === "died" && (await this.works())) return { breakdown: ended.how };
-        throw new KitFault(`${this.what} itself went wrong.\n${ended.how}`);
+        throw new KitFault(`${this.what} failed with an internal error.\n${ended.how}`);
       default:
         return { excess: excessOf(this.what, ended.kind) };
     }
   }
 
-  /** Whether the program works here at all: then it was the submission that broke it. */
+  /** Whether the tool passes its self-test. If so, the submission caused the crash. */
   private async works(): Promise<boolean> {
     if (this.isStopped) return false;
     this.apart = new GateChild(this.commandFor(SELF_TEST), this.sandbox);

@@ -1,23 +1,23 @@
-/** The seal of a submission's files: one that is broken is the machine's fault. */
+/** Checks a submission's files against their seal, a hash taken at staging. A mismatch is the machine's fault. */
 import { breachOf, type Unsealed } from "../../submission/compiler/seal";
 import { MachineFault } from "../../base/fault";
 
 export { sealedNames, sealOf } from "../../submission/compiler/seal";
 
-/** @param why in a clause */
+/** @param why a clause that describes the change */
 export function brokenSeal(why: string): MachineFault {
   return new MachineFault(
-    `The grader's own copy of the submission changed while it was graded (${why}): the same command copies it anew and grades it again.`,
+    `The grader's own copy of the submission changed during grading (${why}). Run the same command again to copy and regrade it.`,
   );
 }
 
-/** Takes the answer of a child or of `underSeal`. @throws MachineFault where the seal was broken */
+/** Unwraps the result of a child or of `underSeal`. @throws MachineFault if the seal was broken */
 export function answerUnderSeal<T extends object>(answer: T | Unsealed): T {
   if ("unsealed" in answer) throw brokenSeal(answer.unsealed);
   return answer;
 }
 
-/** @throws MachineFault where the files in a folder aren't those that were sealed */
+/** @throws MachineFault if the folder's files don't match the seal */
 export function checkSeal(folder: string, seal: string | undefined): void {
   const breach = seal === undefined ? undefined : breachOf(folder, seal);
   if (breach !== undefined) throw brokenSeal(breach);

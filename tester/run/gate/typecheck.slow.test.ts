@@ -18,7 +18,7 @@ afterAll(() => checker.close());
 const inTest = (dir: string, options: TypecheckOptions) =>
   new Typecheck(dir, "raft", { kind: "none" }, options).problems;
 
-/** TypeScript 7 takes the first code point of a text here, and version 6 takes the first UTF-16 unit. */
+/** For this type, TypeScript 7 infers the string's first code point, and version 6 its first UTF-16 code unit. */
 const ONLY_FOR_7 = `type First<T> = T extends \`\${infer F}\${string}\` ? F : never;
 export const first: First<"\\u{1F600}a"> = "\\u{1F600}";`;
 

@@ -15,18 +15,18 @@ import type { WarmChecker } from "./warm-checker";
 
 /** Options of a type check. */
 export interface TypecheckOptions extends StepOptions {
-  /** A process that lives longer than this check. */
+  /** A long-lived checker process to reuse. */
   checker?: WarmChecker | undefined;
 }
 
 const NOTHING_FOUND: StepResult<Checked> = { answer: { diagnostics: [], contract: [], warnings: [] } };
 
-/** The type check of a submission, in a process beside the simulation. Tests, `submit-check` and grades all use it. */
+/** Type-checks a submission in a separate process, in parallel with the runs. Tests, `submit-check` and grading all use it. */
 export class Typecheck {
   private readonly said: Promise<StepResult<Checked>>;
   private step: GateStep<Checked> | undefined;
   private isStopped = false;
-  /** Type errors, then breaches of the contract. Rejects with a KitFault when the check itself went wrong. */
+  /** Type errors, followed by violations of the required interface. Rejects with a KitFault if the check itself fails. */
   readonly problems: Promise<Problem[]>;
 
   constructor(
@@ -38,17 +38,17 @@ export class Typecheck {
     // Another language's compiler checks the types itself.
     this.said = languageIn(dir) === undefined ? this.check() : Promise.resolve(NOTHING_FOUND);
     this.problems = this.said.then(problemsOf);
-    // Whoever gives the check up doesn't read its answer.
+    // A canceled check's result is never awaited, so avoid an unhandled rejection.
     this.problems.catch(() => undefined);
   }
 
-  /** Returns what is most likely a mistake, and keeps nobody from running the code. It never rejects. */
+  /** Returns likely mistakes that don't prevent the code from running. Never rejects. */
   async warnings(): Promise<Problem[]> {
     const said = await this.said.catch(() => undefined);
     return said !== undefined && "answer" in said && "warnings" in said.answer ? said.answer.warnings : [];
   }
 
-  /** Ends it; its answer is no longer wanted. */
+  /** Cancels the check and discards its result. */
   stop(): void {
     this.isStopped = true;
     this.step?.stop();
@@ -57,11 +57,11 @@ export class Typecheck {
   private async check(): Promise<StepResult<Checked>> {
     const { sandbox, options } = this;
     const [role, protocol, folder] = [roleInterface(this.role), interfaceOf(options.protocol), folderAt(this.dir)];
-    // What is graded or comes from strangers is checked anew: a kept answer may be one of a machine that was broken then.
+    // Graded or untrusted code bypasses the cache, since a cached result may date from a time when the machine was broken.
     const isOwn = sandbox.kind === "none" && options.seal === undefined;
     const answer = isOwn && options.checker ? await options.checker.check({ role, protocol, folder }) : undefined;
     if (answer !== undefined) return { answer };
-    if (this.isStopped) throw new KitFault("The type check was given up.");
+    if (this.isStopped) throw new KitFault("The type check was canceled.");
     const [store, demanded, seal] = [isOwn ? "kept" : "fresh", JSON.stringify(protocol), wordOfSeal(options.seal)];
     const commandFor = (word: string) => typecheckCommand(kitRoot(), [store, word, demanded, seal], folder);
     this.step = new GateStep("The type check", commandFor, JSON.stringify(role), sandbox, options);
@@ -71,9 +71,9 @@ export class Typecheck {
 
 function problemsOf(said: StepResult<Checked>): Problem[] {
   if ("excess" in said) return [{ text: said.excess }];
-  if ("breakdown" in said) return [{ text: "The TypeScript compiler itself breaks down over this code." }];
+  if ("breakdown" in said) return [{ text: "The TypeScript compiler crashed on this code." }];
   const checked = said.answer;
-  if ("broken" in checked) return [{ text: `The TypeScript compiler itself fails on this code: ${checked.broken}.` }];
+  if ("broken" in checked) return [{ text: `The TypeScript compiler failed on this code: ${checked.broken}.` }];
   if (checked.fault !== undefined) throw new UsageError(checked.fault);
   return [...checked.diagnostics, ...checked.contract];
 }

@@ -1,4 +1,4 @@
-/** Keeps the process of the type check from one save to the next. It is the same program, so it has the same answers. */
+/** Keeps the type checker's process alive between saves. It runs the same tool as a fresh check, so the results are the same. */
 import type { Duplex, Readable } from "node:stream";
 import { kitRoot } from "../../base/kit-root";
 import { readLines } from "../../base/lines";
@@ -7,23 +7,23 @@ import { typecheckCommand } from "../sandbox/child-command";
 import { launchOf } from "../sandbox/launch";
 import { ProcessGroup } from "../sandbox/process-group";
 
-/** After this time, a process with the usual limits takes the check over, ms. */
+/** After this timeout, the check falls back to a fresh process with the usual limits. */
 const PATIENCE_MS = 10_000;
 const ANSWER_MAX_BYTES = 4 * 1_048_576;
 
 type Answered = (checked: Checked | undefined) => void;
 
-/** One process, and those who wait for its answers, in order. */
+/** A checker process, and the callbacks for its pending replies in order. */
 interface Session {
   group: ProcessGroup;
   waiting: Answered[];
 }
 
-/** For one's own code only: its process has no sandbox. */
+/** Only for the user's own code, since the process has no sandbox. */
 export class WarmChecker {
   private session: Session | undefined;
 
-  /** Resolves to undefined if the process gives no answer. That says nothing about the code. */
+  /** Resolves to undefined if the process doesn't reply, which says nothing about the code. */
   check(request: CheckRequest): Promise<Checked | undefined> {
     const session = (this.session ??= this.start());
     const timer = setTimeout(() => this.end(session), PATIENCE_MS);

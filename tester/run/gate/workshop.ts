@@ -1,4 +1,4 @@
-/** Runs another language's compiler or linker on a submission: in the sandbox, and with the gate's limits on time and memory. */
+/** Runs another language's compiler or linker on a submission, in the sandbox and with the usual compile limits. */
 import { KitFault } from "../../base/fault";
 import { neededVariables } from "../../base/platform/system";
 import type { Tool, ToolEnd, Workshop } from "../../submission/language";
@@ -11,10 +11,10 @@ import { STOOD_STILL } from "../sandbox/standstill";
 import { Attempt, GATE_CPU_LIMIT_MS } from "./gate-child";
 import { excessOf, type StepOptions } from "./gate-step";
 
-/** Characters that are kept of what a tool prints. */
+/** The number of characters to keep of a tool's output. */
 const PRINTED_MAX = 16_384;
 
-/** No file of a build is larger, and no process has more data or threads. The watchdog comes first. */
+/** Kernel limits on file size, data size and threads. They are a backstop, since the watchdog normally fires first. */
 const KERNEL_LIMITS = [
   `--fsize=${256 * 1_048_576}`,
   `--data=${2 * GATE_MEMORY_MB * 1_048_576}`,
@@ -40,12 +40,12 @@ function launchOf({ line, env: own, reads, scratch }: Tool, sandbox: Sandbox): L
   };
 }
 
-/** The tools of one build share its CPU time. */
+/** Runs the tools of one build, which share its CPU limit. */
 export class GateWorkshop implements Workshop {
   readonly isOwn: boolean;
   private cpuLeftMs: number;
 
-  /** @param what the build, as the subject of a sentence */
+  /** @param what the build's name, used as the subject of messages */
   constructor(
     private readonly what: string,
     private readonly sandbox: Sandbox,
@@ -64,7 +64,7 @@ export class GateWorkshop implements Workshop {
     const end = await attempt.ended.finally(() => signal?.removeEventListener("abort", stop));
     const { verdict, cpuMs, errors } = attempt;
     this.cpuLeftMs -= cpuMs;
-    if (verdict === "stopped") throw new KitFault(`${this.what} was given up.`);
+    if (verdict === "stopped") throw new KitFault(`${this.what} was canceled.`);
     if (verdict === "still") throw new KitFault(`${this.what} ended: ${STOOD_STILL}.`);
     if (verdict !== undefined) return { kind: "excess", problem: excessOf(this.what, verdict) };
     if (isFromOutside(end)) throw new KitFault(`${this.what} ended: ${endInWords(end)}.`);

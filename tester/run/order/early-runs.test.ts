@@ -8,7 +8,7 @@ import { runSuiteWith, type SuiteOptions } from "../suite";
 
 const NAMES = ["a", "b", "c"];
 
-/** Three tests of three seeds, of which those in `failing` fail. @returns the runs in their order, and what came of them */
+/** Runs three tests with three seeds each, failing the runs in `failing`. Returns the run order and the results. */
 async function suiteOf(failing: readonly string[], more: Partial<SuiteOptions>, names = NAMES) {
   const [made, told]: string[][] = [[], []];
   const runner: Runner = {

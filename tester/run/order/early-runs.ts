@@ -1,4 +1,4 @@
-/** Runs that are made before their turn, because they failed the last time. No result depends on them. */
+/** Runs that are executed out of order because they failed last time. This doesn't affect any result. */
 import type { RunReply } from "../child/child-messages";
 import type { Tally } from "./tally";
 
@@ -9,16 +9,16 @@ export interface EarlyRun {
   seed: number;
 }
 
-/** An early run that the suite has. */
+/** An early run that is part of the current suite. */
 export interface EarlyStep {
   tally: Tally;
   position: number;
-  /** Resolves to undefined if the run was canceled, or wasn't needed. */
+  /** Resolves to undefined if the run was canceled or wasn't needed. */
   reply: Promise<RunReply | undefined>;
   settle(reply: RunReply | undefined): void;
 }
 
-/** Finds the runs among the tallies' seeds. */
+/** Matches early runs to the suite's planned seeds, and drops the rest. */
 export function earlySteps(runs: readonly EarlyRun[], tallies: readonly Tally[]): EarlyStep[] {
   return runs.flatMap(({ lab, name, seed }) => {
     const tally = tallies.find(({ scenario }) => scenario.lab === lab && scenario.name === name);

@@ -1,17 +1,19 @@
-/** After which test a suite ends, and leaves out the others. */
+/** Decides when a suite stops early and skips the remaining tests. */
 import { budgets } from "../../laws/budgets";
 import { ENDLESS_EVENT } from "../../laws/endless-event";
 import type { ScenarioResult } from "../result";
 
-/** Laws of programs that are out of control: an endless loop, or more timers and messages than any program needs. */
+/** The laws that a runaway program violates: an endless loop, or far more timers and messages than any program needs. */
 const OUT_OF_CONTROL: readonly (string | undefined)[] = [ENDLESS_EVENT, budgets.name];
 
-/** Whether a test met such a program: then the others most likely meet it too, take long, and it is the first thing to fix. */
+/** Whether the test hit a runaway program. The other tests would probably be slow and fail too, so fix this first. */
 export function isStuck({ shown }: Pick<ScenarioResult, "shown">): boolean {
   return shown?.storm !== undefined || OUT_OF_CONTROL.includes(shown?.violation?.law);
 }
 
-/** The rule for `endsAfter` of a suite: after a program out of control, unless asked to run all; or after any failure. */
+/**
+ * Returns a suite's `endsAfter`: stop after any failure with `first`, never with `all`, and otherwise after a runaway program.
+ */
 export function endOf(asked: {
   first?: boolean | undefined;
   all?: boolean | undefined;

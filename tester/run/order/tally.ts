@@ -1,4 +1,4 @@
-/** The runs of one scenario in a suite. */
+/** Tracks the runs of one scenario in a suite. */
 import type { SeedCounts } from "../../course/tiers";
 import type { RunReply } from "../child/child-messages";
 import type { RunOutcome } from "../outcome";
@@ -6,7 +6,7 @@ import { cappingRunOf, isFailedFollowUp, isFailure } from "../points";
 import type { ScenarioCard, ScenarioResult } from "../result";
 import { judged, worstVerdict } from "../verdict";
 
-/** What the suite needs to know of a scenario: its children know the rest. */
+/** The scenario data that the suite needs. Only the child processes need the rest. */
 export interface Planned extends SeedCounts {
   name: string;
   title: string;
@@ -14,23 +14,23 @@ export interface Planned extends SeedCounts {
   points: number;
 }
 
-/** Hands out the seeds, and takes what came of them. The result doesn't depend on the order of the runs. */
+/** Hands out seeds and collects their outcomes. The result doesn't depend on the order in which runs finish. */
 export class Tally {
   readonly ended: Promise<void>;
   private readonly settle: () => void;
-  /** By position among the seeds. */
+  /** Indexed by the seed's position. */
   private readonly outcomes: RunOutcome[] = [];
   private readonly situations: number[][] = [];
-  /** Position of the next seed to be handed out, and how many are out. */
+  /** The position of the next seed to hand out, and the number of seeds without an outcome yet. */
   private next = 0;
   private out = 0;
-  /** Positions that were handed out before their turn. */
+  /** The positions that were handed out early. */
   private readonly takenEarly = new Set<number>();
-  /** Position of the lowest seed that stops the scenario; runs above it don't count. */
+  /** The last position that counts: the lowest seed that stops the scenario, or else the final one. */
   private last: number;
-  /** The run to be shown so far, with its trace: of many only this one is kept. */
+  /** The run to show so far. Only this run's trace is kept. */
   private shown: { position: number; reply: RunReply } | undefined;
-  /** Runs under way, since when there has been one, and how long there was one before, ms. */
+  /** Tracks wall time: the number of active runs, the start of the current busy period, and the total of earlier periods. */
   private running = 0;
   private runningSinceMs = 0;
   private spentMs = 0;
@@ -46,17 +46,17 @@ export class Tally {
     this.settle = settle;
   }
 
-  /** Runs that are to be done, as far as is known. */
+  /** The number of runs needed, as far as is known now. */
   get total(): number {
     return this.last + 1;
   }
 
-  /** Returns -1 for a seed that isn't planned. */
+  /** Returns a seed's position, or -1 if it isn't planned. */
   positionOf(seed: number): number {
     return this.seeds.indexOf(seed);
   }
 
-  /** Hands out the seed at a position, by default the next one. Returns undefined if it is out already, or isn't needed. */
+  /** Hands out the seed at a position, by default the next one. Returns undefined if it is already taken or isn't needed. */
   take(position = this.next): { position: number; seed: number } | undefined {
     if (position < this.next || position > this.last || this.takenEarly.has(position)) return undefined;
     this.takenEarly.add(position);
@@ -65,24 +65,24 @@ export class Tally {
     return { position, seed: this.seeds[position] };
   }
 
-  /** The turn of a seed that was taken has come: until then it waits for others. */
+  /** Records that a run has left the queue and started. */
   begin(): void {
     if (this.running++ === 0) this.runningSinceMs = performance.now();
   }
 
-  /** A run that began has ended, in whatever way. */
+  /** Records that a started run has ended, for any reason. */
   stop(): void {
     if (--this.running === 0) this.spentMs += performance.now() - this.runningSinceMs;
   }
 
-  /** What came of a seed that was taken; nothing if it was given up. */
+  /** Records a seed's reply, which is undefined if the run was canceled. */
   put(position: number, reply: RunReply | undefined): void {
     this.out--;
     if (reply !== undefined) this.add(position, reply);
     if (this.out === 0 && this.next > this.last) this.end();
   }
 
-  /** Nothing more will come. */
+  /** Marks the tally as finished. */
   end(): void {
     this.settle();
   }
@@ -99,7 +99,7 @@ export class Tally {
     return isFailure(run) && !(this.options.sparesTests && isFailedFollowUp(run));
   }
 
-  /** A run that costs the test its points is shown first, then the worse verdict, and then the earlier seed. */
+  /** Prefers a run that costs the test its points, then the worse verdict, then the earlier seed. */
   private isWorseThanShown(position: number, run: RunOutcome): boolean {
     if (this.shown === undefined) return true;
     const before = this.shown.reply.outcome;
@@ -108,7 +108,7 @@ export class Tally {
     return worstVerdict([run.verdict, before.verdict]) === run.verdict;
   }
 
-  /** The result as far as one run shows it. */
+  /** Returns a provisional result based on one run. */
   resultOf({ outcome, trace, states }: RunReply): ScenarioResult {
     const run = { ...judged([outcome], 1), shown: outcome, trace, states };
     return {

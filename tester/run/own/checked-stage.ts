@@ -1,8 +1,8 @@
-/** Checks the arguments that an own scenario gives to verbs and demands. Nothing has checked their types. */
+/** Validates the arguments that a student's scenario passes to `cluster` and `demands`, since the file isn't type-checked. */
 import type { ScenarioContext } from "../../course/scenario";
 import type { Cluster } from "../../engine/cluster/verbs";
 
-/** How many of a verb's first arguments are servers. Links may also end at clerks, which have no fixed number. */
+/** The number of leading arguments of each method that must be servers. Link methods also accept clerks, so they are separate. */
 const SERVERS: Readonly<Record<string, number>> = {
   crash: 1,
   crashWithin: 1,
@@ -18,7 +18,7 @@ const SERVERS: Readonly<Record<string, number>> = {
 };
 const LINKS: readonly string[] = ["disconnect", "reconnect", "cut", "mend"];
 
-/** The position of the argument that is a duration. */
+/** The position of each method's duration argument. */
 const DURATIONS: Readonly<Record<string, number>> = {
   sleep: 0,
   waitUpTo: 0,
@@ -37,7 +37,7 @@ function show(value: unknown): string {
   return typeof value === "number" ? String(value) : (JSON.stringify(value) ?? "undefined");
 }
 
-/** Returns what is wrong with the arguments, as the end of a sentence. */
+/** Describes what is wrong with the arguments, completing a sentence that starts with the method's name. */
 function objection(verb: string, args: readonly unknown[], { size }: Cluster): string | undefined {
   if (args.flat().some((each) => each instanceof Promise))
     return "got a promise. Put await before the call that this value came from";
@@ -46,9 +46,9 @@ function objection(verb: string, args: readonly unknown[], { size }: Cluster): s
     ...args.slice(0, SERVERS[verb] ?? 0).filter((id) => !Number.isInteger(id) || !isBelow(id, size)),
     ...nodes.filter((id) => !Number.isInteger(id) || !isBelow(id, Infinity)),
   ];
-  if (strays.length > 0) return `got ${show(strays[0])}, but the servers have the numbers 0 to ${size - 1}`;
+  if (strays.length > 0) return `got ${show(strays[0])}, but the servers are numbered 0 to ${size - 1}`;
   if (verb === "that" && typeof args[0] === "function") return "needs true or false, but got a function";
-  if (verb === "that" && typeof args[1] !== "string") return "needs a text that says what you expect";
+  if (verb === "that" && typeof args[1] !== "string") return "needs a string that describes what you expect";
   if (Object.hasOwn(DURATIONS, verb) && !isBelow(args[DURATIONS[verb]], Infinity))
     return `needs a number of milliseconds, but got ${show(args[DURATIONS[verb]])}`;
   return undefined;
@@ -71,8 +71,8 @@ function checked<T extends object>(name: string, verbs: T, cluster: Cluster, wai
 }
 
 /**
- * Returns the same stage. It adds no wait, so a run has the same trace with it and without it.
- * @param waits is called within each call that waits
+ * Wraps a scenario's context with argument checks. It adds no `await`, so the trace is unchanged.
+ * @param waits called during each call that returns a promise
  */
 export function checkedStage(stage: ScenarioContext, waits: () => void): ScenarioContext {
   const { cluster, demands } = stage;

@@ -1,4 +1,4 @@
-/** Makes a test from the script of an own scenario, and turns a mistake in it into a run without a verdict. */
+/** Turns a student's scenario script into a test. A mistake in the script gives a run without a verdict. */
 import { format } from "node:util";
 import { sha256 } from "../../base/platform/sha256";
 import { addOwnTest } from "../../course/own-scenario";
@@ -10,16 +10,16 @@ import { unfinished } from "../child/runaway";
 import { checkedStage } from "./checked-stage";
 import { definitionIn, mistakeOf, STANDS_STILL } from "./script";
 
-/** A story without an end must stop before its run takes too much CPU time, which would count against the servers. */
+/** An endless scenario must stop before the run hits the CPU limit, which would be blamed on the servers. */
 const STORY_MAX_MINUTES = 5;
 const WAITS_AT_ONCE_MAX = 10_000;
-const ENDLESS = `The story hasn't ended after ${STORY_MAX_MINUTES} minutes of virtual time, which is the limit.`;
+const ENDLESS = `The scenario hasn't finished after ${STORY_MAX_MINUTES} minutes of virtual time, which is the limit.`;
 
-/** Plays the story. What it prints becomes a step, so that it stands in the failure and on the timeline. */
+/** Plays the scenario. Its console output becomes steps, so that it appears in the failure and on the timeline. */
 async function play(script: OwnScript, stage: ScenarioContext): Promise<void> {
   const { cluster } = stage;
   const print = (...values: unknown[]): void => cluster.step(format(...values));
-  // The error is made at each wait, so that its stack names the last one.
+  // The error is recreated at each wait, so that its stack points to the last one.
   let endless = new Error(ENDLESS);
   const isOverdue = new Promise((_, reject) => {
     (cluster as ClusterEngine).sim.after(STORY_MAX_MINUTES * 60_000_000, () => reject(endless));
@@ -35,9 +35,9 @@ async function play(script: OwnScript, stage: ScenarioContext): Promise<void> {
 }
 
 /**
- * Returns the test, and makes it known under its name.
- * @param noticed hears what the story throws, unless edits have taken pieces out of it
- * @throws UsageError if the file has a mistake
+ * Loads a student's test, registers it under its name, and returns it.
+ * @param noticed receives what the scenario throws, unless edits have removed parts of it
+ * @throws UsageError if the file is invalid
  */
 export function loadOwnTest(lab: string, name: string, script: OwnScript, noticed?: (thrown: unknown) => void) {
   try {
@@ -45,7 +45,7 @@ export function loadOwnTest(lab: string, name: string, script: OwnScript, notice
     const carried = cardOf(lab, name);
     if (carried.service?.hasGroups && definition.groups === undefined)
       throw new Error(
-        `A scenario of Lab ${lab.toUpperCase()} needs the setting groups. See docs/students/own-tests.md.`,
+        `A scenario of Lab ${lab.toUpperCase()} needs the "groups" setting. See docs/students/own-tests.md.`,
       );
     const body: Scenario["body"] = (stage) =>
       play(script, stage).catch((thrown: unknown) => {
@@ -53,7 +53,7 @@ export function loadOwnTest(lab: string, name: string, script: OwnScript, notice
         throw mistakeOf(thrown, script);
       });
     const laws = [...(carried.laws ?? []), ...(definition.laws ?? [])];
-    // Nothing is added to the story that its author wrote: the laws of its own may hold only there.
+    // No audits or walks are added, because the author's own laws may hold only in the scenario as written.
     const own = { laws, abilities: undefined, points: 0, body, script };
     return addOwnTest({ ...(definition as Scenario), ...carried, ...own });
   } catch (thrown) {
@@ -61,7 +61,7 @@ export function loadOwnTest(lab: string, name: string, script: OwnScript, notice
   }
 }
 
-/** Does a run of an own scenario in a child process. A broken law counts for more than what the story throws after it. */
+/** Executes a student's scenario in a child process. A broken law takes precedence over any later exception in the scenario. */
 export async function performOwn(
   script: OwnScript,
   request: RunRequest,
@@ -69,7 +69,7 @@ export async function performOwn(
 ): Promise<RunReply> {
   const mistakes: unknown[] = [];
   const noticed = (thrown: unknown): void => void mistakes.push(thrown);
-  // A part of the story that nobody waits for may throw too.
+  // Also catch exceptions from promises that the scenario doesn't await.
   process.on("uncaughtException", noticed);
   let reply: RunReply | undefined;
   try {

@@ -1,4 +1,4 @@
-/** Runs the compiled file of an own scenario, and finds the line of a mistake in it. */
+/** Evaluates a student's compiled scenario, and maps its errors to source lines. */
 import { createRequire, isBuiltin } from "node:module";
 import { compileFunction } from "node:vm";
 import { originalPositionFor, TraceMap } from "@jridgewell/trace-mapping";
@@ -10,32 +10,32 @@ import { OWN_FOLDER } from "../../course/own-scenario";
 import { isScenario, type OwnScript, type ScenarioDefinition } from "../../course/scenario";
 import { didYouMean } from "../../engine/realm/near-name";
 
-/** What stacks call the script. */
+/** The script's name in stack traces. */
 const SCRIPT = "own-scenario";
 
-/** What the script of a scenario can tell whoever runs it. */
+/** The callbacks that the caller provides to a scenario's script. */
 export interface Surroundings {
-  /** The virtual time, us. */
+  /** Returns the virtual time. */
   nowUs(): number;
-  /** Stands for `console.log`. */
+  /** Replaces `console.log`. */
   print(...values: unknown[]): void;
 }
 
-/** The functions that the compiler puts calls of into a script. */
+/** The names of the hooks that compile-own.ts inserts into a script. */
 export const DROPPED = "$raftlabDropped";
 export const BUSY = "$raftlabBusy";
 
-export const STANDS_STILL = "This loop doesn't end, and virtual time stands still in it. Use await cluster.sleep(ms).";
-const JEST_FILE = "The name of a jest test ends in .test.ts.";
+export const STANDS_STILL = "This loop never ends, and virtual time doesn't advance inside it. Use await cluster.sleep(ms).";
+const JEST_FILE = "The file name of a jest test must end in .test.ts.";
 
 function refusing(what: string, instead: string): () => never {
-  // No arrow, so that `new Date()` gets this sentence too.
+  // Not an arrow function, so that `new Date()` throws this message too.
   return function () {
     throw new Error(`A run with ${what} can't be replayed. Use ${instead}.`);
   };
 }
 
-/** These stand in for the globals that would make two runs differ. */
+/** Replacements for the nondeterministic globals. */
 const REFUSED = {
   Math: Object.create(Math, { random: { value: refusing("Math.random", "cluster.dice") } }) as unknown,
   Date: Object.assign(refusing("Date", "cluster.nowMs"), { now: refusing("Date.now", "cluster.nowMs") }),
@@ -46,7 +46,7 @@ const REFUSED = {
   setImmediate: refusing("a real timer", "await cluster.sleep(ms)"),
 };
 
-/** Nothing has checked the types of the file, so a misspelled import would be undefined. */
+/** Wraps the kit to reject unknown names. The file isn't type-checked, so a misspelled import would just be undefined. */
 function checkedKit(): object {
   const kit = currentCourse().kit!();
   return new Proxy(kit, {
@@ -65,15 +65,18 @@ function imported(name: string): unknown {
   throw new Error(`A scenario can't import "${name}". ${advice}`);
 }
 
-/** Gets the value of each call that is a statement of its own. Without this, a story would pass before it has checked anything. */
+/**
+ * Receives every discarded call result, and rejects promises. With a missing `await`, a scenario would pass before checking
+ * anything.
+ */
 function dropped(value: unknown): void {
   if (!(value instanceof Promise)) return;
-  // The missing await is the mistake to report, whatever becomes of the call.
+  // Report only the missing `await`, even if the call later fails.
   value.catch(() => undefined);
-  throw new Error("Put await before this call, or void if the story should go on without waiting for it.");
+  throw new Error("Put await before this call, or void if the scenario should continue without waiting.");
 }
 
-/** The function that it returns is called after every so many steps. */
+/** Returns the hook that runs after each batch of steps. It throws if virtual time hasn't advanced since the last batch. */
 function loopWatch(surroundings: Surroundings): () => void {
   let lastUs: number | undefined;
   return () => {
@@ -83,7 +86,7 @@ function loopWatch(surroundings: Surroundings): () => void {
 }
 
 /**
- * Runs the script from its start, so that no variable keeps a value from an earlier run, and returns its default export.
+ * Evaluates the script from scratch, so that no state survives from an earlier run, and returns its default export.
  * @throws whatever the script throws
  */
 export function definitionIn({ code }: OwnScript, surroundings: Surroundings): ScenarioDefinition {
@@ -97,7 +100,7 @@ export function definitionIn({ code }: OwnScript, surroundings: Surroundings): S
   throw new Error(`The file must have "export default myScenario(…)". Put helpers into ${OWN_FOLDER}/shared/.`);
 }
 
-/** Returns the innermost place of a stack that is in the student's own tests. */
+/** Returns the innermost stack frame that is in the student's own tests. */
 function placeIn(stack: string, { map }: OwnScript): { source: string; line: number } | undefined {
   const traced = new TraceMap(map);
   return [...stack.matchAll(new RegExp(`${SCRIPT}:(\\d+):(\\d+)`, "g"))]
@@ -106,7 +109,7 @@ function placeIn(stack: string, { map }: OwnScript): { source: string; line: num
     .at(0);
 }
 
-/** Returns one sentence with the file and the line for whatever a scenario or one of its laws threw. */
+/** Converts anything thrown by a scenario or its laws into a message with the file and line. */
 export function mistakeOf(thrown: unknown, script: OwnScript): UsageError {
   if (thrown instanceof UsageError && thrown.message.startsWith(`${OWN_FOLDER}/`)) return thrown;
   const { stack = "", message = String(thrown), cause } = Object(thrown) as Partial<Error>;

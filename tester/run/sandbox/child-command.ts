@@ -1,41 +1,41 @@
 import { BUILT, builtPath, type OutputName } from "../../base/outputs";
 import { esbuildProgram } from "../../base/platform/system";
 
-/** A program of the kit's own that handles student text, and all that it needs for that. */
+/** Describes one of the kit's tools that handles student code, and the resources that it needs. */
 export interface ChildCommand {
-  /** Its built file. */
+  /** The built file to run. */
   script: OutputName;
   args: readonly string[];
   /** The kit's folder. */
   kit: string;
-  /** What it reads of the kit, relative to that: files, and folders that end in `/`. */
+  /** The paths that the tool reads, relative to the kit. Folders end in `/`. */
   reads: readonly string[];
-  /** The submission's folder, if it reads that; handed over as the last argument, as the child sees it. */
+  /** The submission's folder, if the tool reads it. Its path inside the sandbox is passed as the last argument. */
   folder?: string | undefined;
-  /** Another program that it starts, in the kit, and the variable that tells where that is. */
+  /** An executable in the kit that the tool starts, and the environment variable that holds its path. */
   starts?: { path: string; variable: string };
-  /** V8's heap, MB. */
+  /** V8's heap limit. */
   heapMb: number;
-  /** V8 is set for many short runs: with as few threads as can be, as there are as many children as cores already. */
+  /** Tunes V8 for many short runs, with as few threads as possible, since there is already one child per core. */
   isForRuns?: boolean;
   /**
-   * Data that the kernel lets one process have, MB: well above what its parent watches, which is to be first. None for runs:
-   * an allocation that fails can be caught, and would tell one server of a run how much the others hold.
+   * The kernel's limit on the process's data. It is well above the parent's limit, which should fire first. Runs have none,
+   * because a server could catch a failed allocation and learn how much memory the others use.
    */
   dataMb?: number;
-  /** Processes and threads together. */
+  /** The limit on processes and threads combined. */
   threads: number;
 }
 
-/** Read by whatever looks for the kit's folder: it isn't there, and asking must not be an error. */
+/** The paths checked when locating the kit's folder. They may not exist, but checking them must be permitted. */
 const MANIFESTS = ["package.json", `${BUILT}/package.json`];
 
-/** Threads that Node itself has, and a few. */
+/** Node's own threads, plus a few spare. */
 const THREADS = 24;
-/** Address space that isn't resident: what V8 sets aside. */
+/** An allowance for address space that V8 reserves but that isn't resident. */
 const SPARE_MB = 1_024;
 
-/** Runs of a submission: it comes by message, so that nothing is read but the kit's own code. */
+/** Returns the command that executes runs. The submission arrives as a message, so the child reads only the kit's code. */
 export function runCommand(kit: string, args: readonly string[], limits: { heapMb: number }): ChildCommand {
   const reads = (["child.js", "inside.js", "watcher.js"] as const).map(builtPath);
   return {
@@ -49,16 +49,16 @@ export function runCommand(kit: string, args: readonly string[], limits: { heapM
   };
 }
 
-/** A server of a real cluster, or its clerks. It writes its own folder, so it can't be confined. */
+/** Returns the command for a live cluster's server or clerks. It writes to its own folder, so it can't be sandboxed. */
 export function liveCommand(kit: string, args: readonly string[], limits: { heapMb: number }): ChildCommand {
   return { ...runCommand(kit, args, limits), script: "live-child.js" };
 }
 
-/** What the type check and the compilation may have, MB. */
+/** The memory limit for type-checking or compiling. */
 export const GATE_MEMORY_MB = 1_536;
 const GATE_HEAP_MB = 1_024;
 
-/** The type check of a submission. */
+/** Returns the command that type-checks a submission. */
 export function typecheckCommand(kit: string, args: readonly string[], folder: string | undefined): ChildCommand {
   const declarations = [
     "api.ts",
@@ -83,12 +83,12 @@ export function typecheckCommand(kit: string, args: readonly string[], folder: s
   };
 }
 
-/** Threads of esbuild, one a core and some, beside Node's. */
+/** Enough for Node's threads and esbuild's, which are one per core plus a few. */
 const COMPILE_THREADS = 160;
 
-/** The compilation of a submission. */
+/** Returns the command that compiles a submission. */
 export function compileCommand(kit: string, args: readonly string[], folder: string): ChildCommand {
-  // esbuild looks around for its program, and from Node 22 on the permission model doesn't let it.
+  // Pass esbuild the path of its binary, because the permission model of Node 22 and later blocks its search.
   const starts = { path: `node_modules/${esbuildProgram()}`, variable: "ESBUILD_BINARY_PATH" };
   const reads = [builtPath("compile-child.js"), "node_modules/esbuild/", "tester/api.ts", starts.path];
   return {

@@ -4,17 +4,17 @@ import type { Confinement, Sandbox } from "./sandbox";
 import { findStrict } from "./self-test";
 import { UsageError } from "../../base/usage-error";
 
-/** Least and most memory of a child, MB. */
+/** The allowed range of `--memory`. */
 const MEMORY_MIN_MB = 256;
 const MEMORY_MAX_MB = 65_536;
 
-/** What `--sandbox` and `--memory` come to; `notice` says what `auto` chose, and what this Node can't promise. */
+/** The parsed `--sandbox` and `--memory`. `notice` reports what `auto` chose, and any guarantees that this Node lacks. */
 export interface Confined {
   confinement: Confinement;
   notice?: string | undefined;
 }
 
-/** @throws UsageError when `strict` is asked for and isn't to be had: there is no silent falling back */
+/** @throws UsageError if `strict` is requested but unavailable; there is no silent fallback */
 export function confinementFrom(kind: string, memory?: string): Confined {
   const { sandbox, notice: chosen } = sandboxFrom(kind);
   const lacking = kind === "none" ? [] : promisesLacking(abilities());

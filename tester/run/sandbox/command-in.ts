@@ -1,7 +1,7 @@
 import { accessSync, constants } from "node:fs";
 import { delimiter, join } from "node:path";
 
-/** Where the PATH finds a command; only in folders with a whole path, as any other depends on where we were started. */
+/** Finds a command on the PATH. Relative entries are skipped, since they depend on the working directory. */
 export function commandIn(name: string, { PATH = "" }: NodeJS.ProcessEnv): string | undefined {
   const folders = PATH.split(delimiter).filter((folder) => folder.startsWith("/"));
   return folders.map((folder) => join(folder, name)).find(isExecutable);

@@ -1,4 +1,4 @@
-/** Remembers what this Node can do, for children without a sandbox: asking takes as long as several runs. */
+/** Caches this Node's capabilities for unsandboxed children, since probing takes as long as several runs. */
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { projectRoot } from "../../base/kit-root";
@@ -7,14 +7,14 @@ import { writeWholeFile } from "../../base/whole-file";
 import { abilities, QUESTION, type Abilities } from "./node-abilities";
 
 interface Kept extends Omit<Abilities, "options"> {
-  /** Which Node was asked what. */
+  /** Identifies the Node executable and the probe. */
   key: string;
   options: string[];
 }
 
 let found: Abilities | undefined;
 
-/** A sandbox never relies on these: it asks each time. */
+/** Returns the cached capabilities. Sandboxes never use this cache; they probe each time. */
 export function keptAbilities(): Abilities {
   found ??= readOrAsk(join(projectRoot(), BUILT, "cache", `abilities-${process.version}.json`));
   return found;
@@ -26,13 +26,13 @@ function readOrAsk(file: string): Abilities {
     const kept = JSON.parse(readFileSync(file, "utf8")) as Kept;
     if (kept.key === key) return { ...kept, options: new Set(kept.options) };
   } catch {
-    // Nobody has asked yet.
+    // There is no usable cache yet.
   }
   const asked = abilities();
   try {
     writeWholeFile(file, JSON.stringify({ ...asked, key, options: [...asked.options] } satisfies Kept));
   } catch {
-    // The next command asks again.
+    // The next command will probe again.
   }
   return asked;
 }

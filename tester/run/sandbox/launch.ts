@@ -1,4 +1,4 @@
-/** From an command and a sandbox to what is started, as data. */
+/** Builds the command line and environment that start a child command in a sandbox. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { builtPath } from "../../base/outputs";
@@ -10,26 +10,26 @@ import { lifeline } from "./lifeline";
 import { abilities, engineOptions, permissionOption } from "./node-abilities";
 import type { Sandbox, Tools } from "./sandbox";
 
-/** What `spawn` takes. */
+/** The arguments for `spawn`. */
 export interface Launch {
   command: string;
   args: string[];
   env: NodeJS.ProcessEnv;
-  /** The command starts another process, which does the work. */
+  /** Whether the command is a wrapper, and its child does the actual work. */
   isWrapped: boolean;
 }
 
-/** Where strict children find things: they see nothing of the host's own paths. */
+/** The paths inside a strict sandbox, which hides the host's own paths. */
 const INNER_KIT = "/raftlab";
 const INNER_FOLDER = "/submission";
 const INNER_NODE = "/node";
 
-/** Who strict children are: nobody, on every Linux. */
+/** The user and group id of strict children. It is `nobody` on every Linux. */
 const NOBODY = 65_534;
 
 /**
- * Returns where a path of the kit lies: first as Node looks it up, and last without links. A package may be installed above
- * the kit, and esbuild's program beside esbuild. A strict child sees all of them in the kit's node_modules.
+ * Returns the locations of a path in the kit: first as Node resolves it, and last without symlinks. A package may be installed
+ * above the kit, and esbuild's binary next to esbuild. A strict child sees them all in the kit's node_modules.
  */
 function placesOf(kit: string, path: string): string[] {
   const [, name, rest] = /^node_modules\/((?:@[^/]+\/)?[^/]+)(\/.*)$/.exec(path) ?? [];
@@ -43,17 +43,17 @@ function placeOf(kit: string, path: string): string {
   return placesOf(kit, path).at(-1)!;
 }
 
-/** Nothing of the host's may reach a run, apart from what Node needs to start. `kit` is where the child sees the kit. */
+/** Returns a child's environment. It inherits only what Node needs to start. `kit` is the kit's path as the child sees it. */
 function environment({ starts }: ChildCommand, kit: string): NodeJS.ProcessEnv {
   const program = starts && { [starts.variable]: placeOf(kit, starts.path) };
   return { TZ: "UTC", LC_ALL: "en_US.UTF-8", ...program, ...neededVariables() };
 }
 
-/** Node's permission model: these paths are read, and nothing else is. */
+/** Returns the options for Node's permission model, which allow reading only these paths. */
 function permissions({ reads, folder, starts }: ChildCommand, kit: string): string[] {
   const option = permissionOption(abilities());
   if (option === undefined) return [];
-  // A folder stands for all that is in it.
+  // Allowing a folder allows everything in it.
   const paths = reads.flatMap((path) => placesOf(kit, path));
   const shown = folder === undefined ? paths : [...paths, folder];
   return [
@@ -63,7 +63,7 @@ function permissions({ reads, folder, starts }: ChildCommand, kit: string): stri
   ];
 }
 
-/** The option that starts a program from V8's cache. A child in a sandbox neither reads nor writes a cache. */
+/** Returns the option that starts a program from V8's code cache. A sandboxed child never uses the cache. */
 export function cachedStart(kit: string): string[] {
   const file = join(kit, builtPath("cached-start.js"));
   return existsSync(file) ? [`--require=${file}`] : [];
@@ -81,7 +81,7 @@ function nodeArguments(command: ChildCommand, kit: string, folder: string | unde
   ];
 }
 
-/** What the kernel holds a strict child to; whatever the parent doesn't see in time ends here. */
+/** Returns the kernel's limits for a strict child. They catch anything that the parent doesn't notice in time. */
 function kernelLimits({ dataMb, threads }: ChildCommand): string[] {
   return [
     ...(dataMb === undefined ? [] : [`--data=${dataMb * 1_048_576}`]),
@@ -89,17 +89,17 @@ function kernelLimits({ dataMb, threads }: ChildCommand): string[] {
     "--nofile=128",
     "--fsize=0",
     "--core=0",
-    // A child lives for many runs: this only ends what everybody else has forgotten.
+    // A child lives for many runs, so this limit only kills a forgotten process.
     "--cpu=3600",
   ];
 }
 
 /**
- * Namespaces of its own for everything, an empty root that can't be written to, and the few files that it needs.
+ * Returns bubblewrap's arguments: new namespaces for everything, an empty read-only root, and the few files that the child needs.
  *
- * No `--new-session`: whoever starts it has given it a session of its own (process-group.ts), and in a further one a signal
- * to the group would miss it. No `--json-status-fd`: should we be gone before bubblewrap writes there, it dies of the
- * broken pipe, and its child waits for it for ever.
+ * There is no `--new-session`, because process-group.ts already creates a session, and a signal to the group would miss a nested
+ * one. There is no `--json-status-fd`, because if we exit before bubblewrap writes to it, bubblewrap dies of the broken pipe and
+ * its child waits forever.
  */
 function bubble(command: ChildCommand, variables: NodeJS.ProcessEnv, { prlimit }: Tools): string[] {
   const { kit, reads, folder } = command;
@@ -139,7 +139,7 @@ function bubble(command: ChildCommand, variables: NodeJS.ProcessEnv, { prlimit }
   ];
 }
 
-/** What starts the command in the sandbox. */
+/** Returns the arguments that start the command in the sandbox. */
 export function launchOf(command: ChildCommand, sandbox: Sandbox): Launch {
   const { kit, folder } = command;
   const env = environment(command, kit);
@@ -150,7 +150,7 @@ export function launchOf(command: ChildCommand, sandbox: Sandbox): Launch {
   const { tools } = sandbox;
   const inner = nodeArguments(command, INNER_KIT, folder && INNER_FOLDER, false);
   const bubbled = [tools.bwrap, ...bubble(command, environment(command, INNER_KIT), tools), INNER_NODE, ...inner];
-  // Only what runs a submission's code: the others start nothing of it, and may have to read where nobody may.
+  // Drop root only for runs. The other tools execute none of the submission, and may need files that `nobody` can't read.
   if (tools.setpriv === undefined || folder !== undefined) return launch(bubbled, env, true);
   const who = [`--reuid=${NOBODY}`, `--regid=${NOBODY}`, "--clear-groups", "--"];
   return launch([tools.setpriv, ...who, ...bubbled], env, true);

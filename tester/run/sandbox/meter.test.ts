@@ -1,6 +1,6 @@
 import { Meter } from "./meter";
 
-/** CPU time after each look, where the system says this at them. */
+/** Returns the meter's CPU time after each sample, given the values that the system reports. */
 function measured(said: (number | undefined)[]): number[] {
   const meter = new Meter((_, look) => {
     const cpuMs = said[look - 1];

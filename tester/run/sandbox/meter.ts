@@ -1,12 +1,12 @@
-/** Measures one piece of work that a child does, from outside. */
+/** Measures a child process's resource usage during one task, from the parent. */
 import { system } from "../../base/platform/system";
 import { WATCH_INTERVAL_MS } from "../limits";
 import { familyUsage, groupUsage, type Usage } from "./usage";
 
-/** What the system says of a process and its children, given the number of the look, from 1. `undefined`: it says nothing. */
+/** Returns the usage of a process and its children, or undefined if it is unavailable. `look` numbers the samples from 1. */
 export type Gauge = (pid: number, look: number) => Usage | undefined;
 
-/** ps is a process of its own, so it is asked at every fifth look only. Nearly all runs end before the first. */
+/** Running ps starts a process, so it is done only for every fifth sample. Almost all runs finish before then. */
 const LOOKS_FOR_PS = 5;
 
 function gaugeOfPs(): Gauge {
@@ -20,8 +20,8 @@ function gaugeOfThisSystem(): Gauge {
 }
 
 /**
- * Adds up differences between looks, so it doesn't matter what the process or the command has used before. Where the system
- * says nothing, each look counts as a whole interval of CPU time. Looks don't happen while a laptop sleeps.
+ * Sums the differences between samples, so that earlier usage doesn't count. If the system reports nothing, each sample counts as
+ * a full interval of CPU time. No samples are taken while a laptop sleeps.
  */
 export class Meter {
   private looks = 0;
@@ -30,10 +30,13 @@ export class Meter {
 
   constructor(private readonly gauge: Gauge = gaugeOfThisSystem()) {}
 
-  /** To be called once in each {@link WATCH_INTERVAL_MS}. @returns CPU time since the first look, and the memory of now */
+  /**
+   * Takes a sample; call it once per {@link WATCH_INTERVAL_MS}. Returns the CPU time since the first sample, and the current
+   * memory.
+   */
   look(pid: number | undefined): Usage {
     const now = pid === undefined ? undefined : this.gauge(pid, ++this.looks);
-    // The sum falls when a process of the family ends.
+    // The total drops when a subprocess exits, so ignore negative differences.
     this.cpuMs += now === undefined ? WATCH_INTERVAL_MS : Math.max(0, now.cpuMs - (this.before ?? now).cpuMs);
     this.before = now;
     return { cpuMs: this.cpuMs, residentMb: now?.residentMb };

@@ -1,6 +1,6 @@
 import { abilities, abilitiesOf, engineOptions, permissionOption, promisesLacking, type Probe } from "./node-abilities";
 
-/** A Node that refuses these options, and names only the first of them, as Node 20 does. */
+/** Simulates a Node that rejects these options and names only the first, as Node 20 does. */
 function nodeWithout(refused: string[], answer = [true, true]): Probe {
   return (options) => {
     const bad = options.find((option) => refused.includes(option.split("=")[0]));

@@ -1,4 +1,4 @@
-/** What the kit needs of Node beyond its documented interface, and whether this Node has it. It asks, and knows no versions. */
+/** The undocumented Node features that the kit needs. They are detected by probing, never by version number. */
 import { spawnSync } from "node:child_process";
 import { EXPOSE_STACK_WRITER, STACK_WRITER_PROBE } from "../../base/platform/stack-writer";
 import { neededVariables } from "../../base/platform/system";
@@ -6,19 +6,18 @@ import { MachineFault } from "../../base/fault";
 import type { ChildCommand } from "./child-command";
 
 /**
- * V8 without threads of its own, and without its middle compiler: a run's servers live for milliseconds, and what that
- * compiles for one is of no use to the next. (A third of the CPU time on Node 24, a tenth on 22, nothing on 20.)
+ * Disables V8's background threads and its mid-tier compiler. Servers live for milliseconds, and code compiled for one is useless
+ * to the next. This saves a third of the CPU time on Node 24, a tenth on 22, and nothing on 20.
  */
 const FOR_SHORT_RUNS = ["--single-threaded", "--no-maglev"];
 
-/** Only the hottest functions of a WebAssembly module are optimized, mostly its scheduler. With V8's own limit, short labs take longer. */
+/** Optimizes only the hottest WebAssembly functions, mostly the scheduler. With V8's default, short labs take longer. */
 const FOR_WEBASSEMBLY = ["--wasm-tiering-budget=30000000"];
 
 /**
- * V8 optimizes a function that has run for a while. For a server's functions that is wasted, as they go with the server: it
- * took a sixth of a run's CPU time. So it was for the TypeScript compiler's, which looks at one submission and ends: there it
- * took a fifth. With this a function has to run five to ten times as long. Those that matter soon have. Node 20 knows the
- * first option, and later ones know the others.
+ * Makes a function run five to ten times longer before V8 optimizes it. Hot functions still get there soon. Early optimization
+ * wastes a sixth of a run's CPU time on short-lived servers, and a fifth of the TypeScript compiler's, which checks one
+ * submission and exits. Node 20 supports the first option, and later versions the others.
  */
 const OPTIMIZING_LATE = [
   "--interrupt-budget=700000",
@@ -27,8 +26,8 @@ const OPTIMIZING_LATE = [
 ];
 
 /**
- * The host's functions serve all runs, so they should be optimized sooner than a server's. Node 20 lets a function wait the longer
- * the larger it is, and the host's are the large ones. These options end that, and make each optimization cheaper.
+ * The simulator's functions are used by all runs, so they should be optimized sooner than a server's. Node 20 delays optimizing
+ * large functions, such as the simulator's. These options remove that delay, and make each optimization faster.
  */
 const OPTIMIZING_THE_HOST = [
   "--interrupt-budget=300000",
@@ -37,18 +36,18 @@ const OPTIMIZING_THE_HOST = [
 ];
 
 /**
- * All functions are compiled before a run begins, and stay so. Servers share the compiled code, and near the end of its stack
- * a server could tell which functions another has called.
+ * Compiles all functions before a run and keeps them compiled. Servers share compiled code, so with lazy compilation a server
+ * near its stack limit could detect which functions another has called.
  */
 const COMPILED_AHEAD = ["--no-lazy", "--no-flush-bytecode"];
 
-/** For the host's own code, which makes no functions from text: what gets out of a realm can't either. */
+/** The simulator never generates code from strings, so forbid it. Code that escapes a realm then can't do it either. */
 const NO_CODE_FROM_TEXT = "--disallow-code-generation-from-strings";
 
-/** The second is its name up to Node 22.12. */
+/** The second option is the name used up to Node 22.12. */
 const PERMISSION_MODEL = ["--permission", "--experimental-permission"];
 
-/** Options with a number of MB. The probe tries them with a small one. */
+/** Options that take a number of MB. The probe passes a small value. */
 const HEAP_LIMIT = "--max-old-space-size";
 const HEAP_AT_FIRST = "--initial-old-space-size";
 
@@ -64,27 +63,27 @@ const TRIED = [
   `${HEAP_AT_FIRST}=16`,
 ];
 
-/** What a Node has of all that. */
+/** The features that a Node executable supports. */
 export interface Abilities {
-  /** The names of the options that it takes. */
+  /** The names of the options that it accepts. */
   options: ReadonlySet<string>;
-  /** A realm can write its own stacks (base/platform/stack-writer.ts). */
+  /** Whether a realm can format its own stack traces (base/platform/stack-writer.ts). */
   choosesStackWriters: boolean;
-  /** It has `process._tickCallback` (base/platform/end-of-event.ts). */
+  /** Whether Node has `process._tickCallback` (base/platform/end-of-event.ts). */
   drainsMicrotasks: boolean;
 }
 
-/** Starts a Node with these options and this script. */
+/** Runs Node with these options and this script. */
 export type Probe = (options: readonly string[], script: string) => { stdout: string; stderr: string };
 
-/** Far more than Node takes to start, ms. */
+/** A generous timeout for starting Node. */
 const PROBE_LIMIT_MS = 60_000;
 
 const SCRIPT = `let writers = false;
 try { writers = ${STACK_WRITER_PROBE}; } catch {}
 process.stdout.write(JSON.stringify([writers, typeof process._tickCallback === "function"]));`;
 
-/** All that a Node is asked. */
+/** Everything that the probe tests, for use as a cache key. */
 export const QUESTION = [...TRIED, ...PERMISSION_MODEL, SCRIPT].join(" ");
 
 const probeThisNode: Probe = (options, script) => {
@@ -99,8 +98,8 @@ function nameOf(option: string): string {
 }
 
 /**
- * Tries all options at once, and again without those that Node refuses by name.
- * @throws MachineFault where Node doesn't start at all
+ * Tries all options at once, then retries without those that Node rejects by name.
+ * @throws MachineFault if Node doesn't start at all
  */
 export function abilitiesOf(probe: Probe, wanted: readonly string[] = [...TRIED, PERMISSION_MODEL[0]]): Abilities {
   const { stdout, stderr } = probe(wanted, SCRIPT);
@@ -109,7 +108,7 @@ export function abilitiesOf(probe: Probe, wanted: readonly string[] = [...TRIED,
     return { options: new Set(wanted.map(nameOf)), choosesStackWriters, drainsMicrotasks };
   }
   const named = wanted.filter((option) => stderr.split(/\s+/).includes(option));
-  // Node's internals can end the process without a word.
+  // Exposing Node's internals can crash the process without any message.
   const refused = named.length > 0 ? named : wanted.filter((option) => option === EXPOSE_STACK_WRITER);
   if (refused.length === 0) throw new MachineFault(`${process.execPath} doesn't start as a child process here.`);
   const renamed = refused.includes(PERMISSION_MODEL[0]) ? [PERMISSION_MODEL[1]] : [];
@@ -118,24 +117,24 @@ export function abilitiesOf(probe: Probe, wanted: readonly string[] = [...TRIED,
 
 let found: Abilities | undefined;
 
-/** Those of the Node that runs this command. */
+/** Returns the capabilities of the current Node. */
 export function abilities(): Abilities {
   found ??= abilitiesOf(probeThisNode);
   return found;
 }
 
-/** The option that switches Node's permission model on; `undefined` if there is none. */
+/** Returns the option that enables Node's permission model, or undefined if there is none. */
 export function permissionOption({ options }: Abilities): string | undefined {
   return PERMISSION_MODEL.find((option) => options.has(option));
 }
 
 /**
- * The share of its heap that a child fills before V8 collects old garbage. Each server's realm is born old. By itself V8
- * collects after every few runs, which takes a tenth of their CPU time.
+ * The share of its heap that a child fills before V8 collects the old generation, where every realm is allocated. By default, V8
+ * collects every few runs, which takes a tenth of their CPU time.
  */
 const UNCOLLECTED_SHARE = 0.25;
 
-/** The options of V8 and Node for a child, as far as this Node takes them. */
+/** Returns the V8 and Node options for a child, limited to those that this Node accepts. */
 export function engineOptions(
   { heapMb, isForRuns }: Pick<ChildCommand, "heapMb" | "isForRuns">,
   { options, choosesStackWriters }: Abilities,
@@ -144,19 +143,19 @@ export function engineOptions(
   const stackWriter = choosesStackWriters ? [EXPOSE_STACK_WRITER] : [];
   const forSpeed = [...FOR_SHORT_RUNS, ...OPTIMIZING_THE_HOST, ...FOR_WEBASSEMBLY];
   const forRuns = isForRuns ? [...forSpeed, ...COMPILED_AHEAD, NO_CODE_FROM_TEXT, ...stackWriter] : [];
-  // Of two values for one option, the later one counts.
+  // If an option appears twice, the later value wins.
   return [...heap, ...OPTIMIZING_LATE, ...forRuns].filter((option) => options.has(nameOf(option)));
 }
 
-/** What a grader can't promise with these abilities, a sentence each. Options that only save time are left out. */
+/** Returns a sentence for each security guarantee that this Node can't give. Options that only save time are ignored. */
 export function promisesLacking(has: Abilities): string[] {
   const lacks = (options: readonly string[]): boolean => options.some((option) => !has.options.has(nameOf(option)));
   const lacking: [isLacking: boolean, what: string, promise: string][] = [
-    [!has.choosesStackWriters, "a way to choose who writes stacks", "a hostile submission can't forge its own results"],
-    [permissionOption(has) === undefined, "the permission model", "the sandbox process protects any file"],
-    [lacks([NO_CODE_FROM_TEXT]), NO_CODE_FROM_TEXT, "code that leaves its realm can't make more code"],
+    [!has.choosesStackWriters, "a way to control how stack traces are formatted", "a hostile submission can't forge its own results"],
+    [permissionOption(has) === undefined, "the permission model", "--sandbox process protects any files"],
+    [lacks([NO_CODE_FROM_TEXT]), NO_CODE_FROM_TEXT, "code that escapes its isolation can't generate more code"],
     [lacks(COMPILED_AHEAD), COMPILED_AHEAD.join(" or "), "servers can't tell which functions others have called"],
-    [lacks([HEAP_LIMIT]), HEAP_LIMIT, "a memory bomb ends before it takes more than --memory"],
+    [lacks([HEAP_LIMIT]), HEAP_LIMIT, "a memory bomb is stopped before it exceeds --memory"],
   ];
   return lacking
     .filter(([isLacking]) => isLacking)

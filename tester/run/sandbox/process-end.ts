@@ -2,32 +2,32 @@ import { constants } from "node:os";
 
 /** How a process ended. */
 export interface ProcessEnd {
-  /** Its exit code; `undefined` where a signal ended it, or it never began. */
+  /** The exit code. Undefined if a signal killed the process, or it never started. */
   code?: number | undefined;
   signal?: NodeJS.Signals | undefined;
-  /** Why it couldn't be started. */
+  /** The reason why the process couldn't start. */
   error?: string | undefined;
 }
 
-/** A sandbox whose process was ended by a signal says so by an exit code: this and the signal's number. */
+/** A sandbox reports that its process died of a signal by exiting with this plus the signal's number. */
 const BY_SIGNAL = 128;
 
-/** Signals that others send. What breaks down by itself gets different ones. */
+/** Signals that are sent from outside. A crash raises different ones. */
 const FROM_OUTSIDE: ReadonlySet<string> = new Set(["SIGKILL", "SIGTERM", "SIGINT", "SIGHUP", "SIGQUIT", "SIGXCPU"]);
 
-/** The signal that ended a process, or the one within it. */
+/** Returns the signal that killed a process, or the process inside its sandbox. */
 export function signalOf({ code = 0, signal }: ProcessEnd): string | undefined {
   if (signal !== undefined) return signal;
   return Object.entries(constants.signals).find(([, number]) => number === code - BY_SIGNAL)?.[0];
 }
 
-/** Somebody else ended it, or it couldn't be started. */
+/** Whether the process was killed from outside or couldn't start. */
 export function isFromOutside(end: ProcessEnd): boolean {
   const signal = signalOf(end);
   return end.error !== undefined || (signal !== undefined && FROM_OUTSIDE.has(signal));
 }
 
-/** `SIGSEGV`, `exit code 3`, `spawn EAGAIN` */
+/** Describes how a process ended: `SIGSEGV`, `exit code 3` or `spawn EAGAIN`. */
 export function endInWords(end: ProcessEnd): string {
   return end.error ?? signalOf(end) ?? `exit code ${end.code}`;
 }

@@ -11,10 +11,10 @@ import { childrenOf } from "./usage";
 import type { Launch } from "./launch";
 import type { ProcessEnd } from "./process-end";
 
-/** How long pipes may stay open once the process is gone, ms: what is still in them takes less. */
+/** How long the pipes may stay open after the process exits. Draining them takes less time. */
 const DRAIN_MS = 2_000;
 
-/** Those that run: whatever ends this process ends them too. */
+/** The running groups, which are killed when this process exits. */
 const running = new Set<ProcessGroup>();
 
 function killAll(): void {
@@ -22,14 +22,14 @@ function killAll(): void {
 }
 
 /**
- * A process of ours and all that it starts. Every child of the kit's that handles student text is started here and ended
- * here, as a whole: it leads a group of its own, in a session of its own, and a signal to a group misses nobody, not even
- * a process that is just being made. (A sandbox that is killed alone while it sets itself up leaves its child behind.)
+ * A child process and everything that it starts. Every child that handles student code is started and killed through this class.
+ * Each leads its own process group and session, so a signal reaches all members, even one that is just being forked. (Killing
+ * only a sandbox during its setup would leave its child behind.)
  */
 export class ProcessGroup {
   private readonly child: ChildProcess;
   private inner: number | undefined;
-  /** Settles when the leader is gone and what it printed has been read. */
+  /** Resolves when the group leader has exited and its output has been read. */
   readonly ended: Promise<ProcessEnd>;
 
   constructor(
@@ -37,24 +37,24 @@ export class ProcessGroup {
     stdio: StdioOptions,
   ) {
     const { command, args, env } = launch;
-    // On Windows there are no groups, and "detached" would open a console.
+    // Windows has no process groups, and `detached` would open a console there.
     this.child = spawn(command, args, { env, stdio, detached: system.hasProcessGroups, windowsHide: true });
     if (running.size === 0) process.on("exit", killAll);
     running.add(this);
     this.ended = this.end();
   }
 
-  /** Whether it could be started: only then are there pipes. */
+  /** Whether the process started. Otherwise it has no pipes. */
   get isStarted(): boolean {
     return this.child.pid !== undefined;
   }
 
-  /** One of its pipes, by its number. */
+  /** Returns the pipe with this file descriptor. */
   pipe<T extends Readable | Duplex>(fd: number): T {
     return this.child.stdio[fd] as unknown as T;
   }
 
-  /** The process that does the work, where it is known: a sandbox's own comes before it. */
+  /** The id of the process that does the work, if known. In a sandbox, that is the wrapper's child. */
   get worker(): number | undefined {
     const { pid } = this.child;
     if (!this.launch.isWrapped || pid === undefined) return pid;
@@ -62,7 +62,7 @@ export class ProcessGroup {
     return this.inner;
   }
 
-  /** Ends all of it, at once. */
+  /** Kills the whole group immediately. */
   kill(): void {
     const { pid } = this.child;
     if (pid === undefined) return;
@@ -80,12 +80,12 @@ export class ProcessGroup {
       this.child.on("error", (error) => {
         if (!this.isStarted) done({ error: error.message });
       });
-      // What outlives its leader has no business any more, and would keep the pipes open.
+      // Kill any processes that outlive the leader, since they would keep the pipes open.
       this.child.on("exit", () => {
         this.kill();
         setTimeout(() => this.closePipes(), DRAIN_MS).unref();
       });
-      // "close" and not "exit": what it printed last is read by then.
+      // Unlike "exit", "close" fires only after all output has been read.
       this.child.on("close", (code, signal) => done({ code: code ?? undefined, signal: signal ?? undefined }));
     });
   }
@@ -95,7 +95,7 @@ export class ProcessGroup {
   }
 }
 
-/** The same for a program that is waited for, at most so long. @returns `said`: what it printed on standard error */
+/** Runs a process group synchronously, with a timeout. `said` in the result is its standard error. */
 export function runToEnd({ command, args, env }: Launch, limitMs: number): ProcessEnd & { said: string } {
   const options: SpawnSyncOptionsWithStringEncoding & { detached: boolean } = {
     env,
@@ -115,6 +115,6 @@ function killGroup(leader: number): void {
   try {
     process.kill(-leader, "SIGKILL");
   } catch {
-    // All of them are gone.
+    // The whole group has already exited.
   }
 }

@@ -1,7 +1,4 @@
-/**
- * The layers of the operating system, without a realm around: a stub of child.js is what a submission would be that got
- * out, and does to the machine what it can.
- */
+/** Tests the operating system's sandbox without a realm. A stub of child.js plays a submission that has escaped its realm. */
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -21,16 +18,16 @@ jest.setTimeout(180_000);
 
 const found = findStrict();
 const strict = "sandbox" in found ? found.sandbox : undefined;
-/** Counted as skipped where there is none. */
+/** These tests are skipped if the machine has no strict sandbox. */
 const testStrict = strict === undefined ? test.skip : test;
 if (strict === undefined) process.stdout.write("skipped: no bubblewrap\n");
 
 const root = mkdtempSync(join(tmpdir(), "kit-"));
-// Strict children of root are nobody, and must come here.
+// When started by root, strict children run as `nobody`, and need access to this folder.
 chmodSync(root, 0o755);
 afterAll(() => rmSync(root, { recursive: true }));
 
-/** A kit whose child runs `code` when it is asked for a run. `say(message)` sends. */
+/** Returns a kit whose child runs `code` for each request. `say(message)` sends a message to the parent. */
 function kitWith(code: string): string {
   const kit = mkdtempSync(join(root, "kit-"));
   mkdirSync(join(kit, BUILT));
@@ -61,7 +58,7 @@ async function ask(code: string, sandbox: Sandbox): Promise<Ending> {
   }
 }
 
-/** What a stub found out, which it tells as a fault. */
+/** Returns a stub's findings, which it sends as a fault message. */
 async function told(code: string, sandbox: Sandbox): Promise<Record<string, unknown>> {
   const ending = await ask(
     `(async () => { const r = {}; ${code}; say({ kind: "fault", text: JSON.stringify(r) }); })()`,
@@ -91,7 +88,7 @@ test("process: no files, no programs, no threads, no environment", async () => {
   expect(readdirSync(root)).not.toContain("canary");
 });
 
-/** Each way to another process that Node has, as a bomb would take it: which of them worked, in `r`. */
+/** Tries every way that Node has to start a process, as a fork bomb would, and records in `r` which ones worked. */
 const FORKS = `
   const empty = { file: "/bin/true", args: ["true"], stdio: [{ type: "ignore" }], envPairs: [] };
   const internal = (name) => process.binding(name);
@@ -103,7 +100,7 @@ const FORKS = `
   r.shell = can(() => { require("child_process").execSync("true"); });
   r.builtin = can(() => process.getBuiltinModule("child_process").spawnSync("true").error === undefined);
   r.bindingSync = can(() => !internal("spawn_sync").spawn(empty).error);`;
-/** One more, which Node 24 aborts over where it isn't refused: its arguments are others there. */
+/** One more way. Node 24 aborts if this call is permitted, because it takes different arguments there. */
 const BY_WRAP = `r.bindingWrap = can(() => new (internal("process_wrap").Process)().spawn(empty) === 0);`;
 
 test.each([{ kind: "process" }, ...(strict === undefined ? [] : [strict])] as const)(
@@ -166,12 +163,12 @@ testStrict("strict: an endless loop and a memory bomb end, though its process is
 const REPLY = { kind: "reply", reply: { outcome: outcomeWith({ ...NAMED, verdict: "pass" }) }, residentMb: 50 };
 
 test.each([
-  ["no JSON", `parent.write("pass\\n")`, "a message that isn't JSON"],
+  ["no JSON", `parent.write("pass\\n")`, "a message isn't valid JSON"],
   ["an unknown kind", `say({ kind: "pass" })`, expect.stringMatching(/^message\.kind: /)],
   [
     "another run",
     `say(${JSON.stringify(REPLY).replaceAll("/1", "/2")})`,
-    "the answer is to another run than 2a/lone-server/1",
+    "the reply is not for the run 2a/lone-server/1",
   ],
   [
     "a verdict that is none",
@@ -197,7 +194,7 @@ test("of an answer only what is known is taken", async () => {
 
 test("a message without an end fills nobody's memory", async () => {
   const code = `const more = () => { while (parent.write(Buffer.alloc(1_000_000, 120))); parent.once("drain", more); }; more();`;
-  expect(await ask(code, { kind: "process" })).toMatchObject({ kind: "died", how: "it sent a message without an end" });
+  expect(await ask(code, { kind: "process" })).toMatchObject({ kind: "died", how: "it sent a message that is too long" });
 });
 
 test("the same type errors in every sandbox, and the same breaches of the contract", async () => {

@@ -1,23 +1,23 @@
 import { limitsOf, MEMORY_LIMIT_MB, type Limits } from "../limits";
 
-/** The commands of a Linux that `strict` is made of. */
+/** The paths of the Linux commands that the strict sandbox uses. */
 export interface Tools {
   bwrap: string;
   prlimit: string;
-  /** Gives up root's own user before anything else; absent where nobody is root. */
+  /** Drops root privileges before anything else starts. Absent unless we run as root. */
   setpriv?: string;
 }
 
 /**
- * What stands between a child that handles student text and the machine, beside its realm and its empty environment:
+ * The isolation of a child that handles student code, in addition to its realm and its empty environment:
  *
- * - `none`: nothing. For one's own code.
- * - `process`: Node's permission model. The child reads the kit's own files, and neither writes nor starts anything.
- * - `strict`: that, within Linux namespaces of its own (bubblewrap) and limits of the kernel's (prlimit).
+ * - `none`: nothing. For the user's own code.
+ * - `process`: Node's permission model. The child can read the kit's files, but can't write files or start processes.
+ * - `strict`: the same, plus separate Linux namespaces (bubblewrap) and kernel limits (prlimit).
  */
 export type Sandbox = { kind: "none" | "process" } | { kind: "strict"; tools: Tools };
 
-/** How children are kept. Nothing of this changes a run. */
+/** The sandbox and limits of child processes. They don't affect a run's trace. */
 export interface Confinement {
   sandbox: Sandbox;
   limits: Limits;

@@ -7,13 +7,13 @@ import { launchOf } from "./launch";
 import { runToEnd } from "./process-group";
 import type { Sandbox, Tools } from "./sandbox";
 
-/** The strict sandbox, or why this machine has none, in a clause: `bubblewrap (bwrap) is not installed`. */
+/** The strict sandbox, or a clause that says why it is unavailable: `bubblewrap (bwrap) is not installed`. */
 export type Strict = { sandbox: Sandbox & { kind: "strict" } } | { missing: string };
 
 const SELF_TEST_LIMIT_MS = 60_000;
 
 function toolsHere(): Tools | { missing: string } {
-  if (!system.hasNamespaces) return { missing: "it takes Linux" };
+  if (!system.hasNamespaces) return { missing: "it requires Linux" };
   const [bwrap, prlimit, setpriv] = ["bwrap", "prlimit", "setpriv"].map((name) => commandIn(name, process.env));
   if (bwrap === undefined) return { missing: "bubblewrap (bwrap) is not installed" };
   if (prlimit === undefined) return { missing: "prlimit (util-linux) is not installed" };
@@ -21,7 +21,7 @@ function toolsHere(): Tools | { missing: string } {
   return setpriv === undefined ? { missing: "setpriv (util-linux) is not installed" } : { bwrap, prlimit, setpriv };
 }
 
-/** Whether the tools are there and do what they must: a child of the very kind that grades is started, and ends well. */
+/** Finds the sandbox tools, and tests them by starting the same kind of child that grading uses. */
 export function findStrict(): Strict {
   const tools = toolsHere();
   if ("missing" in tools) return tools;

@@ -1,6 +1,6 @@
 import { Standstill } from "./standstill";
 
-/** How many looks in a row it takes with this CPU time, at most 10,000. */
+/** Returns the number of samples until a standstill is detected, up to 10,000. */
 function looksUntilSeen(standstill: Standstill, cpuMs: (look: number) => number): number {
   for (let look = 0; look < 10_000; look++) if (standstill.isSeen(cpuMs(look))) return look;
   return Infinity;

@@ -1,20 +1,19 @@
 import { WATCH_INTERVAL_MS } from "../limits";
 
-/** How long a process that has work may use no CPU time at all, s: then it waits for something that never comes. */
+/** A process that has work but uses no CPU time for this long is considered hung. */
 const STILL_S = 60;
 
-/** What is said of such a process once it is ended. */
+/** The reason reported for killing a hung process. */
 export const STOOD_STILL = `it did nothing for ${STILL_S} s`;
 
 /**
- * Tells a process that does nothing from one that is slow. It counts looks, not seconds: a laptop that sleeps overnight
- * has looked once.
+ * Distinguishes a hung process from a slow one. It counts samples rather than seconds, so a laptop's sleep counts as only one.
  */
 export class Standstill {
   private cpuMs = -1;
   private looks = 0;
 
-  /** @param cpuMs what the process has used so far. @returns whether that was the same for too long */
+  /** Takes the process's CPU time so far, and returns whether it has been unchanged for too long. */
   isSeen(cpuMs: number): boolean {
     this.looks = cpuMs === this.cpuMs ? this.looks + 1 : 0;
     this.cpuMs = cpuMs;

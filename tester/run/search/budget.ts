@@ -1,4 +1,4 @@
-/** How much a search may spend: the cost of its runs, and the time on a clock. */
+/** A search's budget. It counts the cost of the runs, the time on a clock, or both. */
 import type { RunReply } from "../child/child-messages";
 
 export class Budget<Reply = RunReply> {
@@ -17,7 +17,10 @@ export class Budget<Reply = RunReply> {
     return new Budget(limitMs, { clock: () => performance.now() });
   }
 
-  /** Counts the CPU time of the runs. @param clock adds that of this process */
+  /**
+   * Returns a budget for the runs' CPU time.
+   * @param clock adds this process's own CPU time
+   */
   static ofCpuTime(limitMs: number, clock = (): number => 0): Budget {
     return new Budget<RunReply>(limitMs, { costOf: ({ outcome }) => outcome.cpuMs, clock });
   }
@@ -30,7 +33,7 @@ export class Budget<Reply = RunReply> {
     return (this.paid ?? 0) + (this.meter.clock?.() ?? 0) - this.began;
   }
 
-  /** The smallest budget still pays for a first run, so no search reports on nothing. */
+  /** Always false before the first run, so that even the smallest budget produces a result. */
   get isSpent(): boolean {
     return this.paid !== undefined && this.spent >= this.limit;
   }

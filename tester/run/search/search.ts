@@ -1,12 +1,12 @@
-/** The one loop that searches. A strategy chooses the runs, and the loop makes them while its budgets last. */
+/** The loop shared by all searches. A strategy chooses the runs, and the loop executes them until a budget is spent. */
 import { GivenUp, KitFault } from "../../base/fault";
 import type { RunReply, RunRequest } from "../child/child-messages";
 import type { Budget } from "./budget";
 
 /**
- * Yields a batch of runs, and gets their replies in the same order. So neither the number of jobs nor the order in which runs end
- * changes what it does next. A reply is undefined if the run was canceled or its fault excused. The search may stop at any `yield`,
- * so a strategy keeps its findings where its caller can read them.
+ * Yields a batch of runs, and receives their replies in the same order. Its choices therefore depend on neither the number of
+ * jobs nor the order in which runs finish. A reply is undefined if the run was canceled or its error was ignored. The search may
+ * stop at any `yield`, so a strategy must store its findings where the caller can read them.
  */
 export type Strategy<Result = void, Request = RunRequest, Reply = RunReply> = Generator<
   readonly Request[],
@@ -15,18 +15,18 @@ export type Strategy<Result = void, Request = RunRequest, Reply = RunReply> = Ge
 >;
 
 export interface SearchPlan<Request = RunRequest, Reply = RunReply> {
-  /** Makes one run. If it throws {@link GivenUp}, the search stops after this batch. */
+  /** Executes one run. If it throws {@link GivenUp}, the search stops after this batch. */
   run(request: Request): Promise<Reply>;
-  /** No batch begins when one of them is spent. */
+  /** No new batch starts once any of these is spent. */
   budgets?: readonly Budget<Reply>[];
-  /** Whether the search goes on after this fault. An edited story may make no sense without what it lacks. */
+  /** Whether to ignore this error and continue. A scenario may throw if edits have removed parts of it. */
   excuses?(fault: KitFault): boolean;
-  /** Saves what a later search needs to continue. It is called when the strategy has seen a batch's replies. */
+  /** Saves the state needed to resume later. Called after the strategy has received a batch's replies. */
   checkpoint?(): void;
   progress?(runs: number): void;
 }
 
-/** Returns the number of runs that were begun, and whether the strategy came to its end. */
+/** Runs the search. Returns the number of runs started, and whether the strategy finished. */
 export async function search<Request, Reply>(
   strategy: Strategy<void, Request, Reply>,
   { run, budgets = [], excuses, checkpoint, progress }: SearchPlan<Request, Reply>,
@@ -40,7 +40,7 @@ export async function search<Request, Reply>(
   let batch = strategy.next();
   while (!batch.done && !isGivenUp && !budgets.some((budget) => budget.isSpent)) {
     const pending = batch.value.map((request) => run(request).catch(noReply));
-    // After one run has thrown, nobody waits for the others.
+    // If one run throws, the others are never awaited, so avoid unhandled rejections.
     void Promise.allSettled(pending);
     const replies: (Reply | undefined)[] = [];
     for (const each of pending) {

@@ -1,6 +1,6 @@
 /**
- * The search that counts for a grade: short random walks after a test's run has passed. It is a pure function of submission, test,
- * seed and scope, because its budget is counted in events.
+ * The search that counts toward a grade: short walks (runs with random faults) after a test's run has passed. Its budget is
+ * counted in events, so it is a pure function of submission, test, seed and scope.
  */
 import type { Scenario } from "../../course/scenario";
 import type { Bootable } from "../../engine/realm/mailbox";
@@ -15,29 +15,29 @@ import { Budget } from "./budget";
 import { search, type Strategy } from "./search";
 import { EPISODES } from "./walked-test";
 
-/** Three servers find most for their cost. Mistakes in elections alone need more of them. */
+/** Cluster sizes to pick from. Three servers find the most bugs for their cost, but pure election bugs need more. */
 const SIZES = { withCommands: [3, 3, 3, 3, 3, 4, 5, 5], without: [3, 4, 5, 5] };
 
 /**
- * What events take of the budget, if not 1. A program that polls or prints would otherwise get fewer walks, though all its
- * other runs cost more, too.
+ * The budget cost of each kind of event; the default is 1. Timers and logs are free, so that a program that polls or prints
+ * doesn't get fewer walks.
  */
 const COSTS: Readonly<Partial<Record<TraceEvent["kind"], number>>> = { boot: 60, arm: 0, disarm: 0, fire: 0, log: 0 };
 
 const DRAW_MAX = 999_999;
 
-/** Returns how many events a test's walks may take on each seed, or 0 if it makes none. */
+/** Returns the event budget for a test's walks on each seed, or 0 if it has none. */
 export function walkEventsOf({ abilities }: Pick<Scenario, "abilities">): number {
   return abilities?.walkEvents ?? 0;
 }
 
-/** A walk with its audits: what they take of the budget, and the first of them that didn't pass. */
+/** The result of a walk and its audits: their cost, and the first run that didn't pass. */
 interface Walked {
   cost: number;
   failed: Run | undefined;
 }
 
-/** @returns the first run that doesn't pass, if any, and the number of runs. Suspicious moments of the walks are audited. */
+/** Runs walks and audits their suspicious events. Returns the first run that doesn't pass, if any, and the number of runs. */
 export async function searchByWalks(
   loaded: Bootable,
   test: Scenario,
@@ -48,7 +48,7 @@ export async function searchByWalks(
   const weight = languageOf(loaded.program)?.eventWeight ?? 1;
   let failed: Run | undefined;
   const run = async (edit: Edit): Promise<Walked> => {
-    // A walk that passes needs no outcome, and so no hash of its trace.
+    // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.
     const walk = new Playthrough(loaded, test, seed, printEdits([edit]), options);
     await walk.fromTheStart();
     const { events } = walk.trace;
@@ -70,7 +70,7 @@ function* walksOf(test: Scenario, seed: number): Strategy<void, Edit, Walked> {
     (size) => test.abilities?.servers?.includes(size) ?? true,
   );
   const dice = new Randomness(seed).stream("search");
-  // Each walk goes on in the list of episodes where the last one ended, so that few walks play every episode.
+  // Each walk continues in the list of episodes where the previous one ended, so that a few walks cover every episode.
   for (let draw = dice.int(1, DRAW_MAX) + EPISODES; ; draw += EPISODES) {
     const [walked] = yield [{ kind: "walk", servers: dice.pick(sizes), draw }];
     if (walked?.failed !== undefined) return;

@@ -1,4 +1,4 @@
-/** With any stage of grading broken, nobody gets a grade: the control run finds it, and the command ends with exit code 3. */
+/** If any stage of grading is broken, the control run detects it, no one gets a grade, and the command exits with code 3. */
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -38,7 +38,7 @@ afterEach(() => {
   rmSync(join(root, "grades"), { recursive: true, force: true });
 });
 
-/** Puts code in front of a built file. */
+/** Prepends code to a built file. */
 const before = (name: OutputName, code: string) => change(at(name), (text) => `${code}\n${text.replace(/^#!.*/, "")}`);
 
 /** Packages that the command itself loads come from the real kit. */

@@ -1,4 +1,4 @@
-/** `raftlab grade` into a folder that was graded before. */
+/** Tests `raftlab grade` with an output folder that already holds grades. */
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { filesIn, folderWith, put } from "../../../grade/folder/files.fixture";
@@ -9,7 +9,7 @@ import { raftlab, type Printed } from "../../command.fixture";
 
 jest.setTimeout(120_000);
 
-/** It passes the test with one server, which has 3 points. */
+/** Passes the single-server test, which is worth 3 points. */
 const LEADER = toyRaft("").replace("{ term: 0, isLeader: false }", "{ term: 1, isLeader: true }");
 const course = folderWith({
   "class/ada/raft.ts": LEADER,
@@ -27,7 +27,7 @@ function gradeFrom(cwd: string, env: NodeJS.ProcessEnv, ...more: string[]): Prom
   return raftlab(args, { cwd, env: { RAFTLAB_SALT: undefined, ...env } });
 }
 
-/** In a new terminal: another working directory, and a time zone in which Ada's time would be late. */
+/** Grades as if from a new terminal: in another directory, and in a time zone that would make Ada's submission late. */
 function gradeAgain(salt: string | undefined, ...more: string[]): Promise<Printed> {
   return gradeFrom(kitRoot(), { RAFTLAB_SALT: salt, TZ: "America/Los_Angeles" }, ...more);
 }

@@ -1,8 +1,7 @@
 /**
- * Twenty gradings, each ended at a random instant, while staged files vanish and the disk fills; then twenty more under a queue,
- * whose workers end too. Nobody is left, each ends at once, and every grade is that of a grading that nobody disturbs, or none
- * yet. `SEED=7` draws other ends, and `ENDS=200` more of them.
- *
+ * Kills twenty gradings at random times while staged files vanish and the disk fills, then twenty more that use a queue and
+ * workers. Each must exit promptly and leave no process behind. Every grade must be missing or equal that of an undisturbed
+ * grading. `SEED=7` picks other times, and `ENDS=200` more of them.
  * @own-gate
  */
 import { spawn } from "node:child_process";
@@ -24,19 +23,19 @@ jest.setTimeout(3_600_000);
 
 const SEED = Number(process.env.SEED || 1);
 const ENDS = Number(process.env.ENDS || 20);
-/** The span in which they are ended, as a share of a grading that nobody disturbs: all but the bombs are graded by then. */
+/** The window for the kills, as a fraction of an undisturbed grading. By then, only the resource bombs are left to grade. */
 const SPAN_SHARE = 0.2;
-/** As long as an end may take. */
+/** The maximum time from signal to exit. */
 const END_MS = 6_000;
 const SIGNALS = ["SIGTERM", "SIGKILL", "SIGINT"] as const;
-/** What a disk that fills has left, at most: a grading of this class takes several times that. */
+/** The maximum free space on a filling disk. Grading this class needs several times as much. */
 const LEFT_BYTES_MAX = 65_536;
 const VANISH_EVERY_MS = 300;
 
 const gradings = new EndedGradings(true);
 const path = join(gradings.folder, "disk");
 let disk: SmallDisk | undefined;
-/** Workers keep their copies of the files there. */
+/** Workers store their copies of the files in TMPDIR. */
 const env = { TMPDIR: path };
 const randomness = new Randomness(SEED);
 let calm: Map<string, LabGrade>;
@@ -54,7 +53,7 @@ afterAll(() => {
   gradings.remove();
 });
 
-/** What is graded so far, by submission and lab part. */
+/** Returns the grades so far, by submission and lab part. */
 function gradesIn(out: string): Map<string, LabGrade> {
   const units = new GradeJournal(join(out, "journal.jsonl")).all().filter(({ result }) => isGraded({ labs: [result] }));
   return new Map(units.map(({ submission, result }) => [`${submission} ${result.lab}`, result]));
@@ -66,11 +65,11 @@ function loseOne(out: string, draws: Stream): void {
   try {
     rmSync(join(staged, draws.pick(readdirSync(staged))), { recursive: true, force: true });
   } catch {
-    // It hasn't come so far.
+    // The grading hasn't got that far yet.
   }
 }
 
-/** Ends these commands, each at an instant of its own, while staged files vanish and, in some rounds, the disk fills. */
+/** Kills each command at a different time, while staged files vanish and, in some rounds, the disk fills. */
 async function disturb(out: string, commands: readonly string[][], number: number): Promise<void> {
   const [draws, losses] = [0, 1].map((which) => randomness.stream("fate", number, which, 0));
   const [fillsAtMs, leftBytes] = [draws.int(0, 2 * spanMs), draws.int(0, LEFT_BYTES_MAX)];
@@ -84,7 +83,7 @@ async function disturb(out: string, commands: readonly string[][], number: numbe
   expect(Math.max(...tookMs)).toBeLessThan(END_MS);
 }
 
-/** Ends commands over and over. `last` is the grading that nobody disturbs. */
+/** Repeatedly starts and kills the commands. `last` is the final, undisturbed grading. */
 async function prove(out: string, commands: readonly string[][], last: () => Promise<Printed>): Promise<void> {
   for (let number = 1; number <= ENDS; number++) {
     await disturb(out, commands, number);

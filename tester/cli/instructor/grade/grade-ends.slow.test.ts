@@ -1,6 +1,5 @@
 /**
- * Whatever ends a grading and whenever, it ends at once, and no process is left. The long test does so more often.
- *
+ * However and whenever a grading is stopped, it exits promptly and leaves no process. The long test tries more cases.
  * @own-gate
  */
 import { existsSync, readFileSync, rmSync } from "node:fs";
@@ -16,9 +15,9 @@ const bombs = new EndedGradings(true);
 const gradings = new EndedGradings(false);
 afterAll(() => [bombs, gradings].forEach((each) => each.remove()));
 
-/** Instants at which it is ended, ms: while it starts, while sandboxes set themselves up, and in the middle. */
+/** When to stop the grading: during startup, during sandbox setup, and midway. */
 const INSTANTS_MS = [350, 900, 1_900];
-/** Far less than the bombs would run by themselves, and enough for the slowest machine: it tells an end from a wait. */
+/** Far less than the resource bombs would run, yet enough for the slowest machine to exit. */
 const END_MS = 20_000;
 
 onLinux.each(["SIGTERM", "SIGKILL"] as const)("%s", async (signal) => {
@@ -38,7 +37,7 @@ longTests(() => {
         try {
           rmSync(submissions, { recursive: true, force: true });
         } catch {
-          // The grader has written another file into it meanwhile: part of it is gone all the same.
+          // The grader has just written another file there. Part of the folder is still gone, which is enough.
         }
       };
       const ended = await gradings.end("SIGTERM", 700, gradings.args("gone"), { happen: vanish });
@@ -50,7 +49,7 @@ longTests(() => {
       clearInterval(timer);
       expect(await gradings.leftovers()).toEqual([]);
       expect(alone.code).toBe(3);
-      // The control is staged in the same folder, so it vanishes first: while it is written, or while it is compiled.
+      // The control program is staged in the same folder, so it vanishes first, while it is being written or compiled.
       expect(alone.stderr).toMatch(/^raftlab: .*(control program|submissions)/m);
       expect(existsSync(join(gradings.folder, "gone", "grades.csv"))).toBe(false);
 

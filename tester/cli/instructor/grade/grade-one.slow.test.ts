@@ -1,4 +1,4 @@
-/** `raftlab grade-one` as a command: of a folder and of a zip, with what it writes, and with bad input. */
+/** Tests the `raftlab grade-one` command with a folder, a zip and bad input, and checks the files that it writes. */
 import { zipSync } from "fflate";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,4 @@
-/** `raftlab grade` as a command: what it takes besides folders, and what it writes besides grades. */
+/** Tests the inputs of `raftlab grade` other than folders, and its outputs other than grades. */
 import { builtPath } from "../../../base/outputs";
 import { zipSync, type Zippable } from "fflate";
 import {
@@ -34,7 +34,7 @@ let submissions: string;
 let out: string;
 let first: Printed;
 
-/** A clone of the handout whose every part but starter/ would tell that it was run. */
+/** Returns a clone of the handout in which everything outside starter/ leaves a marker if it is run. */
 function cloneFiles(marker: string): Record<string, string> {
   const bad = `require("node:fs").writeFileSync(${JSON.stringify(marker)}, "run");`;
   return {

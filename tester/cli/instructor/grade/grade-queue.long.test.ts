@@ -1,4 +1,4 @@
-/** Grading over a queue, with a real redis-server on loopback that this test starts. Skipped where there is none. */
+/** Tests grading over a queue with a real redis-server on loopback. Skipped if Redis isn't installed. */
 import { builtPath } from "../../../base/outputs";
 import { spawn, type ChildProcess } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -134,7 +134,7 @@ withRedis("two graders of one class have a grade each", async () => {
 withRedis("a grader whose Redis has gone ends when it is told to", async () => {
   const redis = await redisHere();
   const grader = start(argsFor("alone", "--queue", url()));
-  // Then it has begun, and soon it listens to signals and to Redis.
+  // Once this folder exists, the grading has started and will soon listen for signals and Redis.
   while (!existsSync(join(folder, "alone", "submissions"))) await pause(100);
   await pause(2_500);
   await ended(redis, "SIGKILL");

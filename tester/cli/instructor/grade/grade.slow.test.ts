@@ -1,4 +1,4 @@
-/** `raftlab grade` as a command, on a class of bad submissions and short tests. */
+/** Tests the `raftlab grade` command on a class of bad submissions, with short tests. */
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,7 +12,7 @@ jest.setTimeout(240_000);
 
 const CLASS = ["throw-in-timer", "type-error", "missing-file", "todo-in-2b"];
 const SALT = newSalt();
-/** Without a sandbox the answers of type checks are kept. The first grading has one, and the others must come to the same. */
+/** Without a sandbox, type checks are cached. The first grading uses a sandbox, and the others must get the same result. */
 const OPEN = ["--sandbox", "none"];
 
 let folder: string;
@@ -77,7 +77,7 @@ longTest(
   },
 );
 
-/** grade-ends.long.test.ts does so at many instants. */
+/** grade-ends.long.test.ts repeats this with many different kill times. */
 test("killed twice and resumed, it comes to the same bytes, and repeats nothing that was done", async () => {
   const killed = await raftlab(argsFor("killed"), { whenError: "throw-in-timer 2a: ", signal: "SIGKILL" });
   expect(killed.code).toBeNull();

@@ -1,4 +1,4 @@
-/** The commands that grade: `raftlab grade`, `grade-one` and `merge`. They read options and print, and tester/grade/ does the work. */
+/** `raftlab grade`, `grade-one` and `merge`. These commands parse options and print; tester/grade/ does the work. */
 import { line, shownLine } from "../../../base/text/shown";
 import { gradeClass, type GradeOptions } from "../../../grade/class/grade-class";
 import { gradeOne } from "../../../grade/class/grade-one";
@@ -26,7 +26,7 @@ export type GradeAsked = ChoiceTexts &
 export type GradeOneAsked = ChoiceTexts &
   MeansAsked & { write?: string[]; name?: string; salt?: string; saltFile?: string };
 
-/** `raftlab grade SUBMISSIONS --out GRADES`. @returns the exit code */
+/** Runs `raftlab grade SUBMISSIONS --out GRADES` and returns the exit code. */
 export async function grade(folder: string, asked: GradeAsked): Promise<number> {
   const options = {
     ...withValues({ ...asked, timeZone: asked.timeZone === undefined ? undefined : timeZoneFrom(asked.timeZone) }),
@@ -38,7 +38,7 @@ export async function grade(folder: string, asked: GradeAsked): Promise<number> 
   return exitCode;
 }
 
-/** `raftlab grade-one DIR --write gradescope=results.json`. @returns the exit code */
+/** Runs `raftlab grade-one DIR --write gradescope=results.json` and returns the exit code. */
 export async function gradeSubmission(submission: string, asked: GradeOneAsked): Promise<number> {
   const path = checkSubmission(submission);
   const salt = asked.salt ?? saltIn(asked.saltFile) ?? process.env.RAFTLAB_SALT;
@@ -49,12 +49,12 @@ export async function gradeSubmission(submission: string, asked: GradeOneAsked):
   const { earned, points } = pointsOf(grade);
   const total = isGraded(grade) ? line`${earned} of ${points} points` : line`no grade yet`;
   sayAside(line`${shownLine(grade.submission)}: ${total}`);
-  // Autolab takes the last line, so nothing is printed after it.
+  // Autolab reads the last line, so nothing may be printed after it.
   printed.forEach(printData);
   return exitCode;
 }
 
-/** `raftlab merge GRADES… --out GRADES`. @returns the exit code */
+/** Runs `raftlab merge GRADES… --out GRADES` and returns the exit code. */
 export function merge(folders: readonly string[], options: MergeOptions): number {
   return mergeFolders(folders, { ...withSettings(options), env: process.env }, printer);
 }

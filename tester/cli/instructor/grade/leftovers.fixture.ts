@@ -1,4 +1,4 @@
-/** For tests: a grading that is ended at some instant, and the processes that it leaves behind. */
+/** Test helper that kills a grading and finds the processes that it leaves behind. */
 import { builtPath } from "../../../base/outputs";
 import { spawn } from "node:child_process";
 import {
@@ -18,38 +18,38 @@ import { findStrict } from "../../../run/sandbox/self-test";
 import { toyRaft } from "../../../run/toy.fixture";
 import { badSubmission } from "../../../run/bad-submissions.fixture";
 
-/** How it ended. */
+/** How a killed command exited. */
 export interface Ended {
   code: number | null;
   signal: NodeJS.Signals | null;
-  /** From the signal to its end. */
+  /** The time from the signal to the exit. */
   tookMs: number;
 }
 
-/** What else there is to an end. */
+/** Options for killing a command. */
 interface Around {
   happen?: () => void;
   env?: NodeJS.ProcessEnv;
 }
 
-/** How long what was told to end may take for it, ms: the kernel's own work, on a machine that is busy. */
+/** The time that the kernel of a busy machine may need to remove killed processes. */
 const GRACE_MS = 1_500;
 const LOOK_EVERY_MS = 50;
-/** Longer than anything here takes when it works. */
+/** Longer than any step takes when it works. */
 const STUCK_MS = 20_000;
-/** Memory of a child that nobody else asks for: by it a process is known to be of this grading. */
+/** An unusual memory limit identifies the child processes of this grading. */
 const MEMORY_MIN_MB = 700;
 const MEMORY_SPREAD_MB = 250;
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** A small class, in a folder of its own, that is graded with the best sandbox of this machine. */
+/** A small class in a temporary folder, graded with the best sandbox available. */
 export class EndedGradings {
   readonly folder = mkdtempSync(join(tmpdir(), "ended-"));
   private readonly memoryMb = MEMORY_MIN_MB + (process.pid % MEMORY_SPREAD_MB);
   private readonly sandbox = "sandbox" in findStrict() ? "strict" : "process";
 
-  /** @param withBombs with programs that have to be ended: they take their time where nobody ends the grading */
+  /** @param withBombs adds programs that run until they are killed, which keeps the grading busy */
   constructor(withBombs: boolean) {
     for (const name of ["imports-fs", "log-flood"]) cpSync(badSubmission(name), this.pathOf(name), { recursive: true });
     if (!withBombs) return;
@@ -67,13 +67,13 @@ export class EndedGradings {
     return ["grade", join(this.folder, "class"), "--out", join(this.folder, out), "--sandbox", this.sandbox, ...few];
   }
 
-  /** A worker that grades as `args` would, with `jobs` at a time. */
+  /** Returns the arguments of a worker that grades like `args`, with `jobs` parallel jobs. */
   workerArgs(url: string, jobs: number): string[] {
     const kept = ["--memory", String(this.memoryMb), "--sandbox", this.sandbox];
     return ["worker", "--queue", url, "--jobs", String(jobs), ...kept];
   }
 
-  /** Starts a command, and sends `signal` after a while. `happen` is called then too. */
+  /** Starts a command. After `afterMs`, calls `happen` and sends `signal`. */
   async end(signal: NodeJS.Signals, afterMs: number, args: string[], { happen, env }: Around = {}): Promise<Ended> {
     const child = spawn(process.execPath, [join(kitRoot(), builtPath("cli.js")), ...args], {
       cwd: this.folder,
@@ -93,7 +93,7 @@ export class EndedGradings {
     return { ...how, tookMs: performance.now() - sentAtMs };
   }
 
-  /** Processes that are still there when everything has had its time, each as its command line. */
+  /** Returns the command lines of the processes that still exist after the grace period. */
   async leftovers(): Promise<string[]> {
     const untilMs = performance.now() + GRACE_MS;
     for (;;) {
@@ -107,14 +107,14 @@ export class EndedGradings {
     if (!/^\d+$/.test(pid) || Number(pid) === process.pid) return undefined;
     try {
       const command = readFileSync(`/proc/${pid}/cmdline`, "utf8").replaceAll("\0", " ");
-      // Without a command line it is a zombie, or the kernel's own.
+      // A process without a command line is a zombie or a kernel thread.
       return command !== "" && this.isOurs(pid, command) ? `${pid} ${command.slice(0, 200)}` : undefined;
     } catch {
-      return undefined; // gone, or somebody else's
+      return undefined; // It has exited, or belongs to another user.
     }
   }
 
-  /** By its command line, by where it was started, or by what a sandbox shows it as the submission. */
+  /** Recognizes our processes by their command line, their working directory, or the submission mounted in their sandbox. */
   private isOurs(pid: string, command: string): boolean {
     if (command.includes(this.folder) || command.includes(`--max-old-space-size=${Math.floor(this.memoryMb / 2)} `))
       return true;

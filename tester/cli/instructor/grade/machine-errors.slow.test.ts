@@ -1,4 +1,6 @@
-/** What the machine refuses, in every command: one sentence that says what to do, the documented exit code, no stack. */
+/**
+ * When the operating system refuses something, every command prints one sentence of advice, no stack, and exits as documented.
+ */
 import { builtPath } from "../../../base/outputs";
 import { spawn, spawnSync } from "node:child_process";
 import {
@@ -43,16 +45,16 @@ afterAll(() => {
   rmSync(scratch, { recursive: true, force: true });
 });
 
-/** The sentences of raftlab's own on standard error. */
+/** Returns raftlab's own messages on standard error. */
 const saidBy = ({ stderr }: Pick<Printed, "stderr">): string[] => stderr.match(/^raftlab: .*$/gm) ?? [];
 
-/** One sentence, and no stack. */
+/** Expects a one-sentence message without a stack trace. */
 function expectSentence(printed: Printed, code: number, sentence: RegExp): void {
   expect({ code: printed.code, said: saidBy(printed) }).toEqual({ code, said: [expect.stringMatching(sentence)] });
   expect(printed.stdout + printed.stderr).not.toMatch(/^\s+at .*:\d+:\d+\)?$|raftlab's own|node:internal/m);
 }
 
-/** In a shell that has been told something first: a limit, a umask. */
+/** Runs raftlab in a shell after `command`, which sets a limit or a umask. */
 function afterShell(command: string, args: readonly string[]): Printed {
   const line = `${command}; exec "$0" "$@"`;
   const env = { ...process.env, NO_COLOR: "1" };
@@ -79,7 +81,7 @@ onLinux.each([
   ["grade-one", badSubmission("missing-file"), ...FEW.slice(0, -2), "--write", "gradescope=/dev/full"],
 ])("a full disk: %s %s …", async (...args) => {
   const { stderr, ...printed } = await raftlab(args);
-  // Of a history that makes no sense more is said.
+  // An invalid history produces additional lines.
   const said = stderr.replace(/^raftlab: docs\/.*\n|^Unknown: .*\n|^Sandbox: .*\n/gm, "");
   expectSentence({ ...printed, stderr: said }, 3, FULL);
 });
@@ -162,7 +164,7 @@ test("a journal with a line that isn't one: its place is named, and nothing is l
   expect(readFileSync(journal, "utf8")).toBe(before);
 });
 
-/** Reads so much and then stops. */
+/** Reads `bytes` bytes of the output, then closes the pipe. */
 function readSome(args: readonly string[], bytes: number): Promise<Printed> {
   return new Promise((resolve) => {
     const child = spawn(process.execPath, [CLI, ...args], { cwd: kitRoot(), stdio: ["ignore", "pipe", "pipe"] });

@@ -1,4 +1,4 @@
-/** Whose each grade is: the command lists its guesses, and the options that it prints settle them. */
+/** Tests matching submissions to students. The command lists its guesses, and prints the options that confirm them. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { folderWith } from "../../../grade/folder/files.fixture";
@@ -7,7 +7,7 @@ import { raftlab as runRaftlab, type Printed } from "../../command.fixture";
 
 jest.setTimeout(120_000);
 
-/** It passes the test with one server. */
+/** Passes the single-server test. */
 const LEADER = toyRaft("").replace("{ term: 0, isLeader: false }", "{ term: 1, isLeader: true }");
 const course = folderWith({
   "class/jo-lee/raft.ts": LEADER,

@@ -1,10 +1,10 @@
-/** Options that a released version had. No help lists them; each does its work through today's options, and names those. */
+/** Options from earlier releases. They are hidden from the help, map to the current options, and print the new name. */
 import { join } from "node:path";
 import { Option, type Command } from "commander";
 import { line, shown, shownLine } from "../../../base/text/shown";
 import { sayAside } from "../../say";
 
-/** Old options of `grade`, each with the one that took its place. */
+/** Old options of `grade`, each with its replacement. */
 const RENAMED = [
   ["--canvas <csv>", "--gradebook"],
   ["--canvas-assignment <name>", "--gradebook-column"],
@@ -22,7 +22,9 @@ function addRenamed(command: Command, flags: string, successor: string): void {
   });
 }
 
-/** Its default once put hidden seeds into `students/`. Neither value does so here, whatever the course's settings say. */
+/**
+ * The default of --pages-for once put hidden seeds into `students/`. Now neither value does, regardless of the course settings.
+ */
 function addPagesFor(command: Command): void {
   const option = new Option("--pages-for <whom>").choices(["instructor", "students"]).conflicts("showHiddenRuns");
   command.addOption(option.hideHelp()).hook("preAction", () => {
@@ -34,7 +36,7 @@ function addPagesFor(command: Command): void {
   });
 }
 
-/** Adds them to the commands `grade` and `merge`, which must be there. */
+/** Adds the old options to `grade` and `merge`, which must already be registered. */
 export function addOldOptions(raftlab: Command): void {
   const [grade, merge] = ["grade", "merge"].map((name) => raftlab.commands.find((each) => each.name() === name)!);
   for (const [flags, successor] of RENAMED) addRenamed(grade, flags, successor);

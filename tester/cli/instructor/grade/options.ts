@@ -1,4 +1,4 @@
-/** Reads the options of the commands that grade into values. */
+/** Parses the options of the grading commands. */
 import { IANAZone } from "luxon";
 import { nearest, UsageError } from "../../../base/usage-error";
 import type { Target } from "../../../grade/class/grade-one";
@@ -7,7 +7,7 @@ import { optionOf, type Choice } from "../../../grade/folder/choices";
 import { chooseJobs } from "../../../run/jobs";
 import { confinementFrom } from "../../../run/sandbox/choose-confinement";
 
-/** The options that say with what a machine grades, as typed. */
+/** The options that set the resources for grading, as typed. */
 export interface MeansAsked {
   jobs?: string;
   timeout: string;
@@ -15,7 +15,7 @@ export interface MeansAsked {
   memory?: string;
 }
 
-/** @throws UsageError */
+/** Parses the resource options. @throws UsageError */
 export function meansFrom({ jobs, timeout, sandbox, memory }: MeansAsked) {
   const timeoutMs = secondsFrom(timeout) * 1_000;
   return { jobs: chooseJobs(jobs), timeoutMs, confined: confinementFrom(sandbox, memory), env: process.env };
@@ -35,12 +35,12 @@ export function forgottenFrom(typed: readonly string[] = []): (Choice | "salt")[
   const strange = names.find((name) => name !== "all" && !known.has(name));
   if (strange !== undefined)
     throw new UsageError(
-      `A folder remembers no "${strange}" that --forget could drop. Did you mean ${nearest(strange, [...known.keys()])}?`,
+      `--forget: "${strange}" is not a saved option. Did you mean ${nearest(strange, [...known.keys()])}?`,
     );
   return names.includes("all") ? [...known.values()] : names.map((name) => known.get(name)!);
 }
 
-/** Returns the zone's name in its own letter case. @throws UsageError */
+/** Returns the time zone's canonical name. @throws UsageError */
 export function timeZoneFrom(text: string): string {
   if (!/^[a-z]/i.test(text) || !IANAZone.isValidZone(text))
     throw new UsageError(`--time-zone takes a name such as Europe/Berlin or UTC, not "${text}".`);

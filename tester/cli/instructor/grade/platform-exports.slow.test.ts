@@ -1,4 +1,4 @@
-/** From the export of a platform to its filled gradebook, with one command. */
+/** Tests that one command turns a platform's export into a filled-in gradebook. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -9,7 +9,7 @@ import { badSubmission } from "../../../run/bad-submissions.fixture";
 
 jest.setTimeout(240_000);
 
-/** Passes the test that is run here. */
+/** A submission that passes the test used here. */
 const RAFT = join(badSubmission("todo-in-2b"), "raft.ts");
 
 const scratch = mkdtempSync(join(tmpdir(), "exports-"));
@@ -19,11 +19,11 @@ const raft = readFileSync(RAFT);
 const zipped = Buffer.from(zipSync({ handin: { "raft.ts": raft } }));
 
 interface Export {
-  /** What the platform's download holds. */
+  /** The files in the platform's download. */
   files: Record<string, Buffer>;
-  /** Its gradebook, with `_` where a grade belongs. */
+  /** The platform's gradebook, with `_` in place of each grade. */
   book: string;
-  /** What the command is told besides. */
+  /** Extra arguments for the command. */
   more?: string[];
 }
 
@@ -67,7 +67,7 @@ raft-labs,ada-l,ada@example.org,raft-labs-ada-l,_3,3
 raft-labs,gh,,raft-labs-gh,_3,3
 `,
   },
-  // Gradescope has no gradebook to fill in, and here its class is graded into that of Canvas, which is the roster as well.
+  // Gradescope has no gradebook to fill in, so this case uses a Canvas gradebook, which also serves as the roster.
   Gradescope: {
     files: {
       "submission_901/raft.ts": raft,

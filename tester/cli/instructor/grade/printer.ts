@@ -1,4 +1,4 @@
-/** Prints what a grading tells: results on standard output, and the rest on standard error. */
+/** Prints a grading's results to standard output, and its notes and progress to standard error. */
 import { fixed, line, shown, shownLine, type Shown } from "../../../base/text/shown";
 import type { Listener } from "../../../grade/listener";
 import type { Unit } from "../../../grade/result";
@@ -6,7 +6,7 @@ import { counted } from "../../../base/text/counted";
 import { progressOn } from "../../../report/terminal/progress";
 import { say, sayAside } from "../../say";
 
-/** It shows a bar on a terminal, and a line for each lab part elsewhere. */
+/** Shows progress as a bar on a terminal, and otherwise as one line per lab part. */
 export const printer: Listener = {
   result: say,
   note: sayAside,
@@ -16,7 +16,7 @@ export const printer: Listener = {
   },
 };
 
-/** Says in one line what a lab part came to. */
+/** Returns a one-line summary of a graded lab part. */
 export function lineOf({ submission, result, cost }: Unit): Shown {
   const { lab, status, earned, points, because = "" } = result;
   const what = status === "graded" ? line`${earned} of ${points} points` : line`${status}: ${shown(because)}`;

@@ -1,4 +1,4 @@
-/** For tests: a redis-server on loopback. */
+/** Test helper that runs a redis-server on loopback. */
 import { spawn, spawnSync, type ChildProcess } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { connect, createServer, type AddressInfo } from "node:net";
@@ -17,8 +17,8 @@ export function freePort(): Promise<number> {
 }
 
 /**
- * Answers by the time it is given back.
- * @param data the folder in which it keeps every command; without one, its data end with it
+ * Starts Redis and resolves once it accepts connections.
+ * @param data the folder where it logs every command; without one, nothing is persisted
  */
 export async function startRedis(port: number, data?: string, password = ""): Promise<ChildProcess> {
   if (data !== undefined) mkdirSync(data, { recursive: true });
@@ -36,7 +36,7 @@ function answers(port: number): Promise<boolean> {
   });
 }
 
-/** Resolves when the process has ended. */
+/** Sends `signal` and resolves when the process has exited. */
 export function ended(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return Promise.resolve();
   return new Promise((resolve) => {

@@ -1,13 +1,13 @@
-/** For tests: a disk that can fill. */
+/** Test helper: a small disk that can be filled. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync, statfsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** A file system of its own in memory. */
+/** A separate in-memory file system. */
 export class SmallDisk {
   private constructor(readonly folder: string) {}
 
-  /** @param size as mount has it, `16m` for example. @returns `undefined` where nothing may be mounted: only root may */
+  /** Returns undefined if mounting fails, as it does without root. `size` uses the syntax of mount, such as `16m`. */
   static mount(folder: string, size: string): SmallDisk | undefined {
     mkdirSync(folder);
     try {
@@ -18,22 +18,22 @@ export class SmallDisk {
     }
   }
 
-  /** Changes how it is mounted: `size=16m` or `ro`. */
+  /** Changes a mount option, such as `size=16m` or `ro`. */
   remount(option: string): void {
     execFileSync("mount", ["-o", `remount,${option}`, this.folder]);
   }
 
-  /** Leaves only so much space. */
+  /** Fills the disk until only `leftBytes` are free. */
   fill(leftBytes: number): void {
     const { bavail, bsize } = statfsSync(this.folder);
     try {
       writeFileSync(this.filler, Buffer.alloc(Math.max(0, bavail * bsize - leftBytes)));
     } catch {
-      // Somebody else has filled it meanwhile.
+      // Another process has filled the disk in the meantime.
     }
   }
 
-  /** Takes back what {@link fill} took. */
+  /** Frees the space that {@link fill} used. */
   empty(): void {
     rmSync(this.filler, { force: true });
   }

@@ -1,10 +1,10 @@
 /**
- * For a test: plays the editor for `node -r breakpoint-client.fixture.cjs cli.js replay … --in-process`.
+ * Test helper that acts as the editor in `node -r breakpoint-client.fixture.cjs cli.js replay … --in-process`.
  *
- * A thread speaks the inspector's protocol to the main thread. As VS Code does, it stops before each script that has a
- * source map, finds BREAKPOINT (`file:///…/raft.ts:12`) in it, and sets the breakpoint there. Prints where it is hit first.
+ * A worker thread debugs the main thread through the inspector protocol. Like VS Code, it pauses before each script that has a
+ * source map, and sets a breakpoint at BREAKPOINT (`file:///…/raft.ts:12`). It prints the first hit.
  *
- * Without a BREAKPOINT it sets none, and prints where it is stopped: file and line, `this.me`, and the line after one step.
+ * Without BREAKPOINT, it prints where the program pauses: the file and line, `this.me`, and the line after one step.
  */
 const { Worker, isMainThread, workerData } = require("node:worker_threads");
 const { Session } = require("node:inspector");
@@ -16,7 +16,7 @@ const LIMIT_MS = 30_000;
 if (isMainThread) {
   const ready = new Int32Array(new SharedArrayBuffer(4));
   new Worker(__filename, { workerData: ready, execArgv: [] }).unref();
-  // The command begins when the editor has attached: the thread needs the main thread's loop to do that.
+  // Delay the command until the debugger has attached, which needs the main thread's event loop.
   const { runMain } = require("node:module");
   require("node:module").runMain = async (...args) => {
     const beganAtMs = performance.now();
@@ -36,7 +36,7 @@ if (isMainThread) {
   setInterval(() => undefined, 1_000);
 }
 
-/** An editor in which nobody has set a breakpoint. */
+/** Acts as an editor without breakpoints. */
 function watch(session, ready) {
   const maps = new Map();
   let stops = 0;
@@ -81,7 +81,7 @@ function attach(session, ready) {
   );
 }
 
-/** The first generated place of a line. Node's SourceMap finds only the other way round. */
+/** Returns the first generated position of a source line. Node's SourceMap only maps in the other direction. */
 function placeOf(map, file, line) {
   for (let row = 0; row < 100_000; row++) {
     for (let column = 0; column < 200; column++) {

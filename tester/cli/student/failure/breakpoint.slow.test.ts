@@ -26,7 +26,7 @@ test("--in-process: a breakpoint in the student's TypeScript is hit, and the run
   expect(traceOf(plain.stdout)).toMatch(/^[0-9a-f]{64}$/);
 });
 
-/** A Raft that never elects anybody, but talks. The comments name the lines at which a debugger must stop. */
+/** A Raft that sends messages but never elects a leader. Its comments mark the lines where the debugger must pause. */
 const TALKER = toyRaft("")
   .replace(
     "constructor(peers: readonly Peer[], me: number,",
@@ -59,7 +59,7 @@ describe("--break stops in the student's first line of an event", () => {
     hash = traceOf((await raftlab(["replay", token, "--impl", impl])).stdout);
   });
 
-  /** Where a debugger is stopped, a line a stop. */
+  /** Returns one line for each place where the debugger pauses. */
   async function stopsAt(event: string): Promise<string[]> {
     const client = `./${join("tester", "cli", "student", "failure", "breakpoint-client.fixture.cjs")}`;
     const replay = [builtPath("cli.js"), "replay", token, "--impl", impl, "--break", event];
@@ -109,7 +109,7 @@ describe("--break stops in the student's first line of an event", () => {
 });
 
 test.each([
-  ["tomorrow", '--break takes the number of an event (n in the trace), "violation", or a time'],
+  ["tomorrow", '--break takes an event number (n in the trace), "violation", or a time'],
   ["99999", "Run 2a/lone-server/3 has no event 99999. Its events are 0 to"],
   ["violation", "Run 2a/lone-server/3 breaks no law, so there is no violation to stop at"],
   ["9999 s", "Nothing happens in the run at 9999 s or later. It ends at"],

@@ -4,9 +4,9 @@ import { parseStored } from "../../../base/text/stored";
 import { typedText } from "../../../base/typed-path";
 import { UsageError } from "../../../base/usage-error";
 
-/** What a replay is to be the same as. */
+/** The values that `--expect` compares with a replay. */
 export interface Identity {
-  /** The hash of the whole kit, or that of the run's lab part, which is equal in every handout. */
+  /** The hash of the whole kit, or that of the run's lab part, which is the same in every handout. */
   kit: string;
   submission: string;
   trace: string;
@@ -21,9 +21,9 @@ const NAMES: Readonly<Record<keyof Identity, string>> = {
   node: "Node major",
 };
 const SAVED_BYTES_MOST = 500 * 1024 * 1024;
-const FORM = "kit:HASH, submission:HASH, trace:HASH (or their beginnings), node:MAJOR, or a file that --json wrote";
+const FORM = "kit:HASH, submission:HASH, trace:HASH (a prefix of the hash is enough), node:MAJOR, or a file that --json wrote";
 
-/** Reads `--expect`: `trace:1f3a…`, or a saved results file that has the token's run in it. */
+/** Parses `--expect`: a value such as `trace:1f3a…`, or a results file that contains the token's run. */
 export function readExpected(texts: readonly string[], token: string): Partial<Identity> {
   return Object.assign({}, ...texts.map((text) => readOne(text, token))) as Partial<Identity>;
 }
@@ -54,8 +54,8 @@ function isSame(field: keyof Identity, expected: string, actual: string): boolea
 }
 
 /**
- * Returns a sentence for each part that isn't as expected.
- * @param labHash the hash of the run's lab part, which may be expected in place of the kit's
+ * Returns a sentence for each value that differs from the expected one.
+ * @param labHash the hash of the run's lab part, which is accepted in place of the kit's
  */
 export function differences(expected: Partial<Identity>, actual: Identity, labHash: string): string[] {
   return FIELDS.flatMap((field) => {

@@ -2,7 +2,7 @@ import { exportRun, type ExportOptions } from "./export";
 
 const TOKEN = "2a/initial-election/1";
 
-/** What is asked for wrongly, and the one sentence that comes back, before anything runs. */
+/** Invalid arguments, each with the error that is reported before anything runs. */
 const BAD: [token: string, options: Omit<ExportOptions, "impl">, sentence: RegExp][] = [
   [TOKEN, {}, /^Name a format: --to perfetto, --to jsonl, --to log or --to svg\.$/],
   [TOKEN, { to: "pdf" }, /^"pdf" is not a format: --to perfetto, --to jsonl, --to log or --to svg\.$/],

@@ -50,29 +50,29 @@ function topicsIn(text: string): Topic[] {
   });
 }
 
-/** The topics asked for, or all, without those ignored. */
+/** Returns the requested topics (all by default), minus the ignored ones. */
 function chooseTopics(format: Format, { topics, ignore }: ExportOptions): ReadonlySet<Topic> {
   if (format !== "log" && (topics ?? ignore) !== undefined) {
-    throw new UsageError("Only a log has topics: use --topics and --ignore with --to log.");
+    throw new UsageError("--topics and --ignore work only with --to log.");
   }
   const chosen = new Set(topics === undefined ? TOPIC_NAMES : topicsIn(topics));
   for (const topic of ignore === undefined ? [] : topicsIn(ignore)) chosen.delete(topic);
-  if (chosen.size === 0) throw new UsageError("This ignores all topics. Leave at least one to show.");
+  if (chosen.size === 0) throw new UsageError("These options exclude every topic. Leave at least one to show.");
   return chosen;
 }
 
 function instantIn(option: string, text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   if (/^(\d+\.?\d*|\.\d+) ?s?$/.test(text)) return Math.round(parseFloat(text) * 1_000_000);
-  throw new UsageError(`"${text}" is not a time for ${option}. Give the seconds since the start of the run: 1.5.`);
+  throw new UsageError(`"${text}" is not a time for ${option}. Use seconds since the start of the run, such as 1.5.`);
 }
 
 function chooseInstants(format: Format, { from, until }: ExportOptions): Between {
   if (format !== "svg" && (from ?? until) !== undefined) {
-    throw new UsageError("Only an animation can be cut: use --from and --until with --to svg.");
+    throw new UsageError("--from and --until work only with --to svg.");
   }
   const [fromUs, untilUs] = [instantIn("--from", from), instantIn("--until", until)];
-  if ((fromUs ?? 0) >= (untilUs ?? Infinity)) throw new UsageError("The time of --until must be later than the start.");
+  if ((fromUs ?? 0) >= (untilUs ?? Infinity)) throw new UsageError("--until must be later than the start of the animation.");
   return { fromUs, untilUs };
 }
 
@@ -83,12 +83,12 @@ function svgText(shown: RunOutcome, trace: string, states: Drawn["states"], impl
     throw new UsageError(`The run ends at ${secondsOf(endUs)}. Give --from an earlier time.`);
   const { svg, cutAtUs } = svgOfRun({ account: explain({ shown, trace }), events, states, impl }, between);
   if (cutAtUs !== undefined) {
-    sayAside(line`The animation plays for a minute, and ends at ${secondsOf(cutAtUs)}. Use --from for a later part.`);
+    sayAside(line`The animation is limited to one minute, so it ends at ${secondsOf(cutAtUs)}. Use --from for a later part.`);
   }
   return svg;
 }
 
-/** A file gets plain text; a terminal gets colours, and columns that fit its width. */
+/** A file gets plain text. A terminal gets colors, and columns that fit its width. */
 function layoutFor(out: string | undefined, topics: ReadonlySet<Topic>): LogLayout {
   if (out !== undefined) return { topics };
   const width = process.stdout.isTTY ? process.stdout.columns : undefined;
@@ -103,7 +103,7 @@ function textOf(format: Format, jsonl: string, { token, violation }: RunOutcome,
   return logText(events, [token, ...broken], layout);
 }
 
-/** `raftlab export TOKEN --to …`. Only the run's text comes to standard output. @returns the exit code */
+/** Runs `raftlab export TOKEN --to …` and returns the exit code. Standard output gets only the exported data. */
 export async function exportRun(token: string, options: ExportOptions): Promise<number> {
   const format = chooseFormat(options.to);
   const topics = chooseTopics(format, options);
@@ -115,7 +115,7 @@ export async function exportRun(token: string, options: ExportOptions): Promise<
     format === "svg"
       ? svgText(shown, trace, states, impl, between)
       : textOf(format, trace, shown, layoutFor(options.out, topics));
-  // A terminal is no program: what it would obey is escaped, as JSON itself would escape it.
+  // On a terminal, escape control characters the way JSON would.
   if (options.out === undefined) printData(process.stdout.isTTY && format !== "log" ? shownLines(text) : text);
   else {
     writeAsked(options.out, text);
@@ -131,13 +131,13 @@ async function simulatedRun(token: string, options: ExportOptions): Promise<{ su
   return { suite: await runAgain(chosen, impl, options.to === "svg" ? "all" : undefined), impl };
 }
 
-/** The record of real processes, as if it were a run. */
+/** Loads a live cluster's record as if it were a simulated run. */
 function liveRun(file: string, impl: string): { suite: SuiteResult; impl: string } {
   const result = resultOfRecord(file, judgeRecord(file));
   return { suite: { impl, problems: [], scenarios: [result], isInterrupted: false, wallMs: 0 }, impl };
 }
 
-/** There is no trace: the submission doesn't compile, the run never ended, or it was given up. */
+/** Reports why there is no trace: the submission doesn't compile, the run never finished, or it was interrupted. */
 function tellWhyNot(suite: SuiteResult, impl: string): number {
   const report = terminalReport(impl, { verbose: false, tellsAll: true });
   tellAll(suite, report);

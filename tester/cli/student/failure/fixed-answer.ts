@@ -1,4 +1,4 @@
-/** What `raftlab fixed` says of the code before and after an edit. */
+/** The messages of `raftlab fixed`, which compares the code before and after an edit. */
 import { counted } from "../../../base/text/counted";
 import type { Finding, NoAnswer } from "../../../search/fixed/fix-check";
 import { hung } from "../../../report/terminal/fitted";
@@ -8,16 +8,16 @@ import type { RunOutcome } from "../../../run/outcome";
 import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
 
 export function whyNoAnswer({ run, why }: NoAnswer): Shown {
-  if (run === undefined) return line`There is no answer: you stopped the command.`;
+  if (run === undefined) return line`No result: you stopped the command.`;
   const [token, reason] = [shownLine(run.token), shownLine(run.reason ?? "")];
   if (why === "passed before" && run.verdict === "unknown")
     return line`${token} has no verdict with the old code. ${reason}`;
   if (why === "passed before") return line`${token} also passes with the old code, so there is nothing to compare.`;
-  if (run.verdict === "not-started") return line`There is no answer: ${token} reaches code that isn't written yet.`;
-  return line`There is no answer: ${token} has no verdict with the new code. ${reason}`;
+  if (run.verdict === "not-started") return line`No result: ${token} reaches code that isn't written yet.`;
+  return line`No result: ${token} has no verdict with the new code. ${reason}`;
 }
 
-/** The answer in a word, what it rests on, and the run that shows it. */
+/** Formats the answer, its evidence, and the command that replays the relevant run. */
 export function answerText(found: Finding, impl: string, isSameCode: boolean, width = Infinity): Shown {
   const { answer, shows } = found;
   const lines = [line`${HEAD[answer]}`, hung(line`  ${sentenceFor(found)}`, width, 2)];
@@ -47,7 +47,7 @@ function sentenceFor({ answer, failed, now, shows, runs }: Finding): Shown {
       return line`${other}: ${titleIn(shows!)}. No run broke the old law (${law}), but a run that ends early can hide it. Fix this failure next.`;
     }
     case "fixed":
-      return line`${state}. No run near it fails, and all tests of Lab ${labName(failed.lab)} pass with as many seeds as for a grade: ${counted(runs, "run")} in all.`;
+      return line`${state}. No similar run fails, and all tests of Lab ${labName(failed.lab)} pass with as many seeds as grading uses (${counted(runs, "run")} in total).`;
   }
 }
 

@@ -9,14 +9,14 @@ const folders = new Folders();
 afterAll(() => folders.remove());
 
 const QUIET = toyRaft("");
-/** Everybody says from the start that it leads: two leaders of one term. */
+/** Every server claims to be leader from the start, so one term has two leaders. */
 const EVERYONE_LEADS = QUIET.replace("isLeader: false };\n  }\n  requestVote", "isLeader: true };\n  }\n  requestVote");
-/** Only some of them do, by the dice. */
+/** Only a random subset of the servers claims to be leader. */
 const SOME_LEAD = EVERYONE_LEADS.replace("isLeader: true }", "isLeader: this.leads }").replace(
   "getState",
   "private readonly leads = Math.random() < 0.3;\n  getState",
 );
-/** Failures are kept by token, for all tests that run at the same time: nobody else uses this seed. */
+/** Saved failures are keyed by token and shared by all concurrent tests, so no other test may use this seed. */
 const SEED = "77";
 const TOKEN = `2a/initial-election/${SEED}`;
 

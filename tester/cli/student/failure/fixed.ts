@@ -25,7 +25,7 @@ export interface FixedOptions extends SubmissionAsked {
   json?: string;
 }
 
-/** `raftlab fixed TOKEN`: did the last edit fix this failure? @returns the exit code */
+/** Runs `raftlab fixed TOKEN`, which checks whether an edit fixed the failure. Returns the exit code. */
 export async function fixed(text: string, options: FixedOptions): Promise<number> {
   const { run, scenario } = chooseRun(text);
   const token = tokenOf(run);
@@ -34,7 +34,7 @@ export async function fixed(text: string, options: FixedOptions): Promise<number
   const kept = keptFailure(token);
   if (kept === undefined) {
     throw new UsageError(
-      `The tester hasn't kept a failure of ${text}. Run the test or a replay with the code that fails. Then change it and ask again.`,
+      `The tester has no saved failure for ${text}. First test or replay the failing code. Then fix it and run this command again.`,
     );
   }
   const width = widthOf(process.stdout, process.env);
@@ -63,7 +63,7 @@ export async function fixed(text: string, options: FixedOptions): Promise<number
   return found.answer === "fixed" ? EXIT.pass : EXIT.fail;
 }
 
-/** The old code makes only the failed run. */
+/** Builds the `--json` output. The old code runs only once, on the failed run. */
 function jsonOf({ answer, failed, shows, runs }: Finding): unknown {
   return {
     format: "raftlab/fixed/1",

@@ -22,19 +22,19 @@ import { languageIn, Sources } from "../../../submission/sources";
 import type { SubmittedFile } from "../../../submission/take";
 import { explain } from "../../../explain/explain";
 
-/** What can be said of a failure. */
+/** The hints for a failure. */
 interface Hints {
   /** The name of the rule that was broken first. */
   rule: string;
-  /** What the failure itself says of that rule. It is no hint, and isn't counted. */
+  /** The failure report's own lines about that rule. They don't count as a hint. */
   known: Shown[];
   /** The number of the event at which the rule is broken. */
   event: number;
-  /** What the failure doesn't say, the vaguest first. */
+  /** The hints that go beyond the failure report, vaguest first. */
   hints: Shown[];
 }
 
-/** The fields, and then the lines that change them. `undefined` where the run doesn't prove which rule was broken first. */
+/** Returns the hints: the fields, then the lines that change them. Returns undefined unless the first broken rule is certain. */
 export function hintsFor(
   run: RunOutcome,
   trace: string | undefined,
@@ -48,20 +48,20 @@ export function hintsFor(
   const fields = fieldsOf(rule);
   const places = changesOf(fields, files).map(shownLine);
   const hints = [
-    line`Find every place in your code that reads or changes this: ${joined(fields.map(shownLine), ", ")}.`,
-    line`Check the conditions under which these lines run, and whether one is missing: ${joined(places, ", ")}.`,
+    line`Find every place in your code that reads or changes: ${joined(fields.map(shownLine), ", ")}.`,
+    line`Check the conditions under which these lines run, and whether a line is missing: ${joined(places, ", ")}.`,
   ];
   return { rule, known, event: n, hints: hints.slice(0, Math.sign(fields.length) + Math.sign(places.length)) };
 }
 
-/** What is known, the hints that were taken, and a new one. */
+/** Prints the known facts, the earlier hints and one new hint. */
 function tell(token: string, impl: string, { rule, known, event, hints }: Hints): void {
   const before = takeHint(token, rule, hints.length);
   const told = hints.slice(0, before + 1).map((hint, i) => line`Hint ${i + 1} of ${hints.length}:  ${hint}`);
   const isLast = before + 1 >= hints.length;
   const none =
     hints.length === 0
-      ? line`The tester knows no more than that, so no hint is counted.`
+      ? line`The tester has nothing to add, so this doesn't count as a hint.`
       : line`There are no more hints.`;
   // Only TypeScript has a debugger.
   const [advice, option] =
@@ -70,21 +70,21 @@ function tell(token: string, impl: string, { rule, known, event, hints }: Hints)
       : [line`A debugger can stop at this event, as docs/students/debugging.md shows:`, line`--break ${event}`];
   const closing = isLast
     ? line`${none} ${advice}`
-    : line`For the next hint, give the same command again. ${HINTS_FILE} counts your hints.`;
+    : line`For the next hint, run the same command again. ${HINTS_FILE} counts your hints.`;
   const lines = [...known, line``, ...told, ...(told.length > 0 ? [line``] : []), closing];
   const command = isLast ? [line`  ${replayCommand(token, impl)} ${option}`] : [];
   say(paragraph([...lines.map((text) => fitted(text, width())), ...command]));
 }
 
-/** `raftlab hint TOKEN`: one more hint about a failure. @returns the exit code */
+/** Runs `raftlab hint TOKEN` and returns the exit code. */
 export async function hint(text: string, options: SubmissionAsked): Promise<number> {
   if (!areHintsAllowed())
-    throw new UsageError("Your course doesn't allow hints. docs/students/debugging.md says how to find a bug.");
+    throw new UsageError("Your course doesn't allow hints. docs/students/debugging.md explains how to find a bug.");
   const chosen = chooseRun(text);
   const token = tokenOf(chosen.run);
   const impl = submissionFolder(options, chosen.run.protocol);
   if (existsSync(join(impl, HUNT_FILE)))
-    throw new UsageError(`${impl} has a ${HUNT_FILE}: it is a bug hunt, and there are no hints about it.`);
+    throw new UsageError(`${impl} is a bug hunt (it contains ${HUNT_FILE}), and bug hunts have no hints.`);
   const { problems, scenarios } = await runAgain(chosen, impl);
   if (problems.length > 0) {
     say(problemsText(problems, impl, paintOfOutput(), width()));
@@ -109,10 +109,10 @@ function width(): number {
   return widthOf(process.stdout, process.env);
 }
 
-/** What to do where the tester has nothing certain to say. */
+/** Returns advice for a failure whose cause the tester isn't sure of. */
 function withoutHint({ violation }: RunOutcome, impl: string): Shown {
   const place = /([\w./-]+:\d+:\d+)\)?$/.exec(violation?.frames[0] ?? "")?.[1];
   return place === undefined
-    ? line`The tester isn't certain which rule was broken first, so it has no hint. Replay the run, and read what each server did before it failed.`
-    : line`The failure names the line in your code where the run ended. Begin there: ${pathIn(impl, place)}`;
+    ? line`The tester isn't sure what went wrong first, so it has no hint. Replay the run, and read what each server did before it failed.`
+    : line`Start at the line in your code where the run ended: ${pathIn(impl, place)}`;
 }

@@ -1,4 +1,4 @@
-/** The names in Figure 2 that a rule is about, and the lines of a submission that change them. */
+/** Maps each rule to the Figure 2 fields that it concerns, and finds the lines of a submission that change them. */
 import type { RuleName } from "../../../explain/raft/rule";
 import type { SubmittedFile } from "../../../submission/take";
 
@@ -35,12 +35,12 @@ const FIELDS: Readonly<Partial<Record<RuleName, readonly string[]>>> = {
   "positions-count-the-snapshot": ["lastIncludedIndex", "lastIncludedTerm"],
 };
 
-/** None for rules that no field stands for, and for other protocols than Raft. */
+/** Returns a rule's fields. The list is empty if the rule concerns no field or belongs to another protocol. */
 export function fieldsOf(rule: string): readonly string[] {
   return (FIELDS as Readonly<Record<string, readonly string[]>>)[rule] ?? [];
 }
 
-/** Returns the lines that assign to one of these fields, or change the list in it: `raft.ts:40`. */
+/** Returns the lines that assign one of these fields or modify its array, such as `raft.ts:40`. */
 export function changesOf(fields: readonly string[], files: readonly SubmittedFile[]): string[] {
   if (fields.length === 0) return [];
   const field = String.raw`\.#?(${fields.join("|")})\b(\[.*\]|\.length)?`;

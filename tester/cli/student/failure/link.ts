@@ -1,4 +1,4 @@
-/** `raftlab link TOKEN`: an address that opens a submission and one of its runs in the course's playground. */
+/** `raftlab link TOKEN`: prints a URL that opens a submission and one of its runs in the course's playground. */
 import { currentCourse } from "../../../course/course";
 import { collectSubmission } from "../../../grade/intake/submission";
 import { fragmentOf } from "../../../playground/link";
@@ -9,7 +9,7 @@ import { printData } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { UsageError } from "../../../base/usage-error";
 
-/** Longest address that Chromium shows in full (its documents on the display of URLs); others take more. */
+/** The longest URL that Chromium displays in full, according to its URL display guidelines. Other browsers allow more. */
 const ADDRESS_MAX = 32_768;
 
 /** Options of `raftlab link`, as typed. */
@@ -17,7 +17,7 @@ export interface LinkOptions extends SubmissionAsked {
   site?: string;
 }
 
-/** Prints the address alone, so that a script can take it. @returns the exit code */
+/** Prints only the URL, so that a script can capture it. Returns the exit code. */
 export function link(token: string, options: LinkOptions): number {
   const { run, scenario } = chooseRun(token);
   if (scenario.script !== undefined)
@@ -26,7 +26,7 @@ export function link(token: string, options: LinkOptions): number {
     );
   if (run.protocol !== scenario.labProtocol)
     throw new UsageError(
-      `The playground can't repeat ${token}: its lab ${run.lab} is about ${scenario.labProtocol}, and this run is about ${run.protocol}.`,
+      `The playground can't replay ${token}: it runs lab ${run.lab} with ${scenario.labProtocol}, but this run uses ${run.protocol}.`,
     );
   const site = siteIn(options.site ?? currentCourse().playground);
   const { files, problem } = collectSubmission(submissionFolder(options, run.protocol));
@@ -35,20 +35,20 @@ export function link(token: string, options: LinkOptions): number {
   const address = `${site}${fragmentOf({ token: tokenOf(run), files: texts })}`;
   if (address.length > ADDRESS_MAX)
     throw new UsageError(
-      `The code is too long for a link: the address would have ${address.length} characters, and browsers take ${ADDRESS_MAX}. Send the files and the token instead.`,
+      `The code is too long for a link: the URL would have ${address.length} characters, and the limit is ${ADDRESS_MAX}. Send the files and the token instead.`,
     );
   printData(`${address}\n`);
   return EXIT.pass;
 }
 
-/** The address of the playground, without a fragment. */
+/** Validates the playground's URL and removes its fragment. */
 function siteIn(asked: string): string {
   if (asked === "")
     throw new UsageError(
-      "Your course has no playground yet. Name the address of one with --site, such as --site http://127.0.0.1:4174/.",
+      "Your course has no playground yet. Give a playground's URL with --site, such as --site http://127.0.0.1:4174/.",
     );
   if (!/^https?:/.test(asked) || !URL.canParse(asked))
-    throw new UsageError(`"${asked}" is not an address. It begins with https:// or http://.`);
+    throw new UsageError(`"${asked}" is not a valid URL. It must start with https:// or http://.`);
   const address = new URL(asked);
   address.hash = "";
   return address.href;

@@ -34,7 +34,7 @@ export interface ReplayOptions extends SubmissionAsked {
   break?: string;
 }
 
-/** `raftlab replay TOKEN`: the very same run again. @returns the exit code */
+/** Runs `raftlab replay TOKEN` and returns the exit code. */
 export async function replay(token: string, options: ReplayOptions): Promise<number> {
   if (isLiveRecord(token)) return replayRecord(token, options);
   const chosen = chooseRun(token);
@@ -66,7 +66,7 @@ function inChild(
   return runWithVariables(chosen, impl, inspects, variables);
 }
 
-/** The record of a live cluster, in place of a token. */
+/** Replays a live cluster's record that was given instead of a token. */
 function replayRecord(file: string, options: ReplayOptions): Promise<number> {
   const { impl } = options;
   if (options.break !== undefined) return debugLive(file, impl, stopChoice(options.break));
@@ -108,7 +108,9 @@ function writePage({ scenarios }: SuiteResult, impl: string, file: string): void
   if (page !== undefined) writeAsked(file, page);
 }
 
-/** Where somebody asks for it, what the run depended on, and its trace: two replays are the same exactly when these are. */
+/**
+ * Prints the hashes of the run's inputs and trace for --verbose or --expect. Two replays are identical exactly when these match.
+ */
 function tellIdentity(
   { scenarios, submissionHash }: SuiteResult,
   expected: Partial<Identity>,

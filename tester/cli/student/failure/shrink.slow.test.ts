@@ -8,18 +8,18 @@ import { raftlab } from "../../command.fixture";
 const folders = new Folders();
 afterAll(() => folders.remove());
 
-/** Everybody says from the start that it leads: two leaders of one term, whatever else happens. */
+/** Every server claims to be leader from the start, so one term always has two leaders. */
 const everyoneLeads = folders.add(
   toyRaft("").replace("isLeader: false };\n  }\n  requestVote", "isLeader: true };\n  }\n  requestVote"),
 );
-/** Nobody leads, and the run's first demand isn't met. */
+/** No server becomes leader, so the test's first check fails. */
 const nobodyLeads = folders.add(
   toyRaft("setInterval(() => peers.forEach((peer, i) => i !== me && void peer.call('Raft.requestVote', 1)), 40);"),
 );
 
 const TOKEN = "2c/random-faults/1";
 
-/** `raftlab shrink` and what it wrote. */
+/** Runs `raftlab shrink` and returns its output. */
 async function shrunk(token: string, impl: string): Promise<{ stdout: string; code: number | null; json: Written }> {
   const folder = mkdtempSync(join(tmpdir(), "shrunk-"));
   const file = join(folder, "shrunk.json");

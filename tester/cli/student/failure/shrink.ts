@@ -38,7 +38,7 @@ function budgetSecondsOf(text: string): number {
   return seconds;
 }
 
-/** `raftlab shrink TOKEN`: a smaller run that fails in the same way. @returns the exit code */
+/** Runs `raftlab shrink TOKEN`, which looks for a smaller run that fails in the same way. Returns the exit code. */
 export async function shrink(token: string, options: ShrinkOptions): Promise<number> {
   const { run: name } = chooseRun(token);
   const impl = submissionFolder(options, name.protocol);
@@ -49,7 +49,7 @@ export async function shrink(token: string, options: ShrinkOptions): Promise<num
   const signal = interruptSignal();
   const most = shownLine(options.budget);
   say(
-    line`Searching for a smaller run, for at most ${most} s of CPU time. Ctrl-C ends the search with the best so far.`,
+    line`Searching for a smaller run, for at most ${most} s of CPU time. Press Ctrl-C to stop and see the best so far.`,
   );
   const progress = progressOn(process.stderr, "CPU seconds");
   const budget = Budget.ofCpuTime(seconds * 1_000, cpuMs);
@@ -58,13 +58,13 @@ export async function shrink(token: string, options: ShrinkOptions): Promise<num
     shrinkRun(name, { run, budgets: [budget], progress: update }),
   ).finally(() => progress.clear());
   if (shrunk === undefined) {
-    say(line`Stopped before the run to shrink had ended.`);
+    say(line`Stopped before the original run finished.`);
     return EXIT.unknown;
   }
   return tell(shrunk, { impl, options, spentMs: budget.spent, isInterrupted: signal.aborted });
 }
 
-/** What else the outcome is told with. */
+/** The context needed to report the result. */
 interface Circumstances {
   impl: string;
   options: ShrinkOptions;
@@ -85,7 +85,7 @@ function tell(shrunk: Shrunk, circumstances: Circumstances): number {
   const lines = [
     failureText(accountOf(best.reply.outcome), { impl, paint }),
     line``,
-    line`  What is left, of ${counted(best.extent.servers, "server")}:`,
+    line`  The smaller run, with ${counted(best.extent.servers, "server")}:`,
     ...storyLeft(events, best.extent.servers).map((each) => line`    ${shown(each)}`),
     line``,
     summaryOf(shrunk, circumstances),
@@ -111,7 +111,7 @@ function sizes({ extent }: NonNullable<Shrunk["best"]>): Record<string, number> 
   return { servers, faults, commands, delivered, lengthUs };
 }
 
-/** Why a run can't be shrunk. */
+/** Explains why a run can't be shrunk. */
 function whyNothing({ outcome }: RunReply): Shown {
   const { verdict } = outcome;
   const token = shownLine(outcome.token);
@@ -125,7 +125,7 @@ function whyNothing({ outcome }: RunReply): Shown {
 function summaryOf(shrunk: Shrunk, { impl, spentMs, isInterrupted }: Circumstances): Shown {
   const { first, best, token, runs, isComplete } = shrunk;
   const effort = line`${counted(runs, "run")}, ${fixed(spentMs / 1_000, 1)} s of CPU time`;
-  const end = isComplete ? "" : isInterrupted ? ", interrupted" : ", and then the budget was spent";
+  const end = isComplete ? "" : isInterrupted ? ", interrupted" : ", when the budget ran out";
   return paragraph([
     line`  Before:    ${shown(extentInWords(first!.extent))}`,
     line`  Smaller:   ${shown(extentInWords(best!.extent))}, after ${effort}${end}`,

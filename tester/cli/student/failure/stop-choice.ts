@@ -1,4 +1,4 @@
-/** Understands at which event `--break` stops a debugger. */
+/** Parses `--break`, which selects the event at which the debugger pauses. */
 import type { ChooseHandedEvent } from "../../../run/debugger/in-process";
 import { handedEventOf, type HandedEvent } from "../../../run/debugger/handed-events";
 import { nameOf, secondsOf, type TraceEvent } from "../../../engine/trace/event";
@@ -8,14 +8,14 @@ import type { Trace } from "../../../engine/trace/trace";
 import { sayAside } from "../../say";
 import { UsageError } from "../../../base/usage-error";
 
-const EVENT_FORMS = `the number of an event (n in the trace), "violation", or a time such as 1.204s`;
+const EVENT_FORMS = `an event number (n in the trace), "violation", or a time such as 1.204s`;
 
-/** Logs show instants in whole milliseconds, rounded. */
+/** Logs round times to whole milliseconds, so a typed time may be off by this much. */
 const HALF_A_MILLISECOND_US = 500;
 
 /**
- * Where `--break EVENT` stops.
- * @throws UsageError, at once or when the run is known
+ * Returns a function that picks the event for `--break EVENT`.
+ * @throws UsageError, either immediately or once the run is known
  */
 export function stopChoice(event: string): ChooseHandedEvent {
   const seconds = /^(\d+(?:\.\d+)?) ?s$/.exec(event)?.[1];
@@ -45,7 +45,7 @@ function handedFrom(atUs: number, asked: string, { events }: Trace, handed: read
   throw new UsageError(`Nothing happens in the run at ${asked} or later. It ends at ${end}.`);
 }
 
-/** Says which event it is. */
+/** Prints the chosen event and returns it. */
 function tell(chosen: HandedEvent, events: readonly TraceEvent[]): HandedEvent {
   const servers = events[0].kind === "run" ? events[0].servers : 0;
   const where = line`${nameOf(chosen.node, servers)}, at ${secondsOf(chosen.atUs)}`;

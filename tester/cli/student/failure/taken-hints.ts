@@ -1,4 +1,4 @@
-/** Which hints somebody took: a file beside the code, for an instructor who asks for it. */
+/** Records the hints that a student has used in a file next to the code, in case an instructor asks. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
@@ -8,14 +8,14 @@ import { typedText } from "../../../base/typed-path";
 import { UsageError } from "../../../base/usage-error";
 import { jsonFile, parsedJson } from "../../../base/text/json";
 
-/** The file, from the project's folder. */
+/** Relative to the project's folder. */
 export const HINTS_FILE = "hints.json";
 
 const BYTES_MOST = 16 * 1024 * 1024;
 
 const takenSchema = z.object({
   format: z.literal("raftlab/hints/1"),
-  /** A failure is a run and the rule that it broke first: after a change of the code it may be another one. */
+  /** A failure is identified by its run and the first rule that it broke, since the rule can change with the code. */
   failures: z.array(z.object({ token: z.string(), rule: z.string(), hints: z.int().positive() })),
 });
 
@@ -25,10 +25,10 @@ function read(file: string): Taken {
   if (!existsSync(file)) return { format: "raftlab/hints/1", failures: [] };
   const { data } = takenSchema.safeParse(parsedJson(typedText(file, BYTES_MOST)));
   if (data !== undefined) return data;
-  throw new UsageError(`${HINTS_FILE} isn't as the tester wrote it. Restore it, or delete it if nobody needs it.`);
+  throw new UsageError(`${HINTS_FILE} is damaged. Restore it, or delete it if your instructor doesn't need it.`);
 }
 
-/** Counts one more hint about a failure, of `all` that there are. @returns how many were taken before */
+/** Records one more hint for a failure, up to `all`. Returns the number of hints used before. */
 export function takeHint(token: string, rule: string, all: number, folder = projectRoot()): number {
   const file = join(folder, HINTS_FILE);
   const taken = read(file);
@@ -40,7 +40,7 @@ export function takeHint(token: string, rule: string, all: number, folder = proj
   return before;
 }
 
-/** Whether the course allows hints: `raftlab handout --no-hints` says no in package.json. */
+/** Whether the course allows hints. `raftlab handout --no-hints` disables them in package.json. */
 export function areHintsAllowed(): boolean {
   const manifest = readFileSync(join(projectRoot(), "package.json"), "utf8");
   return (JSON.parse(manifest) as { raftlab?: { hints?: boolean } }).raftlab?.hints !== false;

@@ -1,4 +1,4 @@
-/** Replays a run with more variables in the servers' environment. They usually switch prints on, and leave the run as it was. */
+/** Replays a run with extra environment variables for the servers. These usually enable logging and don't change the run. */
 import { line } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
 import { isAudit, parseEdits, printEdits, type Edit } from "../../../engine/trace/edit";
@@ -12,18 +12,18 @@ import { sayAside } from "../../say";
 type Chosen = ReturnType<typeof chooseRun>;
 type Variables = Readonly<Record<string, string>>;
 
-/** @throws UsageError */
+/** Parses the values of `--env`. @throws UsageError */
 export function variablesOf(typed: readonly string[]): Variables {
   return Object.fromEntries(
     typed.map((each) => {
       const [, name, value] = /^([A-Za-z_]\w*)=(.*)$/s.exec(each) ?? [];
       if (name !== undefined) return [name, value];
-      throw new UsageError(`--env takes a name and a value, such as VERBOSE=1, and not ${each}.`);
+      throw new UsageError(`--env takes a name and a value, such as VERBOSE=1, not "${each}".`);
     }),
   );
 }
 
-/** The result keeps the token that was asked for. If the variables change how the run ends, the command says so. */
+/** Replays with the variables, keeping the original token. Warns if they change the run's outcome. */
 export async function runWithVariables(
   chosen: Chosen,
   impl: string,
@@ -45,7 +45,7 @@ export async function runWithVariables(
   return suite;
 }
 
-/** An audit names its moment by the number of an event, and prints are events. So each audit gets a new number. */
+/** Renumbers a token's audits. An audit refers to an event by number, and extra log lines shift those numbers. */
 async function editsAmongPrints(
   edits: string,
   trace: string | undefined,

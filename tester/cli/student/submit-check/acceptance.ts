@@ -1,4 +1,4 @@
-/** What a grader will accept of a folder, lab part by lab part. */
+/** Determines, for each lab part, whether the grader will accept a submission. */
 import { realpathSync } from "node:fs";
 import { stage } from "../../../grade/intake/staging";
 import { collectSubmission, type Submission, type SubmittedFile } from "../../../grade/intake/submission";
@@ -12,40 +12,40 @@ import { KitGap } from "../../../base/fault";
 import { gapInLab } from "../../../run/suite";
 import type { Program } from "../../../engine/realm/program";
 
-/** One lab part. */
+/** The result for one lab part. */
 export interface Part {
   lab: string;
-  /** Can its tests be run? What they say is another matter. */
+  /** Whether the tests can run. They may still fail. */
   isGradable: boolean;
-  /** Why not; empty if they can. */
+  /** The reasons why the tests can't run, if any. */
   problems: Problem[];
-  /** What is still to be written for it. A test that comes to one is «not started». */
+  /** The remaining `todo` calls of this lab part. A test that reaches one counts as "not started". */
   gaps: Gap[];
 }
 
-/** The whole answer. */
+/** The result for the whole submission. */
 export interface Acceptance {
   submission: Submission;
   parts: Part[];
-  /** What is most likely a mistake, and keeps nothing from being graded. */
+  /** Likely mistakes that don't prevent grading. */
   warnings: Problem[];
 }
 
-/** What is wrong with a program, and what most likely is. */
+/** A program's errors and warnings. */
 type Found = Pick<Acceptance, "warnings"> & { problems: Problem[]; program?: Program };
 
 type LabPart = ReturnType<typeof labPart>;
 
-/** Lab parts of one role and one protocol load the same program. */
+/** Lab parts with the same role and protocol load the same program. */
 const programOf = ({ role, protocol }: LabPart): string => `${role} ${protocol}`;
 
-/** A lab part that the kit can't take doesn't keep the others from being checked. */
+/** Turns an unsupported lab part into a problem, so that the other parts are still checked. */
 function gapAsProblem(error: unknown): { ok: false; problems: Problem[] } {
   if (error instanceof KitGap) return { ok: false, problems: [{ text: error.message }] };
   throw error;
 }
 
-/** What keeps a program's labs from being run: what doesn't compile, else what isn't well typed. */
+/** Returns a program's compile errors or, if it compiles, its type errors and warnings. */
 async function checkProgram(folder: string, { role, protocol }: LabPart): Promise<Found> {
   const compiled = await compileIn({ kind: "none" }, folder, role, { protocol }).catch(gapAsProblem);
   if (!compiled.ok) return { problems: compiled.problems, warnings: [] };
@@ -53,7 +53,7 @@ async function checkProgram(folder: string, { role, protocol }: LabPart): Promis
   return { problems: await typecheck.problems, warnings: await typecheck.warnings(), program: compiled.program };
 }
 
-/** The problems of each program, of the files that are taken and no others: they are looked at where only they are. */
+/** Checks each program in a scratch folder that holds only the accepted files. */
 function problemsByProgram(files: readonly SubmittedFile[], parts: readonly LabPart[]): Promise<Map<string, Found>> {
   return inScratchFolder(async (folder) => {
     stage(files, folder);
@@ -65,7 +65,7 @@ function problemsByProgram(files: readonly SubmittedFile[], parts: readonly LabP
   });
 }
 
-/** What will be accepted of a folder, or a zip of one, for these labs. It speaks `protocol`, or else each lab part's own. */
+/** Checks a folder or zip for these lab parts. `protocol` overrides each lab part's own protocol. */
 export async function acceptanceOf(path: string, labs: readonly string[], protocol?: string): Promise<Acceptance> {
   const partOf = (lab: string): LabPart => ({ ...labPart(lab), ...(protocol !== undefined && { protocol }) });
   const submission = collectSubmission(realpathSync(path), protocol ?? protocolBuiltIn(labs));

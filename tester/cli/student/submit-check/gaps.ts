@@ -1,18 +1,18 @@
 import ts from "typescript";
 import type { SubmittedFile } from "../../../grade/intake/submission";
 
-/** A `todo` that still stands in a submission. */
+/** A `todo` call that remains in a submission. */
 export interface Gap {
-  /** `2a` */
+  /** The lab part, such as `2a`. */
   lab: string;
-  /** `Raft.start` */
+  /** The unwritten function, such as `Raft.start`. */
   what: string;
   file: string;
-  /** From 1. */
+  /** Starts at 1. */
   line: number;
 }
 
-/** The gaps of a file, in its order: calls of `todo` with two texts. What stands in comments and strings is none. */
+/** Returns a file's `todo` calls with two string arguments, in source order. Ignores comments and strings. */
 function gapsOf({ name, text }: SubmittedFile): Gap[] {
   const source = ts.createSourceFile(name, text, ts.ScriptTarget.ES2022);
   const gaps: Gap[] = [];
@@ -30,7 +30,7 @@ function gapsOf({ name, text }: SubmittedFile): Gap[] {
   return gaps;
 }
 
-/** All gaps of a submission, file by file. */
+/** Returns all `todo` calls of a submission, file by file. */
 export function gapsIn(files: readonly SubmittedFile[]): Gap[] {
   return files.filter(({ name }) => !name.endsWith(".json")).flatMap(gapsOf);
 }

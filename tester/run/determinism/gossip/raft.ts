@@ -5,8 +5,8 @@ import { sleep } from "raftlab";
 const bootedAt = new Date();
 
 /**
- * No Raft: servers that tell each other rumours. It uses all that could let the outside world in: clock, dice, timers,
- * promises, calls, the disk, the log, and texts that depend on zone and language.
+ * Not Raft: a gossip protocol. It uses every possible source of nondeterminism: the clock, random numbers, timers, promises,
+ * RPCs, the disk, the console, and text that depends on the time zone and locale.
  */
 export class Raft {
   private readonly rumours = new Map<string, number>();
