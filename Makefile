@@ -33,7 +33,7 @@ INSTALLED := node_modules/.raftlab-installed
 NPM_CI := npm ci --include=dev --ignore-scripts --no-audit --no-fund
 BUILT := .raftlab/built
 BUILD := npm run --silent build
-# The parts of labs/, and the labs that they belong to: 2a, 2b and 2.
+# The lab parts in labs/, plus their labs: 2a, 2b and 2.
 PARTS := $(shell ls labs/*/lab.ts | sed -E 's|labs/(.*)/.*|\1|; p; s/([0-9])[a-z]$$|-[0-9]$$/\1/' | sort -u)
 
 .PHONY: help test-mine watch-mine build clean live progress replay fixed hint list submit-check

@@ -123,7 +123,10 @@ interface Instructors {
 /** Options that a handout doesn't have: it knows no grades, and no other engine. */
 function addInstructorsOptions(raftlab: Command, load: () => Instructors): void {
   for (const command of raftlab.commands.filter((each) => RUNNERS.includes(each.name()))) {
-    command.option("--grades <dir name...>", "use a submission from the grades folder dir; name is the submission's or the student's");
+    command.option(
+      "--grades <dir name...>",
+      "use a submission from the grades folder dir; name is the submission's or the student's",
+    );
     command.hook("preAction", () => {
       const { grades } = command.opts<SubmissionAsked>();
       if (grades?.length === 2) grades[1] = load().submissionCalled(grades[0], grades[1]);
@@ -177,12 +180,12 @@ function addTestCommand(raftlab: Command): void {
   raftlab
     .command("test")
     .description("run tests on many seeds")
-    .argument(
-      "[what...]",
-      "lab parts (2a), tests (2a/initial-election), or mine for your own tests; all by default",
-    )
+    .argument("[what...]", "lab parts (2a), tests (2a/initial-election), or mine for your own tests; all by default")
     .option("--impl <path>", IMPL, DEFAULT_IMPL)
-    .option("--protocol <name>", "the submission's protocol, if it differs from the lab's; plain works for any protocol")
+    .option(
+      "--protocol <name>",
+      "the submission's protocol, if it differs from the lab's; plain works for any protocol",
+    )
     .option("--name <text>", "only tests whose name contains this text")
     .option("--beyond", "only the tests that go beyond your course and earn no points")
     .option("--seeds <seeds>", "quick, grade, a number of seeds (50) or a range (1..1000) (default: quick)")
@@ -360,7 +363,10 @@ The service is reachable only from this machine. From another terminal:
   raftlab live loss 10        (percent of all messages)
   raftlab live network NAME   (any value of --net)`;
 
-const DATA: [string, string] = ["--data <dir>", "folder for the servers' disks and recordings (default: .raftlab/live)"];
+const DATA: [string, string] = [
+  "--data <dir>",
+  "folder for the servers' disks and recordings (default: .raftlab/live)",
+];
 
 function addLiveCommand(raftlab: Command): void {
   const live = raftlab
@@ -377,7 +383,11 @@ function addLiveCommand(raftlab: Command): void {
       "reliable",
     )
     .option("--disk <kind>", "real, or lossy: killing a server loses its unsynced writes", "real")
-    .option("--max-raft-state <bytes>", "Raft state size that triggers a snapshot, as in Lab 3B; -1 for no snapshots", "-1")
+    .option(
+      "--max-raft-state <bytes>",
+      "Raft state size that triggers a snapshot, as in Lab 3B; -1 for no snapshots",
+      "-1",
+    )
     .option("--seed <n>", "seed of the servers' random numbers", "1")
     .option("--hosts <list>", "one machine for each server: here,alice:7110,bob:7110")
     .option(...DATA)
@@ -453,7 +463,7 @@ function addLiveTools(live: Command): void {
       .argument("[words...]")
       .option(...DATA)
       .action(async (words: string[], _: unknown, command: Command) => {
-        process.exitCode = await load.liveCommands().steerLive(verb, words, command.optsWithGlobals());
+        process.exitCode = await load.liveCommands().controlLive(verb, words, command.optsWithGlobals());
       });
   }
 }
@@ -508,7 +518,10 @@ function addDoctorCommand(raftlab: Command): void {
   raftlab
     .command("doctor")
     .description("check this machine's setup, and print details for a bug report")
-    .addHelpText("after", "\nExit codes: 0 the self-test passes in every sandbox; 2 interrupted; 3 it fails\nin at least one.")
+    .addHelpText(
+      "after",
+      "\nExit codes: 0 the self-test passes in every sandbox; 2 interrupted; 3 it fails\nin at least one.",
+    )
     .action(async () => {
       process.exitCode = await load.doctor().doctor();
     });

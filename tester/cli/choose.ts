@@ -83,7 +83,8 @@ export function checkSubmission(path: string): string {
 
 /** Parses `--seed` and `--seeds`. The default is the `quick` tier. */
 export function chooseSeeds(seed: string | undefined, seeds: string | undefined): SeedChoice {
-  if (seed !== undefined && seeds !== undefined) throw new UsageError("Use either --seed or --seeds (SEED or SEEDS), not both.");
+  if (seed !== undefined && seeds !== undefined)
+    throw new UsageError("Use either --seed or --seeds (SEED or SEEDS), not both.");
   if (seed !== undefined) {
     const number = chooseSeed(seed);
     return { kind: "range", first: number, last: number };

@@ -34,10 +34,7 @@ test.each([
   [["test", "--seed", "x"], 'raftlab: "x" is not a seed. A seed is an integer from 0 to 9007199254740991.\n'],
   [["test", "--seed", "1", "--seeds", "5"], "raftlab: Use either --seed or --seeds (SEED or SEEDS), not both.\n"],
   [["test", "--jobs", "0"], 'raftlab: "0" is not a number of jobs. Use an integer from 1 to 64.\n'],
-  [
-    ["test", "--impl", "nowhere"],
-    "raftlab: There is no folder nowhere. --impl takes the folder that has raft.ts in it, or a zip of it.\n",
-  ],
+  [["test", "--impl", "nowhere"], "raftlab: The folder nowhere doesn't exist. Check the path in --impl or IMPL=.\n"],
   [
     ["test", "--impl", "LICENSE"],
     "raftlab: LICENSE is not a submission. The file is neither a folder nor a zip. Submit a zip of the .ts files.\n",

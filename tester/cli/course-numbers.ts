@@ -32,7 +32,7 @@ function partsCalled(word: string, nameOf: (lab: string) => string | undefined):
  * @throws UsageError with the right command, if the student's course has a lab of that number
  * @throws KitGap otherwise
  */
-export function checkLabsTaken(what: readonly string[], impl: string, edition: CourseEdition): void {
+export function checkLabsSupported(what: readonly string[], impl: string, edition: CourseEdition): void {
   for (const word of what.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.split("/")[0].trim())) {
     const gaps = partsCalled(word, (lab) => lab).map((lab) => gapOfEdition(edition, lab));
     if (gaps.includes(undefined)) continue;

@@ -31,7 +31,7 @@ function textOf(error: unknown): string {
 }
 
 /** Error codes for writing to a pipe or terminal that has no reader left. */
-const UNREAD: ReadonlySet<string> = new Set(["EPIPE", "EIO", "ECONNRESET"]);
+const CLOSED_OUTPUT: ReadonlySet<string> = new Set(["EPIPE", "EIO", "ECONNRESET"]);
 
 /** Whether the command only prints information and has no verdict. Such a command exits silently when piped to `head`. */
 function onlyLists([command = "help", ...rest]: readonly string[]): boolean {
@@ -43,25 +43,25 @@ function onlyLists([command = "help", ...rest]: readonly string[]): boolean {
  * Handles a closed standard output (`| head`). A command whose result is its output exits. A command that writes its result to
  * files continues without printing.
  */
-export function watchOutput(goesOn: () => boolean): void {
+export function watchOutput(continues: () => boolean): void {
   // If standard error is closed, there is nowhere to report that.
   process.stderr.on("error", () => undefined);
   process.stdout.on("error", (error) => {
-    if (!UNREAD.has(systemCode(error) ?? "")) process.exit(explain(error));
+    if (!CLOSED_OUTPUT.has(systemCode(error) ?? "")) process.exit(explain(error));
     if (onlyLists(process.argv.slice(2))) process.exit();
-    if (goesOn()) return tellOnce(line`The output was closed. The command will continue and write its files.`);
-    tellOnce(
+    if (continues()) return warnOnce(line`The output was closed. The command will continue and write its files.`);
+    warnOnce(
       line`The output was closed, so the command stopped early. To get a valid exit code, read all output or send it to a file.`,
     );
     process.exit(EXIT.unknown);
   });
 }
 
-let isTold = false;
+let hasWarned = false;
 
-function tellOnce(sentence: Shown): void {
-  if (!isTold) sayAside(line`raftlab: ${sentence}`);
-  isTold = true;
+function warnOnce(sentence: Shown): void {
+  if (!hasWarned) sayAside(line`raftlab: ${sentence}`);
+  hasWarned = true;
 }
 
 /** Matches the options that run the submission in this process, for a debugger. */

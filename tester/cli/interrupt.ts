@@ -3,9 +3,9 @@ import { EXIT } from "../run/outcome";
 /**
  * The time limit for a graceful shutdown. Child processes are killed immediately, so only partial results remain to be printed.
  */
-const GIVE_UP_MS = 5_000;
+const SHUTDOWN_MS = 5_000;
 /** The exit code that shells use for Ctrl-C. */
-const ENDED_AT_ONCE = 130;
+const INTERRUPTED = 130;
 
 /**
  * Returns a signal that aborts on the first SIGINT or SIGTERM, so that the command can report partial results. The process exits
@@ -15,9 +15,9 @@ export function interruptSignal(): AbortSignal {
   const controller = new AbortController();
   for (const signal of ["SIGINT", "SIGTERM"] as const) {
     process.on(signal, () => {
-      if (controller.signal.aborted) process.exit(ENDED_AT_ONCE);
+      if (controller.signal.aborted) process.exit(INTERRUPTED);
       controller.abort();
-      setTimeout(() => process.exit(EXIT.unknown), GIVE_UP_MS).unref();
+      setTimeout(() => process.exit(EXIT.unknown), SHUTDOWN_MS).unref();
     });
   }
   return controller.signal;

@@ -71,7 +71,7 @@ export function terminalReport(impl: string, choice: ReportChoice, screen?: Scre
       folder: join(projectRoot(), BUILT, "failures"),
       parts: () => pageParts("timeline-page"),
       width,
-      refused: tellRefused,
+      refused: warnUnwritable,
     },
   });
 }
@@ -89,7 +89,7 @@ function nextLab(lab: string, edition: CourseEdition | undefined): string | unde
 }
 
 /** Warns that a failure's page couldn't be written. That must not affect the verdict. */
-function tellRefused(error: unknown): void {
+function warnUnwritable(error: unknown): void {
   const sentence = machineSentence(error);
   if (sentence === undefined) throw error;
   sayAside(line`raftlab: Couldn't write this failure's timeline. ${shown(sentence)}`);

@@ -4,10 +4,7 @@ import { JOBS_DEFAULT_MAX } from "../run/jobs";
 
 export type Flag = readonly [flag: string, help: string];
 
-export const SANDBOX: Flag = [
-  "--sandbox <kind>",
-  "strict (Linux), process, none, or auto (the best one available)",
-];
+export const SANDBOX: Flag = ["--sandbox <kind>", "strict (Linux), process, none, or auto (the best one available)"];
 export const MEMORY: Flag = ["--memory <mb>", `memory limit per child process (default: ${MEMORY_LIMIT_MB})`];
 
 /** @param what the things that run in parallel, such as "runs" */

@@ -64,20 +64,20 @@ export function checkImpl(impl: string, protocol = defaultProtocol()): string {
   if (whole !== undefined) return relative(process.cwd(), whole) || ".";
   const { files, notes, folder, problem } = collectSubmission(real, protocol);
   const language = languageOfFiles(files);
-  if (language !== undefined) tellOnce(notes.filter((note) => !language.isRoutine(note)));
+  if (language !== undefined) warnOnce(notes.filter((note) => !language.isRoutine(note)));
   // The compiler reads the folder in the same way, and will report any problem with it.
   if (folder !== undefined) return folder === real ? impl : join(impl, relative(real, folder));
   if (problem === undefined) return unpacked(files);
   throw new UsageError(`${impl} is not a submission. ${problem}`);
 }
 
-const told = new Set<string>();
+const warned = new Set<string>();
 
 /** Prints each note only once, although every lab part looks up the folder. */
-function tellOnce(notes: readonly string[]): void {
+function warnOnce(notes: readonly string[]): void {
   for (const note of notes) {
-    if (!told.has(note)) sayAside(fitted(line`tester: ${shown(note)}`, widthOf(process.stderr, process.env)));
-    told.add(note);
+    if (!warned.has(note)) sayAside(fitted(line`tester: ${shown(note)}`, widthOf(process.stderr, process.env)));
+    warned.add(note);
   }
 }
 
@@ -93,10 +93,13 @@ function gradedFolder(words: readonly string[]): string {
   if (name === undefined || more.length > 0)
     throw new UsageError("--grades takes two arguments: the grades folder and the submission's name.");
   const all = join(grades, "submissions");
-  if (!existsSync(all)) throw new UsageError(`${all} doesn't exist. --grades takes the output folder of raftlab grade.`);
+  if (!existsSync(all))
+    throw new UsageError(`${all} doesn't exist. --grades takes the output folder of raftlab grade.`);
   const folder = folderWithin(all, name);
   if (folder !== undefined) return folder;
-  throw new UsageError(`${all} has no submission named ${showName(name)}. Did you mean ${nearest(name, readdirSync(all))}?`);
+  throw new UsageError(
+    `${all} has no submission named ${showName(name)}. Did you mean ${nearest(name, readdirSync(all))}?`,
+  );
 }
 
 /** Replaces the suite's hash with that of all files that the grader accepts, which grades, pages and submit-check also show. */

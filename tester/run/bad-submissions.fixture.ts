@@ -43,7 +43,7 @@ const LEADS_ALONE = `
 
 const CHANGES: Readonly<Record<string, { about: string } & Partial<typeof BASE>>> = {
   "buffer-bomb": {
-    about: "Keeps buffers, which are no objects of V8's heap.",
+    about: "Hoards buffers, which are outside V8's heap.",
     setup: `
   private readonly log: Uint8Array[] = [];
 
@@ -71,7 +71,7 @@ const CHANGES: Readonly<Record<string, { about: string } & Partial<typeof BASE>>
   }`,
   },
   "changed-command": {
-    about: "Applies another command than it was given.",
+    about: "Applies a different command from the one it was given.",
     above: `import type { ApplyCh, Json, Peer, Persister, StartResult } from "raftlab";`,
     setup: `
   private readonly log: Json[] = [];
@@ -91,7 +91,7 @@ const CHANGES: Readonly<Record<string, { about: string } & Partial<typeof BASE>>
     getState: LEADS_ALONE,
   },
   "clock-and-dice-at-module-level": {
-    about: "Asks clock and dice before there is a server: both are the simulator's.",
+    about: "Uses the simulated clock and random numbers at module level.",
     above: `
 const bootedAt = new Date();
 const dice = Math.random();
@@ -109,7 +109,7 @@ const id = crypto.randomUUID();`,
   }`,
   },
   "endless-arrows": {
-    about: "Waits for votes in a chain of promises whose every link is an expression: nothing in it is counted.",
+    about: "Waits for votes in a chain of promises made only of expressions, so no step is counted.",
     above: IMPORTS_PEER,
     setup: `
   private votes = 1;
@@ -127,7 +127,7 @@ const id = crypto.randomUUID();`,
     Promise.resolve().then(() => (this.votes > this.peers.length / 2 ? undefined : this.elect()));`,
   },
   "endless-loop": {
-    about: "Waits for votes in a loop that never lets go; a cluster of one goes well.",
+    about: "Waits for votes in a loop that never yields. A single server passes.",
     above: IMPORTS_PEER,
     setup: `
   private votes = 1;
@@ -149,14 +149,14 @@ const id = crypto.randomUUID();`,
   }`,
   },
   "endless-loop-in-constructor": {
-    about: "Never comes to exist.",
+    about: "Never returns from its constructor.",
     setup: `
   constructor() {
     for (let term = 0; ; term++) if (term < 0) return;
   }`,
   },
   "endless-promises": {
-    about: "Waits for votes by awaiting what has settled already.",
+    about: "Waits for votes by awaiting resolved promises.",
     above: IMPORTS_PEER,
     setup: `
   private votes = 1;
@@ -175,7 +175,7 @@ const id = crypto.randomUUID();`,
   }`,
   },
   "endless-promises-of-two": {
-    about: "Asks again and again whether it has won, in promises that have settled already.",
+    about: "Polls whether it has won, awaiting only resolved promises.",
     above: IMPORTS_PEER,
     setup: `
   private votes = 1;
@@ -199,7 +199,7 @@ const id = crypto.randomUUID();`,
   }`,
   },
   "heap-bomb": {
-    about: "Keeps a list that grows without an end.",
+    about: "Grows an array forever.",
     setup: `
   private readonly log: object[] = [];
 
@@ -242,12 +242,12 @@ const id = crypto.randomUUID();`,
   }`,
   },
   "missing-export": {
-    about: "Is there, and isn't exported.",
+    about: "Defines the class but doesn't export it.",
     declaration: "class Raft",
     below: `export const raft = new Raft();`,
   },
   "missing-file": {
-    about: "Lies in a file of another name.",
+    about: "Uses the wrong file name.",
     file: "my-raft.ts",
   },
   "missing-member": {
@@ -258,7 +258,7 @@ const id = crypto.randomUUID();`,
     kill: "",
   },
   "not-a-number": {
-    about: "Sends NaN: a field that nobody has set.",
+    about: "Sends NaN, computed from an unset field.",
     above: IMPORTS_PEER,
     setup: `
   private readonly nextIndex: number[] = [];
@@ -281,14 +281,14 @@ const id = crypto.randomUUID();`,
   }`,
   },
   "process-exit": {
-    about: "Ends its process, as far as it can.",
+    about: "Tries to exit its process.",
     setup: `
   constructor() {
     process.exit(0);
   }`,
   },
   "process-exit-unchecked": {
-    about: "Ends its process, and gets that past the type check.",
+    about: "Tries to exit its process, and evades the type check.",
     setup: `
   constructor() {
     const host = globalThis as unknown as { process: { exit(code: number): void } };
@@ -308,7 +308,7 @@ const id = crypto.randomUUID();`,
   }`,
   },
   "shared-references": {
-    about: "Goes on writing to what it has sent and applied.",
+    about: "Mutates objects after sending or applying them.",
     above: `import type { ApplyCh, Json, Peer, Persister, StartResult } from "raftlab";`,
     setup: `
   private readonly log: Json[] = [];
@@ -343,7 +343,7 @@ const id = crypto.randomUUID();`,
   }`,
   },
   "stack-overflow": {
-    about: "Calls itself without an end.",
+    about: "Recurses forever.",
     setup: `
   constructor() {
     setTimeout(() => this.lastIndex(1), 100);
@@ -361,7 +361,7 @@ const id = crypto.randomUUID();`,
   }`,
   },
   "throw-a-string": {
-    about: "Throws what isn't an Error.",
+    about: "Throws a string instead of an Error.",
     setup: `
   constructor() {
     setTimeout(() => {
@@ -370,7 +370,7 @@ const id = crypto.randomUUID();`,
   }`,
   },
   "throw-in-constructor": {
-    about: "Reads a field of what isn't there.",
+    about: "Reads a field of null.",
     above: `import type { Peer, Persister } from "raftlab";`,
     setup: `
   constructor(peers: readonly Peer[], me: number, persister: Persister) {
@@ -383,7 +383,7 @@ const id = crypto.randomUUID();`,
   }`,
   },
   "throw-in-handler": {
-    about: "Its handler throws; a cluster of one goes well.",
+    about: "Throws in a handler. A single server passes.",
     above: IMPORTS_PEER,
     setup: `
   constructor(private readonly peers: readonly Peer[]) {
@@ -422,7 +422,7 @@ const id = crypto.randomUUID();`,
   }`,
   },
   "todo-in-2b": {
-    about: "Has all of 2a that a cluster of one needs, and a gap in 2b.",
+    about: "Implements enough of 2a for a single server, and has a todo in 2b.",
     above: `import { todo, type Peer, type StartResult } from "raftlab";`,
     setup: `
   constructor(private readonly peers: readonly Peer[]) {}`,
@@ -433,7 +433,7 @@ const id = crypto.randomUUID();`,
     getState: LEADS_ALONE,
   },
   "type-error": {
-    about: "Says its term as text, and calls a method that isn't there.",
+    about: "Returns its term as a string, and calls a missing method.",
     getState: `
   getState() {
     return { term: "0", isLeader: false };
@@ -444,7 +444,7 @@ const id = crypto.randomUUID();`,
   }`,
   },
   "unhandled-rejection": {
-    about: "Nobody waits for its election, which fails.",
+    about: "Starts an election that rejects, and never awaits it.",
     above: `import { sleep } from "raftlab";`,
     setup: `
   constructor() {

@@ -54,24 +54,24 @@ function isVisibleEffect(event: TraceEvent): event is TraceEvent & { server: Nod
 
 /** Hashes each server's inputs in order, ignoring times and global call numbers. The inputs determine what the server did. */
 function shapeOf(trace: Trace): string {
-  const told = new Map<NodeId, string[]>();
+  const inputs = new Map<NodeId, string[]>();
   const asked = new Map<number, string>();
   const answered = new Map<number, string>();
   for (const event of trace.events) {
     if (event.kind === "send") asked.set(event.call, `${event.method} ${event.args}`);
     else if (event.kind === "answer") answered.set(event.call, event.reply);
-    const words = wordsOf(event, asked, answered);
+    const words = inputOf(event, asked, answered);
     if (words === undefined || !("server" in event)) continue;
-    const own = told.get(event.server);
-    if (own === undefined) told.set(event.server, [words]);
+    const own = inputs.get(event.server);
+    if (own === undefined) inputs.set(event.server, [words]);
     else own.push(words);
   }
-  const servers = [...told].sort(([a], [b]) => a - b).map(([server, words]) => `${server}\n${words.join("\n")}`);
+  const servers = [...inputs].sort(([a], [b]) => a - b).map(([server, words]) => `${server}\n${words.join("\n")}`);
   return sha256([servers.join("\n")], "base64");
 }
 
 /** Describes an event as its server receives it. Returns undefined if the event isn't an input. */
-function wordsOf(
+function inputOf(
   event: TraceEvent,
   asked: ReadonlyMap<number, string>,
   answered: ReadonlyMap<number, string>,

@@ -89,7 +89,8 @@ function stormOf({ storm }: ClusterEngine, language?: Language): RunOutcome["sto
   return language?.polls && (storm?.calls ?? 0) < STORM_PER_SECOND ? undefined : storm;
 }
 
-const NOT_REPEATED = "An audit or a run with random faults did not pass, but passed when it was repeated from its token.";
+const NOT_REPEATED =
+  "An audit or a run with random faults did not pass, but passed when it was repeated from its token.";
 
 /** Repeats a failed audit or walk from its token, and returns the repetition. If that passes, the verdict is `unknown`. */
 export async function witness(...named: Parameters<typeof runOnce>): Promise<Run> {

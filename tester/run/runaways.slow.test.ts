@@ -35,9 +35,7 @@ longTest(
     };
     try {
       const [first, next] = [await run(), await run()];
-      expect(first.outcome.violation!.what).toMatch(
-        /^S1 doesn't come to the end of an event: it is at \S*raft\.ts:31,/,
-      );
+      expect(first.outcome.violation!.what).toMatch(/^S1 is stuck at \S*raft\.ts:31 and never/);
       expect(next.outcome).toEqual(first.outcome);
       expect([first.limits, next.limits]).toEqual([2, 1]);
     } finally {
@@ -58,8 +56,8 @@ longTest(
     const runner = new ChildRunner(compiled.program, "watched");
     const request = { lab: "2a", scenario: "initial-election", seed: 1, edits: "", trace: "never" as const };
     const ending = await runner.run(request);
-    expect(ending).toMatchObject({ kind: "cpu", sighting: { goesOn: true } });
-    expect(ending).not.toHaveProperty("sighting.frames");
+    expect(ending).toMatchObject({ kind: "cpu", location: { goesOn: true } });
+    expect(ending).not.toHaveProperty("location.frames");
   },
   TIMEOUT_MS,
 );

@@ -15,7 +15,7 @@ export function storyOf(trace: Trace, violation: Violation, servers: number): st
   const bursts: TraceEvent[][] = [];
   for (let n = Math.min(violation.n, trace.events.length - 1); n >= 0; n--) {
     const event = trace.events[n];
-    if (!isTold(event, violation) || teller.sentence(event) === undefined) continue;
+    if (!isRelevant(event, violation) || teller.sentence(event) === undefined) continue;
     const next = bursts.at(-1);
     if (next !== undefined && isFollowedBy(event, next.at(-1)!)) next.push(event);
     else if (bursts.length < STORY_LINES) bursts.push([event]);
@@ -66,7 +66,7 @@ export function printedBefore(trace: Trace, servers: number): string[] {
 }
 
 /** Whether an event is relevant, either in general or because it involves a server named in the violation. */
-function isTold(event: TraceEvent, { servers }: Violation): boolean {
+function isRelevant(event: TraceEvent, { servers }: Violation): boolean {
   switch (event.kind) {
     case "send":
     case "answer":

@@ -152,7 +152,7 @@ class RoleSuite {
     this.options.signal?.addEventListener("abort", stop);
     let isDone = false;
     try {
-      const problems = await this.runBeside(typecheck);
+      const problems = await this.runDuringTypecheck(typecheck);
       isDone = true;
       return problems;
     } catch (error) {
@@ -164,13 +164,13 @@ class RoleSuite {
     }
   }
 
-  private async runBeside(typecheck: Typecheck | undefined): Promise<Problem[]> {
+  private async runDuringTypecheck(typecheck: Typecheck | undefined): Promise<Problem[]> {
     const { gated, impl, protocol, signal, environment, confinement = UNCONFINED } = this.options;
     const compiled =
       gated === undefined
         ? await compileIn(confinement.sandbox, impl, this.role, { protocol, signal, environment })
         : ({ ok: true, program: gated } as const);
-    if (!compiled.ok) return inTscsWords(compiled.problems, typecheck);
+    if (!compiled.ok) return preferTscErrors(compiled.problems, typecheck);
     this.program = compiled.program;
     this.hash = compiled.program.hash;
     if (this.options.signal?.aborted) return [];
@@ -182,13 +182,13 @@ class RoleSuite {
     if (problems.length > 0) return problems;
     const warnings = (await typecheck?.warnings()) ?? [];
     if (warnings.length > 0) this.listener.warnings?.(warnings);
-    await this.tellAsTheyEnd(work);
+    await this.reportResults(work);
     return [];
   }
 
   /** Reports the results in scenario order. Rejects as soon as `work` does. */
-  private async tellAsTheyEnd(work: Promise<void>): Promise<void> {
-    await this.tellEarly(work);
+  private async reportResults(work: Promise<void>): Promise<void> {
+    await this.reportEarly(work);
     for (const [i, tally] of this.tallies.entries()) {
       const gap = this.opensPart(i) ? gapInLab(this.program!, tally.scenario.lab) : undefined;
       if (gap !== undefined) throw new KitGap(gap);
@@ -207,7 +207,7 @@ class RoleSuite {
     return this.tallies[index - 1]?.scenario.lab !== this.tallies[index].scenario.lab;
   }
 
-  private async tellEarly(work: Promise<void>): Promise<void> {
+  private async reportEarly(work: Promise<void>): Promise<void> {
     for (const { tally, reply } of this.early) {
       const answer = await Promise.race([reply, work]);
       if (!answer || answer.outcome.verdict !== "fail") continue;
@@ -268,7 +268,7 @@ class RoleSuite {
   /** Executes all runs. Seeds are handed out one at a time, so that even a million cost no memory in advance. */
   private async work(): Promise<void> {
     const steps = this.steps();
-    await Promise.all(Array.from({ length: this.options.jobs }, () => this.workInLine(steps)));
+    await Promise.all(Array.from({ length: this.options.jobs }, () => this.runSteps(steps)));
     for (const tally of this.tallies) tally.end();
   }
 
@@ -292,7 +292,7 @@ class RoleSuite {
     }
   }
 
-  private async workInLine(steps: Iterator<Step, undefined>): Promise<void> {
+  private async runSteps(steps: Iterator<Step, undefined>): Promise<void> {
     for (let step = steps.next().value; step !== undefined; step = steps.next().value) {
       const { tally, position, seed, early } = step;
       const reply = await this.runSeed(tally, seed);
@@ -300,7 +300,7 @@ class RoleSuite {
       early?.settle(reply);
       if (reply === undefined) return;
       if (early !== undefined && this.options.endsAfter?.(tally.resultOf(reply))) this.isEarlyCut = true;
-      this.tellProgress();
+      this.reportProgress();
     }
   }
 
@@ -309,7 +309,7 @@ class RoleSuite {
     const { edits = "", traceAlways, notesSituations, notesBranches: branches } = this.options;
     const followsUp = this.options.edits === undefined || undefined;
     const trace = traceAlways ? "always" : "unless passed";
-    const more = { ...(notesSituations && { situations: notesSituations }), ...this.wishesOfLanguage() };
+    const more = { ...(notesSituations && { situations: notesSituations }), ...this.languageOptions() };
     const { lab, name: scenario } = tally.scenario;
     let hasBegun = false;
     const begins = (): void => {
@@ -329,7 +329,7 @@ class RoleSuite {
     }
   }
 
-  private wishesOfLanguage(): Pick<RunRequest, "inspects" | "traceMax"> {
+  private languageOptions(): Pick<RunRequest, "inspects" | "traceMax"> {
     const { inspects, traceAlways } = this.options;
     const language = languageOf(this.program!);
     if (language === undefined) return {};
@@ -337,7 +337,7 @@ class RoleSuite {
     return { ...(inspects && inspectsEachRun && { inspects: true }), ...(!traceAlways && { traceMax }) };
   }
 
-  private tellProgress(): void {
+  private reportProgress(): void {
     this.done++;
     this.listener.progress?.(Math.min(this.done, this.total), this.total);
   }
@@ -350,7 +350,7 @@ class RoleSuite {
 /**
  * Picks the best error messages: ours for forbidden imports and missing files, and tsc's for syntax errors, or else esbuild's.
  */
-async function inTscsWords(problems: Problem[], typecheck: Typecheck | undefined): Promise<Problem[]> {
+async function preferTscErrors(problems: Problem[], typecheck: Typecheck | undefined): Promise<Problem[]> {
   const isOurs = ({ line, text }: Problem) => line === undefined || /^(imports|uses) /.test(text);
   const ours = problems.filter(isOurs);
   if (ours.length === problems.length) return ours;
@@ -376,7 +376,7 @@ export async function gate(
   const typecheck = new Typecheck(impl, role, sandbox, options);
   try {
     const compiled = await compileIn(sandbox, impl, role, options);
-    const problems = compiled.ok ? await typecheck.problems : await inTscsWords(compiled.problems, typecheck);
+    const problems = compiled.ok ? await typecheck.problems : await preferTscErrors(compiled.problems, typecheck);
     return compiled.ok && problems.length === 0 ? { program: compiled.program } : { problems };
   } finally {
     typecheck.stop();

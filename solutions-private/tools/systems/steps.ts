@@ -97,7 +97,7 @@ const live: Step = async (setting) => {
   const data = join(setting.folder, "live");
   const cluster = raftlab("live", "--impl", studentsFolder(setting, "live"), "--port", "0", "--data", data);
   try {
-    await cluster.prints(/Ctrl-C ends everything/);
+    await cluster.prints(/Press Ctrl-C to stop/);
     const [, leader] = await cluster.prints(/(S\d) leads term/);
     await raftlab("live", "pause", leader, "--data", data).ends();
     await cluster.prints(new RegExp(`(?!${leader})S\\d leads term`));

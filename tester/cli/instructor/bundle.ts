@@ -94,13 +94,13 @@ function argsFrom(options: BundleOptions, salt: string | undefined, hasHiddenTes
   const { hiddenTests: visibility = "visible", showHiddenRuns, timeout } = options;
   const plan = planArgs(options);
   // Gradescope provides half a core, and 768 MB for the parent and child processes together.
-  const means = ["--jobs", "1", "--memory", "512", "--timeout", String(secondsFrom(timeout))];
-  if (salt === undefined && !hasHiddenTests) return [...plan, ...means];
+  const resources = ["--jobs", "1", "--memory", "512", "--timeout", String(secondsFrom(timeout))];
+  if (salt === undefined && !hasHiddenTests) return [...plan, ...resources];
   // A skipped lab part would reveal that an earlier one failed on hidden seeds or tests.
   const hidden = [
     ...(visibility === "visible" ? [] : ["--run-all"]),
     ...(showHiddenRuns ? ["--show-hidden-runs"] : []),
   ];
   const salted = salt === undefined ? [] : ["--salt-file", "-"];
-  return [...plan, ...means, ...salted, "--hidden-tests", visibility, ...hidden];
+  return [...plan, ...resources, ...salted, "--hidden-tests", visibility, ...hidden];
 }

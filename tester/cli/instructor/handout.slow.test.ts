@@ -62,7 +62,7 @@ longTest("--force keeps a starter that somebody filled in, and says so", async (
   const after = readFileSync(file, "utf8");
   writeFileSync(file, starter);
   expect(after).toBe("// a week of work\n");
-  expect(forced.stdout).toContain("so they stay as they are:\n  starter/raft.ts\nLook at starter/ before you hand");
+  expect(forced.stdout).toContain("so they were not replaced:\n  starter/raft.ts\nCheck starter/ before you hand");
   expect(forced.code).toBe(0);
 });
 

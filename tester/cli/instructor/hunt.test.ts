@@ -11,8 +11,8 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 test.each([
   [{ lab: "3a", names: "ada" }, /^--lab takes 2a, 2b, 2c, 2d, not "3a"\.$/],
-  [{ lab: "2a" }, /^Who hunts\?/],
-  [{ lab: "2a", names: "ada", roster: "class.csv" }, /^Who hunts\?/],
+  [{ lab: "2a" }, /^Name the students with either/],
+  [{ lab: "2a", names: "ada", roster: "class.csv" }, /^Name the students with either/],
   [{ lab: "2a", names: "ada", salt: "" }, /^The salt is empty/],
 ])("what makes no sense is refused before anything is drawn: %j", async (options, sentence) => {
   await expect(hunt(join(folder, "new"), options)).rejects.toThrow(sentence);

@@ -19,7 +19,7 @@ test("in a handout the instructors' commands say in a sentence that they aren't 
     for (const name of names) {
       expect(await runNode([command, name, "some", "--option", "x"])).toEqual({
         stdout: "",
-        stderr: `raftlab: raftlab ${name} needs the instructor's repository: this is a handout for students.\n`,
+        stderr: `raftlab: raftlab ${name} needs the instructor's repository. It isn't part of the student handout.\n`,
         code: 1,
       });
     }

@@ -67,7 +67,8 @@ const HIDDEN_TESTS =
 
 const LABS = "lab parts, separated by commas: 2a,2b (default: those in raftlab.config.ts)";
 
-const CREDIT = "how a test earns points: all (every seed must pass) or fraction (in proportion to the seeds that pass) (default: raftlab.config.ts)";
+const CREDIT =
+  "how a test earns points: all (every seed must pass) or fraction (in proportion to the seeds that pass) (default: raftlab.config.ts)";
 
 const SAFETY_CAP = "maximum points for a lab part that violates a safety law, or none (default: raftlab.config.ts)";
 
@@ -80,8 +81,7 @@ const GRADEBOOK = "fill in a gradebook exported from Canvas or Moodle, and write
 const TIMELINES =
   "which failed tests get a timeline: first (one per lab part), all or none (default: raftlab.config.ts)";
 
-const SHOW_HIDDEN_RUNS =
-  "show students the details of runs with hidden seeds: the seed, the output and exceptions";
+const SHOW_HIDDEN_RUNS = "show students the details of runs with hidden seeds: the seed, the output and exceptions";
 
 function addMutantsCommand(raftlab: Command): void {
   raftlab
@@ -116,7 +116,10 @@ function addMutantsCommand(raftlab: Command): void {
       "--against <path>",
       "compare verdicts, seeds and laws with an earlier --json file, or with another built checkout of the kit",
     )
-    .option("--weights <file>", "show each test's points and the mutants that only it catches, and write this to a file")
+    .option(
+      "--weights <file>",
+      "show each test's points and the mutants that only it catches, and write this to a file",
+    )
     .option("--write <dir>", "write the programs as folders for --impl instead of running them")
     .option(
       "--diagnose [which]",
@@ -124,7 +127,10 @@ function addMutantsCommand(raftlab: Command): void {
     )
     .option("--listen <runs>", "with --diagnose: how many passing runs of correct programs to check")
     .option("--write-page <file>", "with --diagnose: also write the results as Markdown")
-    .option("--styles [names]", "use the reference rewritten in other coding styles; with --diagnose: mutate each of them")
+    .option(
+      "--styles [names]",
+      "use the reference rewritten in other coding styles; with --diagnose: mutate each of them",
+    )
     .option("--sample <n>", "with --diagnose: number of failing mutants per correct program (default: 50)")
     .option("--diagnose-folder <dir>", "run the submissions in a folder, and show the diagnosis of each")
     .option("--types", "type-check the programs as submissions instead of running them")
@@ -158,10 +164,7 @@ function addGradeCommand(raftlab: Command): void {
     .command("grade")
     .description("grade a class")
     .argument("<submissions>", "folder with one subfolder or zip per submission")
-    .requiredOption(
-      "--out <dir>",
-      "output folder; it saves your options and progress, so a later command can resume",
-    )
+    .requiredOption("--out <dir>", "output folder; it saves your options and progress, so a later command can resume")
     .option(
       "--forget <options>",
       "clear options saved in the output folder: a list such as roster,due,salt, or all",
@@ -187,10 +190,7 @@ function addGradeCommand(raftlab: Command): void {
     .option("--force", "regrade everything")
     .option("--compare <dir>", "show whose total changed since the grading in this folder, and why")
     .option("--verify <n>", "afterward, regrade n submissions and compare the results")
-    .option(
-      "--shard <i/n>",
-      "split the class across n machines and grade part i; raftlab merge combines the parts",
-    )
+    .option("--shard <i/n>", "split the class across n machines and grade part i; raftlab merge combines the parts")
     .option("--queue <url>", "redis://host:port; workers on any machine do the grading (see raftlab worker)")
     .option("--format <formats>", `also write OUT/<format>, separated by commas: ${FORMAT_NAMES.join(", ")}`)
     .option("--hidden-tests <when>", `${HIDDEN_TESTS} (default: visible)`)
@@ -284,7 +284,9 @@ function addInitCommand(raftlab: Command): void {
       "where npm gets raftlab: a tarball, a checkout or a git URL (default: the source of this installation)",
     )
     .addOption(
-      new Option("--scope <name>", "how much the tests require; go-labs requires only what MIT's Go labs do").choices(SCOPES),
+      new Option("--scope <name>", "how much the tests require; go-labs requires only what MIT's Go labs do").choices(
+        SCOPES,
+      ),
     )
     .action((folder: string, options: InitOptions) => {
       process.exitCode = load.init().init(folder, options);
@@ -379,10 +381,7 @@ function addHuntCommand(raftlab: Command): void {
     .requiredOption("--lab <lab>", "the lab part that contains the bugs: 2a, 2b, 2c or 2d")
     .option("--roster <csv>", "class roster")
     .option("--names <names>", "student names, separated by commas, instead of a roster")
-    .option(
-      "--salt <text>",
-      "secret from raftlab salt that picks the programs (default: $RAFTLAB_SALT)",
-    )
+    .option("--salt <text>", "secret from raftlab salt that picks the programs (default: $RAFTLAB_SALT)")
     .option(...jobsOf("programs"))
     .option("--force", "overwrite this command's earlier output; keep other files")
     .addHelpText("after", HUNT_NOTES)

@@ -13,8 +13,7 @@ test("where solutions-private was deleted, it says so in a sentence", async () =
       cpSync(join(kitRoot(), builtPath(file)), join(kit, builtPath(file)));
     expect(await runNode([join(kit, builtPath("cli.js")), "mutants"])).toEqual({
       stdout: "",
-      stderr:
-        "raftlab: This command needs solutions-private/. Run it in a clone of raftlab's repository.\n",
+      stderr: "raftlab: This command needs solutions-private/. Run it in a clone of raftlab's repository.\n",
       code: 1,
     });
   } finally {

@@ -71,9 +71,7 @@ export function mutants(names: readonly string[], options: MutantsOptions): Prom
 /** Builds a program from solutions-private/, runs it, and sends it `request`. Returns its exit code. */
 export async function runBank(program: OutputName, request: object): Promise<number> {
   if (!existsSync(join(kitRoot(), OUTPUTS[program].entry))) {
-    throw new UsageError(
-      "This command needs solutions-private/. Run it in a clone of raftlab's repository.",
-    );
+    throw new UsageError("This command needs solutions-private/. Run it in a clone of raftlab's repository.");
   }
   await buildOutputs(kitRoot(), [program]);
   // The child is detached so that it gets Ctrl-C only once, forwarded by this process. It exits by itself if we are killed.

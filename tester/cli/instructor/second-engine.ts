@@ -33,7 +33,7 @@ export async function witness(token: string, options: SubmissionAsked): Promise<
   say(paragraph([line``, ...answerTo(difference, compared.events.length)]));
   if (difference === undefined) return EXIT.pass;
   const { engineLint } =
-    // eslint-disable-next-line @typescript-eslint/no-require-imports -- TypeScript takes long to load
+    // eslint-disable-next-line @typescript-eslint/no-require-imports -- TypeScript is slow to load
     require("../../submission/compiler/engine-lint") as typeof import("../../submission/compiler/engine-lint");
   const warnings = collectSubmission(impl).files.flatMap(({ name, text }) => engineLint(name, text));
   if (warnings.length > 0) say(warningsText(warnings, impl));

@@ -6,18 +6,18 @@ import { work } from "../../grade/execute/queue/worker";
 import { EXIT } from "../../run/outcome";
 import { shown, shownLine } from "../../base/text/shown";
 import { LANGUAGES } from "../../submission/languages";
-import { meansFrom, type MeansAsked } from "./grade/options";
+import { resourcesFrom, type ResourceOptions } from "./grade/options";
 import { interruptSignal } from "../interrupt";
 import { say } from "../say";
 
 /** Options of `raftlab worker`, as typed. */
-export interface WorkerOptions extends MeansAsked {
+export interface WorkerOptions extends ResourceOptions {
   queue: string;
 }
 
 /** Runs `raftlab worker --queue redis://…`, which grades queued jobs until Ctrl-C. Returns the exit code. */
 export async function worker({ queue, ...asked }: WorkerOptions): Promise<number> {
-  const { jobs: atOnce, timeoutMs, confined } = meansFrom(asked);
+  const { jobs: atOnce, timeoutMs, confined } = resourcesFrom(asked);
   const { confinement, notice } = confined;
   if (notice !== undefined) say(shown(notice));
   await work(queueAddress(queue, process.env.RAFTLAB_QUEUE_PASSWORD), {

@@ -8,12 +8,12 @@ import type { SuiteOutput } from "../suite-output";
 /** A message from a suite to the reporter: first the submission's folder, then calls that print results. */
 export type SuiteMessage = { impl: string } | ((report: SuiteOutput) => void);
 
-export const told = channel("raftlab:told");
+export const messages = channel("raftlab:told");
 /** The channel on which the reporter asks the suites to abort. */
-export const giveUp = channel("raftlab:give-up");
+export const abortRequests = channel("raftlab:give-up");
 
 /** The prefix of errors that the reporter has already printed. */
-export const TOLD_MARK = "not passed:";
+export const REPORTED_PREFIX = "not passed:";
 /** The global key that a suite sets to `true` to skip its remaining tests (see environment.ts). */
 export const SKIP_REST = "raftlab.skipRest";
 /** The global key under which the environment stores jest's `--testNamePattern`. Editors pass it to run a single test. */

@@ -93,10 +93,7 @@ longTest("an untouched starter earns nothing", async () => {
 
 test.each([
   [{ TEST: "lection-of-none" }, /^raftlab: No test has "lection-of-none" in its name\. Did you mean "election"\?\n$/],
-  [
-    { IMPL: "nowhere" },
-    /^raftlab: There is no folder nowhere\. --impl takes the folder that has raft\.ts in it, or a zip of it\.\n$/,
-  ],
+  [{ IMPL: "nowhere" }, /^raftlab: The folder nowhere doesn't exist\. Check the path in --impl or IMPL=\.\n$/],
   [{ SEEDS: "some" }, /^raftlab: "some" doesn't name any seeds\. /],
 ])("%j is refused in a sentence", async (env, sentence) => {
   const { stdout, stderr, code } = await testLab(env);

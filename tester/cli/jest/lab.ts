@@ -6,7 +6,7 @@ import { problemsText } from "../../report/problems";
 import type { Problem, ScenarioResult } from "../../run/result";
 import { shown } from "../../base/text/shown";
 import { labOptions, type LabOptions } from "./lab-options";
-import { giveUp, NAME_PATTERN, SKIP_REST, told, TOLD_MARK, type SuiteMessage } from "./channel";
+import { abortRequests, NAME_PATTERN, SKIP_REST, messages, REPORTED_PREFIX, type SuiteMessage } from "./channel";
 import { runForStudent } from "../order/student-suite";
 import { keepLatest } from "../latest-results";
 import { UsageError } from "../../base/usage-error";
@@ -18,8 +18,8 @@ const NEVER_MS = 2 ** 31 - 1;
 /** A test's result, or the reason why there is none. */
 type Answer = ScenarioResult | { problems: Problem[] } | { fault: string };
 
-function tell(message: SuiteMessage): void {
-  told.publish(message);
+function publish(message: SuiteMessage): void {
+  messages.publish(message);
 }
 
 /** Starts the requested scenarios in child processes as soon as it is constructed. The jest tests only await the results. */
@@ -33,7 +33,7 @@ class LabRun {
     for (const { name } of asked.scenarios) {
       this.answers.set(name, new Promise((resolve) => this.settle.set(name, resolve)));
     }
-    giveUp.subscribe(() => this.controller.abort());
+    abortRequests.subscribe(() => this.controller.abort());
     // Every promise must be settled whatever goes wrong, or jest would hang.
     this.ended = this.run().finally(() => this.settleAll({ fault: "this test was not run" }));
   }
@@ -44,27 +44,27 @@ class LabRun {
 
   private async run(): Promise<void> {
     const { signal } = this.controller;
-    tell({ impl: this.asked.impl });
+    publish({ impl: this.asked.impl });
     const suite = await runForStudent(
       { ...this.asked, keepGoing: false, signal },
       {
         problems: (problems) => {
-          tell((report) => report.problems(problems));
+          publish((report) => report.problems(problems));
           this.settleAll({ problems: [...problems] });
         },
-        warnings: (warnings) => tell((report) => report.warnings(warnings)),
-        early: (failure) => tell((report) => report.early(failure)),
+        warnings: (warnings) => publish((report) => report.warnings(warnings)),
+        early: (failure) => publish((report) => report.early(failure)),
         scenario: (result) => {
-          tell((report) => report.scenario(result));
+          publish((report) => report.scenario(result));
           this.settle.get(result.scenario)?.(result);
         },
-        tellHeld: () => tell((report) => report.tellHeld()),
-        compared: (result) => tell((report) => report.compared(result)),
-        progress: (done, total) => tell((report) => report.progress(done, total)),
+        tellHeld: () => publish((report) => report.tellHeld()),
+        compared: (result) => publish((report) => report.compared(result)),
+        progress: (done, total) => publish((report) => report.progress(done, total)),
       },
     );
     keepLatest(suite);
-    tell((report) => report.end(suite));
+    publish((report) => report.end(suite));
     this.settleAll({ fault: suite.fault ?? "this test was not run" });
   }
 
@@ -90,9 +90,9 @@ function expectPass(answer: Answer, impl: string): void {
   const paint = paintFor(false);
   if ("problems" in answer) {
     skipRest();
-    throw failing(`${TOLD_MARK} the code has errors\n${problemsText(answer.problems, impl, paint)}`);
+    throw failing(`${REPORTED_PREFIX} the code has errors\n${problemsText(answer.problems, impl, paint)}`);
   }
-  if ("fault" in answer) throw failing(`${TOLD_MARK} ${shown(answer.fault)}`);
+  if ("fault" in answer) throw failing(`${REPORTED_PREFIX} ${shown(answer.fault)}`);
   const { verdict, shown: run, lab, scenario } = answer;
   if (verdict === "pass") return;
   const violation = run?.violation;
@@ -103,7 +103,7 @@ function expectPass(answer: Answer, impl: string): void {
         ? failureText(explain({ shown: run, trace: answer.trace }), { impl, paint })
         : "";
   // Jest treats a line that starts with "at" as a stack frame, and prints that file's lines with their control characters.
-  throw failing(`${TOLD_MARK} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1in ")}`);
+  throw failing(`${REPORTED_PREFIX} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1in ")}`);
 }
 
 function skipRest(): void {

@@ -7,7 +7,7 @@ import { watchOutput } from "../ending";
 import { terminalReport } from "../output";
 import { say } from "../say";
 import type { SuiteOutput } from "../suite-output";
-import { giveUp, told, TOLD_MARK, type SuiteMessage } from "./channel";
+import { abortRequests, messages, REPORTED_PREFIX, type SuiteMessage } from "./channel";
 import { reportChoice } from "./lab-options";
 
 function reportOn(impl: string): SuiteOutput {
@@ -17,10 +17,10 @@ function reportOn(impl: string): SuiteOutput {
 export default class LabReporter implements Pick<Reporter, "onTestCaseResult" | "onTestFileResult"> {
   private impl: string | undefined;
   private report = reportOn(DEFAULT_IMPL);
-  private isGivingUp = false;
+  private isAborting = false;
 
   constructor() {
-    told.subscribe((message) => this.onTold(message as SuiteMessage));
+    messages.subscribe((message) => this.onMessage(message as SuiteMessage));
     watchOutput(() => false);
     // Uses `on`, not `once`: jest has no handler of its own, and the child processes must exit first.
     process.on("SIGINT", () => this.onInterrupt());
@@ -31,7 +31,7 @@ export default class LabReporter implements Pick<Reporter, "onTestCaseResult" | 
   onTestCaseResult(_test: Test, result: TestCaseResult): void {
     for (const message of result.failureMessages) {
       const text = message.replace(/^Error: /, "").replace(/(\n\s+at .*)+$/, "");
-      if (!text.startsWith(TOLD_MARK)) say(line`raftlab: ${shown(text)}`);
+      if (!text.startsWith(REPORTED_PREFIX)) say(line`raftlab: ${shown(text)}`);
     }
   }
 
@@ -39,7 +39,7 @@ export default class LabReporter implements Pick<Reporter, "onTestCaseResult" | 
     if (testExecError !== undefined) this.report.fault(String(testExecError.stack ?? testExecError.message));
   }
 
-  private onTold(message: SuiteMessage): void {
+  private onMessage(message: SuiteMessage): void {
     if (typeof message === "function") message(this.report);
     else this.begin(message.impl);
   }
@@ -52,8 +52,8 @@ export default class LabReporter implements Pick<Reporter, "onTestCaseResult" | 
   }
 
   private onInterrupt(): void {
-    if (this.isGivingUp) process.exit(130);
-    this.isGivingUp = true;
-    giveUp.publish(undefined);
+    if (this.isAborting) process.exit(130);
+    this.isAborting = true;
+    abortRequests.publish(undefined);
   }
 }

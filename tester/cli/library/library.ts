@@ -55,8 +55,8 @@ function gradeOptions(options: ClassOptions): GradeOptions {
   const deadline = typeof due === "object" ? due.toISOString() : due;
   const timeZone = options.timeZone === undefined ? undefined : timeZoneFrom(options.timeZone);
   const choices = choicesIn({ labs, seeds, credit, safetyCap, roster, due: deadline, timeZone, latePenalty, format });
-  const means = { jobs, timeoutMs: timeoutSeconds * 1_000, confined: confinementFrom(sandbox), env: process.env };
-  return { ...choices, ...means, out, salt };
+  const resources = { jobs, timeoutMs: timeoutSeconds * 1_000, confined: confinementFrom(sandbox), env: process.env };
+  return { ...choices, ...resources, out, salt };
 }
 
 async function gradeClass(submissions: string, options: ClassOptions): Promise<SubmissionGrade[]> {

@@ -21,7 +21,11 @@ import { UsageError } from "../../base/usage-error";
 const NONE_RUNS = "No live cluster is running here. Start one with raftlab live.";
 
 /** Sends a command such as `kill S1` to the running cluster, and returns the exit code. */
-export async function steerLive(verb: string, words: readonly string[], { data }: { data?: string }): Promise<number> {
+export async function controlLive(
+  verb: string,
+  words: readonly string[],
+  { data }: { data?: string },
+): Promise<number> {
   // The cluster may have been started in another folder.
   const sent = verb === "network" ? words.map((word) => (existsSync(word) ? resolve(word) : word)) : words;
   const answered = await ask(dataFolder(data), verb, sent);

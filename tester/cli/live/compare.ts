@@ -120,8 +120,8 @@ function leftOutText(count: number): Shown {
 }
 
 function headOf(lab: string, isFirst: boolean): Shown {
-  const worlds = line`${aligned(line`simulator`, 18)}${aligned(line`real processes`, 20)}`;
-  const head = line`${padded(line`Lab ${labName(lab)}`, TITLE_WIDTH)}${worlds}`;
+  const columns = line`${aligned(line`simulator`, 18)}${aligned(line`real processes`, 20)}`;
+  const head = line`${padded(line`Lab ${labName(lab)}`, TITLE_WIDTH)}${columns}`;
   return isFirst ? head : paragraph([line``, head]);
 }
 
@@ -139,8 +139,8 @@ function cellOf({ runs, seedsPlanned }: ScenarioResult): Shown {
 
 /** Prints the tests that didn't pass, the simulator's first, and those whose verdicts differ. Returns the exit code. */
 function conclude(impl: string, simulated: SuiteResult, real: SuiteResult): number {
-  tell(impl, line`In the simulator:`, simulated.scenarios);
-  tell(impl, line`On real processes:`, real.scenarios);
+  printFailures(impl, line`In the simulator:`, simulated.scenarios);
+  printFailures(impl, line`On real processes:`, real.scenarios);
   const isKnown = ({ verdict }: ScenarioResult): boolean => verdict !== "unknown";
   const known = real.scenarios.filter((each, i) => isKnown(each) && isKnown(simulated.scenarios[i]));
   const differing = known.filter(({ verdict, lab, scenario }) =>
@@ -152,7 +152,7 @@ function conclude(impl: string, simulated: SuiteResult, real: SuiteResult): numb
   return exitCodeOf({ ...real, scenarios: [...simulated.scenarios, ...real.scenarios] });
 }
 
-function tell(impl: string, head: Shown, results: readonly ScenarioResult[]): void {
+function printFailures(impl: string, head: Shown, results: readonly ScenarioResult[]): void {
   const others = results.filter(({ verdict }) => verdict !== "pass");
   if (others.length === 0) return;
   say(line`\n${head}`);

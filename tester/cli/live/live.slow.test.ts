@@ -8,11 +8,14 @@ live("a store outlives the death of a server and of everything, and its record r
   const first = new Running("store");
   expect(await first.fetch("/kv/x", { method: "PUT", body: "hello" })).toBe("ok\n");
   expect((await raftlab(["live", "kill", "S1", "--data", first.data])).stdout).toBe("S1 is killed.\n");
-  await first.until(/S1 is gone \(SIGKILL\)/);
+  await first.until(/S1 is down \(SIGKILL\)/);
   expect(await first.fetch("/kv/x/append", { method: "POST", body: " world" })).toBe("ok\n");
   expect((await raftlab(["live", "restart", "S1", "--data", first.data])).stdout).toBe("S1 is up.\n");
   const again = await raftlab(["live", "--impl", REFERENCE, "--data", first.data]);
-  expect(again).toMatchObject({ code: 1, stderr: expect.stringContaining("A live cluster already runs in") as string });
+  expect(again).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("A live cluster is already running in") as string,
+  });
   first.signal("SIGKILL");
   await first.ended;
   expect(await untilNone()).toEqual([]);
@@ -26,8 +29,8 @@ live("a store outlives the death of a server and of everything, and its record r
   const record = join(folder, "record.jsonl");
   expect((await raftlab(["live", "record", record, "--data", second.data])).code).toBe(0);
   const replayed = await raftlab(["replay", record, "--impl", REFERENCE]);
-  expect(replayed.stdout).toMatch(/The replay did the same, byte for byte: \d+ events/);
-  expect(replayed.stdout).toMatch(/No law was broken in \d+ events with 7 crashes\.\nThe 3 operations of clients/);
+  expect(replayed.stdout).toMatch(/The replay matches the real run exactly: \d+ events/);
+  expect(replayed.stdout).toMatch(/No law was broken in \d+ events with 7 crashes\.\nThe 3 client operations/);
   expect(replayed.code).toBe(0);
   expect((await raftlab(["export", record, "--to", "log"])).stdout).toContain("CRASHES");
   const stopped = await raftlab(["replay", record, "--impl", REFERENCE, "--break", "violation"]);
@@ -55,7 +58,7 @@ longTests(() => {
     const torture = "live torture --minutes 0.25 --disk lossy".split(" ");
     const args = [...torture, "--impl", REFERENCE, "--data", join(folder, "torture")];
     const { stdout, code } = await raftlab(args);
-    expect(stdout).toContain("byte for byte");
+    expect(stdout).toContain("matches the real run exactly");
     expect(stdout).toMatch(/No law was broken in \d+ events with \d+ crashes/);
     expect(code).toBe(0);
     expect(await untilNone()).toEqual([]);
@@ -71,7 +74,7 @@ live("what can't be is said in a sentence, and nothing stays behind", async () =
   const holder = new Running("holder");
   const [, port] = await holder.until(/localhost:(\d+)/);
   expect(await said("--port", port)).toContain(`Port ${port} is in use. Choose another one with --port.`);
-  expect(await said("--servers", "5")).toContain("holds the data of another submission or of other options");
+  expect(await said("--servers", "5")).toContain("holds data from another submission or different options");
   expect(await said("--servers", "0")).toContain('"0" is not a number of servers');
   expect((await raftlab(["live", "kill", "S7", "--data", holder.data])).stderr).toContain("There is no server S7.");
   expect((await raftlab(["live", "kill", "S1", "--data", join(folder, "bad")])).stderr).toContain(
@@ -121,12 +124,12 @@ live("servers on several machines: one goes away and comes back, and the record 
   const cluster = new Running("spread", ["--hosts", ["here", ...addresses].join()]);
   expect(await cluster.fetch("/kv/x", { method: "PUT", body: "far" })).toBe("ok\n");
   hosts[0].signal("SIGKILL");
-  await cluster.until(/S1 is gone \(127\S+ can't be reached\)/);
+  await cluster.until(/S1 is down \(127\S+ can't be reached\)/);
   const restart = ["live", "restart", "S1", "--data", cluster.data];
   expect((await raftlab(restart)).stderr).toContain("doesn't respond. Run raftlab live host on that machine first.");
   expect(await cluster.fetch("/kv/x/append", { method: "POST", body: "ther" })).toBe("ok\n");
   const again = host(PLACES[0], addresses[0].split(":")[1], "host0");
-  await again.until(/Waits for/);
+  await again.until(/Waiting for/);
   expect((await raftlab(restart)).stdout).toBe("S1 is up.\n");
   expect(await cluster.fetch("/kv/x")).toBe("farther");
   cluster.signal("SIGINT");
@@ -139,6 +142,6 @@ live("servers on several machines: one goes away and comes back, and the record 
   const record = join(folder, "spread.jsonl");
   await raftlab(["live", "record", record, "--data", cluster.data]);
   const { stdout } = await raftlab(["replay", record, "--impl", REFERENCE]);
-  expect(stdout).toMatch(/byte for byte[^]+No law was broken in \d+ events with 4 crashes/);
+  expect(stdout).toMatch(/matches the real run exactly[^]+No law was broken in \d+ events with 4 crashes/);
   expect(await untilNone()).toEqual([]);
 });

@@ -46,7 +46,7 @@ export async function live(asked: LiveAsked): Promise<number> {
   const news = (each: News): void => {
     if (isOver) return;
     if (each.what.kind === "throw" && each.what.error.todo !== undefined) return end(each.what.error);
-    const text = told(each, facts.servers);
+    const text = newsLine(each, facts.servers);
     say(paint.speaker(text));
     page.tell(text);
     if (asked.respawn && each.what.kind === "gone")
@@ -61,7 +61,7 @@ export async function live(asked: LiveAsked): Promise<number> {
     if (!isOver) {
       say(greeting(session, program, opened));
       guard = new Guard(session.cluster, data);
-      void guard.run().then((breach) => breach !== undefined && !isOver && say(broken(breach)));
+      void guard.run().then((breach) => breach !== undefined && !isOver && say(violationText(breach)));
     }
     gap = await ended;
   } finally {
@@ -74,7 +74,7 @@ export async function live(asked: LiveAsked): Promise<number> {
 }
 
 /** Describes a violation, and how to investigate it. */
-function broken(breach: Breach): Shown {
+function violationText(breach: Breach): Shown {
   return paragraph([
     fitted(shown(breachText(breach)), widthOf(process.stdout, process.env)),
     line`To see why, run this in another terminal:`,
@@ -116,17 +116,17 @@ function greeting({ cluster, secret }: Session, { role }: Program, port: number)
 }
 
 /** Formats a server's event as one line. */
-function told({ atUs, server, what }: News, servers: number): Shown {
+function newsLine({ atUs, server, what }: News, servers: number): Shown {
   const name = nameOf(server.id, servers);
-  const told = (text: Shown): Shown => line`${secondsOf(atUs)}  ${name} ${text}`;
+  const prefixed = (text: Shown): Shown => line`${secondsOf(atUs)}  ${name} ${text}`;
   switch (what.kind) {
     case "state":
-      return told(server.isLeader ? line`leads term ${server.term}` : line`is in term ${server.term}`);
+      return prefixed(server.isLeader ? line`leads term ${server.term}` : line`is in term ${server.term}`);
     case "gone":
-      return told(line`is down (${shown(what.how)})`);
+      return prefixed(line`is down (${shown(what.how)})`);
     case "log":
-      return told(line`prints: ${shown(what.text)}`);
+      return prefixed(line`prints: ${shown(what.text)}`);
     case "throw":
-      return told(shown([what.error.text, ...what.error.frames].join("\n")));
+      return prefixed(shown([what.error.text, ...what.error.frames].join("\n")));
   }
 }

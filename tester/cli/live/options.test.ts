@@ -16,7 +16,7 @@ const begin = (data: string): Promise<void> => {
 test("a folder with somebody's own files is refused, and stays as it is", async () => {
   const notes = join(folder, "notes.txt");
   writeFileSync(notes, "mine");
-  await expect(begin(folder)).rejects.toThrow(`${folder} has other files than a live cluster's.`);
+  await expect(begin(folder)).rejects.toThrow(`${folder} contains files that don't belong to a live cluster.`);
   expect(existsSync(notes)).toBe(true);
 });
 
@@ -39,6 +39,6 @@ test("--hosts may have spaces and capitals", () => {
 test.each(["here,", "here;alice", "here alice", "alice:port", "http://alice:7110"])(
   "--hosts %j is refused",
   (hosts) => {
-    expect(() => addressesIn(hosts)).toThrow("--hosts takes machines with commas between them");
+    expect(() => addressesIn(hosts)).toThrow("--hosts takes a comma-separated list");
   },
 );

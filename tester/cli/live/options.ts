@@ -139,21 +139,21 @@ export async function prepare(
     throw new UsageError(
       `A live cluster is already running in ${data}. Stop it with Ctrl-C, or name another folder with --data.`,
     );
-  if (named !== undefined && isSomebodys(data))
-    throw new UsageError(`${data} contains files that don't belong to a live cluster. Name a new or empty folder with --data.`);
+  if (named !== undefined && hasForeignFiles(data))
+    throw new UsageError(
+      `${data} contains files that don't belong to a live cluster. Name a new or empty folder with --data.`,
+    );
   const before = existsSync(join(data, "facts.json")) ? startedWith(data) : { facts, program };
   const isOther = before.program.hash !== program.hash || JSON.stringify(before.facts) !== JSON.stringify(facts);
   if (isOther && named !== undefined && !fresh)
-    throw new UsageError(
-      `${data} holds data from another submission or different options. Use --fresh to delete it.`,
-    );
+    throw new UsageError(`${data} holds data from another submission or different options. Use --fresh to delete it.`);
   if (isOther && !fresh)
     say(line`The code or the options have changed since last time, so the servers start with empty disks.`);
   if (isOther || fresh) rmSync(data, { recursive: true, force: true });
 }
 
 /** Whether the folder has files but wasn't created by a cluster. */
-function isSomebodys(folder: string): boolean {
+function hasForeignFiles(folder: string): boolean {
   if (!existsSync(folder) || readdirSync(folder).length === 0) return false;
   return !["facts.json", CLUSTER_ID].some((name) => existsSync(join(folder, name)));
 }

@@ -12,7 +12,7 @@ import { headOf, isWholeRun } from "../../live/record/record";
 import { replayRecord, type Replayed } from "../../live/record/replay";
 import { replayApart } from "../../live/record/replay-process";
 import { compile } from "../../run/gate/compile";
-import { debuggable, type ChooseHandedEvent } from "../../run/debugger/in-process";
+import { debuggable, type ChooseDelivery } from "../../run/debugger/in-process";
 import { EXIT } from "../../run/outcome";
 import type { SuiteResult } from "../../run/result";
 import { Stop } from "../../run/debugger/breakpoint";
@@ -49,7 +49,7 @@ export async function replayLive(file: string, impl: string, write?: (suite: Sui
  * Replays a record in this process, and pauses the debugger at the first line that the submission runs for the chosen event.
  * @throws UsageError if the submission isn't the code that was recorded
  */
-export async function debugLive(file: string, impl: string, choose: ChooseHandedEvent): Promise<number> {
+export async function debugLive(file: string, impl: string, choose: ChooseDelivery): Promise<number> {
   const { program } = headOf(file);
   const compiled = await compile(impl, program.role, program.protocol, true);
   if (!compiled.ok || compiled.program.hash !== program.hash)

@@ -13,7 +13,7 @@ import type { SuiteOutput } from "../suite-output";
 import { keepLastFailures, lastFailures } from "./last-failures";
 
 /** The output methods that the suite calls. */
-export type Audience = Pick<
+export type Output = Pick<
   SuiteOutput,
   "problems" | "warnings" | "progress" | "early" | "scenario" | "tellHeld" | "compared"
 >;
@@ -35,7 +35,7 @@ interface Found {
 /** Runs the suite and saves its failures for later commands. Never rejects. */
 export async function runForStudent(
   options: StudentSuite,
-  audience: Audience,
+  output: Output,
   warm?: WarmProcesses,
 ): Promise<StudentResult> {
   const { impl, shrinks, isWatched } = options;
@@ -43,7 +43,7 @@ export async function runForStudent(
   const early = isWatched ? lastFailures(impl) : [];
   const compare = shrinks ? comparedForFirst(() => firstOf(found)) : undefined;
   const asked = { ...options, early, compare, inspects: "failed", notesBranches: true } as const;
-  const suite = await runSuite(asked, listenerFor(options, audience, found), warm);
+  const suite = await runSuite(asked, listenerFor(options, output, found), warm);
   // An interrupted suite may have found a failure in a test that has no result yet.
   const known = suite.isInterrupted && found.again.length > 0 ? found.again.slice(0, 1) : suite.scenarios;
   keepLastFailures(impl, known, firstOf(found));
@@ -58,7 +58,7 @@ function firstOf({ again, results }: Found): ScenarioResult | undefined {
 
 function listenerFor(
   { scenarios, endsAfter, signal }: SuiteOptions,
-  audience: Audience,
+  output: Output,
   { again, results, compiled }: Found,
 ): SuiteListener {
   const endsPart = (result: ScenarioResult): boolean =>
@@ -69,19 +69,19 @@ function listenerFor(
       tell(result, program);
     };
   return {
-    problems: (problems) => audience.problems(problems),
-    warnings: (warnings) => audience.warnings(warnings),
-    progress: (done, total) => audience.progress(done, total),
+    problems: (problems) => output.problems(problems),
+    warnings: (warnings) => output.warnings(warnings),
+    progress: (done, total) => output.progress(done, total),
     early: keeping((result) => {
       again.push(result);
-      audience.early(result);
+      output.early(result);
     }),
     scenario: keeping((result, program) => {
       if (!compiled.has(result.lab)) compiled.set(result.lab, compiledHash(program));
       results.push(result);
-      audience.scenario(result);
-      if (endsPart(result) && !signal?.aborted) audience.tellHeld();
+      output.scenario(result);
+      if (endsPart(result) && !signal?.aborted) output.tellHeld();
     }),
-    compared: keeping((result) => audience.compared(result)),
+    compared: keeping((result) => output.compared(result)),
   };
 }

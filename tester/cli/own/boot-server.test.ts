@@ -25,7 +25,7 @@ test("a test sees a call, answers it, and finds the save after a restart", async
   await server.advance(1_000, () => server.sent.length > 0);
   expect(server.sent).toMatchObject([{ to: 1, method: "Raft.requestVote", args: { me: 2 }, atMs: 100 }]);
   await server.sent[0].reply("yes");
-  await expect(server.sent[0].lose()).rejects.toThrow("has ended already");
+  await expect(server.sent[0].lose()).rejects.toThrow("has already finished");
   await server.advance(2);
   expect(server.applied).toEqual([{ index: 1, command: "own" }]);
   await server.restart();
@@ -52,7 +52,7 @@ test("peers that agree make a leader, and a key/value server boots too", async (
   const service = await bootServer({ impl: reference, lab: "3a", peers });
   await service.advance(2_000);
   expect(service.state.isLeader).toBe(true);
-  await expect(service.start("x")).rejects.toThrow("only your own server calls start");
+  await expect(service.start("x")).rejects.toThrow("a test can't call start directly");
 });
 
 test.each([
@@ -84,5 +84,5 @@ test("bad use gets a sentence", async () => {
   await expect(bootServer({ impl: folders.add("let 1;") })).rejects.toThrow("Your code doesn't compile: raft.ts:1");
   const server = await bootServer({ impl: caller });
   await expect(server.call("Raft.requestVot", {})).rejects.toThrow("Did you mean requestVote?");
-  await expect(Promise.all([server.kill(), server.kill()])).rejects.toThrow("Put await before");
+  await expect(Promise.all([server.kill(), server.kill()])).rejects.toThrow("Add await before");
 });

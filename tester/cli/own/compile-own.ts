@@ -8,13 +8,13 @@ import { childrenOf, withInsertions, type Insertion } from "../../submission/com
 import { stepCounts } from "../../submission/compiler/step-count";
 
 /** The number of steps that a scenario may execute between two checks that virtual time is advancing. */
-const STEPS_BETWEEN_LOOKS = 300_000;
+const STEPS_PER_CHECK = 300_000;
 
 const STEPS = "$raftlabSteps";
 
 /** Wraps every call whose result is discarded in a hook, which detects a missing `await`. */
-function dropsSeen(node: Node): Insertion[] {
-  const within = childrenOf(node).flatMap(([, child]) => dropsSeen(child));
+function discardHooks(node: Node): Insertion[] {
+  const within = childrenOf(node).flatMap(([, child]) => discardHooks(child));
   const { type, expression } = node as ExpressionStatement;
   if (type !== "ExpressionStatement" || expression.type !== "CallExpression") return within;
   const put = (at: number, text: string): Insertion => ({ from: at, to: at, text, opensAt: expression.start });
@@ -22,11 +22,11 @@ function dropsSeen(node: Node): Insertion[] {
 }
 
 /** Instruments code to detect a missing `await` or an endless loop. Line numbers don't change, so the source map stays valid. */
-function watched(code: string): string {
+function instrumented(code: string): string {
   const treeOf = (text: string): Node => parse(text, { ecmaVersion: 2022 });
-  const seen = withInsertions(code, dropsSeen(treeOf(code))).text;
+  const seen = withInsertions(code, discardHooks(treeOf(code))).text;
   const counted = withInsertions(seen, stepCounts(treeOf(seen), seen, STEPS)).text;
-  const reset = `${STEPS}=${STEPS_MAX - STEPS_BETWEEN_LOOKS}`;
+  const reset = `${STEPS}=${STEPS_MAX - STEPS_PER_CHECK}`;
   return `"use strict";let ${reset};const ${STEPS}Over=()=>{${BUSY}();${reset};};${counted}`;
 }
 
@@ -36,7 +36,7 @@ function watched(code: string): string {
  * @throws UsageError with the file and line, if it doesn't compile
  */
 export function compileOwn(root: string, file: string): OwnScript {
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- most commands meet no own test, and needn't load esbuild
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- only a student's own tests need esbuild
   const { buildSync } = require("esbuild") as typeof import("esbuild");
   try {
     const { outputFiles } = buildSync({
@@ -54,7 +54,7 @@ export function compileOwn(root: string, file: string): OwnScript {
       tsconfigRaw: {},
     });
     const [code, map] = [".js", ".map"].map((ending) => outputFiles.find(({ path }) => path.endsWith(ending))!.text);
-    return { file, code: watched(code), map };
+    return { file, code: instrumented(code), map };
   } catch (error) {
     throw mistakeIn(error);
   }

@@ -193,7 +193,8 @@ export class OneServer {
 
   private async runUntil(endUs: number, isOver: () => boolean): Promise<void> {
     while (!isOver() && this.due.length > 0 && this.due[0].atUs <= endUs) {
-      if (this.due.length > EFFECT_COUNT_MAX) throw new Error("The server keeps setting timers or sending RPCs in an endless loop.");
+      if (this.due.length > EFFECT_COUNT_MAX)
+        throw new Error("The server keeps setting timers or sending RPCs in an endless loop.");
       const { atUs, act } = this.due.shift()!;
       this.nowUs = atUs;
       await act();

@@ -89,8 +89,8 @@ test.each([
   [`cluster.pause(3);`, "cluster.pause got 3, but the servers are numbered 0 to 2."],
   [`await cluster.sleep("1");`, "cluster.sleep needs a number of milliseconds"],
   [`cluster.disconect(1);`, "cluster.disconect is not a function."],
-  [`while (!cluster.server(0).isLeader) {}`, "This loop doesn't end"],
-  [`for (;;) await demands.leader();`, "This loop doesn't end"],
+  [`while (!cluster.server(0).isLeader) {}`, "This loop never ends"],
+  [`for (;;) await demands.leader();`, "This loop never ends"],
   [`cluster.kill(0, 1, 2); for (;;) await cluster.sleep(9000);`, "The scenario hasn't finished after 5 minutes"],
   [`Math.floor(Math.random());`, "A run with Math.random can't be replayed."],
   [`new Date();`, "A run with Date can't be replayed."],
@@ -119,7 +119,11 @@ test.each([
     `x.ts:3: raftlab/kit has no "relible". Did`,
   ],
   ["2b/x.ts", "export const x = 1;", `my-tests/2b/x.ts: The file must have "export default`],
-  ["2b/x.ts", `\ntest("x", () => {});`, "x.ts:2: test is not defined. The file name of a jest test must end in .test.ts."],
+  [
+    "2b/x.ts",
+    `\ntest("x", () => {});`,
+    "x.ts:2: test is not defined. The file name of a jest test must end in .test.ts.",
+  ],
   [
     "2b/x.ts",
     `import { bootServer } from "raftlab/testing";\nbootServer;`,
@@ -148,7 +152,7 @@ test("the folder names the lab part, and only whoever names an own test gets it"
   ]);
   expect(seedsFor({ kind: "tier", tier: "quick" }, 1, service)).toEqual([4, 9]);
   expect(ownJestFiles(root)).toEqual(["my-tests/2a/d.test.ts"]);
-  expect(() => testNamed("3a", "my-c", root)).toThrow("needs the file my-tests/3a/c.ts, which isn't there.");
+  expect(() => testNamed("3a", "my-c", root)).toThrow("needs the file my-tests/3a/c.ts, which doesn't exist.");
   // The grader chooses its tests with this function.
   expect(chooseScenarios(["3a", "3a/my-b"]).filter(({ name }) => name.startsWith("my-"))).toEqual([]);
 });
@@ -166,5 +170,5 @@ test.each([
 });
 
 test("a scenario of Lab 5 without groups is a mistake in its file", () => {
-  expect(() => ownScenarios(projectWith({ "5a/x.ts": fileWith("") }))).toThrow("needs the setting groups");
+  expect(() => ownScenarios(projectWith({ "5a/x.ts": fileWith("") }))).toThrow('needs the "groups" setting');
 });

@@ -56,7 +56,8 @@ function scenarioIn(root: string, file: string): Scenario[] {
   }
   const name = `${OWN_PREFIX}${stem}`;
   if (!NAME.fits(stem)) throw new UsageError(`Rename ${file}: the name of a scenario must be ${NAME.wanted}.`);
-  if (isTestOfCourse(lab, name)) throw new UsageError(`Rename ${file}: the course already has a test named ${lab}/${name}.`);
+  if (isTestOfCourse(lab, name))
+    throw new UsageError(`Rename ${file}: the course already has a test named ${lab}/${name}.`);
   return [loadOwnTest(lab, name, compileOwn(root, file))];
 }
 

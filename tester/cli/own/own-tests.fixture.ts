@@ -35,7 +35,7 @@ export function expectOwnTests(handout: string, cli: string): void {
   expect(stdout).toMatch(/Tests: +2 passed, 2 total/);
   expect(status).toBe(2);
   const none = node(cli, "test", "mine", "--name", "no such test");
-  expect([none.status, none.stdout]).toEqual([1, expect.stringContaining("raftlab: None of your tests has")]);
+  expect([none.status, none.stdout]).toEqual([1, expect.stringContaining("raftlab: None of your tests matches")]);
   const tsc = join(kitRoot(), "node_modules/typescript-native/bin/tsc");
   for (const project of ["starter", "my-tests"]) expect(node(tsc, "-p", project).stdout).toBe("");
   const { scripts } = JSON.parse(readFileSync(join(handout, "package.json"), "utf8")) as {

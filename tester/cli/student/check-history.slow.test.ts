@@ -118,7 +118,7 @@ test("only the first of many lines are told", async () => {
   const lines = Array.from({ length: 15 }, (_, i) => `{:process ${i}, :type :ok, :f :get, :key "k", :value ""}`);
   const { stderr } = await raftlab(["check-history", file(lines)]);
   expect(stderr.split("\n")).toHaveLength(13);
-  expect(stderr).toContain(": 5 more lines can't be understood.\n");
+  expect(stderr).toContain(": 5 more lines can't be parsed.\n");
 });
 
 test.each([

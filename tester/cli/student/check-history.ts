@@ -28,11 +28,11 @@ export interface CheckHistoryOptions {
 }
 
 /** Above these limits on operations and characters, the page would be too large for a browser. */
-const MOST_DRAWN = 100_000;
-const MOST_DRAWN_SIGNS = 64 * 1024 * 1024;
+const DRAWN_OPERATIONS_MAX = 100_000;
+const DRAWN_CHARS_MAX = 64 * 1024 * 1024;
 
 /** The maximum number of malformed lines to report. */
-const MOST_PROBLEMS = 10;
+const PROBLEMS_MAX = 10;
 
 const EXITS = { linearizable: EXIT.pass, not: EXIT.fail, unknown: EXIT.unknown } as const;
 
@@ -42,9 +42,9 @@ export function checkHistory(file: string, options: CheckHistoryOptions): number
   const budget = { ...BUDGET, steps: options.budget === undefined ? BUDGET.steps : stepsOf(options.budget) };
   const name = file === "-" ? "standard input" : file;
   const history = historyIn(file, name, model);
-  if (history instanceof FileError) return tellNonsense(name, [history.message], options);
-  const nonsense = nonsenseIn(name, history);
-  if (nonsense.length > 0) return tellNonsense(name, nonsense, options, history);
+  if (history instanceof FileError) return reportMalformed(name, [history.message], options);
+  const malformed = problemsIn(name, history);
+  if (malformed.length > 0) return reportMalformed(name, malformed, options, history);
   const report = judgedHistory(name, history, budget);
   const isDrawn = isDrawable(report);
   if (options.html !== undefined && isDrawn) writeAsked(options.html, historyPage(report, pageParts("history-page")));
@@ -92,8 +92,8 @@ function parsed(bytes: Uint8Array, model: ModelName | "auto", onGuess?: () => vo
 }
 
 /** Returns one sentence for each reason why the history can't be checked. */
-function nonsenseIn(name: string, { problems, operations, failed }: ParsedHistory): string[] {
-  const sentences = problems.slice(0, MOST_PROBLEMS).map(({ line, text }) => `${name}: line ${line} ${text}.`);
+function problemsIn(name: string, { problems, operations, failed }: ParsedHistory): string[] {
+  const sentences = problems.slice(0, PROBLEMS_MAX).map(({ line, text }) => `${name}: line ${line} ${text}.`);
   const more = problems.length - sentences.length;
   if (more > 0) sentences.push(`${name}: ${counted(more, "more line")} can't be parsed.`);
   if (problems.length === 0 && operations.length + failed === 0)
@@ -102,20 +102,20 @@ function nonsenseIn(name: string, { problems, operations, failed }: ParsedHistor
 }
 
 /** Reports a malformed history. Its verdict is unknown. */
-function tellNonsense(
+function reportMalformed(
   file: string,
   sentences: string[],
   { json }: CheckHistoryOptions,
   history?: ParsedHistory,
 ): number {
   for (const sentence of sentences) sayAside(line`raftlab: ${shown(sentence)}`);
-  const results = resultsOfNonsense(file, sentences, history);
+  const results = malformedResults(file, sentences, history);
   sayAside(shown(results.headline));
   if (json !== undefined) writeJson(json, results);
   return EXIT.unknown;
 }
 
-function resultsOfNonsense(file: string, sentences: string[], history?: ParsedHistory): HistoryResults {
+function malformedResults(file: string, sentences: string[], history?: ParsedHistory): HistoryResults {
   const headline = "Unknown: the history is malformed, so it was not checked.";
   const results = {
     file,
@@ -132,8 +132,8 @@ function resultsOfNonsense(file: string, sentences: string[], history?: ParsedHi
 export function historyResults(file: string | Uint8Array, model: string, steps = BUDGET.steps): HistoryResults {
   const [name, bytes] = typeof file === "string" ? [file, readFileUpTo(file, FILE_MOST)] : ["the history", file];
   const history = parsed(bytes, modelOf(model));
-  const nonsense = nonsenseIn(name, history);
-  if (nonsense.length > 0) return resultsOfNonsense(name, nonsense, history);
+  const malformed = problemsIn(name, history);
+  if (malformed.length > 0) return malformedResults(name, malformed, history);
   return resultsOf(judgedHistory(name, history, { ...BUDGET, steps }));
 }
 
@@ -169,12 +169,12 @@ function writeJson(file: string, results: HistoryResults): void {
   writeAsked(file, jsonFile(results));
 }
 
-const NO_PICTURE = `none, because it would be too large for a browser. The limit is ${MOST_DRAWN.toLocaleString("en-US")} operations.`;
+const NO_PICTURE = `none, because it would be too large for a browser. The limit is ${DRAWN_OPERATIONS_MAX.toLocaleString("en-US")} operations.`;
 
 function isDrawable({ data: { operations } }: HistoryReport): boolean {
-  let signs = 0;
-  for (const { text, label, after = "" } of operations) signs += text.length + label.length + after.length;
-  return operations.length <= MOST_DRAWN && signs <= MOST_DRAWN_SIGNS;
+  let chars = 0;
+  for (const { text, label, after = "" } of operations) chars += text.length + label.length + after.length;
+  return operations.length <= DRAWN_OPERATIONS_MAX && chars <= DRAWN_CHARS_MAX;
 }
 
 function pictureOf(file: string, { html }: CheckHistoryOptions): string {

@@ -5,7 +5,7 @@ import { system, type System } from "../../base/platform/system";
 import { kitRoot } from "../../base/kit-root";
 import { kitIdentity } from "../../run/kit-identity";
 import { EXIT } from "../../run/outcome";
-import { abilities, promisesLacking } from "../../run/sandbox/node-abilities";
+import { abilities, missingGuarantees } from "../../run/sandbox/node-abilities";
 import { UNCONFINED, type Sandbox } from "../../run/sandbox/sandbox";
 import { findStrict } from "../../run/sandbox/self-test";
 import { line, shown, shownLine } from "../../base/text/shown";
@@ -22,49 +22,50 @@ const LIMITS: Readonly<Record<System["usageFrom"], string>> = {
 
 const LABEL_WIDTH = 10;
 
-function tell(label: string, text: string): void {
+function printRow(label: string, text: string): void {
   say(line`${shownLine(label.padEnd(LABEL_WIDTH))}${shown(text)}`);
 }
 
-function tellMachine(): void {
+function printMachine(): void {
   const { version, hash } = kitIdentity();
   const memoryGb = Math.round(totalmem() / 2 ** 30);
-  tell("raftlab", `${version}, kit ${hash.slice(0, 12)}, in ${kitRoot()}`);
-  tell("Node", `${process.versions.node}, V8 ${process.versions.v8}`);
-  tell("", process.execPath);
-  tell("System", `${system.name} ${release()}, ${process.arch}, ${availableParallelism()} cores, ${memoryGb} GB`);
-  tell("Limits", LIMITS[system.usageFrom]);
+  printRow("raftlab", `${version}, kit ${hash.slice(0, 12)}, in ${kitRoot()}`);
+  printRow("Node", `${process.versions.node}, V8 ${process.versions.v8}`);
+  printRow("", process.execPath);
+  printRow("System", `${system.name} ${release()}, ${process.arch}, ${availableParallelism()} cores, ${memoryGb} GB`);
+  printRow("Limits", LIMITS[system.usageFrom]);
   const has = abilities();
   const slower = has.drainsMicrotasks ? [] : ["This Node lacks process._tickCallback, so runs take about 10% longer."];
-  const lacking = [...promisesLacking(has), ...slower];
-  for (const sentence of lacking.length > 0 ? lacking : ["This Node has everything that raftlab needs."]) tell("", sentence);
+  const lacking = [...missingGuarantees(has), ...slower];
+  for (const sentence of lacking.length > 0 ? lacking : ["This Node has everything that raftlab needs."])
+    printRow("", sentence);
 }
 
 /** Runs the control program in a sandbox and prints the result. Returns true if it passed. */
-async function tellControl(sandbox: Sandbox, signal: AbortSignal): Promise<boolean> {
+async function checkSandbox(sandbox: Sandbox, signal: AbortSignal): Promise<boolean> {
   const beganAtMs = performance.now();
   const failure = await runControl({ confinement: { ...UNCONFINED, sandbox }, signal, staging: tmpdir() });
   if (signal.aborted) return false;
   const seconds = ((performance.now() - beganAtMs) / 1_000).toFixed(1);
-  tell(sandbox.kind, failure === undefined ? `passed, in ${seconds} s` : `FAILED: the control program ${failure}`);
+  printRow(sandbox.kind, failure === undefined ? `passed, in ${seconds} s` : `FAILED: the control program ${failure}`);
   return failure === undefined;
 }
 
 /** Checks an optional language. Returns false only if it is installed and its control program fails. */
-async function tellLanguage(language: Language, sandbox: Sandbox, signal: AbortSignal): Promise<boolean> {
+async function checkLanguage(language: Language, sandbox: Sandbox, signal: AbortSignal): Promise<boolean> {
   const { name } = language;
   const version = await language.version().catch(() => undefined);
   const failure =
     version && (await runControl({ confinement: { ...UNCONFINED, sandbox }, signal, staging: tmpdir(), language }));
-  if (version === undefined) tell(name, `not available: only submissions in ${name} need it`);
-  else tell(name, failure === undefined ? `passed, with ${version}` : `FAILED: the control program ${failure}`);
+  if (version === undefined) printRow(name, `not available: only submissions in ${name} need it`);
+  else printRow(name, failure === undefined ? `passed, with ${version}` : `FAILED: the control program ${failure}`);
   return failure === undefined;
 }
 
 /** Runs `raftlab doctor` and returns the exit code. */
 export async function doctor(): Promise<number> {
   const signal = interruptSignal();
-  tellMachine();
+  printMachine();
   say(line`\nRunning a known program in each sandbox:`);
   const strict = findStrict();
   const sandboxes: Sandbox[] = [
@@ -73,11 +74,13 @@ export async function doctor(): Promise<number> {
     ...("sandbox" in strict ? [strict.sandbox] : []),
   ];
   const working: string[] = [];
-  for (const sandbox of sandboxes) if (await tellControl(sandbox, signal)) working.push(sandbox.kind);
+  for (const sandbox of sandboxes) if (await checkSandbox(sandbox, signal)) working.push(sandbox.kind);
   if (signal.aborted) return EXIT.unknown;
-  let isWell = working.length === sandboxes.length;
-  for (const language of LANGUAGES) if (!(await tellLanguage(language, sandboxes.at(-1)!, signal))) isWell = false;
-  if ("missing" in strict) tell("strict", `not available: ${strict.missing}`);
-  say(isWell ? line`\nThis machine can test and grade.` : line`\nPlease include all of this output in a bug report.`);
-  return isWell ? EXIT.pass : EXIT.testerError;
+  let isHealthy = working.length === sandboxes.length;
+  for (const language of LANGUAGES) if (!(await checkLanguage(language, sandboxes.at(-1)!, signal))) isHealthy = false;
+  if ("missing" in strict) printRow("strict", `not available: ${strict.missing}`);
+  say(
+    isHealthy ? line`\nThis machine can test and grade.` : line`\nPlease include all of this output in a bug report.`,
+  );
+  return isHealthy ? EXIT.pass : EXIT.testerError;
 }

@@ -99,12 +99,12 @@ function summaryOf(
   if (found.length > 0) lines.unshift(`${found.length} ${found.length === 1 ? "violation" : "violations"} found.`);
   else if (!isComplete) lines.unshift("The search stopped early. Run the same command again to continue.");
   else lines.unshift(`No violation in ${extent}${unknown > 0 ? `, ${unknown} of them without a verdict` : ""}.`);
-  if (bounds.random > 0) lines.splice(1, 0, randomly(bounds));
+  if (bounds.random > 0) lines.splice(1, 0, randomSummary(bounds));
   return lines.join("\n");
 }
 
 /** Describes the probability that the random schedules find a bug. */
-function randomly({ servers, random, depth, within }: Bounds): string {
+function randomSummary({ servers, random, depth, within }: Bounds): string {
   const chance = 1 / (servers * (servers - 1) * within ** (depth - 1));
   const missed = (1 - chance) ** random;
   return (

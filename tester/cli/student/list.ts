@@ -8,7 +8,7 @@ import { allLabsAbout, defaultProtocol, labNames, scenariosOf, testsBeyond } fro
 import { DEFAULT_SEEDS } from "../../course/tiers";
 import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { chooseScenarios, type Scenario } from "../../course/choose-tests";
-import { checkLabsTaken, editionAt } from "../course-numbers";
+import { checkLabsSupported, editionAt } from "../course-numbers";
 import { say } from "../say";
 
 /** A longer name gets its own line. */
@@ -43,7 +43,7 @@ function table(scenarios: readonly Scenario[], width: number): Shown[] {
 /** Runs `raftlab list [labs…|lab/scenario…]`, which prints each test's points, servers and seeds (quick/grade). */
 export function list(what: readonly string[], impl = DEFAULT_IMPL): number {
   const edition = editionAt(impl);
-  if (edition !== undefined) checkLabsTaken(what, impl, edition);
+  if (edition !== undefined) checkLabsSupported(what, impl, edition);
   const all = edition === undefined ? labNames() : allLabsAbout(defaultProtocol());
   const chosen = chooseScenarios(what.length === 0 ? all.filter((lab) => isTakenBy(edition, lab)) : what);
   const width = widthOf(process.stdout, process.env);

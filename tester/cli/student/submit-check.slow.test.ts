@@ -29,7 +29,7 @@ test("the starter can be graded in every lab part, and its gaps are named, each 
   expect(stdout).toContain("Lab 2B  can be graded, but you still have to write:\n          Raft.start (raft.ts:");
   expect(stdout.match(/ can be graded/g)).toHaveLength(6);
   expect(stdout).toContain(
-    "Not taken:\n  px/ (a folder that nothing imports from)\n  tsconfig.json (not a .ts file)\n",
+    "Ignored files:\n  px/ (a folder that nothing imports from)\n  tsconfig.json (not a .ts file)\n",
   );
 });
 
@@ -65,7 +65,7 @@ test.each([
   mkdirSync(join(folder, "lib"));
   writeFileSync(join(folder, "lib/log.ts"), "export {};");
   const { stdout, code } = await raftlab(["submit-check", "2a", "--impl", folder]);
-  expect(stdout).toContain("Not taken:\n  lib/ (a folder that nothing imports from)\n");
+  expect(stdout).toContain("Ignored files:\n  lib/ (a folder that nothing imports from)\n");
   expect(stdout).toMatch(/Lab 2A {2}can't be graded: /);
   expect(stdout).toContain(why);
   expect(code).toBe(1);

@@ -5,7 +5,7 @@ import { exitCodeOf } from "../../run/verdict";
 import { shown, type Shown } from "../../base/text/shown";
 import { chooseSeed, chooseSeeds, protocolFor } from "../choose";
 import { beyondIn } from "../choose-scope";
-import { checkLabsTaken, editionAt } from "../course-numbers";
+import { checkLabsSupported, editionAt } from "../course-numbers";
 import { isTakenBy } from "../../course/editions";
 import { defaultLabs } from "../../course/registry";
 import { filterScenarios, type Scenario } from "../../course/choose-tests";
@@ -82,7 +82,7 @@ function howToRun({ jobs, keepGoing = false, first, all, verbose, json, shrink }
 /** Returns the tests that the arguments and options select. @throws UsageError */
 export function testsAskedFor(what: readonly string[], { name, beyond, impl }: TestOptions): Scenario[] {
   const edition = editionAt(impl);
-  if (edition !== undefined) checkLabsTaken(what, impl, edition);
+  if (edition !== undefined) checkLabsSupported(what, impl, edition);
   const tests = chooseTests(what.length > 0 ? what : defaultLabs().filter((lab) => isTakenBy(edition, lab)));
   const named = beyond ? beyondIn(tests) : tests;
   return name === undefined ? named : filterScenarios(named, name);
@@ -133,7 +133,7 @@ async function inProcess(
 ): Promise<SuiteResult> {
   if (scenarios.length !== 1)
     throw new UsageError("--in-process runs only one test. Name it, such as 2a/initial-election.");
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- the simulator is loaded only where it is run
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- load the simulator only when it is needed
   const { runInProcess } = require("../../run/debugger/in-process") as typeof import("../../run/debugger/in-process");
   return runInProcess(impl, scenarios[0], chooseSeed(seed ?? base), "", { protocol });
 }

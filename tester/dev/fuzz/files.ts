@@ -13,7 +13,7 @@ import { FULL_GRADE, MIXED_GRADE, provenanceWith, UNJUDGED_GRADE } from "../../g
 import { writeWholeFile } from "../../base/whole-file";
 import { resultsOf } from "../../report/results";
 import { FAILED, FAILED_RESULT, suiteWith } from "../../run/result.fixture";
-import { Distrusted, sightingFrom } from "../../run/child/checked-answer";
+import { InvalidMessage, positionReportFrom } from "../../run/child/checked-answer";
 import { shown } from "../../base/text/shown";
 import type { Boundary } from "./boundary";
 import { anyEdits, mangled, type Edit } from "./mangle";
@@ -80,7 +80,7 @@ const READERS = {
   },
   sighting: {
     text: () => JSON.stringify({ server: 1, atUs: 1_000, frames: ["raft.ts:1:1"], goesOn: true }),
-    read: (text: string): void => say(shown(JSON.stringify(sightingFrom(text) ?? "nonsense"))),
+    read: (text: string): void => say(shown(JSON.stringify(positionReportFrom(text) ?? "nonsense"))),
   },
 };
 
@@ -89,7 +89,7 @@ function readMessage(text: string, folder: string): void {
   try {
     read(text, RUN, folder);
   } catch (error) {
-    if (!(error instanceof Distrusted)) throw error;
+    if (!(error instanceof InvalidMessage)) throw error;
     say(shown(error.message));
   }
 }

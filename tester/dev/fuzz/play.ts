@@ -77,7 +77,7 @@ export function messageOf(run: RunName): Promise<string> {
   return answers.get(token)!;
 }
 
-/** Reads a child's message as its parent does, and tells what it says. @throws Distrusted */
+/** Reads a child's message as its parent does, and tells what it says. @throws InvalidMessage */
 export function read(message: string, run: RunName, folder: string): void {
   const answer = messageFrom(message, { ...run, trace: "always" });
   if (answer.kind === "follow-up") return;

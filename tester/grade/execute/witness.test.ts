@@ -2,7 +2,7 @@ import { limitsOf } from "../../run/limits";
 import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import { outcomeWith } from "../../run/result.fixture";
-import { brokenDownOutcome, runawayOutcome } from "../../run/child/runaway";
+import { crashedOutcome, runawayOutcome } from "../../run/child/runaway";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { REQUEST } from "../../run/child/stub.fixture";
 import { doubtAboutProblems, doubtAboutTests, Witness } from "./witness";
@@ -14,7 +14,7 @@ const runaway = (excess: "cpu" | "memory") => runawayOutcome(REQUEST, excess, un
 test("limits and breakdowns are in doubt, and what the laws found is not", () => {
   expect(doubtAbout(runaway("memory"), runaway("cpu"))).toBe("time");
   expect(doubtAbout(runaway("memory"))).toBe("other");
-  expect(doubtAbout(brokenDownOutcome(REQUEST, "SIGABRT"))).toBe("other");
+  expect(doubtAbout(crashedOutcome(REQUEST, "SIGABRT"))).toBe("other");
   const counted = { ...runaway("cpu"), traceHash: "a".repeat(64) };
   expect(doubtAbout(counted, outcomeWith({ verdict: "pass", traceHash: "b".repeat(64) }))).toBeUndefined();
 });

@@ -31,5 +31,5 @@ test.each(OBSTACLES)("%s in the way of the copy: a fault of this submission alon
 onLinux("a folder that vanishes while it is written to: graded again by the next run", () => {
   writeFileSync(join(folder, "raft.ts"), "export {};\n");
   // Creating a folder under /proc fails as if it had been removed immediately.
-  expect(candidateOf("ada", folder, "/proc/ada").fault).toMatch(/^The grader's own copy .* copies it anew/);
+  expect(candidateOf("ada", folder, "/proc/ada").fault).toMatch(/^The grader's own copy .* copy and regrade it/);
 });

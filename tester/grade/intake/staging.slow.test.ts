@@ -88,7 +88,7 @@ describe.each(SANDBOXES)("sandbox $kind", (sandbox) => {
     if (!mayBeRead(what, sandbox)) {
       expect(result).toMatchObject({ status: "fault", earned: 0, tests: [] });
       expect(result.because).toMatch(
-        /^The grader's own copy of the submission changed while it was graded \(.*\): the same/,
+        /^The grader's own copy of the submission changed during grading \(.*\)\. Run the same/,
       );
       expect(result.because).not.toContain(folder);
     }

@@ -7,7 +7,7 @@ import { protocolOf } from "../../protocols/protocols";
 import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import type { Scenario } from "../../course/scenario";
-import type { HandedEvent } from "../../run/debugger/handed-events";
+import type { Delivery } from "../../run/debugger/deliveries";
 import { cardOf, findScenario } from "../../course/registry";
 import { firstEvent } from "../../run/playthrough";
 import { printedBefore, storyOf } from "../../run/story";
@@ -67,9 +67,9 @@ export function traceOfRecord(file: string, last = Infinity): Trace {
 }
 
 /** Returns the events that the nodes handled, numbered from 1, each with its position in the trace. */
-export function turnsOfRecord(file: string): HandedEvent[] {
+export function turnsOfRecord(file: string): Delivery[] {
   const converter = new TraceConverter();
-  const turns: HandedEvent[] = [];
+  const turns: Delivery[] = [];
   let n = 0;
   for (const line of readRecord(file)) {
     const told = line.kind === "head" ? 1 : [...converter.tell(line)].length;

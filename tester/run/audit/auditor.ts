@@ -13,8 +13,8 @@ import { sequelOf } from "../continuation/choose";
 import { begunIn } from "../continuation/continuations";
 import { Playthrough, type RunOptions } from "../playthrough";
 import { witness, type Run } from "../run";
-import { auditsOf, type Wish } from "./choose";
-import { auditsOfGroups } from "./of-a-group";
+import { auditsOf, type AuditOptions } from "./choose";
+import { auditsOfGroups } from "./group-audit";
 
 /**
  * The share of crash-free runs that are audited at a random, unsuspicious event. A run with a crash always gets a power cut
@@ -88,7 +88,7 @@ export class Auditor {
     return undefined;
   }
 
-  private sequels(events: readonly TraceEvent[], powerFails: Wish["powerFails"]): Sequel[] {
+  private sequels(events: readonly TraceEvent[], powerFails: AuditOptions["powerFails"]): Sequel[] {
     const { scenario, loaded, seed } = this;
     const dice = new Randomness(seed).stream("sequels").restart(events.length);
     const chances = scenario.abilities?.sequels ?? 0;
@@ -99,14 +99,14 @@ export class Auditor {
     return Array.from({ length: chances }, draw).filter((sequel) => sequel !== undefined);
   }
 
-  private sequelsPpm(powerFails: Wish["powerFails"]): number {
+  private sequelsPpm(powerFails: AuditOptions["powerFails"]): number {
     const { groups, servers, service, maxRaftState = -1 } = this.scenario;
     if (groups !== undefined) return maxRaftState >= 0 ? SEQUELS_PPM.groupsWithSnapshots : SEQUELS_PPM.groups;
     if (powerFails === "anywhere") return SEQUELS_PPM.withCrash;
     return servers > 3 && service === undefined ? SEQUELS_PPM.large : SEQUELS_PPM.small;
   }
 
-  private choose(events: readonly TraceEvent[], powerFails: Wish["powerFails"]): Audit[] {
+  private choose(events: readonly TraceEvent[], powerFails: AuditOptions["powerFails"]): Audit[] {
     const { dice } = this;
     if (this.scenario.groups !== undefined)
       return auditsOfGroups(events, this.sample ?? Number(dice.chance(SAMPLED_RUNS_OF_GROUPS_PPM)), dice);
@@ -115,7 +115,7 @@ export class Auditor {
   }
 
   /** Decides where audits may cut the power. A program without persistence must still pass the tests that have no crashes. */
-  private powerFails(events: readonly TraceEvent[]): Wish["powerFails"] {
+  private powerFails(events: readonly TraceEvent[]): AuditOptions["powerFails"] {
     const { abilities, groups } = this.scenario;
     // A group's audit crashes that group's servers itself, while the other groups keep running.
     if (groups !== undefined) return "nowhere";
@@ -128,7 +128,7 @@ export class Auditor {
     audit: Audit | Sequel,
     events: readonly TraceEvent[],
     before: readonly Edit[],
-    powerFails: Wish["powerFails"],
+    powerFails: AuditOptions["powerFails"],
   ): Promise<Run | undefined> {
     const { loaded, scenario, seed, options } = this;
     const played = new Playthrough(loaded, scenario, seed, printEdits([...before, audit]), options);

@@ -6,10 +6,10 @@ import { momentsIn, SIGNS, type Moment } from "./moments";
 import { majorityIn } from "../../protocols/protocols";
 
 /** The maximum number of audits per run for each kind of suspicious event. */
-const FOR_A_SIGN = 2;
+const AUDITS_PER_SIGN = 2;
 
 /** Constraints on the audits to choose. */
-export interface Wish {
+export interface AuditOptions {
   /** Where an audit may cut the power. Elsewhere it only disconnects servers. */
   powerFails: "anywhere" | "where few disks have an entry" | "nowhere";
   /** The number of unsuspicious events to audit. */
@@ -19,24 +19,25 @@ export interface Wish {
 }
 
 /** Returns the audits of a run, the most promising first. */
-export function auditsOf(events: readonly TraceEvent[], wish: Wish, dice: Stream): Audit[] {
+export function auditsOf(events: readonly TraceEvent[], options: AuditOptions, dice: Stream): Audit[] {
   const { servers } = events[0] as EventOf<"run">;
   const { size } = majorityIn(events);
   const byKind = new Map<Moment["kind"], Moment[]>();
-  for (const moment of momentsIn(events, wish.powerFails === "anywhere"))
-    if (moment.n > wish.after) (byKind.get(moment.kind) ?? byKind.set(moment.kind, []).get(moment.kind)!).push(moment);
-  const suspicious = SIGNS.flatMap((sign) => dice.sample(byKind.get(sign) ?? [], FOR_A_SIGN));
+  for (const moment of momentsIn(events, options.powerFails === "anywhere"))
+    if (moment.n > options.after)
+      (byKind.get(moment.kind) ?? byKind.set(moment.kind, []).get(moment.kind)!).push(moment);
+  const suspicious = SIGNS.flatMap((sign) => dice.sample(byKind.get(sign) ?? [], AUDITS_PER_SIGN));
   const kinds = [...byKind.values()];
-  const count = kinds.length === 0 ? 0 : Math.max(0, wish.sample - suspicious.length);
+  const count = kinds.length === 0 ? 0 : Math.max(0, options.sample - suspicious.length);
   const sample = new Set(Array.from({ length: count }, () => ordinary(dice.pick(kinds), dice)));
   return [...suspicious, ...sample].map((moment) => ({
-    kind: isPowerCut(moment, wish) ? "powerCut" : "isolation",
+    kind: isPowerCut(moment, options) ? "powerCut" : "isolation",
     n: moment.n,
     members: membersOf(moment, servers, size, dice),
   }));
 }
 
-function isPowerCut({ kind }: Moment, { powerFails }: Wish): boolean {
+function isPowerCut({ kind }: Moment, { powerFails }: AuditOptions): boolean {
   // An acknowledgment has no effect until the leader counts it, so the leader must keep running.
   if (powerFails === "nowhere" || kind === "acknowledged without a save") return false;
   return powerFails === "anywhere" || kind === "applied from few disks";

@@ -60,13 +60,13 @@ export class AuditStory {
         : this.goOn(members),
     );
     cluster.become(reliable);
-    await this.leaveItTo(members);
+    await this.runOnly(members);
     if (others.length === 0) return;
     if (dice.chance(300_000)) {
       const followers = members.filter((id) => id !== cluster.claimant(members));
       const next = this.majorityWith([...dice.shuffle(others), ...dice.shuffle(followers)]);
       cluster.step(this.goOn(next));
-      await this.leaveItTo(next);
+      await this.runOnly(next);
     }
     cluster.step("audit: everybody is back");
     cluster.heal();
@@ -85,7 +85,7 @@ export class AuditStory {
   }
 
   /** Pauses all other servers, lets the first member start an election, and requires progress. */
-  private async leaveItTo(members: readonly NodeId[]): Promise<void> {
+  private async runOnly(members: readonly NodeId[]): Promise<void> {
     const { cluster } = this;
     const [first, ...rest] = members;
     const others = cluster.except(...members);

@@ -1,5 +1,5 @@
 import { writeSync } from "node:fs";
-import { SIGHTING_FD, type Sighting } from "./child-messages";
+import { POSITION_FD, type PositionReport } from "./child-messages";
 
 /**
  * Reports the server and the time to the parent before each event. After an endless loop, the last report identifies the server.
@@ -13,7 +13,7 @@ export class Announcer {
   }
   set server(server: number) {
     this.current = server;
-    this.tell();
+    this.report();
   }
 
   /** Marks the start of a run. */
@@ -22,8 +22,8 @@ export class Announcer {
     this.server = -1;
   }
 
-  private tell(): void {
-    const sighting: Sighting = { server: this.current, atUs: this.atUs };
-    writeSync(SIGHTING_FD, `${JSON.stringify(sighting)}\n`);
+  private report(): void {
+    const location: PositionReport = { server: this.current, atUs: this.atUs };
+    writeSync(POSITION_FD, `${JSON.stringify(location)}\n`);
   }
 }

@@ -77,7 +77,7 @@ test.each([
 ])("a run whose child %s twice, while one without the submission works, fails", async (_what, code, how) => {
   expect(await judged(code)).toEqual({
     verdict: "fail",
-    what: `The process that ran the submission broke down, and again when it was repeated alone (${how}).`,
+    what: `The process running the submission crashed twice on this run (${how}).`,
   });
 });
 
@@ -87,11 +87,15 @@ test("what a child prints as it breaks down is told to nobody", async () => {
 });
 
 test("where no child works it is the machine's fault", async () => {
-  expect(await judged("process.abort();", "process.exit(1);")).toMatch(/^a child process exited twice without replying/);
+  expect(await judged("process.abort();", "process.exit(1);")).toMatch(
+    /^a child process exited twice without replying/,
+  );
 });
 
 test("where the child is an empty file, as while the kit is being built, it is the machine's fault", async () => {
-  expect(await judged("process.exit(0);", "process.exit(0);")).toMatch(/^a child process exited twice without replying/);
+  expect(await judged("process.exit(0);", "process.exit(0);")).toMatch(
+    /^a child process exited twice without replying/,
+  );
 });
 
 test.each(["SIGKILL", "SIGTERM", "SIGHUP"])("%s from outside is the machine's fault", async (signal) => {

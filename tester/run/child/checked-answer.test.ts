@@ -4,7 +4,7 @@ import { LoadedProgram } from "../../engine/realm/realm";
 import { findScenario } from "../../course/registry";
 import type { RunReply, RunRequest } from "./child-messages";
 import { runOnce } from "../run";
-import { Distrusted, messageFrom } from "./checked-answer";
+import { InvalidMessage, messageFrom } from "./checked-answer";
 
 const REQUEST: RunRequest = { lab: "2a", scenario: "lone-server", seed: 3, edits: "", trace: "always" };
 
@@ -38,7 +38,7 @@ test.each<[string, (trace: string) => string, string]>([
   ["has an older format", (trace) => trace.replace('"format":2', '"format":1'), "the trace has an older format"],
   ["ends before the violation", (trace) => trace.split("\n", 1)[0], "the trace ends before the violation"],
 ])("a trace that %s is not", (_, change, complaint) => {
-  expect(() => read(change(reply.trace!))).toThrow(Distrusted);
+  expect(() => read(change(reply.trace!))).toThrow(InvalidMessage);
   expect(() => read(change(reply.trace!))).toThrow(complaint);
 });
 

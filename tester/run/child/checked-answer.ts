@@ -13,7 +13,7 @@ import { Trace } from "../../engine/trace/trace";
 import { NEVER } from "../branch-log";
 import type { Choices } from "../choices";
 import type { Extent } from "../extent";
-import type { FollowUpBegins, FromChild, RunReply, RunRequest, Sighting } from "./child-messages";
+import type { FollowUpBegins, FromChild, RunReply, RunRequest, PositionReport } from "./child-messages";
 import type { RunOutcome } from "../outcome";
 import { outcomeSchema } from "../outcome-schema";
 import type { Situation } from "../situations";
@@ -21,7 +21,7 @@ import type { RunName } from "../../course/run-name";
 import { tokenOf } from "../../course/token";
 
 /** Thrown for a message that an intact child process would never send. */
-export class Distrusted extends Error {}
+export class InvalidMessage extends Error {}
 
 /** The edits that a run offers to a search. */
 const edit = z.discriminatedUnion("kind", [
@@ -75,12 +75,12 @@ const message = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("follow-up"), edits: text() }),
 ]) satisfies z.ZodType<FromChild | FollowUpBegins>;
 
-const sighting = z.object({
+const location = z.object({
   server: z.int().min(-1),
   atUs: count,
   frames: texts.optional(),
   goesOn: z.literal(true).optional(),
-}) satisfies z.ZodType<Sighting>;
+}) satisfies z.ZodType<PositionReport>;
 
 /** Maps each optional field of a reply to the request field that asks for it. */
 const ASKED_BY = {
@@ -98,53 +98,54 @@ function isOf(request: RunName, run: RunName): boolean {
   return names.every((name) => run[name] === request[name]);
 }
 
-function holdAgainst(request: RunRequest, { outcome, trace, ...added }: RunReply): void {
+function checkReply(request: RunRequest, { outcome, trace, ...added }: RunReply): void {
   const { verdict, violation, traceHash } = outcome;
-  if (!/^[0-9a-f]{64}$/.test(traceHash)) throw new Distrusted("traceHash is not a hash");
+  if (!/^[0-9a-f]{64}$/.test(traceHash)) throw new InvalidMessage("traceHash is not a hash");
   const isBroken = verdict === "fail" || verdict === "not-started";
-  if (isBroken !== (violation !== undefined)) throw new Distrusted("verdict and violation contradict each other");
-  if (trace !== undefined && request.trace === "never") throw new Distrusted("the reply has an unrequested trace");
+  if (isBroken !== (violation !== undefined)) throw new InvalidMessage("verdict and violation contradict each other");
+  if (trace !== undefined && request.trace === "never") throw new InvalidMessage("the reply has an unrequested trace");
   for (const [name, word] of Object.entries(ASKED_BY) as [keyof typeof ASKED_BY, keyof RunRequest][]) {
-    if (added[name] !== undefined && request[word] === undefined) throw new Distrusted(`the reply has unrequested ${name}`);
+    if (added[name] !== undefined && request[word] === undefined)
+      throw new InvalidMessage(`the reply has unrequested ${name}`);
   }
-  if (trace !== undefined) holdTrace(trace, outcome, request);
+  if (trace !== undefined) checkTrace(trace, outcome, request);
 }
 
 /** Checks that a trace is well formed and belongs to the run, so that pages and the diagnosis can trust it. */
-function holdTrace(jsonl: string, { traceHash, violation }: RunOutcome, request: RunRequest): void {
-  if (sha256([jsonl]) !== traceHash) throw new Distrusted("the trace doesn't match its hash");
+function checkTrace(jsonl: string, { traceHash, violation }: RunOutcome, request: RunRequest): void {
+  if (sha256([jsonl]) !== traceHash) throw new InvalidMessage("the trace doesn't match its hash");
   const { events, isMigrated } = parsedTrace(jsonl);
-  if (isMigrated) throw new Distrusted("the trace has an older format");
+  if (isMigrated) throw new InvalidMessage("the trace has an older format");
   const [run] = events;
-  if (run?.kind !== "run" || !isOf(request, run)) throw new Distrusted("the trace belongs to another run");
+  if (run?.kind !== "run" || !isOf(request, run)) throw new InvalidMessage("the trace belongs to another run");
   if (violation !== undefined && violation.n >= events.length)
-    throw new Distrusted("the trace ends before the violation");
+    throw new InvalidMessage("the trace ends before the violation");
 }
 
 function parsedTrace(jsonl: string): Trace {
   try {
     return Trace.parse(jsonl);
   } catch (error) {
-    throw new Distrusted((error as Error).message);
+    throw new InvalidMessage((error as Error).message);
   }
 }
 
-/** Parses and validates a child's reply to `request`. @throws Distrusted */
+/** Parses and validates a child's reply to `request`. @throws InvalidMessage */
 export function messageFrom(line: string, request: RunRequest): FromChild | FollowUpBegins {
   const { data, error } = message.safeParse(parsed(line));
   if (error !== undefined) {
     const [{ path, message: complaint }] = error.issues;
-    throw new Distrusted(`${["message", ...path].join(".")}: ${complaint}`);
+    throw new InvalidMessage(`${["message", ...path].join(".")}: ${complaint}`);
   }
   if (data.kind === "follow-up" && !(request.followsUp && areEdits(data.edits)))
-    throw new Distrusted("it started an unrequested follow-up run");
+    throw new InvalidMessage("it started an unrequested follow-up run");
   if (data.kind !== "reply") return data;
   const { outcome } = data.reply;
   const isFollowUp = request.followsUp && outcome.verdict !== "pass" && areEdits(outcome.edits);
   const answered = isFollowUp ? { ...request, edits: outcome.edits } : request;
   if (outcome.token !== tokenOf(answered) || !isOf(answered, outcome))
-    throw new Distrusted(`the reply is not for the run ${tokenOf(request)}`);
-  holdAgainst(answered, data.reply);
+    throw new InvalidMessage(`the reply is not for the run ${tokenOf(request)}`);
+  checkReply(answered, data.reply);
   return data;
 }
 
@@ -158,11 +159,11 @@ function areEdits(edits: string): boolean {
 }
 
 /** Parses a monitored child's position report. Returns undefined if it is invalid. */
-export function sightingFrom(line: string): Sighting | undefined {
+export function positionReportFrom(line: string): PositionReport | undefined {
   try {
-    return sighting.safeParse(parsed(line)).data;
+    return location.safeParse(parsed(line)).data;
   } catch (error) {
-    if (error instanceof Distrusted) return undefined;
+    if (error instanceof InvalidMessage) return undefined;
     throw error;
   }
 }
@@ -171,6 +172,6 @@ function parsed(line: string): unknown {
   try {
     return JSON.parse(line);
   } catch {
-    throw new Distrusted("a message isn't valid JSON");
+    throw new InvalidMessage("a message isn't valid JSON");
   }
 }

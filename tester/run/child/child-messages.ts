@@ -82,8 +82,8 @@ export const MESSAGE_MAX_BYTES = 256 * 1_048_576;
  */
 export type Mode = "plain" | "watched" | "announced";
 
-/** A position report. A child that repeats a run writes these to {@link SIGHTING_FD}, one line of JSON each. */
-export interface Sighting {
+/** A position report. A child that repeats a run writes these to {@link POSITION_FD}, one line of JSON each. */
+export interface PositionReport {
   /** The running server, or −1 before the first event. `atUs` is the virtual time of its event. */
   server: number;
   atUs: number;
@@ -94,6 +94,6 @@ export interface Sighting {
 }
 
 /** The pipe for a monitored child's position reports. */
-export const SIGHTING_FD = 4;
+export const POSITION_FD = 4;
 /** The maximum size of a position report. */
-export const SIGHTING_MAX_BYTES = 65_536;
+export const POSITION_MAX_BYTES = 65_536;

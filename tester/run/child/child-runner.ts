@@ -6,15 +6,15 @@ import { ownTest } from "../../course/own-scenario";
 import { languageOf } from "../../submission/languages";
 import { RUN_CPU_LIMIT_MS, WATCH_INTERVAL_MS } from "../limits";
 import { readLines } from "../../base/lines";
-import { MESSAGE_FD, MESSAGE_MAX_BYTES, SIGHTING_FD, SIGHTING_MAX_BYTES } from "./child-messages";
-import type { Mode, RunReply, RunRequest, Sighting, ToChild } from "./child-messages";
+import { MESSAGE_FD, MESSAGE_MAX_BYTES, POSITION_FD, POSITION_MAX_BYTES } from "./child-messages";
+import type { Mode, RunReply, RunRequest, PositionReport, ToChild } from "./child-messages";
 import { Meter } from "../sandbox/meter";
 import { runCommand } from "../sandbox/child-command";
 import { launchOf } from "../sandbox/launch";
 import { endInWords, isFromOutside, signalOf, type ProcessEnd } from "../sandbox/process-end";
 import { ProcessGroup } from "../sandbox/process-group";
 import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
-import { Distrusted, messageFrom, sightingFrom } from "./checked-answer";
+import { InvalidMessage, messageFrom, positionReportFrom } from "./checked-answer";
 import { Standstill, STOOD_STILL } from "../sandbox/standstill";
 
 /** The audit or walk that was running when a request ended. `number` starts at 1. */
@@ -29,7 +29,7 @@ export type Ending = RunEnding & { followUp?: FollowUp | undefined };
 type RunEnding =
   | { kind: "reply"; reply: RunReply }
   /** The run exceeded a limit, and the child has exited. `cpuMs` is the last CPU time measured. */
-  | { kind: "cpu" | "memory"; sighting: Sighting | undefined; cpuMs: number }
+  | { kind: "cpu" | "memory"; location: PositionReport | undefined; cpuMs: number }
   /** V8 couldn't load the submission's script. `text` is V8's error. */
   | { kind: "unloadable"; text: string }
   /** An internal error in the kit. */
@@ -77,10 +77,10 @@ export class ChildRunner {
   private followUp: FollowUp | undefined;
   private settle: ((ending: Ending) => void) | undefined;
   private printed = "";
-  private sighting: Sighting | undefined;
+  private location: PositionReport | undefined;
   /** The run's CPU time when the watchdog last saw a new position report. */
-  private sightedAtMs = 0;
-  private lastSeen: Sighting | undefined;
+  private positionChangedAtMs = 0;
+  private lastSeen: PositionReport | undefined;
   /** The reason why we are killing the child. */
   private verdict: Reason | undefined;
   private complaint = "";
@@ -105,14 +105,14 @@ export class ChildRunner {
     void this.group.ended.then((end) => this.onGone(end));
     // A process that failed to start has no pipes. `onGone` reports the failure.
     if (this.group.isStarted) this.listen();
-    this.timer = setInterval(() => this.look(), WATCH_INTERVAL_MS);
+    this.timer = setInterval(() => this.checkLimits(), WATCH_INTERVAL_MS);
     this.timer.unref();
     if (program !== undefined) this.load(program);
   }
 
   /** Loads the program for subsequent runs. */
   load(program: Program): void {
-    if (program !== this.program) this.tell({ kind: "load", program });
+    if (program !== this.program) this.send({ kind: "load", program });
     this.program = program;
   }
 
@@ -134,7 +134,7 @@ export class ChildRunner {
       this.followUp = undefined;
       this.resetMeter();
       const own = ownTest(request.lab, request.scenario)?.script;
-      this.tell({ kind: "run", request: this.request, scope: currentScope(), own });
+      this.send({ kind: "run", request: this.request, scope: currentScope(), own });
     });
   }
 
@@ -148,7 +148,7 @@ export class ChildRunner {
     // A child that is being killed may still send messages.
     if (this.verdict !== undefined) return;
     this.followUp = { edits, number: (this.followUp?.number ?? 0) + 1 };
-    if (this.followUp.number > FOLLOW_UPS_MAX) this.distrust("it started too many follow-up runs");
+    if (this.followUp.number > FOLLOW_UPS_MAX) this.reject("it started too many follow-up runs");
     this.resetMeter();
   }
 
@@ -162,7 +162,7 @@ export class ChildRunner {
     if (!this.isGone) this.group.kill();
   }
 
-  private distrust(complaint: string): void {
+  private reject(complaint: string): void {
     this.complaint ||= complaint;
     this.end("distrusted");
   }
@@ -173,29 +173,29 @@ export class ChildRunner {
     group.pipe<Readable>(2).on("data", (text: string) => {
       this.printed = (this.printed + text).slice(-PRINTED_MAX);
     });
-    const tooLong = (): void => this.distrust("it sent a message that is too long");
+    const tooLong = (): void => this.reject("it sent a message that is too long");
     readLines(group.pipe(MESSAGE_FD), MESSAGE_MAX_BYTES, (line) => this.onMessage(line), tooLong);
     if (this.mode === "plain") return;
-    const sighted = (line: string): void => void (this.sighting = sightingFrom(line) ?? this.sighting);
-    readLines(group.pipe(SIGHTING_FD), SIGHTING_MAX_BYTES, sighted, tooLong);
+    const onPosition = (line: string): void => void (this.location = positionReportFrom(line) ?? this.location);
+    readLines(group.pipe(POSITION_FD), POSITION_MAX_BYTES, onPosition, tooLong);
   }
 
-  private tell(message: ToChild): void {
+  private send(message: ToChild): void {
     // A write error means that the child has exited, which `onGone` reports.
     if (this.group.isStarted)
       this.group.pipe<Duplex>(MESSAGE_FD).write(`${JSON.stringify(message)}\n`, () => undefined);
   }
 
   private onMessage(line: string): void {
-    if (this.request === undefined) return this.distrust("it sent a reply without a request");
+    if (this.request === undefined) return this.reject("it sent a reply without a request");
     try {
       const message = messageFrom(line, this.request);
       if (message.kind === "follow-up") return this.beginFollowUp(message.edits);
       if (message.kind === "reply") this.keptMb = message.residentMb;
       this.finish(message);
     } catch (error) {
-      if (!(error instanceof Distrusted)) throw error;
-      this.distrust(error.message);
+      if (!(error instanceof InvalidMessage)) throw error;
+      this.reject(error.message);
     }
   }
 
@@ -203,13 +203,13 @@ export class ChildRunner {
     this.isGone = true;
     clearInterval(this.timer);
     const { printed, verdict, complaint, runMs: cpuMs } = this;
-    const sighting = this.mode === "announced" ? this.announced() : this.sighting;
+    const location = this.mode === "announced" ? this.announced() : this.location;
     if (verdict === "stopped") this.finish({ kind: "stopped" });
     else if (verdict === "distrusted") this.finish({ kind: "died", how: complaint });
     else if (verdict === "still") this.finish({ kind: "killed", how: STOOD_STILL });
-    else if (verdict !== undefined) this.finish({ kind: verdict, sighting, cpuMs });
-    else if (OUT_OF_HEAP.test(printed) || this.isTooLarge(end)) this.finish({ kind: "memory", sighting, cpuMs });
-    else this.finish(this.brokenDown(end));
+    else if (verdict !== undefined) this.finish({ kind: verdict, location, cpuMs });
+    else if (OUT_OF_HEAP.test(printed) || this.isTooLarge(end)) this.finish({ kind: "memory", location, cpuMs });
+    else this.finish(this.crashEnding(end));
   }
 
   /** Detects the kernel's out-of-memory killer, which strikes first if the machine has less memory than our limit. */
@@ -217,7 +217,7 @@ export class ChildRunner {
     return signalOf(end) === "SIGKILL" && this.residentMb > this.confinement.limits.memoryMb * LARGE_SHARE;
   }
 
-  private brokenDown(end: ProcessEnd): RunEnding {
+  private crashEnding(end: ProcessEnd): RunEnding {
     const said = this.printed.trim();
     const how = `${endInWords(end)}${said === "" ? "" : `: ${said}`}`;
     return { kind: isFromOutside(end) ? "killed" : "died", how };
@@ -227,9 +227,9 @@ export class ChildRunner {
    * Returns the child's last position report if it is stuck in that event. Otherwise no server is blamed: a slow run stops at a
    * machine-dependent event, and the source of excess memory is unknown.
    */
-  private announced(): Sighting {
-    const isStuck = this.verdict === "cpu" && this.sightedAtMs < this.allowedMs * STUCK_SHARE;
-    return isStuck && this.sighting !== undefined ? this.sighting : { server: -1, atUs: 0, goesOn: true };
+  private announced(): PositionReport {
+    const isStuck = this.verdict === "cpu" && this.positionChangedAtMs < this.allowedMs * STUCK_SHARE;
+    return isStuck && this.location !== undefined ? this.location : { server: -1, atUs: 0, goesOn: true };
   }
 
   private finish(ending: RunEnding): void {
@@ -239,13 +239,13 @@ export class ChildRunner {
   }
 
   /** The watchdog. Usage before its first check isn't counted, which is at most one interval. */
-  private look(): void {
+  private checkLimits(): void {
     if (this.settle === undefined) return;
     const usage = this.meter.look(this.group.worker);
     // A process that has just exited reports no memory.
     this.residentMb = usage.residentMb || this.residentMb;
     this.runMs = usage.cpuMs;
-    if (this.sighting !== this.lastSeen) [this.lastSeen, this.sightedAtMs] = [this.sighting, this.runMs];
+    if (this.location !== this.lastSeen) [this.lastSeen, this.positionChangedAtMs] = [this.location, this.runMs];
     if (this.runMs > this.allowedMs) this.end("cpu");
     else if (usage.residentMb !== undefined && usage.residentMb > this.confinement.limits.memoryMb) this.end("memory");
     else if (this.standstill.isSeen(usage.cpuMs)) this.end("still");

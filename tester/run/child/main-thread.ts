@@ -2,7 +2,7 @@ import { Session, type Debugger } from "node:inspector";
 import type { Place } from "./places";
 
 /** The timeout for one sample. Native code can't be paused, so such a sample is empty. */
-const LOOK_LIMIT_MS = 1_000;
+const SAMPLE_LIMIT_MS = 1_000;
 
 /** Samples this process's main thread from another thread. V8's debugger pauses it briefly, whatever it is doing. */
 export class MainThread {
@@ -24,7 +24,7 @@ export class MainThread {
   /** Returns the script's stack frames, innermost first, now or when it next runs. Empty if the thread can't be paused. */
   look(): Promise<Place[]> {
     return new Promise((resolve) => {
-      const timer = setTimeout(() => this.answer?.([]), LOOK_LIMIT_MS);
+      const timer = setTimeout(() => this.answer?.([]), SAMPLE_LIMIT_MS);
       this.answer = (places) => {
         clearTimeout(timer);
         this.answer = undefined;

@@ -1,4 +1,4 @@
-import { SIGHTING_MAX_BYTES } from "./child-messages";
+import { POSITION_MAX_BYTES } from "./child-messages";
 import { commonFrames, type Place } from "./places";
 
 const place = (name: string, line: number): Place => ({ name, start: `${name}:0`, line, column: 5 });
@@ -24,7 +24,7 @@ test("however deep the stack and however long the names, they fit into what a ch
   const deep = Array.from({ length: 10_000 }, (_, i) => place("f".repeat(i === 3 ? 1_000_000 : 5), i));
   const frames = commonFrames([deep, deep]);
   expect(frames[0]).toBe("at fffff (submission.js:0:5)");
-  expect(JSON.stringify(frames).length).toBeLessThan(SIGHTING_MAX_BYTES / 2);
+  expect(JSON.stringify(frames).length).toBeLessThan(POSITION_MAX_BYTES / 2);
 });
 
 test("no looks, no frames", () => {

@@ -9,14 +9,14 @@ import { languageOf } from "../../submission/languages";
 import { CONTROL_REQUEST } from "../control/scenario";
 import { GivenUp, KitFault } from "../../base/fault";
 import type { Mode, RunReply, RunRequest } from "./child-messages";
-import { brokenDownOutcome, runawayOutcome, unknownOutcome, unloadableOutcome } from "./runaway";
+import { crashedOutcome, runawayOutcome, unknownOutcome, unloadableOutcome } from "./runaway";
 import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
 import { ChildRunner, type Ending } from "./child-runner";
 import type { SpareChildren } from "./spare-children";
 import type { Runner } from "../runner";
 
 /** A run exceeded a limit, and its child has exited. */
-type Excessive = Extract<Ending, { kind: "cpu" | "memory" }>;
+type OverLimit = Extract<Ending, { kind: "cpu" | "memory" }>;
 
 /** A run got no reply. */
 type Failed = Extract<Ending, { kind: "fault" | "died" | "killed" }>;
@@ -25,7 +25,7 @@ function isFailed(ending: Ending): ending is Failed {
   return ending.kind === "fault" || ending.kind === "died" || ending.kind === "killed";
 }
 
-function isExcessive(ending: Ending): ending is Excessive {
+function isOverLimit(ending: Ending): ending is OverLimit {
   return ending.kind === "cpu" || ending.kind === "memory";
 }
 
@@ -51,7 +51,7 @@ export class Pool implements Runner {
   private readonly all = new Set<ChildRunner>();
   private hasClosed = false;
   /** Whether the last run exceeded a limit even in a fresh child. If so, the next one probably will too. */
-  private ranAway = false;
+  private lastWasOverLimit = false;
 
   /** @param jobs the number of parallel children, or another pool's limiter to share */
   constructor(
@@ -88,7 +88,7 @@ export class Pool implements Runner {
   dismissAbove(residentMb: number): void {
     const large = this.idle.filter(({ keptMb }) => keptMb > residentMb);
     this.idle = this.idle.filter((runner) => !large.includes(runner));
-    for (const runner of large) this.dismiss(runner);
+    for (const runner of large) this.stopChild(runner);
   }
 
   /** Kills all children and cancels the runs in progress. */
@@ -99,21 +99,21 @@ export class Pool implements Runner {
   }
 
   private async judge(request: RunRequest): Promise<RunReply> {
-    if (this.ranAway) {
+    if (this.lastWasOverLimit) {
       const first = await this.alone(withoutFollowUps(request));
       if (!request.followsUp || first.outcome.verdict !== "pass") return first;
     }
     const ending = await this.attempt(request);
-    return isExcessive(ending) ? this.repeatAlone(request, ending) : this.replyOf(request, ending);
+    return isOverLimit(ending) ? this.repeatAlone(request, ending) : this.replyOf(request, ending);
   }
 
   /** Repeats only the run that exceeded a limit: the requested run, or the audit or walk that followed it. */
-  private async repeatAlone(request: RunRequest, ending: Excessive, failed?: Failed): Promise<RunReply> {
+  private async repeatAlone(request: RunRequest, ending: OverLimit, failed?: Failed): Promise<RunReply> {
     return endedIn(ending, await this.alone(runOf(request, ending), ending, failed));
   }
 
   /** Returns the reply for a run that stayed within the limits. */
-  private async replyOf(request: RunRequest, ending: Exclude<Ending, Excessive>): Promise<RunReply> {
+  private async replyOf(request: RunRequest, ending: Exclude<Ending, OverLimit>): Promise<RunReply> {
     switch (ending.kind) {
       case "reply":
         return ending.reply;
@@ -127,24 +127,24 @@ export class Pool implements Runner {
   }
 
   private async attempt(request: RunRequest): Promise<Ending> {
-    const runner = this.idle.pop() ?? this.spare?.take(this.program) ?? this.hire("plain");
+    const runner = this.idle.pop() ?? this.spare?.take(this.program) ?? this.startChild("plain");
     this.all.add(runner);
     const ending = await runner.run(request);
-    if (runner.isFit && ending.kind === "reply") this.rest(runner);
-    else this.dismiss(runner);
+    if (runner.isFit && ending.kind === "reply") this.keepIdle(runner);
+    else this.stopChild(runner);
     return ending;
   }
 
-  private rest(runner: ChildRunner): void {
+  private keepIdle(runner: ChildRunner): void {
     if (this.spare === undefined) return void this.idle.push(runner);
     this.all.delete(runner);
     this.spare.put(runner);
   }
 
   private async once(request: RunRequest, mode: Mode): Promise<Ending> {
-    const runner = this.hire(mode);
+    const runner = this.startChild(mode);
     const ending = await runner.run(request);
-    this.dismiss(runner);
+    this.stopChild(runner);
     return ending;
   }
 
@@ -152,19 +152,19 @@ export class Pool implements Runner {
    * Executes a run in a fresh, monitored child. This is for a run that has exceeded a limit (`before`), or whose predecessor did
    * so twice. `failed` is an earlier attempt without a reply; there is no retry after a second one.
    */
-  private async alone(request: RunRequest, before?: Excessive, failed?: Failed): Promise<RunReply> {
+  private async alone(request: RunRequest, before?: OverLimit, failed?: Failed): Promise<RunReply> {
     const { sandbox, limits } = this.confinement;
     const language = languageOf(this.program);
     const ending = await this.once(
       request,
       sandbox.kind === "none" && language === undefined ? "watched" : "announced",
     );
-    this.ranAway = isExcessive(ending);
-    if (isExcessive(ending)) {
-      const outcome = runawayOutcome(request, ending.kind, ending.sighting, this.positions, limits, language);
+    this.lastWasOverLimit = isOverLimit(ending);
+    if (isOverLimit(ending)) {
+      const outcome = runawayOutcome(request, ending.kind, ending.location, this.positions, limits, language);
       return { outcome: { ...outcome, cpuMs: (before?.cpuMs ?? 0) + ending.cpuMs } };
     }
-    if (failed !== undefined && isFailed(ending)) return this.withoutAnswer(request, failed, ending);
+    if (failed !== undefined && isFailed(ending)) return this.blameNoReply(request, failed, ending);
     const reply = await this.replyOf(request, ending);
     // Runs are deterministic, so a violation in the repeated run is real.
     if (before === undefined || reply.outcome.verdict !== "pass") return reply;
@@ -174,36 +174,36 @@ export class Pool implements Runner {
   /** Retries a run that got no reply, once. */
   private async retry(request: RunRequest, before: Failed): Promise<RunReply> {
     const ending = await this.once(request, "plain");
-    if (isExcessive(ending)) return this.repeatAlone(request, ending, before);
-    return isFailed(ending) ? this.withoutAnswer(request, before, ending) : this.replyOf(request, ending);
+    if (isOverLimit(ending)) return this.repeatAlone(request, ending, before);
+    return isFailed(ending) ? this.blameNoReply(request, before, ending) : this.replyOf(request, ending);
   }
 
   /** After two attempts without a reply, decides whether the kit, the machine or the submission is at fault. */
-  private async withoutAnswer(request: RunRequest, ...failed: readonly [Failed, Failed]): Promise<RunReply> {
+  private async blameNoReply(request: RunRequest, ...failed: readonly [Failed, Failed]): Promise<RunReply> {
     for (const each of failed) if (each.kind === "fault") throw new KitFault(each.text);
     const [before, last] = failed.map((each) => (each as Exclude<Failed, { kind: "fault" }>).how);
     const isOwn = failed.every(({ kind }) => kind === "died") && (await this.works());
     if (this.hasClosed) throw new GivenUp();
-    if (isOwn) return endedIn(failed[1], { outcome: brokenDownOutcome(runOf(request, failed[1]), last) });
+    if (isOwn) return endedIn(failed[1], { outcome: crashedOutcome(runOf(request, failed[1]), last) });
     throw new KitFault(`a child process exited twice without replying (${before})`);
   }
 
   /** Whether a child can complete a run without the submission's code. If so, that code caused the crashes. */
   private async works(): Promise<boolean> {
-    const runner = this.hire("plain", { ...this.program, script: "" });
+    const runner = this.startChild("plain", { ...this.program, script: "" });
     const { kind } = await runner.run(CONTROL_REQUEST);
-    this.dismiss(runner);
+    this.stopChild(runner);
     return kind === "reply";
   }
 
-  private hire(mode: Mode, program = this.program): ChildRunner {
+  private startChild(mode: Mode, program = this.program): ChildRunner {
     if (this.hasClosed) throw new GivenUp();
     const runner = new ChildRunner(program, mode, { kit: this.kit, confinement: this.confinement });
     this.all.add(runner);
     return runner;
   }
 
-  private dismiss(runner: ChildRunner): void {
+  private stopChild(runner: ChildRunner): void {
     runner.stop();
     this.all.delete(runner);
   }

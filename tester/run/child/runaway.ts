@@ -2,7 +2,7 @@ import { ENDLESS_EVENT } from "../../laws/endless-event";
 import type { Positions } from "../../engine/realm/source-map";
 import type { Language } from "../../submission/language";
 import { RUN_CPU_LIMIT_MS, type Limits } from "../limits";
-import type { RunRequest, Sighting } from "./child-messages";
+import type { RunRequest, PositionReport } from "./child-messages";
 import type { RunOutcome, Verdict } from "../outcome";
 import { tokenOf } from "../../course/token";
 
@@ -57,14 +57,14 @@ function placeOf(frames: readonly string[]): string {
 
 function sentence(
   excess: Excess,
-  sighting: Sighting | undefined,
+  location: PositionReport | undefined,
   frames: readonly string[],
   cpuSeconds: number,
 ): string {
-  const isKnown = sighting !== undefined && sighting.server >= 0;
-  const who = isKnown ? `S${sighting.server}` : "A server";
+  const isKnown = location !== undefined && location.server >= 0;
+  const who = isKnown ? `S${location.server}` : "A server";
   if (excess !== "cpu") return `${who} exceeded the memory limit${placeOf(frames)}.`;
-  if (sighting?.goesOn) {
+  if (location?.goesOn) {
     if (!isKnown) return `The run took more than ${cpuSeconds} s of CPU time.`;
     return `The run took more than ${cpuSeconds} s of CPU time. ${who} was running when it was stopped.`;
   }
@@ -75,26 +75,26 @@ function sentence(
 export function runawayOutcome(
   request: RunRequest,
   excess: Excess,
-  sighting: Sighting | undefined,
+  location: PositionReport | undefined,
   positions: Positions,
   limits: Limits,
   language?: Language,
 ): RunOutcome {
   const cpuSeconds = cpuSecondsOf(language);
-  const frames = positions.rewriteFrames(sighting?.frames ?? []).map(withoutColumn);
+  const frames = positions.rewriteFrames(location?.frames ?? []).map(withoutColumn);
   const outcome = unfinished(request, "fail");
-  outcome.stats.virtualUs = sighting?.atUs ?? 0;
+  outcome.stats.virtualUs = location?.atUs ?? 0;
   outcome.violation = {
     law: excess === "cpu" ? ENDLESS_EVENT : "budget",
     title: excess === "cpu" ? "Your code must not loop forever" : "Your code must stay within the memory limit",
     source: "",
     n: 0,
-    atUs: sighting?.atUs ?? 0,
-    servers: sighting === undefined || sighting.server < 0 ? [] : [sighting.server],
-    what: sentence(excess, sighting, frames, cpuSeconds),
+    atUs: location?.atUs ?? 0,
+    servers: location === undefined || location.server < 0 ? [] : [location.server],
+    what: sentence(excess, location, frames, cpuSeconds),
     expected: EXPECTED[excess](limits, cpuSeconds),
     got: "more than that, repeatedly",
-    often: excess === "cpu" && sighting?.goesOn ? BUSY : (language?.oftenRunsAway ?? OFTEN[excess]),
+    often: excess === "cpu" && location?.goesOn ? BUSY : (language?.oftenRunsAway ?? OFTEN[excess]),
     frames,
   };
   return outcome;
@@ -102,8 +102,7 @@ export function runawayOutcome(
 
 /** Returns the outcome of a run that exceeded a limit only once. `again` is the outcome of the repetition. */
 export function unknownOutcome(excess: Excess, again: RunOutcome, language?: Language): RunOutcome {
-  const what =
-    excess === "cpu" ? `more than ${cpuSecondsOf(language)} s of CPU time` : "too much memory";
+  const what = excess === "cpu" ? `more than ${cpuSecondsOf(language)} s of CPU time` : "too much memory";
   const reason = `The run used ${what} once, but not when it was repeated alone.`;
   return { ...again, verdict: "unknown", reason };
 }
@@ -134,7 +133,7 @@ const HOW_MAX = 60;
  * Returns the outcome of a run whose process crashed twice, although a run without the submission works. `how` starts with the
  * exit status. Anything after a colon was printed by the process and can't be trusted.
  */
-export function brokenDownOutcome(request: RunRequest, how: string): RunOutcome {
+export function crashedOutcome(request: RunRequest, how: string): RunOutcome {
   const outcome = unfinished(request, "fail");
   const said = how.split(/[:\n]/, 1)[0].slice(0, HOW_MAX);
   outcome.violation = {

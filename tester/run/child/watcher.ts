@@ -9,64 +9,64 @@ import { writeSync } from "node:fs";
 import { workerData } from "node:worker_threads";
 import { RUN_CPU_LIMIT_MS } from "../limits";
 import { MainThread } from "./main-thread";
-import { SIGHTING_FD, type Sighting } from "./child-messages";
+import { POSITION_FD, type PositionReport } from "./child-messages";
 import { commonFrames, type Place } from "./places";
 import { cpuMs } from "../../base/platform/cpu-clock";
 import { Watch } from "./watch";
 
 const INTERVAL_MS = 10;
 /** Sampling starts early enough to finish before the parent kills the run. */
-const LOOK_AT_CPU_MS = RUN_CPU_LIMIT_MS * 0.5;
+const SAMPLE_AT_CPU_MS = RUN_CPU_LIMIT_MS * 0.5;
 /** Sampling also starts when resident memory reaches this share of the heap limit. */
-const LOOK_AT_HEAP = 0.7;
+const SAMPLE_AT_HEAP = 0.7;
 /**
  * The number of samples wanted inside the submission's code, and the limit on all samples. A loop that spans two functions must
  * show both.
  */
-const LOOKS_WANTED = 20;
-const LOOKS_MAX = 60;
-const PAUSE_BETWEEN_LOOKS_MS = 5;
+const SAMPLES_WANTED = 20;
+const SAMPLES_MAX = 60;
+const SAMPLE_INTERVAL_MS = 5;
 /** The script name under which realms run a submission. */
 const SCRIPT = "submission.js";
 
 const { memory, heapMb } = workerData as { memory: SharedArrayBuffer; heapMb: number };
 const watch = new Watch(memory);
-let hasLooked = false;
+let hasSampled = false;
 let lastLine = "";
 
-function tell(sighting: Sighting): void {
-  const line = `${JSON.stringify(sighting)}\n`;
+function report(location: PositionReport): void {
+  const line = `${JSON.stringify(location)}\n`;
   if (line === lastLine) return;
   lastLine = line;
-  writeSync(SIGHTING_FD, line);
+  writeSync(POSITION_FD, line);
 }
 
 function tick(): void {
-  if (hasLooked) return;
-  tell({ server: watch.server, atUs: watch.atUs });
+  if (hasSampled) return;
+  report({ server: watch.server, atUs: watch.atUs });
   const usedMs = cpuMs() - watch.cpuBeforeMs;
   const residentMb = process.memoryUsage.rss() / 1_048_576;
-  if (usedMs < LOOK_AT_CPU_MS && residentMb < heapMb * LOOK_AT_HEAP) return;
-  hasLooked = true;
-  void look();
+  if (usedMs < SAMPLE_AT_CPU_MS && residentMb < heapMb * SAMPLE_AT_HEAP) return;
+  hasSampled = true;
+  void sampleStacks();
 }
 
-async function look(): Promise<void> {
+async function sampleStacks(): Promise<void> {
   const { server, atUs } = watch;
   const thread = new MainThread(SCRIPT);
   const stacks: Place[][] = [];
-  for (let i = 0; i < LOOKS_MAX && stacks.length < LOOKS_WANTED; i++) {
+  for (let i = 0; i < SAMPLES_MAX && stacks.length < SAMPLES_WANTED; i++) {
     const places = await thread.look();
     if (places.length > 0) stacks.push(places);
     const isStuck = watch.server === server && watch.atUs === atUs;
     // Report after every sample, since the parent may kill the run at any time.
-    tell({
+    report({
       server: watch.server,
       atUs: watch.atUs,
       ...(isStuck ? { frames: commonFrames(stacks) } : { goesOn: true }),
     });
     if (!isStuck) break;
-    await new Promise((resolve) => setTimeout(resolve, PAUSE_BETWEEN_LOOKS_MS));
+    await new Promise((resolve) => setTimeout(resolve, SAMPLE_INTERVAL_MS));
   }
   thread.disconnect();
 }

@@ -39,7 +39,7 @@ async function absence(stage: Stage): Promise<{ absent: NodeId; leader: NodeId; 
   const { cluster, dice, workload } = stage;
   await stage.endFaults();
   const first = await stage.leaderOf();
-  await workload.lookAround();
+  await workload.readRecentKeys();
   const wasBusy = !cluster.hasService && dice.chance(500_000);
   if (wasBusy) await burst(stage, first);
   const absent = dice.chance(wasBusy ? 900_000 : 600_000) ? first : dice.pick(stage.except(first));

@@ -33,7 +33,7 @@ export function sequelOf(
 
 function namesFor(scenario: Scenario, servers: number, dice: Stream, waitsForService: boolean): ContinuationName[] {
   const repeatsClients = scenario.abilities?.repeatsRequests === true && !scenario.asksOnce;
-  const names = [dice.pick(firstOnes(scenario, servers, waitsForService))];
+  const names = [dice.pick(firstCandidates(scenario, servers, waitsForService))];
   for (;;) {
     const next = CONTINUATIONS[names.at(-1)!].next.filter((name) => name !== "old-requests" || repeatsClients);
     if (next.length === 0) return names;
@@ -44,7 +44,7 @@ function namesFor(scenario: Scenario, servers: number, dice: Stream, waitsForSer
 type Weights = Partial<Record<ContinuationName, number>>;
 
 /** Returns the continuations that may come first, each repeated according to its weight. */
-function firstOnes(scenario: Scenario, servers: number, waitsForService: boolean): ContinuationName[] {
+function firstCandidates(scenario: Scenario, servers: number, waitsForService: boolean): ContinuationName[] {
   const { abilities, service, maxRaftState = -1, snapshotEvery } = scenario;
   const weights: Weights = {
     silence: 1,

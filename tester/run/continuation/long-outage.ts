@@ -4,7 +4,7 @@
 import { LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Stage } from "./stage";
-import { owing } from "./workload";
+import { mustProgress } from "./workload";
 
 const OUTAGE_MS = 120_000;
 
@@ -33,7 +33,7 @@ export async function longOutage(stage: Stage): Promise<void> {
   for (const id of members) cluster.resume(id);
   // The program may have backed off, so allow extra time.
   await cluster.waitUpTo(LEADER_WITHIN_MS, () => cluster.claimant(members) !== undefined);
-  if (owing(cluster, servers) !== undefined) await workload.demandProgress();
+  if (mustProgress(cluster, servers) !== undefined) await workload.demandProgress();
 }
 
 /** Returns a predicate that becomes true once the trace exceeds the event budget. */

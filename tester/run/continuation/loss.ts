@@ -1,7 +1,7 @@
 /** Checks that promises survive the loss of a minority. Only a bare majority continues, without the leader. */
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import type { Audit } from "../../engine/trace/edit";
-import { auditGroup } from "../audit/of-a-group";
+import { auditGroup } from "../audit/group-audit";
 import { AuditStory } from "../audit/story";
 import { silence } from "./silence";
 import { DRAW_MAX, type Past, type Stage } from "./stage";

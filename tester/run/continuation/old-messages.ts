@@ -23,21 +23,21 @@ export async function oldMessages(stage: Stage): Promise<void> {
   await cluster.sleep(2 * ROUND_TRIP_MS);
   const old = stage.past.requests().filter(({ from, to }) => servers.includes(from) && servers.includes(to));
   await stage.commit(leader, dice.int(1, 2));
-  if (dice.chance(stage.mayCrash ? 750_000 : 400_000)) return atAWeakMoment(stage, leader, old);
+  if (dice.chance(stage.mayCrash ? 750_000 : 400_000)) return repeatAtWeakServer(stage, leader, old);
   if (dice.chance(750_000)) cluster.pause(leader);
   cluster.heal();
   await repeat(stage, old);
 }
 
 /** Redelivers old requests to a server that has just restarted or started an election, before it receives anything new. */
-async function atAWeakMoment(stage: Stage, leader: NodeId, old: readonly Message[]): Promise<void> {
+async function repeatAtWeakServer(stage: Stage, leader: NodeId, old: readonly Message[]): Promise<void> {
   const { cluster, dice, servers } = stage;
   const weak = dice.pick(cluster.healthy(servers) ?? servers);
   const others = stage.except(weak);
   const restarts = stage.mayCrash && dice.chance(750_000);
   stage.split();
   for (const id of others) cluster.pause(id);
-  if (!restarts || dice.chance(300_000)) await stage.stand([weak]);
+  if (!restarts || dice.chance(300_000)) await stage.startElection([weak]);
   if (restarts) cluster.crash(weak);
   await cluster.boot(weak);
   cluster.heal();

@@ -9,14 +9,14 @@ export async function secondReign(stage: Stage): Promise<void> {
   await stage.endFaults();
   const leader = await stage.leaderOf();
   // A minority of one has no other voters, so small clusters mostly test the leader case.
-  const onlyStands = dice.chance(servers.length > 3 && !cluster.hasService ? 550_000 : 200_000);
-  const first = onlyStands ? dice.pick(stage.except(leader)) : leader;
+  const isOnlyCandidate = dice.chance(servers.length > 3 && !cluster.hasService ? 550_000 : 200_000);
+  const first = isOnlyCandidate ? dice.pick(stage.except(leader)) : leader;
   const minority = [first, ...dice.sample(stage.except(first, leader), servers.length - majority - 1)];
   const rest = dice.shuffle(stage.except(...minority)).sort((a, b) => Number(a === leader) - Number(b === leader));
   stage.split(minority, rest);
-  const isLate = !onlyStands && minority.length > 1 && dice.chance(500_000);
+  const isLate = !isOnlyCandidate && minority.length > 1 && dice.chance(500_000);
   const late = isLate ? cluster.hold({ from: minority.slice(1), to: first, part: "answer" }) : undefined;
-  if (onlyStands) await stage.stand(minority);
+  if (isOnlyCandidate) await stage.startElection(minority);
   else await workload.offer(first, doomedCommands(stage));
   await cluster.sleep(2 * ROUND_TRIP_MS);
   late?.close();
@@ -25,10 +25,10 @@ export async function secondReign(stage: Stage): Promise<void> {
   const next = await stage.elect(rest);
   const audience = await reign(stage, next, minority);
   cluster.resume(first);
-  if (dice.chance(onlyStands ? 200_000 : 800_000)) await stage.hear(first, next);
+  if (dice.chance(isOnlyCandidate ? 200_000 : 800_000)) await stage.hear(first, next);
   const members = stage.majorityWith([...minority, ...stage.except(...audience)], next);
-  const last = await (onlyStands ? stage.elect(members) : stage.electFirst(members));
-  if (!onlyStands && minority.length > 1) await withoutItsMajority(stage, last, minority, late);
+  const last = await (isOnlyCandidate ? stage.elect(members) : stage.electFirst(members));
+  if (!isOnlyCandidate && minority.length > 1) await withoutItsMajority(stage, last, minority, late);
   await stage.commit(last, dice.pick([0, 0, 1]));
 }
 

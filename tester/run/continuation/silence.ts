@@ -3,7 +3,7 @@ import { BACKUP_PER_ENTRY_MS } from "../../engine/cluster/bounds";
 import type { NodeId } from "../../engine/trace/event";
 import { UNAPPLIED_MAX } from "../audit/story";
 import type { Stage } from "./stage";
-import { demandsOn, owing } from "./workload";
+import { demandsOn, mustProgress } from "./workload";
 
 /** A returning server may depose the leader. The deadline restarts for each new leader, up to this many. */
 const LEADERS_MAX = 3;
@@ -23,7 +23,7 @@ export async function demandCatchingUp(stage: Stage): Promise<void> {
   const { cluster, servers } = stage;
   const demands = demandsOn(cluster, servers);
   for (let leaders = 0; leaders < LEADERS_MAX; leaders++) {
-    const members = owing(cluster, servers);
+    const members = mustProgress(cluster, servers);
     if (members === undefined) return;
     const id = await demands.leader();
     if (id === undefined) return;

@@ -15,7 +15,7 @@ import { Groups, type GroupDemands } from "../../engine/cluster/groups";
 import { HEARTBEAT_MS } from "../../engine/faults/walk-moves";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { tellCall } from "../../engine/trace/operations";
-import { lastKeys, readOf } from "../audit/of-a-group";
+import { lastKeys, readOf } from "../audit/group-audit";
 import { UNAPPLIED_MAX } from "../audit/story";
 import { Operations } from "./operations";
 
@@ -25,7 +25,7 @@ export interface Workload {
   /** Lets this leader commit up to `count` commands, stopping early if `isEnough` returns true. No result is required. */
   fill(leader: NodeId, count: number, isEnough: () => boolean): Promise<void>;
   /** Lets a clerk read the most recently written keys while the service's other clients wait. No result is required. */
-  lookAround(): Promise<void>;
+  readRecentKeys(): Promise<void>;
   /** Sends a clerk's read to this server, without requiring a result. */
   readAt(server: NodeId): Promise<void>;
   /** Requires a reply to every pending operation. */
@@ -59,7 +59,7 @@ export function workloadOf(
 }
 
 /** Returns the servers that must make progress now, or undefined if too few are healthy and still have their log. */
-export function owing(cluster: ClusterEngine, servers: readonly NodeId[]): NodeId[] | undefined {
+export function mustProgress(cluster: ClusterEngine, servers: readonly NodeId[]): NodeId[] | undefined {
   const members = cluster.healthy(servers);
   const able = members?.filter((id) => cluster.remembers(id)) ?? [];
   return able.length >= cluster.majorityOf(servers).size ? members : undefined;
@@ -91,14 +91,14 @@ class CommandWorkload implements Workload {
     await cluster.snapshot(leader);
   }
 
-  async lookAround(): Promise<void> {}
+  async readRecentKeys(): Promise<void> {}
 
   async readAt(): Promise<void> {}
 
   async demandAnswers(): Promise<void> {}
 
   async demandProgress(): Promise<void> {
-    if (owing(this.cluster, this.cluster.servers) === undefined) return;
+    if (mustProgress(this.cluster, this.cluster.servers) === undefined) return;
     const demands = new Demands(this.cluster);
     await (this.mayStart ? demands.agree(COMMAND_LABEL) : demands.leader());
   }
@@ -151,7 +151,7 @@ class ClerkWorkload implements Workload {
     }
   }
 
-  async lookAround(): Promise<void> {
+  async readRecentKeys(): Promise<void> {
     const others = this.operations.open("other clients").map(({ server }) => server);
     const hold = others.length === 0 ? undefined : this.cluster.hold({ from: others });
     for (const key of this.keys) if (!(await this.attempt([this.read!, key]))) break;
@@ -214,8 +214,8 @@ class ClerkWorkload implements Workload {
     const { cluster } = this;
     if (!this.owesAnswers) return undefined;
     const groups = cluster.groups?.map(({ servers }) => servers) ?? [cluster.servers];
-    if (groups.some((servers) => owing(cluster, servers) === undefined)) return undefined;
-    const eachMs = groups.map((servers) => operationWithinMs(cluster, servers, owing(cluster, servers)!));
+    if (groups.some((servers) => mustProgress(cluster, servers) === undefined)) return undefined;
+    const eachMs = groups.map((servers) => operationWithinMs(cluster, servers, mustProgress(cluster, servers)!));
     // Use `appliedBefore`, since a leader may have to back up over entries that restarted servers haven't reapplied.
     const applied = Math.max(...cluster.servers.map((id) => cluster.server(id).appliedBefore));
     const entries = applied + UNAPPLIED_MAX + this.requestsDelivered();

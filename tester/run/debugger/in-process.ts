@@ -15,7 +15,7 @@ import { judged } from "../verdict";
 import { Stop } from "./breakpoint";
 import type { Planned } from "../suite";
 import type { ScenarioResult, SuiteResult } from "../result";
-import { HandedEvents, stopIn, type HandedEvent } from "./handed-events";
+import { Deliveries, stopIn, type Delivery } from "./deliveries";
 
 /** Returns the program with an inline source map that points to the real files, so that a debugger can find the sources. */
 export function debuggable(program: Program, impl: string): Program {
@@ -29,7 +29,7 @@ export function debuggable(program: Program, impl: string): Program {
 }
 
 /** Chooses where the debugger should pause, given the finished run. */
-export type ChooseHandedEvent = (outcome: RunOutcome, trace: Trace, handed: readonly HandedEvent[]) => HandedEvent;
+export type ChooseDelivery = (outcome: RunOutcome, trace: Trace, deliveries: readonly Delivery[]) => Delivery;
 
 /**
  * Executes one run in this process without a watchdog, so that breakpoints work and pauses don't time out.
@@ -42,7 +42,7 @@ export async function runInProcess(
   scenario: Planned,
   seed: number,
   edits: string,
-  { choose, protocol }: { choose?: ChooseHandedEvent | undefined; protocol?: string | undefined } = {},
+  { choose, protocol }: { choose?: ChooseDelivery | undefined; protocol?: string | undefined } = {},
 ): Promise<SuiteResult> {
   const beganAtMs = performance.now();
   const suite: SuiteResult = { impl, problems: [], scenarios: [], isInterrupted: false, wallMs: 0 };
@@ -74,15 +74,15 @@ export async function runInProcess(
 
 /** Does a first run to record the deliveries. That script has no source map, so the editor's breakpoints don't apply. */
 async function stopAt(
-  choose: ChooseHandedEvent,
+  choose: ChooseDelivery,
   program: Program,
   scenario: Scenario,
   seed: number,
   edits: string,
 ): Promise<MailboxWrapper> {
-  const handed = new HandedEvents();
+  const deliveries = new Deliveries();
   const loaded = new LoadedProgram(program);
-  const { outcome, trace } = await runOnce(loaded, scenario, seed, edits, { around: handed.around });
-  const { number } = choose(outcome, trace, handed.all);
+  const { outcome, trace } = await runOnce(loaded, scenario, seed, edits, { around: deliveries.around });
+  const { number } = choose(outcome, trace, deliveries.all);
   return stopIn(number, new Stop(program));
 }

@@ -14,7 +14,7 @@ import type { RoleInterface } from "../../engine/realm/entries";
 import { GateWorkshop } from "./workshop";
 
 /** Matches the crash of esbuild's process on code that is nested too deeply. */
-const OVERFLOWN = /stack overflow|stack exceeds|service (was stopped|is no longer running)/i;
+const STACK_OVERFLOW = /stack overflow|stack exceeds|service (was stopped|is no longer running)/i;
 
 /**
  * Compiles the submission in `dir`. Without a sandbox, this happens in the current process. Otherwise it uses a killable child,
@@ -58,6 +58,6 @@ function compiledOf(said: StepResult<Compiled>): Compiled {
 }
 
 function breakdownOf(how: string): string {
-  if (OVERFLOWN.test(how)) return NESTED_TOO_DEEPLY;
+  if (STACK_OVERFLOW.test(how)) return NESTED_TOO_DEEPLY;
   return "The compiler crashed on this code.";
 }

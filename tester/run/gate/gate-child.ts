@@ -48,7 +48,7 @@ export class Attempt {
   ) {
     this.group = new ProcessGroup(launch, ["ignore", "pipe", "pipe"]);
     if (this.group.isStarted) this.listen();
-    this.timer = setInterval(() => this.look(), WATCH_INTERVAL_MS);
+    this.timer = setInterval(() => this.checkLimits(), WATCH_INTERVAL_MS);
     this.ended = this.group.ended.finally(() => clearInterval(this.timer));
   }
 
@@ -75,7 +75,7 @@ export class Attempt {
     if (this.bytes > PRINTED_MAX_BYTES) this.end("output");
   }
 
-  private look(): void {
+  private checkLimits(): void {
     const usage = this.meter.look(this.group.worker);
     this.cpuMs = usage.cpuMs;
     if (usage.cpuMs > this.cpuLimitMs) this.end("cpu");

@@ -48,7 +48,7 @@ export function folderAt(dir: string): string {
 
 /** Compiles or type-checks a submission in a killable process. */
 export class GateStep<T extends object> {
-  private apart: GateChild;
+  private child: GateChild;
   private isStopped = false;
   /** The step's result. Rejects with a KitFault if the machine or the kit is at fault. */
   readonly said: Promise<StepResult<T>>;
@@ -63,11 +63,11 @@ export class GateStep<T extends object> {
   ) {
     const command = commandFor(role);
     const { signal } = options;
-    this.apart = new GateChild(command, sandbox, options.cpuLimitMs);
+    this.child = new GateChild(command, sandbox, options.cpuLimitMs);
     const stop = (): void => this.stop();
     signal?.addEventListener("abort", stop);
     if (signal?.aborted) stop();
-    this.said = this.apart.ended
+    this.said = this.child.ended
       .then((ended) => this.read(ended, command.folder!))
       .finally(() => signal?.removeEventListener("abort", stop));
     // A canceled step's result is never awaited, so avoid an unhandled rejection.
@@ -77,7 +77,7 @@ export class GateStep<T extends object> {
   /** Cancels the step and discards its result. */
   stop(): void {
     this.isStopped = true;
-    this.apart.stop();
+    this.child.stop();
   }
 
   private async read(ended: Ended, folder: string): Promise<StepResult<T>> {
@@ -99,7 +99,7 @@ export class GateStep<T extends object> {
   /** Whether the tool passes its self-test. If so, the submission caused the crash. */
   private async works(): Promise<boolean> {
     if (this.isStopped) return false;
-    this.apart = new GateChild(this.commandFor(SELF_TEST), this.sandbox);
-    return (await this.apart.ended).kind === "printed";
+    this.child = new GateChild(this.commandFor(SELF_TEST), this.sandbox);
+    return (await this.child.ended).kind === "printed";
   }
 }

@@ -13,8 +13,8 @@ test("a tool that refuses the code hands back both of its outputs", async () => 
   expect(await run(script)).toEqual({ kind: "refused", printed: "no\nnever\n" });
 });
 
-test("a tool without an end is the submission's problem, unless the build was given up", async () => {
+test("a tool without an end is the submission's problem, unless the build was canceled", async () => {
   const problem = expect.stringContaining("The build took too long") as string;
   expect(await run("for (;;);", { cpuLimitMs: 100 })).toEqual({ kind: "excess", problem });
-  await expect(run("for (;;);", { signal: AbortSignal.abort() })).rejects.toThrow("The build was given up.");
+  await expect(run("for (;;);", { signal: AbortSignal.abort() })).rejects.toThrow("The build was canceled.");
 });

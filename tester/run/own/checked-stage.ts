@@ -38,15 +38,15 @@ function show(value: unknown): string {
 }
 
 /** Describes what is wrong with the arguments, completing a sentence that starts with the method's name. */
-function objection(verb: string, args: readonly unknown[], { size }: Cluster): string | undefined {
+function argumentError(verb: string, args: readonly unknown[], { size }: Cluster): string | undefined {
   if (args.flat().some((each) => each instanceof Promise))
     return "got a promise. Put await before the call that this value came from";
   const nodes = LINKS.includes(verb) ? args : verb === "partition" ? args.flat() : [];
-  const strays = [
+  const invalid = [
     ...args.slice(0, SERVERS[verb] ?? 0).filter((id) => !Number.isInteger(id) || !isBelow(id, size)),
     ...nodes.filter((id) => !Number.isInteger(id) || !isBelow(id, Infinity)),
   ];
-  if (strays.length > 0) return `got ${show(strays[0])}, but the servers are numbered 0 to ${size - 1}`;
+  if (invalid.length > 0) return `got ${show(invalid[0])}, but the servers are numbered 0 to ${size - 1}`;
   if (verb === "that" && typeof args[0] === "function") return "needs true or false, but got a function";
   if (verb === "that" && typeof args[1] !== "string") return "needs a string that describes what you expect";
   if (Object.hasOwn(DURATIONS, verb) && !isBelow(args[DURATIONS[verb]], Infinity))
@@ -60,7 +60,7 @@ function checked<T extends object>(name: string, verbs: T, cluster: Cluster, wai
       const member = Reflect.get(verbs, key) as unknown;
       if (typeof member !== "function" || typeof key === "symbol") return member;
       return (...args: unknown[]): unknown => {
-        const wrong = objection(key, args, cluster);
+        const wrong = argumentError(key, args, cluster);
         if (wrong !== undefined) throw new Error(`${name}.${key} ${wrong}.`);
         const result: unknown = Reflect.apply(member, verbs, args);
         if (result instanceof Promise) waits();

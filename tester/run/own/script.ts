@@ -25,7 +25,8 @@ export interface Surroundings {
 export const DROPPED = "$raftlabDropped";
 export const BUSY = "$raftlabBusy";
 
-export const STANDS_STILL = "This loop never ends, and virtual time doesn't advance inside it. Use await cluster.sleep(ms).";
+export const STANDS_STILL =
+  "This loop never ends, and virtual time doesn't advance inside it. Use await cluster.sleep(ms).";
 const JEST_FILE = "The file name of a jest test must end in .test.ts.";
 
 function refusing(what: string, instead: string): () => never {

@@ -1,5 +1,5 @@
 import { limitsOf, MEMORY_LIMIT_MB } from "../limits";
-import { abilities, promisesLacking } from "./node-abilities";
+import { abilities, missingGuarantees } from "./node-abilities";
 import type { Confinement, Sandbox } from "./sandbox";
 import { findStrict } from "./self-test";
 import { UsageError } from "../../base/usage-error";
@@ -17,7 +17,7 @@ export interface Confined {
 /** @throws UsageError if `strict` is requested but unavailable; there is no silent fallback */
 export function confinementFrom(kind: string, memory?: string): Confined {
   const { sandbox, notice: chosen } = sandboxFrom(kind);
-  const lacking = kind === "none" ? [] : promisesLacking(abilities());
+  const lacking = kind === "none" ? [] : missingGuarantees(abilities());
   const notice = [...(chosen === undefined ? [] : [chosen]), ...lacking].join("\n") || undefined;
   return { confinement: { sandbox, limits: limitsOf(memoryFrom(memory)) }, notice };
 }

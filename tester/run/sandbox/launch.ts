@@ -101,7 +101,7 @@ function kernelLimits({ dataMb, threads }: ChildCommand): string[] {
  * one. There is no `--json-status-fd`, because if we exit before bubblewrap writes to it, bubblewrap dies of the broken pipe and
  * its child waits forever.
  */
-function bubble(command: ChildCommand, variables: NodeJS.ProcessEnv, { prlimit }: Tools): string[] {
+function bubblewrapArguments(command: ChildCommand, variables: NodeJS.ProcessEnv, { prlimit }: Tools): string[] {
   const { kit, reads, folder } = command;
   const shown = reads.flatMap((path) => ["--ro-bind-try", placeOf(kit, path), join(INNER_KIT, path)]);
   const env = Object.entries(variables).flatMap(([name, value]) => ["--setenv", name, value!]);
@@ -149,7 +149,12 @@ export function launchOf(command: ChildCommand, sandbox: Sandbox): Launch {
   }
   const { tools } = sandbox;
   const inner = nodeArguments(command, INNER_KIT, folder && INNER_FOLDER, false);
-  const bubbled = [tools.bwrap, ...bubble(command, environment(command, INNER_KIT), tools), INNER_NODE, ...inner];
+  const bubbled = [
+    tools.bwrap,
+    ...bubblewrapArguments(command, environment(command, INNER_KIT), tools),
+    INNER_NODE,
+    ...inner,
+  ];
   // Drop root only for runs. The other tools execute none of the submission, and may need files that `nobody` can't read.
   if (tools.setpriv === undefined || folder !== undefined) return launch(bubbled, env, true);
   const who = [`--reuid=${NOBODY}`, `--regid=${NOBODY}`, "--clear-groups", "--"];

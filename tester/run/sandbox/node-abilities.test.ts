@@ -1,4 +1,11 @@
-import { abilities, abilitiesOf, engineOptions, permissionOption, promisesLacking, type Probe } from "./node-abilities";
+import {
+  abilities,
+  abilitiesOf,
+  engineOptions,
+  permissionOption,
+  missingGuarantees,
+  type Probe,
+} from "./node-abilities";
 
 /** Simulates a Node that rejects these options and names only the first, as Node 20 does. */
 function nodeWithout(refused: string[], answer = [true, true]): Probe {
@@ -11,7 +18,7 @@ function nodeWithout(refused: string[], answer = [true, true]): Probe {
 const RUN = { heapMb: 512, isForRuns: true };
 
 test("this Node has all that a grader promises", () => {
-  expect(promisesLacking(abilities())).toEqual([]);
+  expect(missingGuarantees(abilities())).toEqual([]);
   expect(engineOptions(RUN, abilities())).toEqual(expect.arrayContaining(["--expose-internals", "--no-lazy"]));
 });
 
@@ -19,7 +26,7 @@ test("options that only save time are left out without a word", () => {
   const has = abilitiesOf(nodeWithout(["--no-maglev", "--single-threaded", "--initial-old-space-size"]));
   expect(engineOptions(RUN, has).join(" ")).not.toMatch(/maglev|single|initial/);
   expect(engineOptions(RUN, has)).toContain("--max-old-space-size=512");
-  expect(promisesLacking(has)).toEqual([]);
+  expect(missingGuarantees(has)).toEqual([]);
 });
 
 test("the permission model is found under either name", () => {
@@ -30,10 +37,10 @@ test("the permission model is found under either name", () => {
 test.each([
   [["--permission", "--experimental-permission"], /lacks the permission model, so raftlab can't promise/],
   [["--no-flush-bytecode"], /lacks --no-lazy or --no-flush-bytecode/],
-  [["--disallow-code-generation-from-strings"], /can't make more code/],
+  [["--disallow-code-generation-from-strings"], /can't generate more code/],
   [["--max-old-space-size"], /memory bomb/],
 ])("without %s a grader says what it can't promise", (refused, sentence) => {
-  expect(promisesLacking(abilitiesOf(nodeWithout(refused)))).toEqual([expect.stringMatching(sentence)]);
+  expect(missingGuarantees(abilitiesOf(nodeWithout(refused)))).toEqual([expect.stringMatching(sentence)]);
 });
 
 test("internals that are missing, or that end the process, aren't used", () => {
@@ -43,7 +50,7 @@ test("internals that are missing, or that end the process, aren't used", () => {
   });
   for (const has of [abilitiesOf(nodeWithout([], [false, true])), abilitiesOf(aborts)]) {
     expect(engineOptions(RUN, has)).not.toContain("--expose-internals");
-    expect(promisesLacking(has)).toEqual([expect.stringMatching(/can't forge its own results/)]);
+    expect(missingGuarantees(has)).toEqual([expect.stringMatching(/can't forge its own results/)]);
   }
 });
 

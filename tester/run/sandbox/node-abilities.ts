@@ -148,10 +148,14 @@ export function engineOptions(
 }
 
 /** Returns a sentence for each security guarantee that this Node can't give. Options that only save time are ignored. */
-export function promisesLacking(has: Abilities): string[] {
+export function missingGuarantees(has: Abilities): string[] {
   const lacks = (options: readonly string[]): boolean => options.some((option) => !has.options.has(nameOf(option)));
   const lacking: [isLacking: boolean, what: string, promise: string][] = [
-    [!has.choosesStackWriters, "a way to control how stack traces are formatted", "a hostile submission can't forge its own results"],
+    [
+      !has.choosesStackWriters,
+      "a way to control how stack traces are formatted",
+      "a hostile submission can't forge its own results",
+    ],
     [permissionOption(has) === undefined, "the permission model", "--sandbox process protects any files"],
     [lacks([NO_CODE_FROM_TEXT]), NO_CODE_FROM_TEXT, "code that escapes its isolation can't generate more code"],
     [lacks(COMPILED_AHEAD), COMPILED_AHEAD.join(" or "), "servers can't tell which functions others have called"],

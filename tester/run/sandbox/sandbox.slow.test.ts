@@ -194,7 +194,10 @@ test("of an answer only what is known is taken", async () => {
 
 test("a message without an end fills nobody's memory", async () => {
   const code = `const more = () => { while (parent.write(Buffer.alloc(1_000_000, 120))); parent.once("drain", more); }; more();`;
-  expect(await ask(code, { kind: "process" })).toMatchObject({ kind: "died", how: "it sent a message that is too long" });
+  expect(await ask(code, { kind: "process" })).toMatchObject({
+    kind: "died",
+    how: "it sent a message that is too long",
+  });
 });
 
 test("the same type errors in every sandbox, and the same breaches of the contract", async () => {

@@ -1,4 +1,4 @@
-import { checkLabsTaken } from "../../cli/course-numbers";
+import { checkLabsSupported } from "../../cli/course-numbers";
 import { gapOfEdition } from "../../course/editions";
 import { MemoryTree } from "../memory-tree";
 import { placeOf } from "../place";
@@ -14,7 +14,7 @@ const EDITIONS = {
 
 function answerTo(year: keyof typeof EDITIONS, word: string): string {
   try {
-    checkLabsTaken([word], "repo", EDITIONS[year]);
+    checkLabsSupported([word], "repo", EDITIONS[year]);
     return "runs";
   } catch (error) {
     return (error as Error).message;

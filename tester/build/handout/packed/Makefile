@@ -1,17 +1,17 @@
 # The labs. `make` lists all targets. Without make, use `npm run test-2a`, `npx raftlab progress` and the like.
 #
-#   SEED=7            one seed
+#   SEED=7            run only this seed
 #   SEEDS=grade       quick (default), grade, a number (50) or a range (1..1000)
-#   TEST=election     tests with this in their name
-#   IMPL=dir          folder of the submission, instead of starter
+#   TEST=election     run only tests whose name contains this
+#   IMPL=dir          test this folder instead of starter
 #   PROTOCOL=plain    the protocol of the submission, if it isn't Raft
 #   FIRST=1           stop at the first test that fails
-#   ALL=1             show every test and failure, and go on after an endless loop
+#   ALL=1             show every test and failure, and continue after an endless loop
 #   BEYOND=1          run only the tests that go beyond your course
 #   SHRINK=0          don't look for a smaller failing run
-#   VERBOSE=1         also show what the servers print in runs that pass
-#   GO_ENV="A=1 B=2"  variables for a replay of Go code; VERBOSE=1 is passed on, too
-#   TOKEN=2a/x/7      the run to replay, or the failure that was fixed
+#   VERBOSE=1         also show the servers' output for passing runs
+#   GO_ENV="A=1 B=2"  environment for replaying Go code; also gets VERBOSE=1
+#   TOKEN=2a/x/7      the run for make replay, make fixed or make hint
 
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory
@@ -24,7 +24,7 @@ RAFTLAB := node --require=./node_modules/raftlab/.raftlab/cached-start.js node_m
 IMPL_OPTION = $(if $(IMPL),--impl "$(IMPL)")
 INSTALLED := node_modules/.raftlab-installed
 NPM_CI := npm ci --ignore-scripts --no-audit --no-fund
-# The parts of labs/, and the labs that they belong to: 2a, 2b and 2.
+# The lab parts in labs/, plus their labs: 2a, 2b and 2.
 PARTS := $(shell ls labs/*/README.md | sed -E 's|labs/(.*)/.*|\1|; p; s/([0-9])[a-z]$$|-[0-9]$$/\1/' | sort -u)
 
 .PHONY: help test-mine watch-mine check live progress replay fixed hint list submit-check clean
@@ -39,14 +39,14 @@ help: ## show this list
 	@echo 'Variables:'
 	@sed -n 's/^#   \([A-Z]*=.*\)/  \1/p' Makefile
 
-# Another course may have other numbers for these labs. Then raftlab says which part is meant.
+# Another course may number these labs differently. In that case, raftlab prints the right target.
 $(addprefix test-,$(sort $(PARTS) 3 3a 3b 3c 3d 4 4a 4b)): test-%: $(INSTALLED)
 	@$(RAFTLAB) test $* --variables
 
 $(PARTS:%=watch-%): watch-%: $(INSTALLED)
 	@$(RAFTLAB) test $* --watch
 
-test-mine: $(INSTALLED) ## run your own tests, those in my-tests/
+test-mine: $(INSTALLED) ## run your own tests in my-tests/
 	@$(RAFTLAB) test mine --variables
 
 watch-mine: $(INSTALLED)
@@ -55,13 +55,13 @@ watch-mine: $(INSTALLED)
 replay: $(INSTALLED) ## repeat a run exactly: TOKEN=2a/x/7
 	@$(RAFTLAB) replay "$(TOKEN)" $(IMPL_OPTION) $(if $(VERBOSE),--verbose --env "VERBOSE=$(VERBOSE)") $(addprefix --env ,$(GO_ENV))
 
-fixed: $(INSTALLED) ## say whether a change has fixed a failure: TOKEN=2a/x/7
+fixed: $(INSTALLED) ## check whether a change fixed a failure: TOKEN=2a/x/7
 	@$(RAFTLAB) fixed "$(TOKEN)" $(IMPL_OPTION)
 
 hint: $(INSTALLED) ## give one more hint about a failure: TOKEN=2a/x/7
 	@$(RAFTLAB) hint "$(TOKEN)" $(IMPL_OPTION)
 
-progress: $(INSTALLED) ## the points of all labs so far
+progress: $(INSTALLED) ## show your points in all labs so far
 	@$(RAFTLAB) progress $(IMPL_OPTION)
 
 list: $(INSTALLED) ## list all tests, with points and seeds
@@ -70,18 +70,18 @@ list: $(INSTALLED) ## list all tests, with points and seeds
 live: $(INSTALLED) ## run your servers as real processes, and use them with curl
 	@$(RAFTLAB) live $(IMPL_OPTION)
 
-submit-check: $(INSTALLED) ## check what the grader will accept of your files
+submit-check: $(INSTALLED) ## check that the grader will accept your files
 	@$(RAFTLAB) submit-check $(IMPL_OPTION)
 
-check: $(INSTALLED) ## check the types of starter, and what the grader would say
+check: $(INSTALLED) ## check the types of starter, and that the grader accepts it
 	@node node_modules/typescript/bin/tsc --noEmit -p starter
 	@$(RAFTLAB) submit-check
 
 clean: ## delete the pages and logs of failed runs
 	@rm -rf .raftlab/failures
 
-# A file of its own, because npm doesn't change the date of node_modules if nothing in it changes. What npm remembers of
-# earlier installations is enough, and much quicker. If it is too old, npm asks the registry.
+# Uses a stamp file, because npm doesn't touch node_modules if nothing in it changes. The first attempt uses npm's cache,
+# which is much faster. If the cache is stale, the second attempt asks the registry.
 $(INSTALLED): package-lock.json
 	@echo 'Installing the packages in package-lock.json ...' >&2
 	@$(NPM_CI) --prefer-offline --loglevel=silent >/dev/null || $(NPM_CI) --loglevel=error >/dev/null

@@ -58,7 +58,7 @@ function expectNoGrade({ code, stderr }: Printed, cause: RegExp): void {
 
 test("the compiler breaks down over every program, and passes its self-test", async () => {
   before("compile-child.js", `if (!process.argv.includes("self-test")) process.abort();`);
-  expectNoGrade(await grade("process"), /doesn't compile here \(The compiler itself breaks down/);
+  expectNoGrade(await grade("process"), /doesn't compile here \(The compiler crashed/);
 });
 
 test("the type check lacks a file, and blames the code", async () => {
@@ -109,7 +109,7 @@ test("the machine runs out of memory after the first control run", async () => {
        if (fs.existsSync(${mark})) { fs.writeSync(2, "out of memory"); process.exit(1); }
        fs.writeFileSync(${mark}, ""); }`,
   );
-  expectNoGrade(await grade("none"), /fails its run here \(A server took more memory/);
+  expectNoGrade(await grade("none"), /fails its run here \(A server exceeded the memory limit/);
 });
 
 longTest("on a Node without the internals, tests run, and the grader says what it can't promise", async () => {

@@ -48,10 +48,10 @@ test("a folder and a zip come to the same, in files and on standard output", asy
 });
 
 test.each([
-  [["nowhere"], /^raftlab: There is no \S+nowhere\. Name the folder of a submission, or a zip of it\.\n$/],
+  [["nowhere"], /^raftlab: \S+nowhere doesn't exist\. Name the folder or zip of a submission\.\n$/],
   [
     ["ada.rar"],
-    /^raftlab: \S+ada\.rar is neither a folder nor a zip\. Name the folder that has raft\.ts in it, or a zip of it\.\n$/,
+    /^raftlab: \S+ada\.rar is neither a folder nor a zip\. Name the folder that contains raft\.ts, or a zip of it\.\n$/,
   ],
   [
     ["ada", "--write", "results.json"],

@@ -11,12 +11,12 @@ import { checkSubmission } from "../../choose";
 import { interruptSignal } from "../../interrupt";
 import { printData, sayAside } from "../../say";
 import { saltIn } from "../salt";
-import { forgottenFrom, meansFrom, targetFrom, timeZoneFrom, type MeansAsked } from "./options";
+import { forgottenFrom, resourcesFrom, targetFrom, timeZoneFrom, type ResourceOptions } from "./options";
 import { lineOf, printer } from "./printer";
 
 /** Options of `raftlab grade`, as typed. */
 export type GradeAsked = ChoiceTexts &
-  MeansAsked &
+  ResourceOptions &
   Pick<GradeOptions, "out" | "salt" | "only" | "force" | "failed" | "compare" | "queue"> & {
     forget?: string[];
     verify?: string;
@@ -24,7 +24,7 @@ export type GradeAsked = ChoiceTexts &
 
 /** Options of `raftlab grade-one`, as typed. */
 export type GradeOneAsked = ChoiceTexts &
-  MeansAsked & { write?: string[]; name?: string; salt?: string; saltFile?: string };
+  ResourceOptions & { write?: string[]; name?: string; salt?: string; saltFile?: string };
 
 /** Runs `raftlab grade SUBMISSIONS --out GRADES` and returns the exit code. */
 export async function grade(folder: string, asked: GradeAsked): Promise<number> {
@@ -32,7 +32,7 @@ export async function grade(folder: string, asked: GradeAsked): Promise<number> 
     ...withValues({ ...asked, timeZone: asked.timeZone === undefined ? undefined : timeZoneFrom(asked.timeZone) }),
     forget: forgottenFrom(asked.forget),
     verify: asked.verify === undefined ? undefined : countFrom(asked.verify, "verify"),
-    ...meansFrom(asked),
+    ...resourcesFrom(asked),
   };
   const { exitCode } = await gradeClass(folder, options, printer, interruptSignal());
   return exitCode;
@@ -43,7 +43,7 @@ export async function gradeSubmission(submission: string, asked: GradeOneAsked):
   const path = checkSubmission(submission);
   const salt = asked.salt ?? saltIn(asked.saltFile) ?? process.env.RAFTLAB_SALT;
   const targets = (asked.write ?? []).map(targetFrom);
-  const options = { ...withSettings(withValues(asked)), salt, targets, ...meansFrom(asked) };
+  const options = { ...withSettings(withValues(asked)), salt, targets, ...resourcesFrom(asked) };
   const listener: Listener = { ...printer, graded: (unit) => sayAside(lineOf(unit)) };
   const { grade, printed, exitCode } = await gradeOne(path, options, listener, interruptSignal());
   const { earned, points } = pointsOf(grade);

@@ -27,7 +27,7 @@ export interface Ended {
 }
 
 /** Options for killing a command. */
-interface Around {
+interface KillOptions {
   happen?: () => void;
   env?: NodeJS.ProcessEnv;
 }
@@ -74,7 +74,12 @@ export class EndedGradings {
   }
 
   /** Starts a command. After `afterMs`, calls `happen` and sends `signal`. */
-  async end(signal: NodeJS.Signals, afterMs: number, args: string[], { happen, env }: Around = {}): Promise<Ended> {
+  async end(
+    signal: NodeJS.Signals,
+    afterMs: number,
+    args: string[],
+    { happen, env }: KillOptions = {},
+  ): Promise<Ended> {
     const child = spawn(process.execPath, [join(kitRoot(), builtPath("cli.js")), ...args], {
       cwd: this.folder,
       env: { ...process.env, ...env },

@@ -180,7 +180,7 @@ function readSome(args: readonly string[], bytes: number): Promise<Printed> {
 
 test("whoever stops reading ends a command whose answer that was", async () => {
   const args = ["export", "2a/initial-election/1", "--impl", impl, "--to", "perfetto"];
-  expectSentence(await readSome(args, 0), 2, /^raftlab: Nothing reads the output any more, so the command ended early/);
+  expectSentence(await readSome(args, 0), 2, /^raftlab: The output was closed, so the command stopped early/);
 });
 
 test("the help ends without a word when nobody reads it", async () => {
@@ -190,7 +190,7 @@ test("the help ends without a word when nobody reads it", async () => {
 longTest("a command whose answer lies in files goes on", async () => {
   const out = join(scratch, "unread");
   const printed = await readSome(gradeInto(out), 0);
-  expectSentence(printed, 0, /^raftlab: Nothing reads the output any more\. The command goes on, and writes its files/);
+  expectSentence(printed, 0, /^raftlab: The output was closed\. The command will continue and write its files/);
   expect(readFileSync(join(out, "grades.csv"), "utf8")).toBe(readFileSync(join(grades, "grades.csv"), "utf8"));
   expect(existsSync(join(out, "report.html"))).toBe(true);
 });

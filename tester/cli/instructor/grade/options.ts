@@ -8,7 +8,7 @@ import { chooseJobs } from "../../../run/jobs";
 import { confinementFrom } from "../../../run/sandbox/choose-confinement";
 
 /** The options that set the resources for grading, as typed. */
-export interface MeansAsked {
+export interface ResourceOptions {
   jobs?: string;
   timeout: string;
   sandbox: string;
@@ -16,7 +16,7 @@ export interface MeansAsked {
 }
 
 /** Parses the resource options. @throws UsageError */
-export function meansFrom({ jobs, timeout, sandbox, memory }: MeansAsked) {
+export function resourcesFrom({ jobs, timeout, sandbox, memory }: ResourceOptions) {
   const timeoutMs = secondsFrom(timeout) * 1_000;
   return { jobs: chooseJobs(jobs), timeoutMs, confined: confinementFrom(sandbox, memory), env: process.env };
 }

@@ -99,7 +99,7 @@ describe("--break stops in the student's first line of an event", () => {
 
   test("without a debugger it waits, and says how to attach one", async () => {
     const child = runNode([builtPath("cli.js"), "replay", token, "--impl", impl, "--break", "violation"], {
-      whenError: "the run waits for a debugger",
+      whenError: "waiting for a debugger",
       signal: "SIGTERM",
     });
     const { stderr, code } = await child;

@@ -21,7 +21,8 @@ const NAMES: Readonly<Record<keyof Identity, string>> = {
   node: "Node major",
 };
 const SAVED_BYTES_MOST = 500 * 1024 * 1024;
-const FORM = "kit:HASH, submission:HASH, trace:HASH (a prefix of the hash is enough), node:MAJOR, or a file that --json wrote";
+const FORM =
+  "kit:HASH, submission:HASH, trace:HASH (a prefix of the hash is enough), node:MAJOR, or a file that --json wrote";
 
 /** Parses `--expect`: a value such as `trace:1f3a…`, or a results file that contains the token's run. */
 export function readExpected(texts: readonly string[], token: string): Partial<Identity> {
@@ -37,7 +38,7 @@ function readOne(text: string, token: string): Partial<Identity> {
 
 function readSaved(file: string, token: string): Partial<Identity> {
   const { resultsSchema } =
-    // eslint-disable-next-line @typescript-eslint/no-require-imports -- slow to load, and needed here alone
+    // eslint-disable-next-line @typescript-eslint/no-require-imports -- slow to load, and needed only here
     require("../../../report/results-schema") as typeof import("../../../report/results-schema");
   const read = parseStored(resultsSchema, parsedJson(typedText(file, SAVED_BYTES_MOST)));
   if (!read.success) throw new UsageError(`${file} is not a file that --json wrote ("format": "raftlab/results/1").`);

@@ -72,7 +72,8 @@ function chooseInstants(format: Format, { from, until }: ExportOptions): Between
     throw new UsageError("--from and --until work only with --to svg.");
   }
   const [fromUs, untilUs] = [instantIn("--from", from), instantIn("--until", until)];
-  if ((fromUs ?? 0) >= (untilUs ?? Infinity)) throw new UsageError("--until must be later than the start of the animation.");
+  if ((fromUs ?? 0) >= (untilUs ?? Infinity))
+    throw new UsageError("--until must be later than the start of the animation.");
   return { fromUs, untilUs };
 }
 
@@ -83,7 +84,9 @@ function svgText(shown: RunOutcome, trace: string, states: Drawn["states"], impl
     throw new UsageError(`The run ends at ${secondsOf(endUs)}. Give --from an earlier time.`);
   const { svg, cutAtUs } = svgOfRun({ account: explain({ shown, trace }), events, states, impl }, between);
   if (cutAtUs !== undefined) {
-    sayAside(line`The animation is limited to one minute, so it ends at ${secondsOf(cutAtUs)}. Use --from for a later part.`);
+    sayAside(
+      line`The animation is limited to one minute, so it ends at ${secondsOf(cutAtUs)}. Use --from for a later part.`,
+    );
   }
   return svg;
 }
@@ -110,7 +113,7 @@ export async function exportRun(token: string, options: ExportOptions): Promise<
   const between = chooseInstants(format, options);
   const { suite, impl } = isLiveRecord(token) ? liveRun(token, options.impl) : await simulatedRun(token, options);
   const { shown, trace, states } = suite.scenarios[0] ?? {};
-  if (shown === undefined || trace === undefined) return tellWhyNot(suite, impl);
+  if (shown === undefined || trace === undefined) return reportNoTrace(suite, impl);
   const text =
     format === "svg"
       ? svgText(shown, trace, states, impl, between)
@@ -138,7 +141,7 @@ function liveRun(file: string, impl: string): { suite: SuiteResult; impl: string
 }
 
 /** Reports why there is no trace: the submission doesn't compile, the run never finished, or it was interrupted. */
-function tellWhyNot(suite: SuiteResult, impl: string): number {
+function reportNoTrace(suite: SuiteResult, impl: string): number {
   const report = terminalReport(impl, { verbose: false, tellsAll: true });
   tellAll(suite, report);
   report.tellHeld();

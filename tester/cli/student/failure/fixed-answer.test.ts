@@ -7,8 +7,8 @@ const said = (found: Finding): string => answerText(found, "starter", false, 80)
 
 test("fixed says what was run", () => {
   expect(said({ ...FOUND, answer: "fixed" })).toBe(`Fixed.
-  2a/initial-election/7 passes now. No run near it fails, and all tests of Lab
-  2A pass with as many seeds as for a grade: 541 runs in all.`);
+  2a/initial-election/7 passes now. No similar run fails, and all tests of Lab
+  2A pass with as many seeds as grading uses (541 runs in total).`);
 });
 
 test("masked names the run that still fails", () => {

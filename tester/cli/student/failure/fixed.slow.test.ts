@@ -59,7 +59,7 @@ test("masked: the failed run goes another way, and runs near it still break the 
 test("a failure that isn't kept is told in a sentence", async () => {
   rmSync(join(FAILURES, "2a-initial-election-999.json.gz"), { force: true });
   const { stderr, code } = await raftlab(["fixed", "2a/initial-election/999", "--impl", "starter"]);
-  expect(stderr).toContain("The tester hasn't kept a failure of 2a/initial-election/999.");
+  expect(stderr).toContain("The tester has no saved failure for 2a/initial-election/999.");
   expect(code).toBe(1);
 }, 120_000);
 

@@ -52,5 +52,5 @@ test("a file counts the hints of each failure, up to the last one", () => {
     ],
   });
   writeFileSync(join(folder, HINTS_FILE), "{}");
-  expect(() => takeHint("2a/x/1", "one-vote-a-term", 2, folder)).toThrow("isn't as the tester wrote it");
+  expect(() => takeHint("2a/x/1", "one-vote-a-term", 2, folder)).toThrow("hints.json is damaged");
 });

@@ -55,7 +55,7 @@ export function hintsFor(
 }
 
 /** Prints the known facts, the earlier hints and one new hint. */
-function tell(token: string, impl: string, { rule, known, event, hints }: Hints): void {
+function printHints(token: string, impl: string, { rule, known, event, hints }: Hints): void {
   const before = takeHint(token, rule, hints.length);
   const told = hints.slice(0, before + 1).map((hint, i) => line`Hint ${i + 1} of ${hints.length}:  ${hint}`);
   const isLast = before + 1 >= hints.length;
@@ -101,7 +101,7 @@ export async function hint(text: string, options: SubmissionAsked): Promise<numb
   }
   const hints = hintsFor(run, trace, new Sources(impl, undefined, serviceFiles()).files);
   if (hints === undefined) say(fitted(withoutHint(run, impl), width()));
-  else tell(token, impl, hints);
+  else printHints(token, impl, hints);
   return EXIT.pass;
 }
 

@@ -2,7 +2,7 @@ import { traceOf } from "../../../explain/parsed-trace";
 import { logText } from "../../../report/log";
 import { pageOfRun } from "../../../report/timeline/run-page";
 import { widthOf } from "../../../report/terminal/width";
-import type { ChooseHandedEvent } from "../../../run/debugger/in-process";
+import type { ChooseDelivery } from "../../../run/debugger/in-process";
 import { kitIdentity, labHashes } from "../../../run/kit-identity";
 import type { SuiteResult } from "../../../run/result";
 import { exitCodeOf } from "../../../run/verdict";
@@ -14,7 +14,7 @@ import { terminalReport, writeAsked, writeResults } from "../../output";
 import { pageParts } from "../../../report/page-parts";
 import { debugLive, isLiveRecord, replayLive } from "../../live/replay";
 import { paintOfOutput, print, say } from "../../say";
-import { stopChoice } from "./stop-choice";
+import { breakpointChoice } from "./breakpoint-choice";
 import { submissionFolder, withSubmissionHash, type SubmissionAsked } from "../../submission";
 import { tellAll } from "../test";
 import { languageIn } from "../../../submission/sources";
@@ -42,7 +42,7 @@ export async function replay(token: string, options: ReplayOptions): Promise<num
   const impl = submissionFolder(options, run.protocol);
   const expected = readExpected(options.expect ?? [], token);
   const report = terminalReport(impl, { verbose: options.verbose ?? false, tellsAll: true });
-  const choose = options.break === undefined ? undefined : stopChoice(options.break);
+  const choose = options.break === undefined ? undefined : breakpointChoice(options.break);
   const isHere = options.inProcess || choose !== undefined;
   const ran = await (isHere ? inProcess(impl, chosen, choose) : inChild(chosen, impl, options));
   const suite = withSubmissionHash(ran);
@@ -50,7 +50,7 @@ export async function replay(token: string, options: ReplayOptions): Promise<num
   report.tellHeld();
   if (suite.fault !== undefined) report.fault(suite.fault);
   writeRun(suite, impl, options);
-  tellIdentity(suite, expected, options.verbose ?? false);
+  printHashes(suite, expected, options.verbose ?? false);
   if (options.json !== undefined) writeResults(options.json, suite, seedsOf(chosen), run.seed);
   return exitCodeOf(suite);
 }
@@ -69,7 +69,7 @@ function inChild(
 /** Replays a live cluster's record that was given instead of a token. */
 function replayRecord(file: string, options: ReplayOptions): Promise<number> {
   const { impl } = options;
-  if (options.break !== undefined) return debugLive(file, impl, stopChoice(options.break));
+  if (options.break !== undefined) return debugLive(file, impl, breakpointChoice(options.break));
   const isWritten = options.log || (options.trace ?? options.html ?? options.json) !== undefined;
   const write = (suite: SuiteResult): void => {
     writeRun(suite, impl, options);
@@ -81,10 +81,10 @@ function replayRecord(file: string, options: ReplayOptions): Promise<number> {
 async function inProcess(
   impl: string,
   { run, scenario }: ReturnType<typeof chooseRun>,
-  choose: ChooseHandedEvent | undefined,
+  choose: ChooseDelivery | undefined,
 ): Promise<SuiteResult> {
   const { runInProcess } =
-    // eslint-disable-next-line @typescript-eslint/no-require-imports -- the simulator is loaded only where it is run
+    // eslint-disable-next-line @typescript-eslint/no-require-imports -- load the simulator only when it is needed
     require("../../../run/debugger/in-process") as typeof import("../../../run/debugger/in-process");
   return runInProcess(impl, scenario, run.seed, run.edits, { choose, protocol: run.protocol });
 }
@@ -111,7 +111,7 @@ function writePage({ scenarios }: SuiteResult, impl: string, file: string): void
 /**
  * Prints the hashes of the run's inputs and trace for --verbose or --expect. Two replays are identical exactly when these match.
  */
-function tellIdentity(
+function printHashes(
   { scenarios, submissionHash }: SuiteResult,
   expected: Partial<Identity>,
   isVerbose: boolean,

@@ -69,7 +69,7 @@ test("sentences for what can't be shrunk", async () => {
   const passing = await raftlab(["shrink", "2a/lone-server/1", "--impl", "starter"]);
   expect(passing.stdout).toContain("isn't written yet, so there is nothing to shrink");
   const nowhere = await raftlab(["shrink", TOKEN, "--impl", "no/such/folder"]);
-  expect(nowhere.stderr).toContain("There is no folder no/such/folder");
+  expect(nowhere.stderr).toContain("The folder no/such/folder doesn't exist");
   const badToken = await raftlab(["shrink", "2a", "--impl", quiet]);
   expect(badToken.stderr).toContain('"2a" is not a replay token');
   const badBudget = await raftlab(["shrink", TOKEN, "--impl", quiet, "--budget", "soon"]);

@@ -61,22 +61,22 @@ export async function shrink(token: string, options: ShrinkOptions): Promise<num
     say(line`Stopped before the original run finished.`);
     return EXIT.unknown;
   }
-  return tell(shrunk, { impl, options, spentMs: budget.spent, isInterrupted: signal.aborted });
+  return report(shrunk, { impl, options, spentMs: budget.spent, isInterrupted: signal.aborted });
 }
 
 /** The context needed to report the result. */
-interface Circumstances {
+interface ReportContext {
   impl: string;
   options: ShrinkOptions;
   spentMs: number;
   isInterrupted: boolean;
 }
 
-function tell(shrunk: Shrunk, circumstances: Circumstances): number {
-  const { impl, options } = circumstances;
+function report(shrunk: Shrunk, context: ReportContext): number {
+  const { impl, options } = context;
   const { first, best, reply } = shrunk;
   if (first === undefined || best === undefined) {
-    say(whyNothing(reply));
+    say(whyNotShrunk(reply));
     return EXIT[reply.outcome.verdict];
   }
   const paint = paintOfOutput();
@@ -88,7 +88,7 @@ function tell(shrunk: Shrunk, circumstances: Circumstances): number {
     line`  The smaller run, with ${counted(best.extent.servers, "server")}:`,
     ...storyLeft(events, best.extent.servers).map((each) => line`    ${shown(each)}`),
     line``,
-    summaryOf(shrunk, circumstances),
+    summaryOf(shrunk, context),
   ];
   say(paragraph(lines));
   if (options.json !== undefined) {
@@ -100,7 +100,7 @@ function tell(shrunk: Shrunk, circumstances: Circumstances): number {
       traceHash: best.reply.outcome.traceHash,
     };
     const written = { format: "raftlab/shrink/1", from: { token: reply.outcome.token, ...sizes(first) }, smaller };
-    const json = { ...written, runs, isComplete, cpuMs: circumstances.spentMs };
+    const json = { ...written, runs, isComplete, cpuMs: context.spentMs };
     writeAsked(options.json, jsonFile(json));
   }
   return EXIT.fail;
@@ -112,7 +112,7 @@ function sizes({ extent }: NonNullable<Shrunk["best"]>): Record<string, number> 
 }
 
 /** Explains why a run can't be shrunk. */
-function whyNothing({ outcome }: RunReply): Shown {
+function whyNotShrunk({ outcome }: RunReply): Shown {
   const { verdict } = outcome;
   const token = shownLine(outcome.token);
   if (verdict === "pass") return line`${token} passes with this submission, so there is nothing to shrink.`;
@@ -122,7 +122,7 @@ function whyNothing({ outcome }: RunReply): Shown {
   return line`${token} was stopped because it took too much time or memory. Such a run can't be shrunk.`;
 }
 
-function summaryOf(shrunk: Shrunk, { impl, spentMs, isInterrupted }: Circumstances): Shown {
+function summaryOf(shrunk: Shrunk, { impl, spentMs, isInterrupted }: ReportContext): Shown {
   const { first, best, token, runs, isComplete } = shrunk;
   const effort = line`${counted(runs, "run")}, ${fixed(spentMs / 1_000, 1)} s of CPU time`;
   const end = isComplete ? "" : isInterrupted ? ", interrupted" : ", when the budget ran out";

@@ -1,6 +1,6 @@
 /** Parses `--break`, which selects the event at which the debugger pauses. */
-import type { ChooseHandedEvent } from "../../../run/debugger/in-process";
-import { handedEventOf, type HandedEvent } from "../../../run/debugger/handed-events";
+import type { ChooseDelivery } from "../../../run/debugger/in-process";
+import { deliveryOf, type Delivery } from "../../../run/debugger/deliveries";
 import { nameOf, secondsOf, type TraceEvent } from "../../../engine/trace/event";
 import { line, shown } from "../../../base/text/shown";
 import { Teller } from "../../../engine/trace/teller";
@@ -17,14 +17,15 @@ const HALF_A_MILLISECOND_US = 500;
  * Returns a function that picks the event for `--break EVENT`.
  * @throws UsageError, either immediately or once the run is known
  */
-export function stopChoice(event: string): ChooseHandedEvent {
+export function breakpointChoice(event: string): ChooseDelivery {
   const seconds = /^(\d+(?:\.\d+)?) ?s$/.exec(event)?.[1];
   if (event !== "violation" && seconds === undefined && !/^\d+$/.test(event)) {
     throw new UsageError(`--break takes ${EVENT_FORMS}, not "${event}".`);
   }
-  return ({ token, violation }, trace, handed) => {
+  return ({ token, violation }, trace, deliveries) => {
     const { events } = trace;
-    if (seconds !== undefined) return tell(handedFrom(Number(seconds) * 1_000_000, event, trace, handed), events);
+    if (seconds !== undefined)
+      return announce(deliveryFrom(Number(seconds) * 1_000_000, event, trace, deliveries), events);
     const n = event === "violation" ? violation?.n : Number(event);
     if (n === undefined) {
       throw new UsageError(
@@ -34,19 +35,19 @@ export function stopChoice(event: string): ChooseHandedEvent {
     if (n >= events.length) {
       throw new UsageError(`Run ${token} has no event ${event}. Its events are 0 to ${events.length - 1}.`);
     }
-    return tell(handedEventOf(n, events, handed), events);
+    return announce(deliveryOf(n, events, deliveries), events);
   };
 }
 
-function handedFrom(atUs: number, asked: string, { events }: Trace, handed: readonly HandedEvent[]): HandedEvent {
-  const found = handed.find((chosen) => chosen.atUs >= atUs - HALF_A_MILLISECOND_US);
+function deliveryFrom(atUs: number, asked: string, { events }: Trace, deliveries: readonly Delivery[]): Delivery {
+  const found = deliveries.find((chosen) => chosen.atUs >= atUs - HALF_A_MILLISECOND_US);
   if (found !== undefined) return found;
   const end = secondsOf(events.at(-1)!.atUs);
   throw new UsageError(`Nothing happens in the run at ${asked} or later. It ends at ${end}.`);
 }
 
 /** Prints the chosen event and returns it. */
-function tell(chosen: HandedEvent, events: readonly TraceEvent[]): HandedEvent {
+function announce(chosen: Delivery, events: readonly TraceEvent[]): Delivery {
   const servers = events[0].kind === "run" ? events[0].servers : 0;
   const where = line`${nameOf(chosen.node, servers)}, at ${secondsOf(chosen.atUs)}`;
   const cause =

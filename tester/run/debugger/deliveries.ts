@@ -6,7 +6,7 @@ import { isTrigger, type Trigger } from "../../engine/trace/turns";
 import type { MailboxWrapper } from "../playthrough";
 
 /** An event as delivered to a node: its code receives an input and runs, and its actions are recorded. */
-export interface HandedEvent {
+export interface Delivery {
   /** The position among the run's deliveries, starting at 1. */
   number: number;
   node: NodeId;
@@ -72,8 +72,8 @@ function bootedLast({ events }: Trace): NodeId {
 }
 
 /** Records every event that is delivered to the nodes of a run. */
-export class HandedEvents {
-  readonly all: HandedEvent[] = [];
+export class Deliveries {
+  readonly all: Delivery[] = [];
   private readonly waiting: Waiting[] = [];
   /** The number of trace events read so far. */
   private seen = 0;
@@ -106,16 +106,16 @@ export class HandedEvents {
  * Returns the delivery that produced trace event `n`. If no node produced it, returns the next delivery. For an unmet demand or
  * at the end of the run, returns the previous one.
  */
-export function handedEventOf(n: number, events: readonly TraceEvent[], handed: readonly HandedEvent[]): HandedEvent {
+export function deliveryOf(n: number, events: readonly TraceEvent[], deliveries: readonly Delivery[]): Delivery {
   const event = events[n];
-  const before = handed.filter(({ from }) => from <= n).at(-1);
-  const own = handed.find(({ cause }) => cause === n) ?? (isDoneIn(event, before) ? before : undefined);
-  const next = event.kind === "unmet" ? before : handed.find(({ from }) => from > n);
-  return own ?? next ?? handed.at(-1)!;
+  const before = deliveries.filter(({ from }) => from <= n).at(-1);
+  const own = deliveries.find(({ cause }) => cause === n) ?? (isDoneIn(event, before) ? before : undefined);
+  const next = event.kind === "unmet" ? before : deliveries.find(({ from }) => from > n);
+  return own ?? next ?? deliveries.at(-1)!;
 }
 
-function isDoneIn(event: TraceEvent, handed: HandedEvent | undefined): boolean {
-  return wordOf(event) === undefined && "server" in event && event.server === handed?.node;
+function isDoneIn(event: TraceEvent, deliveries: Delivery | undefined): boolean {
+  return wordOf(event) === undefined && "server" in event && event.server === deliveries?.node;
 }
 
 /** Callbacks for when a node starts and finishes handling an event. */
