@@ -6,7 +6,7 @@
 #   IMPL=dir          test this folder instead of starter
 #   PROTOCOL=plain    the protocol of the submission, if it isn't Raft
 #   FIRST=1           stop at the first test that fails
-#   ALL=1             show every test and failure, and continue after an endless loop
+#   ALL=1             show all results, and continue after an endless loop
 #   BEYOND=1          run only the tests that go beyond your course
 #   SHRINK=0          don't look for a smaller failing run
 #   VERBOSE=1         also show the servers' output for passing runs
