@@ -359,7 +359,7 @@ function addSearchCommands(raftlab: Command): void {
 const LIVE_NOTES = `
 The service is reachable only from this machine. From another terminal:
   raftlab live kill S1        (also restart, pause and resume)
-  raftlab live cut S0 S1      (one direction; cut S0 cuts all links; heal undoes it)
+  raftlab live cut S0 S1      (one way; cut S0 isolates S0; heal reconnects)
   raftlab live loss 10        (percent of all messages)
   raftlab live network NAME   (any value of --net)`;
 

@@ -36,7 +36,7 @@ $(FIRST_INSTALLED): package-lock.json
 
 ##@ Run a course
 
-demo: build ## grade three sample submissions; show a failure and the report
+demo: build ## grade a sample class, and show a failure and the report
 	@$(TOOLS) demo
 
 handout: build ## write the repository for students: OUT=dir LABS=2a,2b
