@@ -50,13 +50,13 @@ async function forClassroom50(zip: string, options: BundleOptions): Promise<numb
   const open = hidden > 0 ? { ...options, labs: plan.labs.flatMap(openNamesIn) } : options;
   const args = [...planArgs(open), "--timeout", String(secondsFrom(options.timeout))];
   writeWhole(zip, zipOf(await classroom50Files(releaseOf(kitRoot(), labs), args)));
-  say(line`${shownLine(zip)}: labs ${joined(labs.map(shown), ", ")}, with public seeds and public tests only.`);
+  say(line`${shownLine(zip)}: labs ${joined(labs.map(shown), ", ")}, with open seeds and open tests only.`);
   if (hidden > 0) say(line`Left out: ${counted(hidden, "hidden test")}. raftlab grade runs all tests.`);
   say(line`Unzip it, and run docker build in that folder.`);
   return EXIT.pass;
 }
 
-/** Returns a plan's public tests in the syntax of --labs. The user's own --labs may include a hidden test. */
+/** Returns a plan's open tests in the syntax of --labs. The user's own --labs may include a hidden test. */
 function openNamesIn({ lab, tests }: LabPlan): string[] {
   const open = tests.filter(({ isHidden }) => !isHidden);
   const isWhole = open.length === scenariosOf(lab).filter(({ isHidden }) => !isHidden).length;

@@ -1,4 +1,4 @@
-/** Adds a hidden test, a public test and a lab part to a copy of the kit, releases handouts in steps, and grades a class. */
+/** Adds a hidden test, an open test and a lab part to a copy of the kit, releases handouts in steps, and grades a class. */
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
