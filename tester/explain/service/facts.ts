@@ -122,7 +122,10 @@ function followersAsked(run: ServiceRun, attempts: readonly Attempt[]): string {
 
 function lastAnswer(attempts: readonly Attempt[]): string {
   const reply = attempts.findLast(({ answer }) => answer !== undefined)?.answer!.reply;
-  return reply === undefined ? "never replied" : `last replied with ${brief(reply, 40)}`;
+  if (reply === undefined) return "never replied";
+  // Shortening the whole reply could cut off its error.
+  const [error = reply] = /"Err[A-Z]\w*"/.exec(reply) ?? [];
+  return `last replied with ${brief(error, 40)}`;
 }
 
 function timeSpent(run: ServiceRun): string | undefined {

@@ -96,9 +96,9 @@ class Clients {
   }
 
   /** Records a get that the leader rejects `times` times. */
-  refusedGet(times: number): void {
+  refusedGet(times: number, reply = {}): void {
     this.invoke("get");
-    for (let i = 0; i < times; i++) this.asked({}, () => undefined, true);
+    for (let i = 0; i < times; i++) this.asked(reply, () => undefined, true);
   }
 
   /** Records a get that tries these servers in turn, four times, and receives no reply for nine seconds. */
@@ -212,6 +212,13 @@ test("a leader that refuses a get again and again isn't the clerk's fault", () =
   expect(clients.facts("operation")).toContain(
     "S0 received all of the last 4 requests for C0's get while it claimed to be leader. It applied 0 entries after the first of them, and last replied with {}.",
   );
+});
+
+test("the error in a long reply isn't cut off", () => {
+  const clients = new Clients();
+  clients.lead(0, true);
+  clients.refusedGet(8, { value: "", version: 0, leaderHint: 12, status: "ErrWrongGroup" });
+  expect(clients.facts("operation").at(-1)).toMatch(/last replied with "ErrWrongGroup"\.$/);
 });
 
 describe("a get stalls", () => {

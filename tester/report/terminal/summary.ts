@@ -96,7 +96,7 @@ export function missedLines(
   const { length } = passed.filter(({ runs }) => marksOfRuns(runs).some(({ reached }) => reached === 0));
   return length === 0
     ? []
-    : [line`${counted(length, "test")} passed but missed a step. Did you rename an RPC? See --marks.`];
+    : [line`${counted(length, "test")} passed but missed a step, and so checked less. See --marks.`];
 }
 
 function isWhole({ lab, points }: LabScore, { hiddenPoints }: SummaryOptions): boolean {

@@ -18,7 +18,7 @@ export function withGoWarnings<T extends { law: string; what: string; expected: 
   const warnings = new Set(
     events.flatMap((event) => (event.kind === "log" && event.level === "warn" ? event.text : [])),
   );
-  const sentences = [violation.what.replace(/\.?$/, "."), ...[...warnings].slice(0, WARNINGS_MAX)];
+  const sentences = [violation.what.replace(/\.?$/, "."), "Also in this run:", ...[...warnings].slice(0, WARNINGS_MAX)];
   return {
     ...violation,
     what: warnings.size === 0 ? violation.what : sentences.join(" "),
