@@ -277,7 +277,10 @@ export async function changeOnceMore(store: Deployment, shards: readonly number[
   await store.change(store.shuffling(shards));
 }
 
-/** Checks that the controllers return, even though the reply to every successful write to the store is lost. */
+/** The Go course's network never loses many replies in a row, so a program for that course may limit its retries. */
+const LOST_IN_A_ROW = 3;
+
+/** Checks that the controllers return, even though the replies to their successful writes to the store are lost. */
 export async function losingWrites(store: Deployment, controllers: readonly Clerk[]): Promise<void> {
   const { cluster } = store.stage;
   const isOver = (): boolean => controllers.every(({ open }) => open === undefined);
@@ -286,8 +289,12 @@ export async function losingWrites(store: Deployment, controllers: readonly Cler
     await cluster.waitUpTo(STEER_MS, () => hold.caught.length > 0 || isOver());
     const isStuck = hold.caught.length === 0;
     if (writes === 0) cluster.mark("the reply to a write is lost", !isStuck);
-    hold.drop();
+    const isSpared = cluster.hasOwnMessages && writes % (LOST_IN_A_ROW + 1) === LOST_IN_A_ROW;
+    if (isSpared) cluster.release(hold);
+    else hold.drop();
     if (isStuck) break;
+    // Otherwise the next hold would catch the same reply.
+    if (isSpared) await cluster.sleep(IN_FLIGHT_MS);
   }
   await store.answered(...controllers);
 }

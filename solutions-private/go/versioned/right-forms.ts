@@ -257,6 +257,26 @@ const GIVES_UP_IN_TIME: RightForm = {
   ],
 };
 
+const CLAIMS_AGAIN: RightForm = {
+  name: "claims-again-ten-times",
+  labs: ["5b"],
+  design: "After ErrMaybe the controller writes its claim again until it gets OK, and gives up after ten tries.",
+  changes: [
+    controller(
+      "\tclaimed, _ = sck.read(nextKey)\n\treturn claimed.String() == next.String()",
+      `for tries := 0; tries < 10; tries++ {
+        if claimed, version = sck.read(nextKey); claimed.String() != next.String() {
+          return false
+        }
+        if sck.write(nextKey, next, version) == rpc.OK {
+          return true
+        }
+      }
+      return false`,
+    ),
+  ],
+};
+
 export const RIGHT_FORMS: readonly RightForm[] = [
   EXTRA_RPC,
   OTHER_KEYS,
@@ -266,4 +286,5 @@ export const RIGHT_FORMS: readonly RightForm[] = [
   PUBLISHES_EARLY,
   OWN_ENTRIES,
   GIVES_UP_IN_TIME,
+  CLAIMS_AGAIN,
 ];
