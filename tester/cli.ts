@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** The `raftlab` command. Each subcommand's code is loaded when it is asked for: `--version` must be quick. */
+/** The `raftlab` command. It loads each subcommand's code on demand, so that `--version` stays fast. */
 import "./load-course";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -92,7 +92,7 @@ Exit codes: 0 linearizable; 1 not linearizable, or bad usage; 2 unknown: the
 budget ran out, or the file is malformed; 3 an error in raftlab or the
 machine.`;
 
-/** Commands for instructors: a bundle of its own (cli/instructor/instructors.ts), which a handout lacks. */
+/** The commands for instructors. They are in a separate bundle (cli/instructor/instructors.ts), which handouts don't include. */
 const INSTRUCTORS = [
   "mutants",
   "grade",
@@ -113,14 +113,14 @@ const INSTRUCTORS = [
 /** Commands that run one submission. */
 const RUNNERS = ["test", "replay", "export", "link", "shrink", "fixed", "explore"];
 
-/** What the instructors' bundle has for this one. */
+/** The exports of the instructors' bundle that this file uses. */
 interface Instructors {
   addInstructors(raftlab: Command): void;
   witness(token: string, options: SubmissionAsked): Promise<number>;
   submissionCalled(grades: string, name: string): string;
 }
 
-/** Options that a handout doesn't have: it knows no grades, and no other engine. */
+/** Adds the options that handouts lack, because they have no grades and no second JavaScript engine. */
 function addInstructorsOptions(raftlab: Command, load: () => Instructors): void {
   for (const command of raftlab.commands.filter((each) => RUNNERS.includes(each.name()))) {
     command.option(
@@ -151,7 +151,7 @@ function addInstructors(raftlab: Command): void {
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- it may not be there
   const load = (): Instructors => require(bundle) as Instructors;
   if (isThere) addInstructorsOptions(raftlab, load);
-  // To load the bundle takes a third of a command's start.
+  // Skip the bundle if possible, because loading it takes a third of a command's startup time.
   if (raftlab.commands.some((each) => each.name() === process.argv[2])) return;
   if (isThere && INSTRUCTORS.includes(process.argv[2])) installRest();
   if (isThere) return load().addInstructors(raftlab);
@@ -167,12 +167,12 @@ function addInstructors(raftlab: Command): void {
   }
 }
 
-/** ` (PAGE)`, where that page is: a handout has docs/students alone. */
+/** Returns ` (PAGE)` if that page exists. A handout includes only docs/students. */
 function see(page: string): string {
   return existsSync(join(kitRoot(), page)) ? ` (${page})` : "";
 }
 
-/** Stands for the options that the environment names. */
+/** A placeholder option, which is replaced by the options in the environment. */
 const VARIABLES = "--variables";
 const IMPL = "the submission: a folder, a copy of the handout, or a zip";
 
@@ -223,7 +223,7 @@ function addProgressCommand(raftlab: Command): void {
     });
 }
 
-/** A command about one run of a submission. */
+/** Adds a command that takes the token of one run. */
 function aboutRun(raftlab: Command, name: string, description: string): Command {
   return raftlab
     .command(name)
@@ -401,14 +401,14 @@ function addLiveCommand(raftlab: Command): void {
   addLiveTools(live);
 }
 
-/** Returns the options of a live command. An early handout lacks the default lab part. */
+/** Returns the options of a live command. If the handout doesn't include the default lab part yet, it picks another. */
 function withReleasedLab<Options extends { lab: string }>(command: Command): Options {
   const options = command.optsWithGlobals<Options>();
   if (command.getOptionValueSourceWithGlobals("lab") !== "default") return options;
   return { ...options, lab: load.labs().amongReleased([options.lab])[0] };
 }
 
-/** What runs on a cluster of its own. */
+/** Adds the subcommands that start their own cluster. */
 function addLiveTests(live: Command): void {
   live
     .command("torture")
@@ -429,7 +429,7 @@ function addLiveTests(live: Command): void {
     });
 }
 
-/** What belongs to a cluster that runs already. */
+/** Adds the subcommands that work with a running cluster. */
 function addLiveTools(live: Command): void {
   live
     .command("host")
@@ -527,7 +527,7 @@ function addDoctorCommand(raftlab: Command): void {
     });
 }
 
-/** Adds the students' commands in the order of the help, each under the heading before it. */
+/** Adds the students' commands, grouped and ordered as in the help. */
 function addStudents(raftlab: Command): void {
   raftlab.commandsGroup("Test your code:");
   addTestCommand(raftlab);
@@ -558,23 +558,23 @@ export function program(): Command {
     .description("Tests the Raft labs in virtual time. Every run can be replayed.")
     .version(kitVersion())
     .addHelpText("after", EXIT_CODES)
-    // Commander repeats what was typed.
+    // Commander's errors quote user input, so escape them.
     .configureOutput({ writeErr: (text) => printAside(shownLines(text)) })
     .exitOverride();
 
-  // A submission may choose its own scope, before any test is looked up.
+  // A submission's language may select the scope, which must be set before any test is looked up.
   raftlab.hook("preAction", (_, command) => {
     const asked = command.opts<Partial<SubmissionAsked>>();
     if (asked.impl !== undefined) load.scope().chooseScope({ ...asked, impl: asked.impl });
   });
   addStudents(raftlab);
   addInstructors(raftlab);
-  // With its arguments, the longest name would leave no room for the descriptions in 80 columns.
+  // Show only command names, because their arguments would leave no room for the descriptions in 80 columns.
   raftlab.configureHelp({ subcommandTerm: (command) => command.name() });
   return raftlab;
 }
 
-/** Commands whose answer lies in files: nobody has to read what they print. */
+/** The commands whose result is in files. They keep running even if nothing reads their output. */
 const WRITERS = new Set(["grade", "grade-one", "merge", "worker", "bundle", "handout", "jplag-export", "mutants"]);
 
 /** `--watch` always takes options from the environment. They come first, so that those on the command line win. */
@@ -586,11 +586,11 @@ function withVariables(argv: readonly string[]): string[] {
 
 export function main(): void {
   watchOutput(() => WRITERS.has(process.argv[2]));
-  // What we write must be ours to read, whatever the shell's umask says.
+  // Make sure that we can read the files that we write, whatever the shell's umask is.
   const umask = process.umask(0o077);
   process.umask(umask & 0o077);
 
-  // An error that nobody waits for is told like all others: Node would print its text as it is.
+  // Report uncaught errors like any other. Node would print their text unescaped.
   process.on("uncaughtException", (error) => process.exit(explain(error)));
 
   program()
@@ -599,7 +599,7 @@ export function main(): void {
     .finally(end);
 }
 
-/** Runs the command in the kit of its course, if there is one. Help and `init` need none. */
+/** Runs the command in the course's build of the kit, if there is one. Help and `init` need no course. */
 function start(): void {
   const [first = "help", ...rest] = process.argv.slice(2);
   const isPlain =
@@ -612,5 +612,5 @@ function start(): void {
   }
 }
 
-// The test of docs/reference/commands.md only reads what the commands say of themselves.
+// The test for docs/reference/commands.md imports this file only to read the help.
 if (require.main === module) start();

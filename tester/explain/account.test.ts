@@ -54,3 +54,9 @@ test.each(CASES)("%s, %s: the terminal says all that the page says", (law, _, di
   expect(data.marks.at(-1)).toMatchObject({ n: 3, kind: "violation" });
   expect(headline).toBe(VIOLATION.what);
 });
+
+test("a run that was killed without being seen at a server has no time", () => {
+  const violation = { ...VIOLATION, law: "budget", atUs: 0, servers: [] };
+  const account = accountOf({ ...FAILED, violation, stats: { ...FAILED.stats, servers: 0 } }, undefined);
+  expect(failureText(account, { impl: "starter", paint: paintFor(false), width: 80 })).toContain("at an unknown time");
+});

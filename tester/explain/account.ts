@@ -175,7 +175,9 @@ export function withSource(words: Shown, source: Shown): Shown {
 
 /** Formats when a law was broken and by which servers. `all` is the number of servers in the run. */
 function placeOf({ atUs, servers }: Violation, all: number): Shown {
-  // A killed run reports zero servers. Its violation names no clerks, so treat every node as a server.
+  // A killed run reports zero servers. Unless it was seen at some server, its time is unknown.
+  if (all === 0 && atUs === 0 && servers.length === 0) return line`at an unknown time`;
+  // Such a run's violation names no clerks, so treat every node as a server.
   const names = [...new Set(servers)].map((id) => nameOf(id, all === 0 ? id + 1 : all));
   return names.length === 0 ? line`at ${secondsOf(atUs)}` : line`at ${secondsOf(atUs)}, ${listed(names)}`;
 }

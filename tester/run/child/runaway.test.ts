@@ -31,7 +31,7 @@ test("where nobody could look, it says what is known", () => {
     "too much traffic",
   ]);
   const blind = runawayOutcome(REQUEST, "memory", undefined, positions, limitsOf(1_024));
-  expect(blind.violation).toMatchObject({ servers: [], what: "A server exceeded the memory limit." });
+  expect(blind.violation).toMatchObject({ servers: [], what: "The run exceeded the memory limit." });
 });
 
 test("what didn't happen again is unknown, not fail", () => {

@@ -63,7 +63,7 @@ function sentence(
 ): string {
   const isKnown = location !== undefined && location.server >= 0;
   const who = isKnown ? `S${location.server}` : "A server";
-  if (excess !== "cpu") return `${who} exceeded the memory limit${placeOf(frames)}.`;
+  if (excess !== "cpu") return `${isKnown ? who : "The run"} exceeded the memory limit${placeOf(frames)}.`;
   if (location?.goesOn) {
     if (!isKnown) return `The run took more than ${cpuSeconds} s of CPU time.`;
     return `The run took more than ${cpuSeconds} s of CPU time. ${who} was running when it was stopped.`;

@@ -54,5 +54,6 @@ export const go: Language<"go"> = {
   inspectsEachRun: true,
   functionsOf: ({ go }: GoProgram) => go.functions,
   reword: withGoWarnings,
-  oftenRunsAway: "goroutines that start each other without an end, or a list that only grows.",
+  oftenRunsAway:
+    "a request that is retried forever, goroutines that keep starting each other, or a slice that only grows.",
 };

@@ -109,7 +109,7 @@ test("the machine runs out of memory after the first control run", async () => {
        if (fs.existsSync(${mark})) { fs.writeSync(2, "out of memory"); process.exit(1); }
        fs.writeFileSync(${mark}, ""); }`,
   );
-  expectNoGrade(await grade("none"), /fails its run here \(A server exceeded the memory limit/);
+  expectNoGrade(await grade("none"), /fails its run here \(The run exceeded the memory limit/);
 });
 
 longTest("on a Node without the internals, tests run, and the grader says what it can't promise", async () => {
