@@ -1,5 +1,5 @@
 # An image that grades submissions, for PrairieLearn and for your own machines. autolab.Dockerfile builds on it.
-# It has your hidden tests, so keep it private. The kit's .dockerignore keeps the solutions out.
+# It contains your hidden tests, so keep it private. The kit's .dockerignore keeps the solutions out.
 #
 # In the kit's folder: docker build --file docs/instructors/recipes/Dockerfile --tag raftlab .
 # Grade a class: docker run --rm --network none --volume "$PWD/..:/work" raftlab grade /work/class --out /work/grades

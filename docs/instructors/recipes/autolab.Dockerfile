@@ -1,6 +1,6 @@
-# The image for Autolab: that of the Dockerfile, with what Tango expects of an image.
+# The image for Autolab: the Dockerfile's image, plus the users and programs that Tango needs.
 #
-# Build it on Tango's machine, which has autograding_image since Tango was installed. In the kit's folder:
+# Build it on Tango's machine, where Tango's installation created autograding_image. In the kit's folder:
 #
 #   docker build --file docs/instructors/recipes/Dockerfile --tag raftlab .
 #   docker build --tag raftlab_autolab - < docs/instructors/recipes/autolab.Dockerfile
@@ -8,7 +8,7 @@ FROM autograding_image AS tango
 
 FROM raftlab
 
-# autodriver ends a job's processes with pkill, from procps.
+# autodriver kills a job's processes with pkill, from procps.
 RUN apt-get update \
   && apt-get install --yes --no-install-recommends procps \
   && rm -rf /var/lib/apt/lists/*
@@ -21,6 +21,6 @@ RUN chmod +s /usr/bin/autodriver \
   && install --directory --owner autolab --group autolab /home/autolab /home/output \
   && install --directory --owner autograde --group autograde /home/autograde
 
-# Tango's command is `sh -c …`, with paths from /home.
+# Tango's command is `sh -c …`, with paths relative to /home.
 WORKDIR /home
 ENTRYPOINT []

@@ -15,7 +15,7 @@ kit = os.environ.get("KIT", "/kit")
 options = ["--labs", "2a", "--timeout", "720", "--write", "classroom50=result.json"]
 code = subprocess.run(["node", f"{kit}/.raftlab/cli.js", "grade-one", ".", *options]).returncode
 
-# After any other code than 0 there is no grade yet. Classroom 50 then reports an error, and publishes no score.
+# A nonzero exit code means that there is no grade yet. Classroom 50 then reports an error, and publishes no score.
 if code != 0:
     pathlib.Path("result.json").unlink(missing_ok=True)
 sys.exit(code)

@@ -1,7 +1,7 @@
-# A class, graded by as many runners as the matrix has numbers.
+# Grades a class in parallel, with one runner for each number in the matrix.
 #
-# For a private repository with the kit in kit/ and the submissions in class/, a folder each, as .github/workflows/grade.yml.
-# The secret RAFTLAB_SALT of that repository is the salt: what `raftlab salt` prints.
+# Save it as .github/workflows/grade.yml in a private repository that has the kit in kit/ and the submissions in class/.
+# Store the output of `raftlab salt` in the repository's secret RAFTLAB_SALT.
 name: grade
 
 on: workflow_dispatch
@@ -14,10 +14,10 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 350
     strategy:
-      # One runner's bad luck is no reason to give the others up.
+      # Keep the other runners going if one fails.
       fail-fast: false
       matrix:
-        # From 1, as --shard counts.
+        # --shard counts from 1.
         shard: [1, 2, 3, 4, 5, 6, 7, 8]
     steps:
       - uses: actions/checkout@v5
@@ -28,7 +28,7 @@ jobs:
         working-directory: kit
         run: npm ci
       - name: Install the sandbox
-        # Ubuntu lets programs make namespaces of their own only where it's told to.
+        # By default, Ubuntu doesn't let unprivileged programs create namespaces.
         run: |
           sudo apt-get update
           sudo apt-get install --yes bubblewrap
@@ -51,8 +51,8 @@ jobs:
 
   merge:
     needs: grade
-    # A shard that ends with 2 has a submission without a grade, and the grades of the others. If a runner was lost, the
-    # merge fails and names its students: choose "Re-run failed jobs".
+    # A shard that exits with 2 lacks some grades, but still uploads the others. If a runner was lost, the
+    # merge fails and lists the missing students: choose "Re-run failed jobs".
     if: ${{ !cancelled() }}
     runs-on: ubuntu-24.04
     steps:

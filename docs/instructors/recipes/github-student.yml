@@ -21,7 +21,7 @@ jobs:
       - name: Check what the grader will accept
         run: npm run submit-check
       - name: Test Lab 2A
-        # The same text is on the page of the run.
+        # The output also appears on the run's summary page.
         run: |
           set -o pipefail
           {

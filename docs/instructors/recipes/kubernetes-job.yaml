@@ -1,5 +1,5 @@
-# A class, graded by the pods of an Indexed Job, on a volume that all of them can write to (ReadWriteMany). In it:
-# kit/, after `npm ci` there; class/, a folder a submission; and shards/, which is made here.
+# Grades a class with an Indexed Job, on a volume that all pods can write to (ReadWriteMany). The volume must contain
+# kit/ (run `npm ci` there) and class/ (one folder per submission). The job creates shards/.
 #
 #   kubectl create secret generic raftlab --from-literal=salt=...
 #   kubectl apply -f kubernetes-job.yaml
@@ -14,12 +14,12 @@ spec:
   completionMode: Indexed
   completions: 8
   parallelism: 8
-  # A pod that was ended in the middle, or left a submission without a grade (exit code 2), goes on where it was.
+  # A pod that was killed, or left a submission without a grade (exit code 2), is retried and resumes its shard.
   backoffLimit: 24
   template:
     spec:
       restartPolicy: Never
-      # Submissions have no business with the cluster.
+      # Submissions must not reach the cluster's API.
       automountServiceAccountToken: false
       containers:
         - name: grade
@@ -33,7 +33,7 @@ spec:
                 secretKeyRef:
                   name: raftlab
                   key: salt
-          # The index counts from 0, and --shard from 1. By exec, so that a signal reaches the grader.
+          # The index counts from 0, and --shard from 1. exec lets signals reach the grader.
           command:
             - bash
             - -c

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# PrairieLearn runs this in the image of the Dockerfile: what the student uploaded lies in /grade/student.
+# PrairieLearn runs this in the Dockerfile's image. The student's files are in /grade/student.
 # Put it into serverFilesCourse/raftlab/ of your course, and make it executable.
 set -euo pipefail
 

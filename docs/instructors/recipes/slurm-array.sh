@@ -1,11 +1,11 @@
 #!/bin/bash
 #
-# A class, graded by the tasks of a Slurm array. In the folder with kit/ and class/, which all nodes see:
+# Grades a class with a Slurm array. Run it in a folder that contains kit/ and class/, and that all nodes share:
 #
 #   export RAFTLAB_SALT=...
 #   sbatch slurm-array.sh
 #
-# A task that was ended in the middle goes on where it was: sbatch --array=3 slurm-array.sh
+# To resume an interrupted task: sbatch --array=3 slurm-array.sh
 #
 #SBATCH --job-name=raftlab
 #SBATCH --array=1-8
@@ -16,7 +16,7 @@
 
 set -euo pipefail
 
-# As many as --array has. Not $SLURM_ARRAY_TASK_COUNT, which is 1 when one task is submitted again.
+# Must match --array. $SLURM_ARRAY_TASK_COUNT won't do, because it is 1 when a single task is resubmitted.
 SHARDS=8
 
 KIT=${KIT:-kit}

@@ -1,6 +1,6 @@
 #!/bin/bash
 #
-# What the tasks of slurm-array.sh graded, as one. Once they have ended, whatever became of them:
+# Merges the shards from slurm-array.sh. This command runs it after all tasks have finished, even if some failed:
 #
 #   sbatch --dependency=afterany:JOB slurm-merge.sh
 #

@@ -10,11 +10,11 @@ const FIRST_SIGHT_FILE = "solutions-private/evidence/first-sight.json";
 
 /** The errors that a campaign counts, as the page names them and in its order. */
 export const ERRORS = {
-  missed: "The grade tier lets a wrong program through",
+  missed: "A buggy program passes the graded tests",
   falseAlarm: "A run of a correct program doesn't pass",
   overpaid: "A fake earns over 5 undeserved points in a lab part",
-  invented: "The diagnosis finds a broken rule in a correct Raft's run",
-  disputed: "The laws and the oracle judge a run differently",
+  invented: "The diagnosis reports a mistake in a correct Raft's run",
+  disputed: "The laws and the oracle disagree about a run",
 } as const;
 
 export type ErrorName = keyof typeof ERRORS;
@@ -66,7 +66,7 @@ export function sumOf(samples: readonly Findings[]): Evidence["findings"] {
 const firstSightSchema = z.strictObject({
   /** How the bugs were chosen and judged. */
   method: z.array(z.string()),
-  sets: z.array(z.strictObject({ about: z.string(), bugs: count, caughtBefore: count, caught: count })),
+  sets: z.array(z.strictObject({ about: z.string(), bugs: count, caught: count })),
 });
 
 /** Sets of bugs that ran once, when they were new to the tests. No campaign can repeat that, so this file is kept by hand. */

@@ -15,10 +15,10 @@ test("the page says what the evidence does, whatever the kit's hash is by now", 
 test("findings add up, and what didn't run has no bound", () => {
   const findings = sumOf([{ missed: { trials: 1, cases: ["sly"] } }, { missed: { trials: 9, cases: [] } }]);
   expect(rowsOf({ findings }).slice(0, 2)).toEqual([
-    ["The grade tier lets a wrong program through", "1 of 10", "40 %"],
+    ["A buggy program passes the graded tests", "1 of 10", "40 %"],
     ["A run of a correct program doesn't pass", "not run", "unknown"],
   ]);
-  expect(defectsIn({ findings })).toEqual(["The grade tier lets a wrong program through: sly"]);
+  expect(defectsIn({ findings })).toEqual(["A buggy program passes the graded tests: sly"]);
 });
 
 test("the page names defects, and stays short when there are many", () => {
