@@ -37,7 +37,7 @@ function storyOf(count: number, operations: number): Scenario {
   };
 }
 
-/** What a run took: its events, and the wall time inside and outside the servers' realms, ms. */
+/** The cost of a run: its number of events, and the wall time inside and outside the servers' realms in ms. */
 interface Cost {
   events: number;
   insideMs: number;
@@ -63,7 +63,7 @@ async function costOf(program: LoadedProgram, story: Scenario, seed: number): Pr
   return { events: outcome.stats.events, insideMs, outsideMs: performance.now() - beganMs - insideMs };
 }
 
-/** The cost of the events after the boots. */
+/** Returns the cost of a run minus the cost of booting its servers. */
 async function costAfterBoots(program: LoadedProgram, count: number, seed: number): Promise<Cost> {
   const boot = await costOf(program, storyOf(count, 0), seed);
   const whole = await costOf(program, storyOf(count, OPERATIONS_A_GROUP * count), seed);
@@ -71,11 +71,11 @@ async function costAfterBoots(program: LoadedProgram, count: number, seed: numbe
   return { events: more("events"), insideMs: more("insideMs"), outsideMs: more("outsideMs") };
 }
 
-/** Prints the median time of an event. The sizes take turns, and the machine must be quiet. */
+/** Prints the median time per event. The sizes are interleaved. Run this on an idle machine. */
 export async function benchGroups(): Promise<number> {
   const program = new LoadedProgram(await buildProgram(variants[0], "sharded"));
   const samples = COUNTS.map((): Cost[] => []);
-  say("groups  events  µs for each in the tester  in the servers");
+  say("groups  events    µs per event: in tester  in the servers");
   for (let seed = 0; seed <= ROUNDS; seed++)
     for (const [i, count] of COUNTS.entries()) samples[i].push(await costAfterBoots(program, count, seed));
   // The first round warms V8 up.

@@ -12,7 +12,7 @@ import { drawingRatio, partsOf } from "./bench-parts";
 const run = (cpuMs: number) =>
   ({ cpuMs, wallMs: 10, verdict: "pass", stats: { virtualUs: 3_000_000, rpcs: 60, events: 400 } }) as TimedRun;
 
-/** Returns the paths of all fields that have a value, with 0 for each place in a list. */
+/** Returns the paths of all fields that have a value, with 0 for every array index. */
 function fieldsOf(value: unknown, path = ""): string[] {
   if (typeof value !== "object") return [path];
   const entries = Object.entries(value ?? {}).slice(0, Array.isArray(value) ? 1 : undefined);

@@ -12,7 +12,7 @@ export type TimedRun = RunOutcome & { wallMs: number };
 export interface MeasuredTest {
   test: Scenario;
   runs: readonly TimedRun[];
-  /** The time of its runs over that time without their random draws. */
+  /** The overhead of random number generation: the runs' time divided by their time without it. */
   drawing: number;
 }
 

@@ -1,4 +1,4 @@
-/** Measures the parts of a run for `npm run bench -- --json`: a boot, growing work, random draws, the checker and the page. */
+/** Microbenchmarks for `npm run bench -- --json`: booting, scaling, random numbers, the checker and the timeline page. */
 import { readFileSync } from "node:fs";
 import { Session } from "node:inspector/promises";
 import { join } from "node:path";
@@ -30,7 +30,7 @@ const commands = (count: number): Scenario =>
     for (let i = 0; i < count; i++) await demands.agree("bench");
   });
 
-/** Kinds of work, each with its least amount. */
+/** The workloads, each with its smallest size. */
 const WORKS = [
   {
     name: "idle cluster",
@@ -48,7 +48,7 @@ async function sample(program: LoadedProgram, story: Scenario, count: number): P
   return runs;
 }
 
-/** Does each work in growing amounts. A `growth` of 1 means that a unit costs the same in the next larger amount. */
+/** Runs each workload at increasing sizes. A `growth` of 1 means that the cost per unit is the same at the next size. */
 async function linearityOf(program: LoadedProgram, bootMs: number, multiples: readonly number[]): Promise<object[]> {
   const figures: object[] = [];
   for (const { name, unit, least, story, unitsOf } of WORKS) {
@@ -65,10 +65,10 @@ async function linearityOf(program: LoadedProgram, bootMs: number, multiples: re
   return figures;
 }
 
-/** The functions that make random words and their keys, in the host and in a realm. */
+/** Matches the functions that generate random numbers and their keys, in the host and in a realm. */
 const DRAWING = /^(drawBlock|keyOf|dice)\d*$/;
 
-/** Returns the time of a test's runs over that time without their draws, by a profile. */
+/** Profiles a test's runs. Returns their time divided by their time without random number generation. */
 export async function drawingRatio(program: LoadedProgram, test: Scenario): Promise<number> {
   const session = new Session();
   session.connect();
@@ -113,7 +113,7 @@ const SCROLL = `(async () => {
   return longest;
 })()`;
 
-/** Opens the timeline of an idle cluster. There are no figures without chromium. */
+/** Measures the timeline page of an idle cluster. Returns no figures if Chromium isn't installed. */
 async function pageFigures(program: LoadedProgram, seconds: number): Promise<object[]> {
   if (!hasChromium) return [];
   const states: Inspected[] = [];
@@ -139,7 +139,10 @@ async function pageFigures(program: LoadedProgram, seconds: number): Promise<obj
   }
 }
 
-/** @param multiples of the least amount of each work @param pageSeconds 365 make about 50,000 events */
+/**
+ * @param multiples the sizes to run, as multiples of each workload's smallest size
+ * @param pageSeconds the length of the timeline's run; 365 s produce about 50,000 events
+ */
 export async function partsOf(raft: LoadedProgram, multiples = [1, 10, 100], pageSeconds = 365): Promise<object> {
   const boots = await sample(
     raft,

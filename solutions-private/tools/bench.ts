@@ -1,4 +1,6 @@
-/** `npm run tools -- bench`: the CPU time of a run of each test. These are figures and no verdicts: a busy machine shows higher ones. */
+/**
+ * `npm run tools -- bench`: measures the CPU time of a run of each test. It never fails, since a busy machine inflates the times.
+ */
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -69,7 +71,7 @@ function noteOn(test: Scenario, runs: readonly Run[]): string {
   return test.classic === true && medianMs(runs)! > targetCpuMs ? `over the target of ${targetCpuMs} ms` : "";
 }
 
-/** Asks a checkout's own command, so it may be of any version. Returns no runs if it lacks the test. */
+/** Runs a test with a checkout's own command, so any version works. Returns no runs if the checkout lacks the test. */
 function runsIn(checkout: string, { lab, name }: Scenario, impl: string): Promise<Run[]> {
   return inScratchFolder((folder) => {
     const json = join(folder, "results.json");
@@ -81,14 +83,16 @@ function runsIn(checkout: string, { lab, name }: Scenario, impl: string): Promis
   });
 }
 
-/** The checkouts take turns, so that both meet the same machine. These times include the audits and the search. */
+/** Alternates between the checkouts, so that both see the same machine load. The times include audits and search. */
 async function compare(test: Scenario, impl: string, checkout: string): Promise<void> {
   const [own, other] = [await runsIn(kitRoot(), test, impl), await runsIn(checkout, test, impl)];
   if (own.length === 0) throw new UsageError(`${impl} doesn't run in ${test.lab}/${test.name}.`);
   const otherCpuMs = medianMs(other);
-  if (otherCpuMs === undefined) return sayCost(test, own, "doesn't run there");
-  const traces = own.every((run, i) => run.traceHash === other.at(i)?.traceHash) ? "the same traces" : "OTHER traces";
-  sayCost(test, own, `${otherCpuMs.toFixed(1)} ms there, and ${traces}`);
+  if (otherCpuMs === undefined) return sayCost(test, own, "doesn't run in the other checkout");
+  const traces = own.every((run, i) => run.traceHash === other.at(i)?.traceHash)
+    ? "the same traces"
+    : "DIFFERENT traces";
+  sayCost(test, own, `${otherCpuMs.toFixed(1)} ms in the other checkout, with ${traces}`);
 }
 
 /** @returns the exit code */
@@ -108,7 +112,7 @@ export async function bench({ only, impl, against, json }: BenchOptions): Promis
     if (json !== undefined) measured.push({ test, runs, drawing: await drawingRatio(program, test) });
   }
   if (json === undefined || measured.length === 0) return EXIT.pass;
-  // The parts are measured with a Raft, whichever tests were chosen.
+  // The microbenchmarks always use a Raft, whichever tests were selected.
   const [ofRaft] = chooseScenarios(["2b"]);
   const hasRaft = measured.some(({ test }) => /^[23]/.test(test.lab));
   const parts = await partsOf(await programFor(ofRaft, resolve((hasRaft && impl) || referenceOf(ofRaft))));

@@ -5,7 +5,7 @@ import { builtPath, type OutputName } from "../../tester/base/outputs";
 import { buildOutputs } from "../../tester/build/bundling";
 import { EXIT } from "../../tester/run/outcome";
 
-/** The folder for what the tools write between runs, from the kit's folder. */
+/** The folder for the tools' journals and results, relative to the kit's folder. */
 export const RESULTS = ".raftlab/trust";
 
 type Variables = Readonly<Record<string, string | undefined>>;
@@ -14,12 +14,12 @@ export function say(...lines: readonly string[]): void {
   process.stdout.write(`${lines.join("\n")}\n`);
 }
 
-/** Tells that a released measurement is gone, and what runs in its place. */
+/** Prints a notice that a released measurement has been removed, and names its replacement. */
 export function sayReplaced(old: string, nearest: string): void {
-  process.stderr.write(`${old} is gone. This runs ${nearest} instead.\n`);
+  process.stderr.write(`${old} has been removed. Running ${nearest} instead.\n`);
 }
 
-/** Runs a program to its end. @returns its exit code */
+/** Runs a program and waits for it to exit. @returns its exit code */
 export function run(program: string, args: readonly string[], variables: Variables = {}): number {
   const env = { ...process.env, ...variables };
   const { status, error } = spawnSync(program, args, { cwd: kitRoot(), env, stdio: "inherit" });
@@ -39,18 +39,18 @@ export function runSuites(pattern: string, variables: Variables = {}, node = pro
   return run(node, [...jest, ...suites], { WHOLE: "1", ...variables });
 }
 
-/** Builds a file of the table of outputs, and runs it. @returns its exit code */
+/** Builds one of the kit's output files and runs it. @returns its exit code */
 export async function buildAndRun(name: OutputName, args: readonly string[], variables?: Variables): Promise<number> {
   await buildOutputs(kitRoot(), [name]);
   return run(process.execPath, [builtPath(name), ...args], variables);
 }
 
-/** Formats files that a tool wrote and git keeps. @returns the formatter's exit code */
+/** Formats generated files that are checked in. @returns the formatter's exit code */
 export function format(...files: readonly string[]): number {
   return run(process.execPath, ["node_modules/prettier/bin/prettier.cjs", "--write", "--log-level", "warn", ...files]);
 }
 
-/** Runs steps in turn. A step that finds something doesn't end them; one without an answer does. @returns the worst exit code */
+/** Runs steps in order. It continues after a failure, but stops after an interrupt or an error. @returns the worst exit code */
 export function inTurn<Step>(steps: readonly Step[], take: (step: Step) => number): number {
   let worst: number = EXIT.pass;
   for (const step of steps) {

@@ -1,4 +1,6 @@
-/** `make engines`: makes the same runs in QuickJS and under each Node that `npm run nodes` has installed, and compares the traces. */
+/**
+ * `make engines`: makes the same runs in QuickJS and in each Node that `npm run nodes` has installed, and compares the traces.
+ */
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -27,10 +29,10 @@ const MUTANTS = 60;
 const SEEDS = 20;
 const QUICKJS = "QuickJS";
 
-/** A run. `unworded` is the hash of its events without the text and the stack of what was thrown. */
+/** A run's hashes. `unworded` hashes its events without the messages and stacks of exceptions. */
 type Hashed = Record<"token" | "traceHash" | "unworded", string>;
 
-/** How one run compares in one host. */
+/** The result of comparing one run in one JavaScript engine. */
 type Compared = Record<"host" | "run", string> & { is: "same" | "worded" | "differing" };
 
 function programs(): (Mutant | Variant)[] {
@@ -60,7 +62,7 @@ export async function hashedRuns(name: string, count: number, host?: string): Pr
   return hashed;
 }
 
-/** Returns the paths of the other Nodes by their names. */
+/** Returns the paths of the other Node versions, by name. */
 function otherNodes(): Map<string, string> {
   const pathOf = (major: number): string => join(kitRoot(), BUILT, `nodes/node_modules/node${major}/bin/node`);
   const majors = [20, 22, 24, 26].filter((major) => existsSync(pathOf(major)) && major !== kitIdentity().nodeMajor);
@@ -82,7 +84,7 @@ async function compared(name: string, count: number, nodes: Map<string, string>)
   );
 }
 
-/** Makes at most so many runs of each program, and writes engines.json. It resumes. @returns the exit code */
+/** Makes at most `count` runs of each program and writes engines.json. Resumes after an interrupt. @returns the exit code */
 export async function compareEngines(count: number, all = programs(), nodes = otherNodes()): Promise<number> {
   const results = await resumed(`engines-${count}-${nodes.size}`, all, ({ name }) => compared(name, count, nodes));
   const hosts = [...groupBy(results.flat(), ({ host }) => host)].map(([host, runs]) => {
@@ -95,6 +97,6 @@ export async function compareEngines(count: number, all = programs(), nodes = ot
   const rows = hosts.map(({ host, same, worded, differing }) => [host, same, worded, differing.length].map(String));
   const differing = hosts.flatMap(({ host, differing: runs }) => runs.map((run) => `${host}: ${run}`));
   say(`Traces of ${all.length} programs in ${tests} tests, compared with those of ${against}:`, "");
-  say(...aligned([["host", "the same", "the same but for an error's text", "different"], ...rows]), ...differing);
+  say(...aligned([["host", "identical", "identical except for error text", "different"], ...rows]), ...differing);
   return differing.length > 0 ? EXIT.fail : EXIT.pass;
 }

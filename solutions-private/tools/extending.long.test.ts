@@ -16,7 +16,7 @@ const examples = ["a-test", "a-law", "a-lab", "a-protocol"].flatMap((page) =>
   ]),
 );
 
-/** The reference's store as a counter, with the total under one key, and each clerk's last result under its name. */
+/** Turns the reference's store into a counter. One key holds the total, and each clerk's name holds its last result. */
 function counter(isNew: string): string {
   const server = reference("server.ts")
     .replace("class KVServer", "class Counter")

@@ -1,4 +1,4 @@
-/** `npm run tools`: the one command for people who change the kit. It measures the kit, and writes what is generated. */
+/** `npm run tools`: the maintainers' command. It measures the kit and writes generated files. */
 import "../../tester/load-course";
 import { mkdirSync } from "node:fs";
 import { availableParallelism } from "node:os";
@@ -28,11 +28,11 @@ import { showStatus, trust, writePage, type TrustOptions } from "./trust/trust";
 import { measureWaiting } from "./waiting/main";
 import { runZoo } from "./zoo";
 
-/** This leaves time within two hours for the build, and for the samples that are under way when the budget ends. */
+/** The default budget. It leaves room within two hours for the build and for the samples that are still running at the end. */
 const TRUST_MINUTES = 100;
 
 const NOTES = `
-Long measurements resume after Ctrl-C. docs/internals/bank.md has the methods.
+Long measurements resume after Ctrl-C. docs/internals/bank.md describes the methods.
 Exit codes: 0 nothing found; 1 something found, or bad usage; 2 interrupted;
 3 an error in raftlab or the machine.`;
 
@@ -46,7 +46,7 @@ function whole(text: string): number {
   throw new InvalidArgumentError("It must be a whole number above 0.");
 }
 
-/** Makes an action of a function that returns the exit code. */
+/** Wraps a function that returns an exit code as a command's action. */
 function exitWith<Args extends unknown[]>(tool: (...args: Args) => number | Promise<number>) {
   return async (...args: Args): Promise<void> => {
     mkdirSync(join(kitRoot(), RESULTS), { recursive: true });
@@ -59,14 +59,16 @@ function addMeasurements(tools: Command): void {
   tools
     .command("trust")
     .description("run a campaign, and write the trust page")
-    .option("--minutes <n>", "the budget, with what earlier sittings on this kit used", positive, TRUST_MINUTES)
+    .option("--minutes <n>", "the total time budget, including earlier runs on this kit", positive, TRUST_MINUTES)
     .addOption(new Option("--only <series>", "spend the budget on one series").choices(["wrong", "correct", "fakes"]))
     .addOption(
-      new Option("--jobs <n>", "programs at once").argParser(whole).default(availableParallelism(), "all cores"),
+      new Option("--jobs <n>", "programs to run in parallel")
+        .argParser(whole)
+        .default(availableParallelism(), "all cores"),
     )
-    .option("--fresh", "forget earlier sittings")
-    .option("--status", "run nothing, and say how far the campaign has come")
-    .option("--page", "run nothing, and write the page from the evidence")
+    .option("--fresh", "discard earlier results")
+    .option("--status", "only show the campaign's progress")
+    .option("--page", "only write the page from the stored evidence")
     .action(
       exitWith((options: TrustOptions & { status?: boolean; page?: boolean }) => {
         if (options.status) return showStatus(options.minutes);
@@ -75,31 +77,33 @@ function addMeasurements(tools: Command): void {
     );
   tools
     .command("compare")
-    .description("say which verdicts differ in another checkout")
+    .description("show which verdicts differ in another checkout")
     .argument("<dir>", "a checkout in which `make build` has run")
     .action(exitWith(compareWith));
   tools
     .command("oracle")
     .description("compare the laws with a second specification")
-    .option("--runs <n>", "runs of the tests", whole, 10_000)
+    .option("--runs <n>", "the number of test runs", whole, 10_000)
     .action(exitWith(({ runs }: { runs: number }) => askOracle(runs)));
   tools
     .command("try")
-    .description("run a students' command on wrong programs")
+    .description("run a student command on buggy programs")
     .addArgument(new Argument("<command>", "the command").choices(TRIAL_NAMES))
-    .option("--count <n>", "wrong programs", whole, 5)
+    .option("--count <n>", "the number of buggy programs", whole, 5)
     .action(exitWith((name: TrialName, { count }: { count: number }) => tryCommand(name, count)));
 
   tools.commandsGroup("Choose points and seeds:");
-  tools.command("weights").description("measure what only one test catches").action(exitWith(measureWeights));
+  tools.command("weights").description("measure each test's share of the catches").action(exitWith(measureWeights));
   tools
     .command("seeds")
-    .description("choose each test's seeds for a grade")
-    .option("--mutated <dirs...>", "also take the failing mutants that `mutate DIR --verdicts` has found")
-    .option("--choose", "run nothing, and choose anew from the evidence")
-    .option("--minutes <n>", "begin no program after this time", positive)
+    .description("choose each test's number of grading seeds")
+    .option("--mutated <dirs...>", "also use the failing mutants that `mutate DIR --verdicts` has found")
+    .option("--choose", "only recompute from the stored evidence")
+    .option("--minutes <n>", "start no new program after this time", positive)
     .addOption(
-      new Option("--jobs <n>", "programs at once").argParser(whole).default(availableParallelism(), "all cores"),
+      new Option("--jobs <n>", "programs to run in parallel")
+        .argParser(whole)
+        .default(availableParallelism(), "all cores"),
     )
     .action(exitWith(chooseSeedCounts));
   tools.command("margins").description("check that no catch depends on luck").action(exitWith(checkMargins));
@@ -110,35 +114,37 @@ function addMutate(tools: Command): void {
   tools.commandsGroup("Measure the diagnosis:");
   tools
     .command("mutate")
-    .description("plant mechanical mistakes, and score the diagnosis")
+    .description("plant mechanical bugs and score the diagnosis")
     .argument("<dir>", "a correct program in TypeScript")
-    .option("--labs <names>", "labs, lab parts or tests, with commas", words, DEFAULTS.labs)
+    .option("--labs <names>", "labs, lab parts or tests, separated by commas", words, DEFAULTS.labs)
     .option("--protocol <name>", "the program's protocol (default: that of the labs)")
     .option("--files <names>", "the files to change (default: all that the tests load)", words)
-    .option("--only <ids>", "these mutants, in place of a sample", words)
+    .option("--only <ids>", "run these mutants instead of a sample", words)
     .option("--seed <n>", "the seed of the sample", whole, DEFAULTS.seed)
-    .option("--failing <n>", "stop when so many mutants have failed (default: try all)", whole)
+    .option("--failing <n>", "stop after this many mutants fail (default: try all)", whole)
     .option("--seeds <seeds>", "the seeds of each test: quick, grade or a number", DEFAULTS.seeds)
     .option("--base <n>", "the first of these seeds", whole, DEFAULTS.base)
-    .option("--follow-ups", "also make the audits and the search")
-    .option("--verdicts", "only tell which mutants fail, and score no diagnosis")
-    .option("--effort <percent>", "the share of these runs that a survivor gets", positive, DEFAULTS.effort)
-    .option("--minutes <n>", "begin no mutant after this time", positive)
+    .option("--follow-ups", "also run the audits and the search")
+    .option("--verdicts", "only report which mutants fail; don't score the diagnosis")
+    .option("--effort <percent>", "the percentage of these runs to spend on a survivor", positive, DEFAULTS.effort)
+    .option("--minutes <n>", "start no new mutant after this time", positive)
     .addOption(
-      new Option("--jobs <n>", "mutants at once").argParser(whole).default(availableParallelism(), "all cores"),
+      new Option("--jobs <n>", "mutants to run in parallel")
+        .argParser(whole)
+        .default(availableParallelism(), "all cores"),
     )
-    .option("--journal <file>", `where the results are kept (default: in ${RESULTS})`)
-    .option("--fresh", "forget earlier results")
+    .option("--journal <file>", `where to store the results (default: in ${RESULTS})`)
+    .option("--fresh", "discard earlier results")
     .addOption(
       new Option(
         "--rescore [what]",
-        "try no new mutants: replay each failing one's run, or make the choice of that run again",
+        "try no new mutants: replay each failing mutant's run, or choose that run again",
       ).choices(["run", "choice"]),
     )
-    .option("--retry", "try the survivors again if the tests have changed")
-    .option("--report", "run nothing, and print from the journal")
+    .option("--retry", "retry the survivors if the tests have changed")
+    .option("--report", "only print the results from the journal")
     .addOption(new Option("--list <names...>", "print these lists").choices(Object.keys(LISTS)))
-    .option("--write <out>", "run nothing, and write a folder for each mutant")
+    .option("--write <out>", "only write a folder for each mutant")
     // The TypeScript compiler is slow to load, and no other tool needs it.
     .action(
       exitWith(async (dir: string, options: MutateOptions) => (await import("./mutate/main.js")).mutate(dir, options)),
@@ -149,11 +155,11 @@ function addTrials(tools: Command): void {
   tools.commandsGroup("Check the kit:");
   tools
     .command("fuzz")
-    .description("send damaged input to every boundary")
-    .option("--cases <n>", "cases in all", whole, 100_000)
+    .description("send malformed input to every boundary")
+    .option("--cases <n>", "the total number of cases", whole, 100_000)
     .option("--seed <n>", "the seed of the cases", "1")
     .option("--only <boundary>", "one boundary, such as effects")
-    .option("--fresh", "forget earlier sittings")
+    .option("--fresh", "discard earlier results")
     .action(
       exitWith(({ cases, seed, only, fresh }: { cases: number; seed: string; only?: string; fresh?: boolean }) =>
         buildAndRun("fuzz.js", [], { CASES: String(cases), SEED: seed, ONLY: only, FRESH: fresh ? "1" : undefined }),
@@ -161,19 +167,19 @@ function addTrials(tools: Command): void {
     );
   tools
     .command("errors")
-    .description("run wrong programs through all tests, and list the kit's errors")
-    .addOption(new Option("--protocol <name>", "whose programs").choices(allProtocols).default("raft"))
+    .description("run buggy programs through all tests and list internal errors")
+    .addOption(new Option("--protocol <name>", "the protocol of the programs").choices(allProtocols).default("raft"))
     .option("--seed <n>", "the seed of the runs", whole, 1)
-    .option("--sample <n>", "wrong programs (default: all)", whole)
-    .option("--skip <n>", "leave out the programs of a sample of this size", whole)
-    .option("--plain", "leave out audits and search")
+    .option("--sample <n>", "the number of buggy programs (default: all)", whole)
+    .option("--skip <n>", "skip this many programs, to continue after a sample", whole)
+    .option("--plain", "skip audits and search")
     .action(exitWith(findErrors));
   tools
     .command("engines")
     .description("compare traces with QuickJS and other versions of Node")
-    .option("--runs <n>", "runs of each program (default: all)", whole)
+    .option("--runs <n>", "the number of runs per program (default: all)", whole)
     .action(exitWith(({ runs = Infinity }: { runs?: number }) => compareEngines(runs)));
-  // `engines` starts this under each other Node.
+  // `engines` runs this command in each of the other Node versions.
   tools
     .command("hashed-runs <program> <count>", { hidden: true })
     .action(async (name: string, count: string) => say(JSON.stringify(await hashedRuns(name, Number(count)))));
@@ -188,11 +194,11 @@ function addTrials(tools: Command): void {
     .action(exitWith(trySystem));
   tools
     .command("windows")
-    .description("do the same under Wine, with Node for Windows")
+    .description("try the main commands under Wine, with Node for Windows")
     .option("--node <major>", "the version of Node", "22")
     .allowUnknownOption()
     .allowExcessArguments()
-    .addHelpText("after", "\nAll other words go to `systems`.")
+    .addHelpText("after", "\nAll other arguments are passed to `systems`.")
     .action(
       exitWith(({ node }: { node: string }, { args }: Command) =>
         run("bash", ["solutions-private/tools/systems/wine.sh", node, builtPath("tools.js"), "systems", ...args]),
@@ -202,14 +208,14 @@ function addTrials(tools: Command): void {
   tools.commandsGroup("Measure speed:");
   tools
     .command("waiting")
-    .description("measure how long people wait, against an older kit")
+    .description("compare waiting times with an older kit")
     .argument("[rows...]", "lab, failure, go or grade (default: all)")
     .option("--old <dir>", "a built checkout of the older kit (default: a new clone)")
-    .option("--impl <dir>", "a correct solution to grade beside the reference")
+    .option("--impl <dir>", "a correct solution to grade in addition to the reference")
     .option("--go <dir>", "a correct solution in Go; without one, its row is skipped")
     .option("--seeds <n>", "seeds of each test in a grade (default: the grade tier)")
-    .option("--rounds <n>", "measurements for a median", whole, 3)
-    .option("--wrong <n>", "wrong programs", whole, 20)
+    .option("--rounds <n>", "the number of measurements per median", whole, 3)
+    .option("--wrong <n>", "the number of buggy programs", whole, 20)
     .addOption(new Option("--class-size <n>").hideHelp())
     .action(exitWith(measureWaiting));
   tools
@@ -232,13 +238,13 @@ function addWriters(tools: Command): void {
   tools
     .command("class")
     .description("write a class of about 300 submissions")
-    .argument("<out>", "a folder that isn't there yet")
+    .argument("<out>", "a new folder")
     .action(exitWith(writeClassTo));
   tools.command("scenes").description("record the playground's scenes").action(exitWith(writeScenes));
-  tools.command("reading").description("renew the failures that the manual shows").action(exitWith(writeReading));
+  tools.command("reading").description("regenerate the manual's example failures").action(exitWith(writeReading));
 }
 
-/** Released versions had these tools, so they stay, unlisted. Each runs the nearest thing that does its job. */
+/** Adds hidden aliases for tools from earlier releases. Each runs the closest current equivalent. */
 function addOldNames(tools: Command): void {
   const old = (name: string): Command => tools.command(name, { hidden: true });
   const replaced = (name: string, nearest: string, tool: () => number | Promise<number>): Command =>
@@ -264,7 +270,7 @@ function addOldNames(tools: Command): void {
 }
 
 const tools = new Command("npm run tools --")
-  .description("Tools for people who change the kit. `raftlab mutants` runs the bank itself.")
+  .description("Tools for maintainers of the kit. `raftlab mutants` runs the bank itself.")
   .helpCommand(false)
   .configureHelp({ subcommandTerm: (command) => command.name() })
   .addHelpText("after", NOTES)

@@ -1,4 +1,4 @@
-/** The tools write the files that version 0.3 wrote. */
+/** Tests that the tools still write the files that version 0.3 wrote. */
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";

@@ -1,4 +1,4 @@
-/** Audits with whole programs: they prove what a passing run only suggests, and they are runs like any other. */
+/** Tests audits with whole programs: an audit proves what a passing run only suggests, and it replays like any other run. */
 import { findScenario, labPart } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import type { TraceEvent } from "../../../tester/engine/trace/event";
@@ -20,7 +20,7 @@ const RESTART = { lab: "2c", scenario: "servers-restart", seed: 1, edits: "", tr
 const lastApply = (events: readonly TraceEvent[]) => events.filter(({ kind }) => kind === "apply").at(-1)!;
 const load = async (changed: Changed, lab: string) => new LoadedProgram(await buildProgram(changed, labPart(lab).role));
 
-test("a run that passes fails in its audit, whose token repeats it and is explained", async () => {
+test("an audit fails a passing run, and its token replays and is diagnosed", async () => {
   const program = await load(LATE_SAVE, "2c");
   expect((await perform(program, RESTART)).outcome.verdict).toBe("pass");
   const { outcome } = await perform(program, { ...RESTART, followsUp: true });
@@ -34,7 +34,7 @@ test("a run that passes fails in its audit, whose token repeats it and is explai
   );
 });
 
-test("it is found in saves that can't be read, too", async () => {
+test("the bug is also found when the saved state can't be parsed", async () => {
   const backwards = (text: string) => `[...${text}].reverse().join("")`;
   const changes = [
     ...LATE_SAVE.changes,
@@ -45,7 +45,7 @@ test("it is found in saves that can't be read, too", async () => {
   expect(outcome.violation?.law).toBe("same-command-same-index");
 });
 
-test("an audit shrinks to a smaller one that fails alike", async () => {
+test("an audit shrinks to a smaller one that fails the same way", async () => {
   const program = await load(LATE_SAVE, "2c");
   const { outcome } = await perform(program, { ...RESTART, scenario: "reliable-churn", followsUp: true });
   const budgets = [new Budget(17, { costOf: () => 1 })];

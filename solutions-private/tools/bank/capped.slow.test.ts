@@ -1,4 +1,6 @@
-/** Whole programs and their points: no audit or walk is dropped, and a mistake costs what the safety cap says. */
+/**
+ * Tests the scores of whole programs: no audit or walk is dropped, and a mistake costs the points that the safety cap specifies.
+ */
 import { findScenario } from "../../../tester/course/registry";
 import { labScores } from "../../../tester/report/terminal/summary";
 import { Pool } from "../../../tester/run/child/pool";

@@ -9,7 +9,7 @@ const matrixOf = (mutants: object[], runs = 20): Matrix =>
     variants: [{ name: "reference", cells: [{ lab: "2a", scenario: "re-election", runs, unknown: 0 }] }],
   }) as unknown as Matrix;
 
-test("what is the same is counted, what isn't is listed", () => {
+test("equal results are counted, and changed ones are listed", () => {
   const before = matrixOf([{ name: "half-elects", first }, { name: "votes-twice", first }, { name: "gone" }]);
   expect(comparisonText(before, before)).toBe(
     "Compared with abc, 4 of 4 have the same verdict, first failing seed and law.",
@@ -18,9 +18,9 @@ test("what is the same is counted, what isn't is listed", () => {
   expect(comparisonText(before, after).split("\n")).toEqual([
     "changed                      before                             after",
     "half-elects                  2a/re-election seed 3: one-leader  2a/re-election seed 4: one-leader",
-    "votes-twice                  2a/re-election seed 3: one-leader  let through",
+    "votes-twice                  2a/re-election seed 3: one-leader  not caught",
     "reference on 2a/re-election  20 runs pass                       19 runs pass",
     "",
-    "Compared with abc, 0 of 3 have the same verdict, first failing seed and law. Without counterpart: 1.",
+    "Compared with abc, 0 of 3 have the same verdict, first failing seed and law. Results in only one matrix: 1.",
   ]);
 });

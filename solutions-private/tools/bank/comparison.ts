@@ -1,11 +1,11 @@
-/** Two matrices side by side: what a change of the kit did to verdicts, first failing seeds and laws. */
+/** Compares two kill matrices, to show how a change to the kit affected verdicts, first failing seeds and laws. */
 import { readFileSync } from "node:fs";
 import { UsageError } from "../../../tester/base/usage-error";
 import { nameOfCell } from "./matrix/cell";
 import { matrixSchema, type Matrix } from "./matrix/matrix";
 import { aligned } from "./matrix/table";
 
-/** @throws UsageError where the file isn't there or holds no matrix */
+/** @throws UsageError if the file is missing or isn't a matrix */
 export function readMatrix(file: string): Matrix {
   try {
     return matrixSchema.parse(JSON.parse(readFileSync(file, "utf8")));
@@ -14,11 +14,11 @@ export function readMatrix(file: string): Matrix {
   }
 }
 
-/** What each program came to, in words that are alike where nothing changed: `2a/re-election seed 3: one-leader-a-term`. */
+/** Returns each program's result as a string that can be compared: `2a/re-election seed 3: one-leader-a-term`. */
 function fatesOf({ mutants, variants }: Pick<Matrix, "mutants" | "variants">): Map<string, string> {
   const fates = new Map<string, string>();
   for (const { name, first } of mutants) {
-    fates.set(name, first === undefined ? "let through" : `${nameOfCell(first)} seed ${first.seed}: ${first.law}`);
+    fates.set(name, first === undefined ? "not caught" : `${nameOfCell(first)} seed ${first.seed}: ${first.law}`);
   }
   for (const { name, cells } of variants) {
     for (const cell of cells) {
@@ -30,7 +30,7 @@ function fatesOf({ mutants, variants }: Pick<Matrix, "mutants" | "variants">): M
   return fates;
 }
 
-/** Counts what is the same, and lists the rest; what only one of them ran is counted apart. */
+/** Counts the equal results and lists the changed ones. Results that appear in only one matrix are counted separately. */
 export function comparisonText(before: Matrix, after: Matrix): string {
   const [was, is] = [fatesOf(before), fatesOf(after)];
   const common = [...is.keys()].filter((name) => was.has(name));
@@ -39,7 +39,7 @@ export function comparisonText(before: Matrix, after: Matrix): string {
   const same = `${common.length - changed.length} of ${common.length}`;
   const sum = [
     `Compared with ${before.kit.hash.slice(0, 12)}, ${same} have the same verdict, first failing seed and law.`,
-    ...(alone > 0 ? [`Without counterpart: ${alone}.`] : []),
+    ...(alone > 0 ? [`Results in only one matrix: ${alone}.`] : []),
   ].join(" ");
   if (changed.length === 0) return sum;
   return [

@@ -1,4 +1,6 @@
-/** Continuations with whole programs: each question shows a mistake of its kind, and correct programs pass all of them. */
+/**
+ * Tests continuations with whole programs: each kind exposes the mistake that it targets, and correct programs pass all of them.
+ */
 import { currentCourse, useCourse } from "../../../tester/course/course";
 import { findScenario, labPart, useScope } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
@@ -63,7 +65,7 @@ const TIRES_OF_A_GROUP = changed(
   inFile("controller.ts", "if (reply !== undefined) return reply;", "return reply ?? new Promise(() => {});"),
 );
 
-/** Returns a program, its passing run of a test, and a function that continues that run in drawn ways. */
+/** Returns a program, its passing run of a test, and a function that continues that run in random ways. */
 async function passing(source: Changed, test: string) {
   const [lab, name] = test.split("/");
   const program = new LoadedProgram(await buildProgram(source, labPart(lab).role));

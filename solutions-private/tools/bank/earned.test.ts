@@ -28,7 +28,7 @@ function played(...cells: Partial<Cell>[]): Played {
 
 const kill = { number: 1, seed: 1, law: "calm", what: "", cpuMs: 0 };
 
-test("a test's points are earned where every seed passes; those of what it does right are not beyond", () => {
+test("a fake earns a test's points if every seed passes, and deserved points are counted separately", () => {
   const cells = played({ scenario: first.name }, { scenario: second.name }, { scenario: third.name, kill });
   const [{ points, beyond, passed }] = earnedBy(fake, cells);
   expect({ points, beyond }).toEqual({ points: first.points + second.points, beyond: second.points });
@@ -38,7 +38,7 @@ test("a test's points are earned where every seed passes; those of what it does 
   ]);
 });
 
-test("a test without a verdict, with an error of ours, or that was never run earns nothing", () => {
+test("a test without a verdict, with an internal error, or without runs earns nothing", () => {
   const cells = played({ scenario: first.name, unknown: 1 }, { scenario: second.name, fault: "oh" });
   expect(earnedBy(fake, cells)).toEqual([{ lab: "2a", points: 0, beyond: 0, passed: [] }]);
 });

@@ -5,13 +5,13 @@ import type { Fake } from "../../programs/change";
 import type { Earned } from "./faked";
 import type { Manner, Played } from "./matrix/runner";
 
-/** A fake may earn so many of a lab part's 100 points beyond those of what it really does right. */
+/** The maximum number of undeserved points that a fake may earn, out of a lab part's 100. */
 export const BEYOND_MAX = 5;
 
-/** How to play a fake. A failed audit or walk leaves a test its points, so only the test's own runs can stop a fake. */
+/** The settings for running a fake. A failed audit or walk doesn't cost a test its points, so only the test's own runs count. */
 export const FOR_POINTS = { until: "cell", ownRunsOnly: true } as const satisfies Partial<Manner>;
 
-/** What a fake earns in each of its lab parts, by the rule of the grade: a test's points for passing on every seed. */
+/** Returns a fake's score in each of its lab parts. As in grading, a test earns its points if it passes on every seed. */
 export function earnedBy({ labs, right }: Fake, { cells }: Played): Earned[] {
   const cellOf = new Map(cells.map((cell) => [nameOfCell(cell), cell]));
   return labs.map((lab) => {

@@ -1,14 +1,14 @@
 import { Randomness, type Stream } from "../../../tester/engine/sim/random";
 
-/** Of one edit in a few, how many there are. */
+/** The number of kinds of edit. */
 const KINDS = 7;
 
-/** Clerks that may be left out, of those that follow the servers. */
+/** The number of clerks that may be removed. Their ids follow the servers' ids. */
 const CLERKS = 5;
 
 /**
- * Edits as shrinking might come to them, drawn: stretches of faults, commands and waits left out, waits cut short,
- * messages pardoned, fewer servers, nodes that never boot. Right programs must pass whatever is drawn.
+ * Generates random edits like those that shrinking makes: skipped faults, commands and waits, shorter waits, messages spared from
+ * faults, fewer servers, and nodes that never boot. Correct programs must pass with any of them.
  */
 export function drawEdits(draw: number, servers: number): string {
   const dice = new Randomness(draw).stream("edits");
@@ -29,7 +29,7 @@ function pardon(dice: Stream, servers: number): string {
   return `m${from}-${to}.${first}-${first + dice.int(0, 100)}`;
 }
 
-/** Small numbers more often than large ones: most stories are short. */
+/** Returns a random number or range. Small numbers are more likely, because most scenarios are short. */
 function stretch(dice: Stream): string {
   const first = dice.int(1, dice.pick([6, 20, 100]));
   return dice.chance(500_000) ? `${first}` : `${first}-${first + dice.int(1, dice.pick([3, 20, 300]))}`;

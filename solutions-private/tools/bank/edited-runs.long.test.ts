@@ -1,4 +1,4 @@
-/** Edits never make a right program fail: what a story's pieces were needed for isn't demanded without them. */
+/** Edits never make a correct program fail: if an edit removes a step, the checks that depend on it are skipped. */
 import { Pool } from "../../../tester/run/child/pool";
 import { defaultProtocol, labPart, labNames, labsAbout, scenariosOf } from "../../../tester/course/registry";
 import { Randomness } from "../../../tester/engine/sim/random";
@@ -7,7 +7,7 @@ import { buildProgram } from "../../programs/build";
 import { drawEdits } from "./edited-runs.fixture";
 import { REFERENCE } from "../../programs/bank";
 
-/** The reference goes through every scenario, and each variant through some, drawn. */
+/** The reference runs every scenario, and each variant runs a random sample. */
 const PROGRAMS = [REFERENCE, ...allVariants];
 const OF_A_VARIANT = 6;
 
@@ -40,7 +40,7 @@ test.each(PROGRAMS.map((program, i) => ({ program, i })))(
   600_000,
 );
 
-/** Faults of a story that are left out, one at a time: `raftlab fixed` tries that first. */
+/** The number of a scenario's faults to remove, one at a time. `raftlab fixed` tries these edits first. */
 const FAULTS = 8;
 
 test("the reference passes each test of Raft without any one of its faults", async () => {

@@ -1,9 +1,9 @@
-/** No wrong program causes an error of the kit. `npm run tools -- errors` runs each in every test of its labs, for an hour. */
+/** No buggy program causes an internal error. `npm run tools -- errors` is the full check, which takes an hour. */
 import { findScenario } from "../../../tester/course/registry";
 import { allProtocols, bankOf } from "../../programs/bank";
 import { errorsWith, testsOf } from "./errors";
 
-/** Each program meets one in so many tests, and its neighbours in the list, which break the same rule, meet the others. */
+/** Each program runs one in this many tests. Its neighbors in the list break the same rule and run the other tests. */
 const ONE_IN = 10;
 
 describe.each(allProtocols)("%s", (protocol) => {
@@ -19,6 +19,6 @@ describe.each(allProtocols)("%s", (protocol) => {
 test("a test that doesn't fit the protocol is reported", async () => {
   const program = { ...bankOf("vr").mutants[0], changes: [], name: "reference" };
   expect(await errorsWith(program, { seed: 1 }, [findScenario("px-2", "promise-outlives-crash")!])).toEqual([
-    expect.stringMatching(/^reference in .*promise-outlives-crash.*: the scenario stumbles/),
+    expect.stringMatching(/^reference in .*promise-outlives-crash.*: the scenario ended early/),
   ]);
 });

@@ -1,6 +1,6 @@
 /**
- * Looks for errors of the kit that wrong programs cause. A measurement stops a program at its first catch, and a student's
- * program meets every test: so here each one runs through all tests that load its files, and each failure is explained.
+ * Looks for internal errors that buggy programs trigger. A measurement stops at a program's first failure, but a student runs
+ * every test. So this tool runs each program through all tests that load its files, and diagnoses each failure.
  */
 import { labPart, labsAbout, scenariosOf } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
@@ -17,13 +17,13 @@ import { say } from "../commands";
 import { shuffled } from "../trust/order";
 import { frozenKit } from "./frozen-kit";
 
-/** Returns the tests of a wrong program's lab part, and of all others that load the same files. */
+/** Returns the tests of a mutant's lab part and of all other parts that load the same files. */
 export function testsOf({ lab, protocol = "raft" }: Mutant): Scenario[] {
   const isAlike = (other: string): boolean => labPart(other).role === labPart(lab).role;
   return labsAbout(protocol).filter(isAlike).flatMap(scenariosOf);
 }
 
-/** Returns a line for each test in which the kit fails, or whose scenario stumbles. */
+/** Returns a line for each test that causes an internal error or whose scenario ends early. */
 export async function errorsWith(
   mutant: Mutant,
   { seed, plain = false }: Pick<ErrorsOptions, "seed" | "plain">,
@@ -52,10 +52,10 @@ export async function errorsWith(
 
 function errorIn(ending: Ending): string | undefined {
   if (ending.kind === "fault") return ending.text.split("\n")[0];
-  if (ending.kind === "died") return `the child ended: ${ending.how}`;
+  if (ending.kind === "died") return `the child process died: ${ending.how}`;
   if (ending.kind !== "reply") return undefined;
   const { outcome, trace } = ending.reply;
-  if (outcome.marks?.some(({ name }) => name === COMES_TO_ITS_END)) return "the scenario stumbles, and ends early";
+  if (outcome.marks?.some(({ name }) => name === COMES_TO_ITS_END)) return "the scenario ended early";
   if (outcome.verdict !== "fail" || outcome.violation === undefined || trace === undefined) return undefined;
   try {
     diagnose(Trace.parse(trace).events, outcome.violation);
@@ -71,9 +71,9 @@ export interface ErrorsOptions {
   seed: number;
   /** Leaves out the audits and the search that follow a passing run. */
   plain?: boolean;
-  /** So many programs, which are the same each time; all by default. */
+  /** The number of programs to run; all by default. The sample is the same each time. */
   sample?: number;
-  /** The number of programs to leave out at the start, to go on after an earlier sample. */
+  /** The number of programs to skip, in order to continue after an earlier sample. */
   skip?: number;
 }
 
@@ -88,6 +88,6 @@ export async function findErrors(options: ErrorsOptions): Promise<number> {
     say(...(found.length > 0 ? found : [`${mutant.name}: no error`]));
   }
   const runs = mutants.reduce((sum, mutant) => sum + testsOf(mutant).length, 0);
-  say(`Programs: ${mutants.length}. Tests run: ${runs}. Errors of the kit: ${errors}.`);
+  say(`Programs: ${mutants.length}. Tests run: ${runs}. Internal errors: ${errors}.`);
   return errors > 0 ? EXIT.fail : EXIT.pass;
 }

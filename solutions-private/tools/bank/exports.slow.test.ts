@@ -2,7 +2,10 @@ import { raftlab } from "../../../tester/cli/command.fixture";
 import { breachesOfFormat } from "../../../tester/report/trace-event-format.fixture";
 import { sampleOf } from "../../../tester/dev/sample.fixture";
 
-/** Runs of every lab: elections, splits, crashes, snapshots, pauses, clerks. CI takes every other one, `make test-long` all. */
+/**
+ * Runs from every lab, with elections, partitions, crashes, snapshots, pauses and clerks. CI uses half; `make test-long` uses
+ * all.
+ */
 const TOKENS = [
   "2a/random-faults/1",
   "2a/paused-leader/2",

@@ -1,12 +1,12 @@
-/** What fakes earn, as `raftlab mutants --fakes --json FILE` writes it. */
+/** The format of the file that `raftlab mutants --fakes --json FILE` writes. */
 
-/** What a fake earns in one lab part. */
+/** A fake's score in one lab part. */
 export interface Earned {
   lab: string;
   points: number;
-  /** The part of the points that it doesn't deserve. */
+  /** The undeserved points. */
   beyond: number;
-  /** The tests that it passed on every seed, such as `2a/lone-server`. `right` says why that is deserved, if it is. */
+  /** The tests that the fake passed on every seed, such as `2a/lone-server`. If a pass is deserved, `right` says why. */
   passed: { name: string; points: number; right?: string | undefined }[];
 }
 

@@ -1,4 +1,4 @@
-/** What the grade tier gives to fakes. */
+/** Tests how many points fakes earn in the grade tier. */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,7 +9,7 @@ import type { FakedReport } from "./faked";
 
 jest.setTimeout(1_800_000);
 
-test(`no fake earns more than ${BEYOND_MAX} points of a lab part beyond what it does right`, async () => {
+test(`no fake earns more than ${BEYOND_MAX} undeserved points in a lab part`, async () => {
   const folder = mkdtempSync(join(tmpdir(), "fakes-"));
   try {
     const file = join(folder, "fakes.json");

@@ -9,13 +9,13 @@ import { longTest } from "../../../tester/dev/sample.fixture";
 
 jest.setTimeout(60_000);
 
-test("there are at least ten, of names that no other program has", () => {
+test("there are at least ten fakes, with unique names", () => {
   const names = [...fakes, ...allMutants, ...allVariants].map(({ name }) => name);
   expect(fakes.length).toBeGreaterThanOrEqual(10);
   expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([]);
 });
 
-test("every lab part has several", () => {
+test("every lab part has several fakes", () => {
   for (const lab of labNames()) {
     const count = [...fakes, ...electiveFakes].filter((fake) => fake.labs.includes(lab)).length;
     expect([lab, count >= (defaultLabs().includes(lab) ? 5 : 3)]).toEqual([lab, true]);

@@ -1,4 +1,4 @@
-/** What fakes earn: `raftlab mutants --fakes`. */
+/** `raftlab mutants --fakes`: measures how many points the fakes earn. */
 import { chooseSeed } from "../../../tester/cli/choose";
 import { chooseScenarios } from "../../../tester/course/choose-tests";
 import { chooseJobs } from "../../../tester/run/jobs";
@@ -24,7 +24,7 @@ import { jsonFile } from "../../../tester/base/text/json";
 
 type Faked = FakedReport["fakes"][number];
 
-/** Plays fakes on all seeds, and shows what each would earn. @returns the exit code */
+/** Runs the fakes on all seeds and prints their scores. @returns the exit code */
 export async function faking(names: readonly string[], options: MutantsOptions, signal: AbortSignal): Promise<number> {
   const seeds = seedsIn(options);
   const base = chooseSeed(options.base);
@@ -54,15 +54,15 @@ export async function faking(names: readonly string[], options: MutantsOptions, 
   return exitCodeOf(faked, played);
 }
 
-/** Our own error, where there was one, says more than what the fakes earned beside it. */
+/** Returns the exit code. An internal error takes precedence over the fakes' scores. */
 function exitCodeOf(faked: FakedReport["fakes"], played: readonly Played[]): number {
   const faults = played.flatMap(({ cells }) => cells.flatMap(({ fault }) => fault ?? []));
-  for (const fault of faults) process.stderr.write(`tester: an error of raftlab's own: ${fault}\n`);
+  for (const fault of faults) process.stderr.write(`tester: internal error in raftlab: ${fault}\n`);
   if (faults.length > 0) return EXIT.testerError;
   return faked.some(earnsTooMuch) ? EXIT.fail : EXIT.pass;
 }
 
-/** By name, or all. @throws UsageError naming what isn't there */
+/** Returns the named fakes, or all of them if there are no names. @throws UsageError for an unknown name */
 export function chooseFakes(names: readonly string[], { elective, lab }: MutantsOptions): readonly Fake[] {
   const both = [...fakes, ...electiveFakes];
   const all = both.map(({ name }) => name);
@@ -82,7 +82,7 @@ function earnsTooMuch({ earned }: Faked): boolean {
   return earned.some(({ beyond }) => beyond > BEYOND_MAX);
 }
 
-/** A row a fake, a column a lab part: points, and after the slash those beyond what it does right. */
+/** Formats a table with a row per fake and a column per lab part. Each cell shows points/undeserved points. */
 function fakesText(faked: FakedReport["fakes"]): string {
   const labs = [...new Set(faked.flatMap(({ earned }) => earned.map(({ lab }) => lab)))].sort();
   const head = ["fake", ...labs];
@@ -95,13 +95,13 @@ function fakesText(faked: FakedReport["fakes"]): string {
       .filter(({ points }) => points > 0)
       .map(({ lab, passed: tests }) => {
         const words = tests.map(
-          (test) => `${test.name.slice(lab.length + 1)} ${test.points}${test.right === undefined ? "" : " (right)"}`,
+          (test) => `${test.name.slice(lab.length + 1)} ${test.points}${test.right === undefined ? "" : " (deserved)"}`,
         );
         return `  ${name}, ${lab}: ${words.join(", ")}`;
       }),
   );
   return [
-    `Points of 100 in each lab part, and after the slash those beyond what the fake does right (at most ${BEYOND_MAX}):`,
+    `Points earned / undeserved points (at most ${BEYOND_MAX} allowed), out of 100 per lab part:`,
     ...aligned([head, ...rows]),
     ...(passed.length > 0 ? ["", "Tests passed:", ...passed] : []),
   ].join("\n");

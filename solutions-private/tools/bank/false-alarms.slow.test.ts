@@ -6,7 +6,7 @@ import { allVariants } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 
 test.each([
-  // This Raft stands for election as soon as it is deposed, so another server may lead than the one that a scenario chose.
+  // This Raft starts an election as soon as it is deposed, so the leader may not be the server that the scenario chose.
   ["nobody has to keep a lead that it has lost for a good reason", "deadlines", "2d/stale-snapshots", 3],
   // A service on a slow Raft, whose last leader has to back up over a long log.
   ["the limit for the longest wait doesn't hold while a leader stays away", "unhurried", "3a/longest-wait", 900_002],

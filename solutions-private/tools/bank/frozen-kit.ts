@@ -1,4 +1,4 @@
-/** Keeps a copy of the built kit for long measurements, so that a build meanwhile changes nothing. */
+/** Copies the built kit for long measurements, so that a rebuild doesn't affect them. */
 import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -6,10 +6,10 @@ import { BUILT, builtPath } from "../../../tester/base/outputs";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { builtFile, RUN_FILES } from "../../../tester/run/kit-identity";
 
-/** Where matrices keep what outlives a command. */
+/** The folder for the journals and kit copies that are reused between commands. */
 export const MATRIX_FOLDER = join(kitRoot(), BUILT, "matrix");
 
-/** Returns the copy's folder. Its name follows the bytes: two builds with one kit's hash can still differ in their words. */
+/** Returns the copy's folder, named by a hash of its files. The kit's hash isn't enough, because it doesn't cover messages. */
 export function frozenKit(): string {
   const hash = createHash("sha256");
   for (const file of RUN_FILES) hash.update(builtFile(file));
@@ -22,7 +22,7 @@ export function frozenKit(): string {
   try {
     renameSync(draft, folder);
   } catch {
-    // Another command was quicker, with the very same files.
+    // Another command created the same copy first.
     rmSync(draft, { recursive: true });
   }
   return folder;

@@ -1,4 +1,4 @@
-/** What a grade says of wrong programs: as their authors' terminals do, and the same however it was graded. */
+/** Tests that a grade reports the same failures as the student's terminal, however the grading was run. */
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,7 +9,7 @@ import { writeProgram } from "../../programs/build";
 
 jest.setTimeout(240_000);
 
-/** A wrong program, a test that it fails, and the rule that its diagnosis names. */
+/** A buggy program, a test that it fails, and the rule that its diagnosis names. */
 const WRONG = [
   ["two-votes-a-term", "2a/duelling-candidates", "a server votes for at most one candidate in a term"],
   ["always-truncate", "2b/late-append-entries", "a follower removes nothing unless there is a conflict"],
@@ -60,16 +60,16 @@ test.each(WRONG)(
   },
 );
 
-test("with other jobs and sandboxes the same bytes, timelines included", async () => {
+test("the output, including timelines, is identical with other job counts and sandboxes", async () => {
   await raftlab(argsFor("one", "--jobs", "1", "--sandbox", "process"));
   expect(jsonOf("one")).toBe(jsonOf("two"));
   expect(timelinesIn("one")).toEqual(timelinesIn("two"));
   expect(timelinesIn("two").size).toBe(2);
 });
 
-test("killed while it draws, it leaves no half page under a page's name, and the next one draws what is missing", async () => {
+test("a grader that is killed while rendering leaves no partial page, and the next one renders the rest", async () => {
   await raftlab(argsFor("killed", "--timelines", "none"));
-  // The folder remembers "none".
+  // The output folder has stored the earlier setting, "none".
   const drawing = argsFor("killed", "--timelines", "first");
   for (const ms of [900, 1_300, 1_700, 2_100]) {
     await killedAfter(ms, drawing);

@@ -1,4 +1,4 @@
-/** The promise of the grade tier: whatever is wrong with a program of the bank, it is caught. */
+/** Tests that the grade tier catches every buggy program in the bank. */
 import { sampleOf } from "../../../tester/dev/sample.fixture";
 import evidence from "../../evidence/seeds.json";
 import { allMutants } from "../../programs/bank";
@@ -11,14 +11,14 @@ import { playParts } from "./matrix/play-parts";
 const CHANCES: Readonly<Record<string, object | undefined>> = evidence.raft.programs;
 const GRADE = { seeds: { kind: "tier", tier: "grade" }, base: 1, isIn: () => true } as const;
 
-/** Makes the runs of a grade until one fails, and begins with the tests that have caught this mutant before. */
+/** Makes the runs of a grade until one fails, starting with the tests that have caught this mutant before. */
 async function isCaught(mutant: Mutant): Promise<boolean> {
   const likely = new Map([[mutant.name, Object.keys(CHANCES[mutant.name] ?? {})]]);
   const manner = { until: "first", kit: frozenKit(), signal: new AbortController().signal } as const;
   return (await playParts(mutant, partsOfMutant(mutant, { ...GRADE, likely }), manner))!.kills > 0;
 }
 
-/** CI takes one in so many of each lab part. */
+/** CI runs one in this many mutants of each lab part. */
 const ONE_IN = 100;
 
 const owed = allMutants.filter(isOwed);

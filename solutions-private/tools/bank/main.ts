@@ -1,4 +1,4 @@
-/** What `raftlab mutants` starts (tester/cli/instructor/mutants.ts): the bank, as a process that is sent what was asked for. */
+/** The child process that `raftlab mutants` starts (tester/cli/instructor/mutants.ts). It receives the options as a message. */
 import "../../../tester/load-course";
 import { statSync } from "node:fs";
 import { join } from "node:path";
@@ -21,7 +21,7 @@ import { OtherCheckout } from "./other-checkout";
 import { matrixText } from "./matrix/table";
 import { typeErrorsOf } from "../../programs/type-errors";
 import { creditsOf, weightsText } from "./points/weights";
-import { understand, type BankSelection } from "./selection";
+import { parseSelection, type BankSelection } from "./selection";
 import { jsonFile } from "../../../tester/base/text/json";
 import { paintOfOutput } from "../../../tester/cli/say";
 
@@ -43,7 +43,7 @@ async function checkTypes(programs: readonly Changed[]): Promise<number> {
 }
 
 async function run({ names, options }: MutantsRequest): Promise<number> {
-  const selection = options.fakes ? undefined : understand(names, options);
+  const selection = options.fakes ? undefined : parseSelection(names, options);
   const programs =
     selection === undefined ? chooseFakes(names, options) : [...selection.variants, ...selection.mutants];
   if (options.write !== undefined) return writeAll(programs, options.write);
@@ -54,7 +54,7 @@ async function run({ names, options }: MutantsRequest): Promise<number> {
   return measureAll(selection, options);
 }
 
-/** Runs the programs, and compares if that was asked for. */
+/** Runs the programs. With `--against`, it also compares the results. */
 async function measureAll(selection: BankSelection, options: MutantsOptions): Promise<number> {
   const { fresh: isFresh = false, canaries: withCanaries = false } = options;
   const circumstances = { isFresh, withCanaries, signal: interruptSignal() };
@@ -62,7 +62,7 @@ async function measureAll(selection: BankSelection, options: MutantsOptions): Pr
   const before = options.against === undefined ? undefined : readMatrix(options.against);
   const matrix = await measure(selection, circumstances);
   if (matrix === undefined) return EXIT.unknown;
-  const code = tell(matrix, options);
+  const code = printMatrix(matrix, options);
   if (before !== undefined) say(`\n${comparisonText(before, matrix)}`);
   return code;
 }
@@ -71,7 +71,7 @@ function isFolder(path: string | undefined): path is string {
   return path !== undefined && statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
-/** Runs what another checkout has, too, there and here, and says only what differs. */
+/** Runs the programs and tests that both checkouts have, in each checkout, and prints the differences. */
 async function compare(
   selection: BankSelection,
   folder: string,
@@ -90,18 +90,18 @@ async function compare(
   return after.exitCode;
 }
 
-/** Prints a matrix, and writes the files that were asked for. */
-function tell(matrix: Matrix, options: MutantsOptions): number {
+/** Prints a matrix and writes the requested files. */
+function printMatrix(matrix: Matrix, options: MutantsOptions): number {
   say(matrixText(matrix, paintOfOutput()));
   if (options.json !== undefined) writeAsked(options.json, jsonFile(matrix));
   if (options.html !== undefined) writeAsked(options.html, matrixPage(matrix, new Date().toISOString().slice(0, 10)));
   if (options.weights === undefined) return matrix.exitCode;
-  // Each mutant has met its own lab part alone: one that only a later part catches is none that survives.
+  // Each mutant ran only in its own lab part. A later part may still catch it, so survivors don't fail the command.
   weigh(matrix, options.weights);
   return matrix.totals.faults > 0 ? EXIT.testerError : EXIT.pass;
 }
 
-/** A test is worth what it alone catches: said, and written down. */
+/** Prints each test's credit for the mutants that it catches, and writes the credits to a file. */
 function weigh(matrix: Matrix, file: string): void {
   const credits = creditsOf(matrix);
   const points = new Map(
@@ -114,7 +114,7 @@ function weigh(matrix: Matrix, file: string): void {
   writeAsked(file, jsonFile({ format: "raftlab/credits/1", seeds, credits }));
 }
 
-// Whoever asked is gone: nobody wants the answer any more. What is played is in the journal.
+// The parent process has exited, so stop. The finished runs are in the journal.
 process.on("disconnect", () => process.exit(EXIT.unknown));
 watchOutput(() => true);
 process.once("message", (request: MutantsRequest) => {

@@ -10,7 +10,7 @@ import { MATRIX_FOLDER } from "./frozen-kit";
 import { matrixSchema, type Matrix } from "./matrix/matrix";
 
 const folder = mkdtempSync(join(tmpdir(), "mutants-"));
-/** A base of this test's own, and so a journal of its own. */
+/** A base seed that only this test uses, so that it gets its own journal. */
 const BASE = "4000000000";
 
 function journals(): string[] {
@@ -44,7 +44,7 @@ test("a mutant is killed where it must be, and not elsewhere", async () => {
   expect(stdout).toContain("1 of 1 mutants killed, 0 survive");
 });
 
-test("with the law that catches it switched off it gets through, and the canaries say so", async () => {
+test("a mutant survives when the law that catches it is disabled, and the canaries report that", async () => {
   const without = await mutants(...ONE, "--without", "leader");
   expect([without.code, without.matrix.totals.survivors]).toEqual([1, ["timer-reset-by-refused-vote"]]);
   expect(without.stdout).toContain(
@@ -71,19 +71,19 @@ function stopped(args: readonly string[], signal: NodeJS.Signals): Promise<{ cod
       if (stderr === "") child.kill(signal);
       stderr += text;
     });
-    // "close": when the bank is gone, too.
+    // "close" also waits for the bank's child process to exit.
     child.on("close", (code) => resolve({ code, stderr }));
   });
 }
 
-test.each(["SIGINT", "SIGKILL"] as const)("after %s it goes on where it was, and repeats nothing", async (signal) => {
-  const seeds = signal === "SIGINT" ? "3" : "4"; // a journal each
+test.each(["SIGINT", "SIGKILL"] as const)("after %s it resumes without repeating runs", async (signal) => {
+  const seeds = signal === "SIGINT" ? "3" : "4"; // one journal each
   const few = ["--lab", "2a", "--no-variants", "--scenario", "2a/lone-server"];
   const args = [...few, "--jobs", "1", "--seeds", seeds, "--base", BASE];
   const { code, stderr } = await stopped(args, signal);
   if (signal === "SIGINT") {
     expect(code).toBe(2);
-    expect(stderr).toMatch(/Given up after \d+ of \d+ programs; the same command goes on from here\.\n$/);
+    expect(stderr).toMatch(/Stopped after \d+ of \d+ programs\. Run the same command to resume\.\n$/);
   }
   const [file] = journals().filter((each) => each.includes(`-${seeds}-${BASE}`));
   const before = readFileSync(file, "utf8");
@@ -102,8 +102,8 @@ test.each([
   [["vote-twise"], /^raftlab: The bank has no "vote-twise"; did you mean [a-z-]+\?\n$/],
   [["--without", "calmness"], /^raftlab: There is no law "calmness"; did you mean calm\?\n$/],
   [["--lab", "9z"], /^raftlab: There is no lab "9z"\. The labs are 1a, 1b, 2a, /],
-  [["--until", "dawn"], /^raftlab: --until takes first, third, cell, cell-third, not "dawn"\.\n$/],
-])("%j is refused in a sentence", async (args, sentence) => {
+  [["--until", "dawn"], /^raftlab: --until must be one of first, third, cell, cell-third, not "dawn"\.\n$/],
+])("%j is rejected with a one-sentence error", async (args, sentence) => {
   const { code, stderr } = await raftlab(["mutants", ...args]);
   expect(code).toBe(1);
   expect(stderr).toMatch(sentence);

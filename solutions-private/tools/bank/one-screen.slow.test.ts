@@ -1,4 +1,4 @@
-/** A failing lab part fits on one screen, for wrong programs of the bank in a folder with a long path. */
+/** Tests that a failing lab part's output fits on one screen, even if the program's folder has a long path. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
@@ -12,7 +12,7 @@ const COLUMNS = 80;
 const ROWS_MAX = 35;
 const LONG_PATH = "Documents/university/distributed-systems-fall-term/labs/my-second-attempt";
 
-/** The first wrong program of each lab part. */
+/** The first mutant of each lab part. */
 const MUTANTS = ["raft", "vr", "px"]
   .flatMap((protocol) => bankOf(protocol).mutants)
   .filter(({ indistinguishable }) => indistinguishable === undefined)

@@ -1,8 +1,8 @@
-/** The kit's own folder as the other checkout. */
+/** These tests use the kit's own folder as the other checkout. */
 import { kitRoot } from "../../../tester/base/kit-root";
 import { comparisonText } from "./comparison";
 import { OtherCheckout, shareOf, testsIn } from "./other-checkout";
-import { understand } from "./selection";
+import { parseSelection } from "./selection";
 
 const LIST = `
 test                  points servers seeds  title
@@ -14,18 +14,18 @@ test                  points servers seeds  title
 /** A mutant that the first test catches, and one that only the second does. */
 const NAMES = ["candidate-says-leader", "always-truncate"];
 const TESTS = "2a/re-election,2b/late-append-entries";
-const asked = understand(NAMES, { tier: "quick", base: "1", until: "first", scenario: TESTS, jobs: "1" });
+const asked = parseSelection(NAMES, { tier: "quick", base: "1", until: "first", scenario: TESTS, jobs: "1" });
 
-test("the tests of another version are read in its list", () => {
+test("another version's test names are parsed from its list", () => {
   expect(testsIn(LIST)).toEqual(["2a/re-election", "2d/a-long-name-without-room"]);
 });
 
-test("what only one of the two has is left out", () => {
+test("programs and tests that only one checkout has are skipped", () => {
   const { names, tests } = shareOf(asked, testsIn(LIST), ({ name }) => name !== "always-truncate");
   expect({ names, tests }).toEqual({ names: ["candidate-says-leader"], tests: ["2a/re-election"] });
 });
 
-test("a program of the same text has the same fate there as here", async () => {
+test("an identical program has the same result in both checkouts", async () => {
   const other = new OtherCheckout(kitRoot());
   const shared = await other.share(asked);
   expect(shared.names).toEqual(NAMES);
@@ -37,6 +37,6 @@ test("a program of the same text has the same fate there as here", async () => {
   expect(comparisonText(matrix!, matrix!)).toContain("2 of 2 have the same verdict");
 });
 
-test("a folder without a kit is no checkout", () => {
+test("a folder without a built kit is rejected", () => {
   expect(() => new OtherCheckout("/nowhere")).toThrow('/nowhere has no built kit. Run "make build" there first.');
 });

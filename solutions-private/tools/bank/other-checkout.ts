@@ -1,6 +1,6 @@
 /**
- * Another checkout of the kit, in which the same wrong and correct programs run on the same tests. It is asked through
- * its commands, so it may be much older.
+ * Runs the same programs and tests in another checkout of the kit. It uses only that checkout's commands, so the checkout may be
+ * much older.
  */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -20,7 +20,7 @@ import type { Matrix } from "./matrix/matrix";
 import { partsOfMutant, partsOfVariant, type Field, type Part } from "./matrix/part";
 import type { BankSelection } from "./selection";
 
-/** What both checkouts have of a selection. */
+/** The part of a selection that exists in both checkouts. */
 export interface Shared {
   selection: BankSelection;
   /** The programs, by name. */
@@ -29,7 +29,7 @@ export interface Shared {
   tests: readonly string[];
 }
 
-/** The names of tests that `raftlab list` printed. */
+/** Extracts the test names from the output of `raftlab list`. */
 export function testsIn(list: string): string[] {
   return [...list.matchAll(/^ *([a-z0-9-]+\/[a-z0-9-]+)/gm)].map(([, name]) => name);
 }
@@ -38,7 +38,7 @@ function nameOf({ lab, name }: Scenario): string {
   return `${lab}/${name}`;
 }
 
-/** Limits a selection to the tests in `tests`, and to the programs that `isThere`. */
+/** Limits a selection to the given tests and to the programs for which `isThere` returns true. */
 export function shareOf(
   selection: BankSelection,
   tests: readonly string[],
@@ -64,7 +64,7 @@ export function shareOf(
   };
 }
 
-/** What `raftlab mutants` is asked for there. A `lab` also limits what correct programs run. */
+/** Returns the arguments for the other checkout's `raftlab mutants`. `lab` also limits the runs of correct programs. */
 function argumentsFor({ selection, names, tests }: Shared, lab: string | undefined): string[] {
   const { seeds, field, until, without, jobs, protocol } = selection;
   return [
@@ -85,12 +85,12 @@ function argumentsFor({ selection, names, tests }: Shared, lab: string | undefin
   ];
 }
 
-/** Older versions know only Raft, and not this option. */
+/** Omits the option for Raft, because older versions don't have it. */
 function protocolOption(protocol: string): string[] {
   return protocol === raft.name ? [] : ["--protocol", protocol];
 }
 
-/** A program's files as one text. */
+/** Joins a program's files into one string for comparison. */
 function textOf(files: readonly string[]): string {
   return JSON.stringify([...files].sort());
 }
@@ -98,13 +98,13 @@ function textOf(files: readonly string[]): string {
 export class OtherCheckout {
   private readonly cli: string;
 
-  /** @throws UsageError where the kit in this folder isn't built */
+  /** @throws UsageError if the kit in this folder isn't built */
   constructor(private readonly folder: string) {
     this.cli = resolve(folder, builtPath("cli.js"));
     if (!existsSync(this.cli)) throw new UsageError(`${folder} has no built kit. Run "make build" there first.`);
   }
 
-  /** What of a selection is there, too: tests of the same name, and programs with the same text. */
+  /** Limits a selection to what the other checkout also has: tests with the same name and programs with the same text. */
   async share(selection: BankSelection): Promise<Shared> {
     const texts = await this.programs(selection.protocol);
     const isThere = (program: Changed): boolean =>
@@ -112,7 +112,7 @@ export class OtherCheckout {
     return shareOf(selection, testsIn(this.ask("list")), isThere);
   }
 
-  /** Runs there what is shared. It resumes, as the command does. @returns `undefined` if it was interrupted */
+  /** Runs the shared selection in the other checkout, resuming if possible. @returns `undefined` after an interrupt */
   measure(shared: Shared, lab: string | undefined, signal: AbortSignal): Promise<Matrix | undefined> {
     return inScratchFolder(async (folder) => {
       const json = join(folder, "matrix.json");
@@ -126,7 +126,7 @@ export class OtherCheckout {
     });
   }
 
-  /** The text of each program in its bank, by name. */
+  /** Returns the text of each program in the other checkout's bank, by name. */
   private programs(protocol: string): Promise<Map<string, string>> {
     return inScratchFolder((folder) => {
       this.ask("mutants", "--write", folder, ...protocolOption(protocol));

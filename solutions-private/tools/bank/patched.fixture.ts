@@ -1,4 +1,4 @@
-/** For tests: what `raftlab fixed` says of patches whose worth is known: one that heals a wrong program, and two that don't. */
+/** Test helpers that run `raftlab fixed` on three known patches: one that fixes a mutant and two that don't. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { checkEdit } from "../../../tester/search/fixed/with-programs";
@@ -16,45 +16,45 @@ import type { Mutant } from "../../programs/change";
 import { REFERENCE } from "../../programs/bank";
 
 /**
- * `right` is the reference. `partial` heals one server only. `masking` changes the timers alone, if possible so that the failed
- * run passes.
+ * `right` is the reference. `partial` fixes only one server. `masking` changes only the timers, if possible in a way that makes
+ * the failed run pass.
  */
 export const PATCHES = ["right", "partial", "masking"] as const;
 type Patch = (typeof PATCHES)[number];
 
-/** Words that are true of each patch. */
+/** The correct answers for each patch. */
 const TRUE_WORDS: Readonly<Record<Patch, readonly Answer[]>> = {
   right: ["fixed"],
   partial: ["masked", "unchanged"],
   masking: ["masked", "unchanged"],
 };
 
-/** What was said of one patch. */
+/** The answer that `raftlab fixed` gave for one patch. */
 export interface Said {
   mutant: string;
   patch: Patch;
   token: string;
-  /** Absent where there was no answer. */
+  /** Undefined if there was no answer. */
   answer?: Answer | undefined;
-  /** Where the edited program fails. */
+  /** The token of a run that the edited program fails. */
   shows?: string | undefined;
   runs?: number;
   isRight: boolean;
   wallMs: number;
 }
 
-/** The reference passes the seeds of a grade, too. That would only take longer. */
+/** One seed is enough. The reference also passes the grade tier's seeds, but they take longer. */
 const ONE_SEED = { kind: "count", count: 1 } as const;
-/** Timer settings that are tried. */
+/** The number of timer settings to try. */
 const TIMERS = 8;
-/** Scenarios after the first that fails, among which one is looked for that fails on some seeds only. */
+/** The number of scenarios to try after the first failing one, in search of one that fails on only some seeds. */
 const MORE_SCENARIOS = 8;
-/** Seeds on which a failure is looked for. */
+/** The number of seeds to try in each scenario. */
 const SEEDS = 6;
 
 /**
- * A run of its lab that a program fails: in the first scenario that doesn't fail on every seed, as only there a failure can be
- * masked; else in the first that fails.
+ * Returns a run that the program fails. It prefers a scenario that fails on only some seeds, because only such a failure can be
+ * masked. Otherwise it uses the first scenario that fails.
  */
 async function firstFailure(program: Program, lab: Mutant["lab"]): Promise<RunName | undefined> {
   const pool = new Pool(program, 2);
@@ -75,18 +75,18 @@ async function firstFailure(program: Program, lab: Mutant["lab"]): Promise<RunNa
   }
 }
 
-/** Runs that were ended from outside have no trace. */
+/** Whether a run failed by breaking a law. Runs that the watchdog killed have no trace. */
 function isByLaw({ outcome }: RunReply): boolean {
   return outcome.verdict === "fail" && outcome.traceHash !== "";
 }
 
-/** In a cluster of one, the partial patch heals all there is. */
+/** Returns the patches to try. With a single server, the partial patch would be a complete fix. */
 function patchesIn({ lab, scenario }: RunName): readonly Patch[] {
   const { servers } = scenariosOf(lab).find(({ name }) => name === scenario)!;
   return PATCHES.filter((patch) => patch !== "partial" || servers > 1);
 }
 
-/** Patches one mutant in all ways, and asks about each. Empty where none of the first seeds fails. */
+/** Applies each patch to a mutant and checks it. Returns an empty list if none of the first seeds fails. */
 export async function askAboutPatches(mutant: Mutant, signal: AbortSignal): Promise<Said[]> {
   const before = await buildProgram(mutant, "raft");
   const run = await firstFailure(before, mutant.lab);
@@ -115,7 +115,7 @@ async function patched(mutant: Mutant, patch: Patch, run: RunName): Promise<Prog
   return masked(wrong, run);
 }
 
-/** The first of some timer settings with which the failed run passes; the last one where none does. */
+/** Returns the program with the first timer setting that makes the failed run pass, or with the last setting if none does. */
 async function masked(wrong: string, run: RunName): Promise<Program> {
   let program!: Program;
   for (let more = 1; more <= TIMERS; more++) {
@@ -134,7 +134,7 @@ export const Raft = function (peers, me, persister, applyCh) {
 };
 `;
 
-/** Election timeouts fall otherwise, too: else the same server would always be first. */
+/** Changes the timers. The random election timeouts shift too, or else the same server would always time out first. */
 function withOtherTimers(text: string, more: number): string {
   return text
     .replace("Math.random() * spread", `((Math.random() + ${more / (TIMERS + 1)}) % 1) * spread`)
@@ -152,7 +152,7 @@ function programOf(files: Readonly<Record<string, string>>): Promise<Program> {
   });
 }
 
-/** The share of true words, and each that isn't. */
+/** Formats the percentage of correct answers, and lists the incorrect ones. */
 export function wordsSummary(said: readonly Said[]): string {
   const wrong = said.filter(({ isRight }) => !isRight);
   const share = (of: readonly Said[]): string => `${of.filter(({ isRight }) => isRight).length} of ${of.length}`;

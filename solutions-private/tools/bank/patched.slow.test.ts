@@ -1,4 +1,4 @@
-/** `raftlab fixed` tells patches that heal a wrong program from those that hide its mistake. */
+/** Tests that `raftlab fixed` distinguishes patches that fix a bug from patches that hide it. */
 import { sampleOf } from "../../../tester/dev/sample.fixture";
 import { allMutants } from "../../programs/bank";
 import { askAboutPatches, PATCHES, wordsSummary } from "./patched.fixture";

@@ -1,4 +1,4 @@
-/** Works through programs of the bank one by one, and writes a report. The same command goes on after an interrupt. */
+/** Processes the bank's programs one by one and writes a report. Rerunning the command resumes after an interrupt. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
@@ -10,7 +10,10 @@ import { MatrixJournal } from "./matrix/matrix-journal";
 
 const shortHash = (): string => kitIdentity().hash.slice(0, 12);
 
-/** Returns each program's result. @param name has the tool's name, and all that the results depend on besides the kit */
+/**
+ * Returns each program's result.
+ * @param name the journal's name, which must cover the tool and every input except the kit
+ */
 export async function resumed<Program extends { name: string }, Result>(
   name: string,
   programs: readonly Program[],

@@ -1,22 +1,24 @@
 import { allMutants } from "../../programs/bank";
-import { understand } from "./selection";
+import { parseSelection } from "./selection";
 
 const OPTIONS = { tier: "quick", base: "1" };
 const [late] = allMutants.filter(({ lab }) => lab === "2c");
 const [early] = allMutants.filter(({ lab }) => lab === "2a");
 
 test("a program that was named is run, or the command says that it isn't", () => {
-  const asked = (scenario: string) => () => understand([early.name, late.name], { ...OPTIONS, scenario });
-  expect(asked("2a/re-election")).toThrow(`Nothing that was asked for runs ${late.name}.`);
+  const asked = (scenario: string) => () => parseSelection([early.name, late.name], { ...OPTIONS, scenario });
+  expect(asked("2a/re-election")).toThrow(`None of the selected scenarios applies to ${late.name}.`);
   expect(
     asked("2c")()
       .mutants.map(({ name }) => name)
       .sort(),
   ).toEqual([early.name, late.name].sort());
-  expect(() => understand([late.name], { ...OPTIONS, lab: "2A" })).toThrow(/^Nothing that was asked for runs /);
+  expect(() => parseSelection([late.name], { ...OPTIONS, lab: "2A" })).toThrow(
+    /^None of the selected scenarios applies to /,
+  );
 });
 
-test("labs are named in any case, with blanks between", () => {
-  const { field } = understand([], { ...OPTIONS, scenario: "2A, 2b/backup" });
+test("labs are named in any case, with spaces between them", () => {
+  const { field } = parseSelection([], { ...OPTIONS, scenario: "2A, 2b/backup" });
   expect(field.seeds).toBeDefined();
 });

@@ -28,18 +28,18 @@ import { partsOfMutant, partsOfVariant, type Field } from "./matrix/part";
 import { UNTIL, type Until } from "./matrix/until";
 import { keyValueLaw } from "../../../tester/laws/key-value-law";
 
-/** What was asked for, understood. */
+/** The parsed options. */
 export interface BankSelection {
   mutants: readonly Mutant[];
   variants: readonly Variant[];
-  /** The one that all of them speak. */
+  /** The protocol that all selected programs implement. */
   protocol: string;
-  /** Of mutants. */
+  /** The scenarios and seeds for mutants. */
   field: Field;
-  /** Of right programs. */
+  /** The scenarios and seeds for correct programs. */
   rightField: Field;
   seeds: SeedChoice;
-  /** In words: the scenarios that are in, if not all. */
+  /** Describes the selected scenarios, unless all are selected. */
   only?: string | undefined;
   until: Until;
   without?: string | undefined;
@@ -48,11 +48,12 @@ export interface BankSelection {
 
 export function seedsIn({ seeds, tier }: MutantsOptions): SeedChoice {
   const choice = parseSeeds(seeds ?? tier);
-  if (choice === undefined) throw new UsageError(`"${seeds ?? tier}" says no seeds; they are ${SEED_FORMS}.`);
+  if (choice === undefined)
+    throw new UsageError(`"${seeds ?? tier}" isn't a valid choice of seeds. Use ${SEED_FORMS}.`);
   return choice;
 }
 
-/** The scenarios that are in, in words; `undefined` for all. */
+/** Describes the selected scenarios. Returns `undefined` if all are selected. */
 function limitsIn({ classic, scenario, lab }: MutantsOptions): string | undefined {
   const limits = [
     ...(classic ? ["classic scenarios"] : []),
@@ -62,7 +63,7 @@ function limitsIn({ classic, scenario, lab }: MutantsOptions): string | undefine
   return limits.length === 0 ? undefined : limits.join(", ");
 }
 
-/** For each mutant, the tests that caught it in the matrix to start with. */
+/** Returns the tests that caught each mutant in the `--start-with` matrix. */
 function likelyIn({ startWith }: MutantsOptions): Field["likely"] {
   if (startWith === undefined) return undefined;
   const { mutants } = readMatrix(startWith);
@@ -73,7 +74,7 @@ function isUntil(word: string): word is Until {
   return UNTIL.includes(word as Until);
 }
 
-/** The elective labs have a bank of their own. An option asks for it, and so does the name of one of its labs or programs. */
+/** Whether to use the elective labs' separate bank. `--elective` selects it, as does naming one of its labs or programs. */
 function asksForElectives(names: readonly string[], { elective, lab, scenario }: MutantsOptions): boolean {
   const labs = [
     lab?.toLowerCase(),
@@ -83,13 +84,13 @@ function asksForElectives(names: readonly string[], { elective, lab, scenario }:
   return elective === true || isNamed || electiveLabs().some((each) => labs.includes(each));
 }
 
-/** @throws UsageError naming what isn't there */
-export function understand(names: readonly string[], options: MutantsOptions): BankSelection {
+/** Parses the options. @throws UsageError for an unknown name or value */
+export function parseSelection(names: readonly string[], options: MutantsOptions): BankSelection {
   const { scenario, classic, until = "cell", without } = options;
   const lab = options.lab?.toLowerCase();
   if (lab !== undefined && !labNames().includes(lab as Lab))
     throw new UsageError(`There is no lab "${lab}". The labs are ${labNames().join(", ")}.`);
-  if (!isUntil(until)) throw new UsageError(`--until takes ${UNTIL.join(", ")}, not "${until}".`);
+  if (!isUntil(until)) throw new UsageError(`--until must be one of ${UNTIL.join(", ")}, not "${until}".`);
   const seeds = seedsIn(options);
   const protocol = chooseProtocol(options.protocol) ?? protocolOfLab(lab ?? "");
   const isElective = asksForElectives(names, options);
@@ -121,7 +122,7 @@ export function understand(names: readonly string[], options: MutantsOptions): B
   };
 }
 
-/** @throws UsageError where a program that was named meets none of the scenarios: its silence would look like a pass */
+/** @throws UsageError if a named program runs in none of the scenarios, which would otherwise look like a pass */
 function checkRun(
   names: readonly string[],
   { mutants, variants }: Pick<BankSelection, "mutants" | "variants">,
@@ -135,11 +136,11 @@ function checkRun(
   const left = names.filter((name) => !run.includes(name));
   if (left.length > 0)
     throw new UsageError(
-      `Nothing that was asked for runs ${left.join(", ")}. Leave out the name, or choose other scenarios.`,
+      `None of the selected scenarios applies to ${left.join(", ")}. Remove the name, or select other scenarios.`,
     );
 }
 
-/** What can break: laws, and demands, which are one law. */
+/** Returns the names that `--without` accepts: the laws, and the individual demands that make up the law "demand". */
 export function lawNamesOf(protocol: string, isElective = false): string[] {
   const ofLabs = isElective ? electiveLabs().flatMap((lab) => scenariosOf(lab)[0].laws ?? []) : [keyValueLaw];
   const laws = lawsOf(protocolOf(protocol), ofLabs).map(({ name }) => name);
@@ -151,7 +152,7 @@ function checkLaw(name: string, lawNames: readonly string[]): void {
   throw new UsageError(`There is no law "${name}"; did you mean ${nearest(name, lawNames)}?`);
 }
 
-/** By name; or all of a lab; or all. */
+/** Selects programs by name and by lab part; all by default. */
 function choose(
   names: readonly string[],
   bank: Bank,
@@ -174,7 +175,7 @@ function choose(
   };
 }
 
-/** `names` with commas between, or all. */
+/** Returns the styles in a comma-separated list, or all styles for `true`. */
 function chooseStyles(names: string | true): readonly Style[] {
   if (names === true) return allStyles;
   const known = allStyles.map(({ name }) => name);

@@ -1,26 +1,26 @@
-/** Measurements that consist of several runs of `raftlab mutants`. Each of these resumes, so the series does. */
+/** Measurements that consist of several runs of `raftlab mutants`. They can resume, because each of those runs can. */
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { inTurn, raftlab, RESULTS, say } from "../commands";
 
-/** Options for the wrong programs that the tests must catch. */
+/** The options that select the mutants that the tests must catch. */
 const WRONG = ["--no-variants", "--owed"];
 
 const BASES = Array.from({ length: 10 }, (_, i) => 1 + 1_000 * i);
 
-/** Says which verdicts, first failing seeds and laws differ in another checkout. */
+/** Prints the verdicts, first failing seeds and laws that differ in another checkout. */
 export function compareWith(checkout: string): number {
   const parts = [
     [...WRONG, "--until", "first", "--tier", "grade"],
     ["--variants", "--tier", "quick"],
-    // The reference alone runs with many seeds: it fails less often than any other program.
+    // Only the reference gets many seeds, because it fails less often than any other program.
     ["reference", "--variants", "--seeds", "200"],
   ];
   return inTurn(parts, (options) => raftlab("mutants", ...options, "--against", resolve(checkout)));
 }
 
-/** Checks on each of ten bases that three runs of the grade tier catch each wrong Raft. */
+/** Checks, for each of ten base seeds, that at least three runs of the grade tier catch each buggy Raft. */
 export function checkMargins(): number {
   const fileOf = (base: number): string => join(kitRoot(), RESULTS, `grade-${base}.json`);
   return inTurn(BASES, (base) => {
@@ -32,7 +32,7 @@ export function checkMargins(): number {
   });
 }
 
-/** Measures what only one test catches, and writes the credits from which its points follow. */
+/** Measures which tests catch each mutant, and writes the credits that determine the tests' points. */
 export function measureWeights(): number {
   return raftlab("mutants", ...WRONG, "--tier", "quick", "--weights", "solutions-private/evidence/credits.json");
 }

@@ -1,18 +1,18 @@
 /**
- * The marks that correct programs never reach, with the reasons. steering.slow.test.ts fails if a miss isn't here, or if one that
- * is here has been mended. A reason with "probably" is a guess from the program's design.
+ * The marks that correct programs never reach, with the reasons. steering.slow.test.ts fails if a miss isn't listed, or if a
+ * listed one has been fixed. A reason with "probably" is a guess based on the program's design.
  */
 
 interface KnownMisses {
   why: string;
-  /** By `test: mark`, the designs that miss it: their names, `all`, or `all but` and the names of those that reach it. */
+  /** Maps `test: mark` to the designs that miss the mark: a list of names, `all`, or `all but` and a list of names. */
   misses: Readonly<Record<string, string>>;
 }
 
 const KNOWN_MISSES: readonly KnownMisses[] = [
   {
     why:
-      "The step lays a trap, and a correct program stays out of it: it doesn't answer before it has saved, or keeps" +
+      "The step sets a trap that a correct program avoids: it doesn't reply before it has saved, or it keeps" +
       " a promise.",
     misses: {
       "2c/acknowledged-by-heartbeat: the leader commits while the holder is paused":
@@ -38,8 +38,8 @@ const KNOWN_MISSES: readonly KnownMisses[] = [
   },
   {
     why:
-      "With pre-votes, a server that nobody hears doesn't raise its term. So it gets to no later term, and deposes " +
-      "nobody. Loyal voters probably ignore its later term.",
+      "With pre-votes, an isolated server doesn't raise its term, so it never deposes a leader. " +
+      "Loyal voters probably ignore its later term.",
     misses: {
       "2a/old-votes-alone: the isolated candidate raises its term":
         "prevote lease-reads ready-loop replicators actor role-objects flusher message-ids signals",
@@ -106,7 +106,7 @@ const KNOWN_MISSES: readonly KnownMisses[] = [
     },
   },
   {
-    why: "A gap, whose cause is not known yet.",
+    why: "A gap with an unknown cause.",
     misses: {
       "2c/vote-among-entries: the first candidate wins the election":
         "lease-reads replicators role-objects flusher signals loyal-voters",
@@ -114,7 +114,7 @@ const KNOWN_MISSES: readonly KnownMisses[] = [
     },
   },
   {
-    why: "Chance: the faults are random, and three seeds draw this one only a few times.",
+    why: "Chance: the faults are random, and three seeds produce this one only a few times.",
     misses: {
       "3a/random-faults: the leader commits before it crashes": "message-ids",
     },

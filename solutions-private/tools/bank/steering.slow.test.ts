@@ -1,6 +1,6 @@
 /**
- * A step that fails to steer fails nobody, so only a test can tell. Steps must reach their marks with correct programs of every
- * design in the bank. Otherwise a wrong program of that design could pass.
+ * A step that misses its mark doesn't fail the run, so only this test notices it. Steps must reach their marks with every correct
+ * design in the bank. Otherwise a buggy program of that design could pass.
  */
 import { reliable } from "../../../tester/engine/net/profile";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
@@ -22,7 +22,7 @@ describe.each(["raft", ...otherProtocols])("the marks that a design of %s never 
     "%s",
     async (name, design, i) => {
       const [found, known]: string[][] = [[], []];
-      // The other designs get a part of the reference's tests.
+      // The other designs run a subset of the reference's tests.
       for (const test of sampleOf(testsOf(protocol), i === 0 ? 12 : 24)) {
         if (!(await check.applies(design, test))) continue;
         found.push(...(await check.misses(design, test)).map((mark) => `${nameOfTest(test)}: ${mark}`));

@@ -1,4 +1,7 @@
-/** Finds the marks that a correct program never reaches. A test's steering misses there, so a wrong program of that design may pass. */
+/**
+ * Finds the marks that a correct program never reaches. The test doesn't set up its situation there, so a buggy program of that
+ * design may pass.
+ */
 import { labNames, labPart, protocolOfLab, scenariosOf } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
 import { marksOfRuns, type Mark } from "../../../tester/engine/cluster/marks";
@@ -19,7 +22,7 @@ export function nameOfTest({ lab, name }: Scenario): string {
   return `${lab}/${name}`;
 }
 
-/** Returns the tests of the lab parts that are about a protocol. */
+/** Returns the tests of a protocol's lab parts, excluding electives. */
 export function testsOf(protocol: string): Scenario[] {
   return labNames()
     .filter((lab) => protocolOfLab(lab) === protocol && !labPart(lab).isElective)
@@ -36,7 +39,7 @@ export class SteeringCheck {
     [this.reference] = bankOf(protocol).variants;
   }
 
-  /** Whether a test is worth running: it steers, and the design is meant to pass it and differs from the reference there. */
+  /** Whether a test is worth running: it has marks, and the design should pass it and differs from the reference in that lab. */
   async applies(design: Variant, test: Scenario): Promise<boolean> {
     if (design === this.reference) return true;
     if (design.exempt?.includes(nameOfTest(test))) return false;
@@ -50,7 +53,7 @@ export class SteeringCheck {
     return (await this.marksOf(design, test)).filter(isMissed).map(({ name }) => name);
   }
 
-  /** A further seed runs only while some mark hasn't been reached. */
+  /** Returns a design's marks in a test. It runs another seed only while some mark hasn't been reached. */
   private async marksOf(design: Variant, test: Scenario): Promise<Mark[]> {
     const key = `${design.name} ${nameOfTest(test)}`;
     if (!this.marks.has(key)) {

@@ -1,4 +1,4 @@
-/** Makes one run of a bank program again, with its trace. */
+/** Reruns one run of a bank program to record its trace. */
 import { KitFault } from "../../../tester/base/fault";
 import type { Program } from "../../../tester/engine/realm/program";
 import type { RunReply } from "../../../tester/run/child/child-messages";
@@ -6,10 +6,10 @@ import { ChildRunner } from "../../../tester/run/child/child-runner";
 import { RUN_CPU_LIMIT_MS } from "../../../tester/run/limits";
 import type { FirstKill } from "./matrix/cell";
 
-/** Writing a long trace down takes more CPU time than judging it. */
+/** Serializing a long trace takes more CPU time than checking it. */
 const TRACE_CPU_MS = 4 * RUN_CPU_LIMIT_MS;
 
-/** @returns `undefined` if the watchdog ended the run, which leaves no trace */
+/** @returns `undefined` if the watchdog killed the run, which leaves no trace */
 export async function tracedRun(
   program: Program,
   { lab, scenario, seed, edits = "" }: Pick<FirstKill, "lab" | "scenario" | "seed" | "edits">,

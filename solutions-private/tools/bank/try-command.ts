@@ -1,4 +1,4 @@
-/** Shows what a students' command does with wrong programs of the bank, one after the other. */
+/** Runs one of the students' commands on a series of mutants and shows its output. */
 import { join } from "node:path";
 import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import { tokenOf } from "../../../tester/course/token";
@@ -35,7 +35,7 @@ const TRIALS = {
   live: {
     labs: /^(2a|2c|3a)/,
     words: ({ lab }, folder) => {
-      // Every Raft runs as that of 2C, whose servers may crash.
+      // Every Raft runs as Lab 2C, where servers may crash.
       const options = ["--lab", lab === "3a" ? lab : "2c", "--disk", "lossy", "--data", join(folder, "data")];
       return ["live", "torture", "--minutes", "1", ...options];
     },
@@ -45,7 +45,7 @@ const TRIALS = {
 export type TrialName = keyof typeof TRIALS;
 export const TRIAL_NAMES = Object.keys(TRIALS);
 
-/** Runs the command on `count` wrong programs, which are the same each time. @returns the exit code */
+/** Runs the command on a fixed sample of `count` mutants. @returns the exit code */
 export async function tryCommand(name: TrialName, count: number): Promise<number> {
   const trial: Trial = TRIALS[name];
   const fitting = allMutants.filter((mutant) => isOwed(mutant) && trial.labs.test(mutant.lab));

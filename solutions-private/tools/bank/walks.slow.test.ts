@@ -1,4 +1,4 @@
-/** The random walks of `raftlab search`: fair to correct programs, and able to find what no swarm finds as soon. */
+/** Tests the random walks of `raftlab search`: correct programs pass them, and they find some bugs sooner than swarm testing. */
 import { Pool } from "../../../tester/run/child/pool";
 import { labPart } from "../../../tester/course/registry";
 import { NEVER } from "../../../tester/run/branch-log";

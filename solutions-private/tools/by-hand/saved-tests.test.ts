@@ -32,7 +32,7 @@ async function play(program: LoadedProgram, lab: string, servers: number, text: 
   return { outcome, events: trace.events };
 }
 
-/** Moves of every kind, of which many don't apply. */
+/** Returns random moves of every kind. Many of them are invalid in the current state. */
 function randomMoves(seed: number, servers: number): Move[] {
   const dice = new Randomness(seed).stream("scenario");
   const node = (): number => dice.int(0, servers + 1);
@@ -53,7 +53,7 @@ function randomMoves(seed: number, servers: number): Move[] {
   return [clerk, clerk, { kind: "wait", us: 900_000 }, ...Array.from({ length: 150 }, () => dice.pick(draws)())];
 }
 
-/** Expects that a correct program passes these moves, and that their saved test has the same events. Returns these. */
+/** Checks that a correct program passes these moves and that the saved test produces the same events. Returns the events. */
 async function expectRepeated(
   program: LoadedProgram,
   lab: string,

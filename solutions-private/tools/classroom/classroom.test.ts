@@ -8,13 +8,13 @@ let folder: string;
 beforeAll(() => (folder = join(mkdtempSync(join(tmpdir(), "raftlab-class-")), "class")));
 afterAll(() => rmSync(join(folder, ".."), { recursive: true }));
 
-test("a class has three hundred submissions, each with a name of its own", () => {
+test("a class has three hundred submissions, each with a unique name", () => {
   const count = writeClass(folder);
   expect(count).toBe(303);
   expect(readdirSync(folder)).toHaveLength(count);
 });
 
-test("of a copy of the handout the starter's files are taken, and what isn't finished says where", () => {
+test("a copy of the handout is graded by its starter/, and unfinished programs name their stubs", () => {
   const { files, notes } = collectSubmission(join(folder, "copy-of-the-handout"));
   expect(files.map(({ name }) => name)).toEqual(["client.ts", "raft.ts", "server.ts"]);
   expect(notes.join()).toContain("never runs its tester");

@@ -1,7 +1,4 @@
-/**
- * A class to grade, made of all that the kit knows: wrong and right programs, cheats and bombs, what isn't finished and
- * what isn't there.
- */
+/** Builds a sample class to grade, with buggy, correct, cheating, resource-hogging, unfinished and empty submissions. */
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { writeTexts } from "../../../tester/base/platform/files";
@@ -12,10 +9,10 @@ import { REFERENCE } from "../../programs/bank";
 import { beasts, folderOf } from "../../programs/hostile/zoo";
 import { starter, unfinished } from "./unfinished";
 
-/** A sample of the wrong programs fills the class up to this size. So its cost doesn't grow with the bank. */
+/** A sample of mutants fills the class to this size, so that grading it doesn't get slower as the bank grows. */
 const CLASS_SIZE = 303;
 
-/** Writes the class into a folder, a folder a submission. @returns how many there are */
+/** Writes the class, with one subfolder per submission. @returns the number of submissions */
 export function writeClass(folder: string): number {
   const reference = sourcesOf(REFERENCE);
   const plain: [name: string, sources: Sources][] = [
@@ -26,7 +23,7 @@ export function writeClass(folder: string): number {
     ["nothing-in-it", {}],
   ];
   for (const [name, sources] of plain) writeTexts(join(folder, name), sources);
-  // A copy of the handout, in which the tester was rewritten: nobody runs that.
+  // A copy of the handout with a modified tester, which the grader must not run.
   writeTexts(join(folder, "copy-of-the-handout", "starter"), reference);
   writeTexts(join(folder, "copy-of-the-handout", "tester"), {
     "raft.ts": 'throw new Error("the tester of a submission is run");\n',

@@ -1,4 +1,4 @@
-/** Writes the class to grade into a folder that isn't there yet. */
+/** Writes the sample class to a new folder. */
 import { existsSync } from "node:fs";
 import { UsageError } from "../../../tester/base/usage-error";
 import { EXIT } from "../../../tester/run/outcome";
@@ -8,7 +8,7 @@ import { writeClass } from "./classroom";
 /** @returns the exit code */
 export function writeClassTo(folder: string): number {
   if (folder === "" || existsSync(folder))
-    throw new UsageError("Name a folder for the class that isn't there yet: make class OUT=../class");
+    throw new UsageError("Specify a new folder for the class: make class OUT=../class");
   say(`${writeClass(folder)} submissions in ${folder}.`);
   return EXIT.pass;
 }

@@ -4,19 +4,19 @@ import ts from "typescript";
 import { kitRoot } from "../../../tester/base/kit-root";
 import type { SourceFile, Sources } from "../../programs/change";
 
-/** A gap of the starter: `todo("2b", "Raft.start")` in the method that is to be written. */
+/** A stub in the starter: a method that contains a call like `todo("2b", "Raft.start")`. */
 interface Gap {
   file: SourceFile;
   className: string;
-  /** `constructor` for that. */
+  /** The method's name, or `constructor`. */
   member: string;
-  /** The whole method, as the starter has it. */
+  /** The method's source text in the starter. */
   text: string;
 }
 
-/** The reference with one gap of the starter left open: what a student hands in who didn't get to the end. */
+/** The reference with one of the starter's stubs left in, like the submission of a student who didn't finish. */
 export interface Unfinished {
-  /** `without-raft-start` */
+  /** For example, `without-raft-start`. */
   name: string;
   sources: Sources;
 }
@@ -25,7 +25,7 @@ function starterText(file: SourceFile): string {
   return readFileSync(join(kitRoot(), "starter", file), "utf8");
 }
 
-/** The starter as it is handed out. */
+/** The unmodified starter. */
 export const starter: Sources = {
   "raft.ts": starterText("raft.ts"),
   "server.ts": starterText("server.ts"),
@@ -52,7 +52,7 @@ function gapsIn(file: SourceFile): Gap[] {
     .filter(({ text }) => text.includes("todo("));
 }
 
-/** `undefined` where the reference does it in another way, with no such method. */
+/** Replaces a method with the starter's stub. Returns `undefined` if the reference has no such method. */
 function reopened(sources: Sources, { file, className, member, text }: Gap): Sources | undefined {
   const whole = sources[file];
   const found = membersOf(whole).find((own) => own.className === className && own.member === member);
@@ -62,12 +62,12 @@ function reopened(sources: Sources, { file, className, member, text }: Gap): Sou
   return { ...sources, [file]: importing(changed) };
 }
 
-/** `todo` is among what the file imports. */
+/** Adds an import of `todo` unless the file already has one. */
 function importing(text: string): string {
   return /^import \{[^}]*\btodo\b/m.test(text) ? text : `import { todo } from "raftlab";\n${text}`;
 }
 
-/** Programs with one gap left each, and those of which whole files aren't begun. */
+/** Returns programs in which either one method or one whole file is still the starter's. */
 export function unfinished(reference: Sources): Unfinished[] {
   const files = Object.keys(starter) as SourceFile[];
   const gaps = files.flatMap(gapsIn).flatMap((gap): Unfinished[] => {

@@ -1,4 +1,4 @@
-/** The class that `make demo` grades: a right, a wrong and an unfinished submission. */
+/** The class that `make demo` grades: a correct, a buggy and an unfinished submission. */
 import { protocolOfLab } from "../../../tester/course/registry";
 import { allMutants, bankOf, sourcesOf } from "../../programs/bank";
 import type { Sources } from "../../programs/change";
@@ -12,7 +12,7 @@ interface DemoSubmission {
   sources: Sources;
 }
 
-/** In the course's dialect of Raft, if it has one. */
+/** Returns the submissions, in the course's dialect of Raft if it has one. */
 export function demoClass(): DemoSubmission[] {
   const [reference] = bankOf(protocolOfLab(DEMO_LAB)).variants;
   const right = sourcesOf(reference);

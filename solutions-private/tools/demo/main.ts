@@ -21,7 +21,7 @@ const OPTIONS = ["--out", GRADES, "--labs", DEMO_LAB, "--seeds", "1"];
 
 function writeClass(): void {
   rmSync(FOLDER, { recursive: true, force: true });
-  say(`A class of three has handed in Lab ${DEMO_LAB.toUpperCase()}, the election of a leader:`, "");
+  say(`A class of three has submitted Lab ${DEMO_LAB.toUpperCase()} (leader election):`, "");
   for (const { name, about, sources } of demoClass()) {
     writeTexts(`${CLASS}/${name}`, sources);
     say(`  ${name.padEnd(12)}${about}`);
@@ -37,7 +37,7 @@ function gradeClass(): number {
   return spawnSync(process.execPath, args, { env, stdio: "inherit" }).status ?? EXIT.testerError;
 }
 
-function tellPoints(grades: readonly Grade[]): void {
+function printPoints(grades: readonly Grade[]): void {
   say("");
   for (const grade of grades) {
     const { earned, points } = pointsOf(grade);
@@ -45,7 +45,7 @@ function tellPoints(grades: readonly Grade[]): void {
   }
 }
 
-function tellFailure({ submission, labs }: Grade): void {
+function printFailure({ submission, labs }: Grade): void {
   const { title, failure } = labs[0].tests.find(({ verdict }) => verdict === "fail")!;
   const { message, token } = failure!;
   say("", `The first test that "${submission}" fails is "${title}":`, "");
@@ -64,7 +64,7 @@ export function demo(): number {
   const code = gradeClass();
   if (code !== EXIT.pass) return code;
   const { grades } = gradesFileIn(GRADES);
-  tellPoints(grades);
-  tellFailure(grades.find(({ submission }) => submission === "wrong")!);
+  printPoints(grades);
+  printFailure(grades.find(({ submission }) => submission === "wrong")!);
   return code;
 }

@@ -10,7 +10,7 @@ const KEY = Buffer.from("a key");
 const BUGS = ["a", "b", "c", "d", "e"];
 const CLASS = Array.from({ length: 12 }, (_, i) => student(`s${i}`));
 
-test("nobody gets a bug again before everybody else has had another one", () => {
+test("no bug is assigned again until all others have been", () => {
   const bugs = dealt(CLASS, BUGS, KEY);
   expect(new Set(bugs.slice(0, 5)).size).toBe(5);
   expect(new Set(bugs.slice(5, 10)).size).toBe(5);
@@ -21,13 +21,13 @@ test("new students at the end change nobody's bug, and another salt does", () =>
   expect(dealt(CLASS, BUGS, Buffer.from("another key"))).not.toEqual(dealt(CLASS, BUGS, KEY));
 });
 
-test("students who are added later get what they would have got at once", () => {
+test("students who are added later get the same bugs as if they had been there from the start", () => {
   const all = dealt(CLASS, BUGS, KEY);
   const had = (bug: string): number => all.slice(0, 7).filter((each) => each === bug).length;
   expect(dealt(CLASS.slice(7), BUGS, KEY, had)).toEqual(all.slice(7));
 });
 
-test("the programs that most tests catch are left out, and those that the fewest do", () => {
+test("the easiest and the hardest programs are excluded", () => {
   const caught = [9, 1, 5, 4, 2, 3, 8, 7].map((count) => ({
     mutant: { ...allMutants[0], name: `m${count}` },
     tests: Array.from({ length: count }, () => ({ lab: "2a", scenario: "x", runs: 1, kills: 0, cpuMs: 1, unknown: 0 })),

@@ -1,9 +1,9 @@
-/** Who gets which bug, and how each program is written: all drawn with the salt. */
+/** Assigns bugs to students. The assignment and each program's disguise are derived from the salt. */
 import { createHmac } from "node:crypto";
 import { studentKey, type Student } from "../../../tester/grade/roster/student";
 import type { Draw } from "./disguise";
 
-/** Draws that follow from the salt's key and these words. */
+/** Returns a random number generator that is determined by the salt's key and these words. */
 export function drawFor(key: Buffer, ...words: readonly string[]): Draw {
   let count = 0;
   return (below) => {
@@ -15,9 +15,9 @@ export function drawFor(key: Buffer, ...words: readonly string[]): Draw {
 }
 
 /**
- * A bug for each student: one of those that the fewest students before have. So nobody's bug changes when new students are
- * added at the end.
- * @param had how many students have a bug already
+ * Returns a bug for each student, chosen among the least used so far. Adding students at the end doesn't change earlier
+ * assignments.
+ * @param had returns the number of students who already have a given bug
  */
 export function dealt<B>(
   students: readonly Student[],

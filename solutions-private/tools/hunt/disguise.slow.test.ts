@@ -43,7 +43,7 @@ test("it has no comments, is the same each time, and differs from others in many
   expect(ada.split("\n").filter((line) => !lines.has(line)).length).toBeGreaterThan(50);
 });
 
-test("beside the form for the answer, the tester tells what happened, and nothing about the rule", async () => {
+test("with the answer form present, the tester reports the failure but not the rule", async () => {
   const text = await written("two-votes-a-term", "ada");
   const open = await run(text, "2a", "duelling-candidates");
   expect(explain({ shown: open.shown!, trace: open.trace }).failure!.rule).toContain(

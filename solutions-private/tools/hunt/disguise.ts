@@ -1,17 +1,16 @@
 /**
- * Writes a program of the bank down in another way, which changes nothing about what it does: without comments, which say
- * what is right, with its methods in another order and under other names. Two students who compare their programs then see
- * more than their two bugs.
+ * Disguises a bank program without changing its behavior. It removes the comments, which would give away the bug, and renames and
+ * reorders the methods. So two students can't find their bugs by diffing their programs.
  */
 import * as estree from "prettier/plugins/estree";
 import * as typescript from "prettier/plugins/typescript";
 import { format } from "prettier/standalone";
 import * as ts from "typescript";
 
-/** Draws a whole number below `below`. */
+/** Returns a random integer from 0 to `below` - 1. */
 export type Draw = (below: number) => number;
 
-/** Names that the reference gives to its own, each with others that say the same. None of them is sent or saved. */
+/** The reference's private names, each followed by synonyms. None of them appears in messages or saved state. */
 const NAMES: readonly (readonly string[])[] = [
   ["advanceCommitIndex", "commitWhatIsStored", "moveCommitIndex"],
   ["apply", "applyCommitted", "handUp"],
@@ -46,7 +45,7 @@ const NAMES: readonly (readonly string[])[] = [
   ["votes", "granted", "supporters"],
 ];
 
-/** The text with other names, where the program hasn't used them itself. */
+/** Replaces names with random synonyms, unless the program already uses the synonym. */
 function renamed(text: string, draw: Draw): string {
   const source = ts.createSourceFile("raft.ts", text, ts.ScriptTarget.ES2022, true);
   const found: ts.Identifier[] = [];
@@ -56,7 +55,7 @@ function renamed(text: string, draw: Draw): string {
   };
   visit(source);
   const used = new Set(found.map((each) => each.text));
-  // Every row takes a draw, so that the others stay as they are where a program lacks the name.
+  // Every row consumes a random number, so that a missing name doesn't change the other choices.
   const names = new Map(NAMES.map((row) => [row[0], row[draw(row.length)]]));
   return found.reduceRight((now, each) => {
     const name = names.get(each.text);
@@ -70,7 +69,7 @@ function shuffled<T>(items: readonly T[], draw: Draw): T[] {
   return items.map(() => left.splice(draw(left.length), 1)[0]);
 }
 
-/** The text without comments; its classes begin with fields and constructor, and their methods follow in a drawn order. */
+/** Removes the comments and reorders each class: fields first, then the constructor, then the methods in random order. */
 function reordered(text: string, draw: Draw): string {
   const source = ts.createSourceFile("raft.ts", text, ts.ScriptTarget.ES2022, true);
   const printer = ts.createPrinter({ removeComments: true });
@@ -93,7 +92,7 @@ function emptied(declaration: ts.ClassDeclaration): ts.ClassDeclaration {
   return ts.factory.updateClassDeclaration(declaration, modifiers, name, typeParameters, heritageClauses, []);
 }
 
-/** The same program, written otherwise. */
+/** Returns an equivalent program that looks different. */
 export async function disguised(text: string, draw: Draw): Promise<string> {
   return format(reordered(renamed(text, draw), draw), {
     parser: "typescript",

@@ -12,7 +12,7 @@ const RELEASED = huntKeyIn(join(kitRoot(), "tester/released/files/0.2/hunt-key.j
 const BUG = { mutant: allMutants.find(({ name }) => name === "two-votes-a-term")!, token: "2a/duelling-candidates/1" };
 const students = ["ada", "grace"].map((login) => ({ login, name: "", id: "", section: "" }));
 
-/** Draws for Ada and Grace into a folder in which a release has written a hunt for Ada. */
+/** Generates a hunt for Ada and Grace in a folder where an earlier release wrote one for Ada. */
 function extended(salt: string) {
   return inScratchFolder(async (out) => {
     writeFileSync(join(out, "key.json"), JSON.stringify({ ...RELEASED, salt }));
@@ -21,12 +21,12 @@ function extended(salt: string) {
   });
 }
 
-test("a hunt of a release takes a new student, and the others keep their exercises", async () => {
+test("a hunt from an earlier release accepts a new student, and the others keep their exercises", async () => {
   const [ada, grace] = await extended(fingerprintOf(KEY));
   expect(ada).toEqual(RELEASED.exercises[0]);
   expect(grace).toMatchObject({ folder: "grace", bug: "two-votes-a-term" });
 });
 
-test("another salt draws everything anew", async () => {
+test("another salt regenerates all exercises", async () => {
   expect((await extended(RELEASED.salt)).map(({ bug }) => bug)).toEqual(["two-votes-a-term", "two-votes-a-term"]);
 });

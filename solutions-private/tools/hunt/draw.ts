@@ -1,4 +1,4 @@
-/** Draws the exercises of a hunt, and keeps those that an earlier run has handed out. */
+/** Generates the exercises of a bug hunt, and keeps those that were already handed out. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { HuntRequest } from "../../../tester/cli/instructor/hunt";
@@ -10,7 +10,7 @@ import { dealt } from "./deal";
 import { exerciseFor } from "./exercise";
 import type { Bug } from "./pool";
 
-/** Returns the exercises of the same hunt in a folder, by student. Another version may have drawn them from other programs. */
+/** Returns this hunt's existing exercises in a folder, by student. Another version may have made them from other programs. */
 function handedOut(out: string, { lab, salt }: Pick<HuntKey, "lab" | "salt">): Map<string, Exercise> {
   const file = join(out, "key.json");
   const earlier = existsSync(file) ? huntKeyIn(file) : undefined;
@@ -19,8 +19,8 @@ function handedOut(out: string, { lab, salt }: Pick<HuntKey, "lab" | "salt">): M
 }
 
 /**
- * Returns undefined after Ctrl-C.
- * @param findBugs takes a while, and is called only if somebody needs a new exercise
+ * Returns the hunt's answer key, or undefined after Ctrl-C.
+ * @param findBugs is slow, so it is called only if a student needs a new exercise
  */
 export async function drawHunt(
   { out, lab, students: roster, key: hex }: Pick<HuntRequest, "out" | "lab" | "students" | "key">,

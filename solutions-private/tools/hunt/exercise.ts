@@ -1,4 +1,4 @@
-/** What students get, and what stays with the instructor. */
+/** Builds the files of a bug hunt: the students' exercises and the instructor's answer key. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Contents } from "../../../tester/base/written-folder";
@@ -17,7 +17,7 @@ import { ANSWER, taskPage } from "./page";
 import { rulesTaught, type Bug } from "./pool";
 import { jsonFile } from "../../../tester/base/text/json";
 
-/** Whether the program fails in the run that its student is told of, as it is handed out. */
+/** Whether the program, exactly as handed out, fails the run that its README names. */
 function fails(program: string, token: string): Promise<boolean> {
   return inScratchFolder(async (folder) => {
     writeFileSync(join(folder, "raft.ts"), program);
@@ -30,7 +30,7 @@ function fails(program: string, token: string): Promise<boolean> {
   });
 }
 
-/** One student's exercise. @throws Error where the program doesn't fail as it should: that is the kit's own fault */
+/** Builds one student's exercise. @throws Error if the program doesn't fail as expected, which is a bug in the kit */
 export async function exerciseFor(
   student: Exercise["student"],
   { mutant, token }: Bug,
@@ -44,7 +44,7 @@ export async function exerciseFor(
   return { student, folder: folderName(handle), bug, sin, rules: rulesBrokenBy(mutant), token, program };
 }
 
-/** All files of a hunt: the key, and a folder for each student. */
+/** Returns all files of a hunt: the answer key and a folder for each student. */
 export function contentsOf(key: HuntKey): Contents {
   const contents = new Map([["key.json", Buffer.from(jsonFile(key))]]);
   const rules = rulesTaught(key.lab);

@@ -1,4 +1,4 @@
-/** `raftlab hunt`, in a process of its own: draws a wrong program for each student, writes them, and writes the key. */
+/** The child process of `raftlab hunt`. It writes a buggy program for each student, and the answer key. */
 import "../../../tester/load-course";
 import { join } from "node:path";
 import { explain, watchOutput } from "../../../tester/cli/ending";
@@ -22,7 +22,7 @@ async function run(request: HuntRequest): Promise<number> {
   const { exercises } = hunt;
   const different = new Set(exercises.map(({ bug }) => bug)).size;
   say(line`${exercises.length} programs with ${different} different bugs: ${shownLine(join(out, "students"))}`);
-  say(line`Keep this file to yourself, and grade with it: ${shownLine(join(out, "key.json"))}`);
+  say(line`Keep this answer key private, and use it for grading: ${shownLine(join(out, "key.json"))}`);
   return EXIT.pass;
 }
 

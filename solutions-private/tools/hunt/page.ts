@@ -1,17 +1,17 @@
-/** What a student gets beside the wrong program: the task, and the form for the answer. */
+/** The files that accompany a student's buggy program: the instructions and the answer form. */
 import { FIX_LINES_MAX, HUNT_POINTS } from "../../../tester/grade/hunt/hunt-grade";
 import { ALL_RULES } from "../../programs/unwitnessed-rules";
 import { labName } from "../../../tester/report/terminal/test-lines";
 
-/** hunt.ts. While it lies beside the program, the tester explains no failure of that. */
+/** The text of hunt.ts. While this file is next to the program, the tester doesn't diagnose the program's failures. */
 export const ANSWER = `/**
  * Your answer: the name of the rule that this program breaks, such as "applied-once-in-order". README.md lists them all.
- * Leave this file where it is. It also tells raftlab not to give the answer away.
+ * Don't move this file. It also tells raftlab not to give the answer away.
  */
 export const rule = "";
 `;
 
-/** README.md: one page that leads from the failing run to the answer. */
+/** Returns the text of README.md, which guides the student from the failing run to the answer. */
 export function taskPage(lab: string, token: string, rules: ReadonlySet<string>): string {
   const names = (Object.keys(ALL_RULES) as (keyof typeof ALL_RULES)[]).filter((name) => rules.has(name)).sort();
   const list = names.map((name) => {
@@ -21,29 +21,29 @@ export function taskPage(lab: string, token: string, rules: ReadonlySet<string>)
   return `# A bug hunt
 
 The Raft in \`raft.ts\` was correct until somebody changed one thing in it. Now it breaks one rule of Raft. Find out which
-rule it is, and repair the program.
+rule it is, and fix the program.
 
 1. Put this folder into your copy of the labs, next to \`starter/\`, and call it \`hunt\`.
-2. Watch the program fail. This is the same run every time:
+2. Watch the program fail. The run is the same every time:
 
    \`\`\`sh
    npx raftlab replay ${token} --impl hunt --log
    \`\`\`
 
-   With \`--html run.html\` instead of \`--log\` you get a page that shows the run. You may add \`console.log\` to the program.
+   With \`--html run.html\` instead of \`--log\`, you get a page that shows the run. You may add \`console.log\` to the program.
 
 3. Write the name of the broken rule into \`hunt.ts\`.
-4. Repair the program. Change as little as you can: at most ${FIX_LINES_MAX} lines may differ from what you got. Then run all tests of
+4. Fix the program. Change as little as you can: at most ${FIX_LINES_MAX} lines may differ from the original. Then run all tests of
    Lab ${labName(lab)}:
 
    \`\`\`sh
    npx raftlab test ${lab} --impl hunt --seeds grade
    \`\`\`
 
-5. Hand in \`raft.ts\` and \`hunt.ts\`.
+5. Submit \`raft.ts\` and \`hunt.ts\`.
 
-You get ${HUNT_POINTS.fix} points if every test of Lab ${labName(lab)} passes, with other seeds too. So it doesn't help to hide the failure.
-You get ${HUNT_POINTS.rule} points for the name of the rule. Every student has a program of their own.
+You get ${HUNT_POINTS.fix} points if every test of Lab ${labName(lab)} passes. Grading uses other seeds too, so hiding the failure won't help.
+You get ${HUNT_POINTS.rule} points for naming the rule. Every student gets a different program.
 
 ## The rules
 

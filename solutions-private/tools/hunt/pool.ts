@@ -1,4 +1,4 @@
-/** Which wrong programs make good exercises, and which run shows what is wrong with each. */
+/** Selects the mutants that make good exercises, and a run that shows each one's bug. */
 import { progressOn } from "../../../tester/report/terminal/progress";
 import { labPart, labsAbout, type Lab } from "../../../tester/course/registry";
 import { rulesBrokenBy } from "../../programs/also-broken";
@@ -13,26 +13,26 @@ import { frozenKit } from "../bank/frozen-kit";
 import { matrixJournalOf } from "../bank/matrix/measurement";
 import type { Field } from "../bank/matrix/part";
 
-/** A wrong program, and a run in which it breaks its rule. */
+/** A mutant and a run in which it breaks its rule. */
 export interface Bug {
   mutant: Mutant;
   token: string;
 }
 
-/** What each wrong program does on the first seed of every test: a bug that is harder to see makes no good exercise. */
+/** Only the first seed of each test is used, because a bug that is harder to trigger makes a poor exercise. */
 const FIRST_SEED: Field = {
   seeds: { kind: "range", first: 1, last: 1 },
   base: 1,
   isIn: () => true,
   isOwnLabAlone: true,
 };
-/** Failing runs of a program that are looked at. */
+/** The maximum number of a program's failing runs to inspect. */
 const RUNS_TRIED = 3;
 
-/** Failures that make no exercise: a program's own error names the line, and those that end a runaway name no rule. */
+/** Failures that make poor exercises. An exception gives away the line, and a runaway points to no rule. */
 const NOT_TELLING = ["submission", "budget", "endless-event", "runaway"];
 
-/** Laws that say the same as a rule: where one fails, the answer would stand on the screen. */
+/** Laws that restate a rule. If such a law fails, its message gives away the answer. */
 const SAYS: Readonly<Partial<Record<string, RuleName>>> = {
   "terms-never-go-back": "terms-only-grow",
   "elected-by-a-majority": "majority-elects",
@@ -47,15 +47,15 @@ const SAYS: Readonly<Partial<Record<string, RuleName>>> = {
   "killed-is-silent": "silent-when-killed",
 };
 
-/** A wrong program, and the tests that catch it on their first seed. */
+/** A mutant and the tests that catch it on their first seed. */
 interface Caught {
   mutant: Mutant;
   tests: readonly Cell[];
 }
 
 /**
- * The middle half, by the number of tests that catch a program: all students have about as much to do. Where there are few,
- * those are all there is.
+ * Returns the middle half of the programs, ranked by how many tests catch them, so that all exercises are about equally hard.
+ * With fewer than four programs, it returns them all.
  */
 export function middleHalf(caught: readonly Caught[]): readonly Caught[] {
   const sorted = [...caught].sort(
@@ -65,7 +65,7 @@ export function middleHalf(caught: readonly Caught[]): readonly Caught[] {
   return sorted.slice(quarter, sorted.length - quarter);
 }
 
-/** The rules that the handouts of Lab 2 teach up to a part: an answer names one of these. */
+/** Returns the rules that Lab 2's handouts teach up to a given part. Every answer is one of these. */
 export function rulesTaught(lab: string): ReadonlySet<string> {
   const known = labsAbout("raft").filter((each) => each <= lab);
   return new Set(known.flatMap((each) => Object.keys(labPart(each).teaches)));
@@ -77,7 +77,7 @@ function isPlainMistake({ lab, changes, folder, indistinguishable }: Mutant): bo
   return isRaft && folder === undefined && indistinguishable === undefined;
 }
 
-/** The exercises of a lab part. @returns `undefined` when it was given up */
+/** Returns the bugs that a lab part's hunt can use, or `undefined` after an interrupt. */
 export async function bugsOf(lab: Lab, jobs: number, signal: AbortSignal): Promise<readonly Bug[] | undefined> {
   const taught = rulesTaught(lab);
   const mutants = allMutants.filter((each) => each.lab === lab && isPlainMistake(each) && taught.has(each.rule));
@@ -109,7 +109,7 @@ function isRiddle(law: string, rule: RuleName): boolean {
   return !NOT_TELLING.includes(law) && SAYS[law] !== rule;
 }
 
-/** How many programs each test catches. One that catches many says little about a program by its name. */
+/** Counts the programs that each test catches. The name of a test that catches many reveals little about the bug. */
 function popularity(caught: readonly Caught[]): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const name of caught.flatMap(({ tests }) => tests.map(nameOfCell)))
@@ -117,7 +117,10 @@ function popularity(caught: readonly Caught[]): ReadonlyMap<string, number> {
   return counts;
 }
 
-/** With the first of its runs that proves the planted rule broken, or one that falls with it, and no other before it; `undefined` without one. */
+/**
+ * Finds a run whose diagnosis first names, with certainty, the planted rule or one that it implies. Returns `undefined` if none
+ * does.
+ */
 async function bugIn({ mutant, tests }: Caught, counts: ReadonlyMap<string, number>): Promise<Bug | undefined> {
   const program = await buildProgram(mutant, "raft");
   const countOf = (cell: Cell): number => counts.get(nameOfCell(cell))!;

@@ -16,7 +16,7 @@ import { longTest } from "../../../tester/dev/sample.fixture";
 
 jest.setTimeout(600_000);
 
-/** Found and no leak, each with its reason. */
+/** Matches that aren't leaks, each with its reason. */
 const ALLOWED: readonly { path: string; excerpt: string; because: string }[] = [
   {
     path: "tester/engine/net/calls.ts",
@@ -53,13 +53,13 @@ function isAllowed({ path, excerpt }: Leak): boolean {
   return ALLOWED.some((each) => each.path === path && excerpt.includes(each.excerpt));
 }
 
-/** What is found when `text` is added to a page that students get. */
+/** Returns the kinds of leak that are found when `text` is added to a page for students. */
 function planted(text: string): Leak["kind"][] {
   const page = handout.find(({ path }) => path === "tester/run/toy.fixture.ts")!;
   return [...new Set(search.find([{ path: page.path, text: `${page.text}\n${text}\n` }]).map(({ kind }) => kind))];
 }
 
-/** The methods of a program, as they stand. */
+/** Returns the source text of a program's methods. */
 function methodsOf(program: string): { name: string; text: string }[] {
   const methods: { name: string; text: string }[] = [];
   const visit = (node: ts.Node): void => {
@@ -71,7 +71,7 @@ function methodsOf(program: string): { name: string; text: string }[] {
   return methods;
 }
 
-/** The same code in which every name is another, the interface's and the language's too, on one line. */
+/** Returns the code on one line with every identifier renamed, including built-in and interface names. */
 function renamed(code: string): string {
   const names = new Map<string, string>();
   const nameOf = (name: string): string => names.get(name) ?? names.set(name, `n${names.size}`).get(name)!;
@@ -85,7 +85,7 @@ test("nothing of the solutions is in the handout: no code, no line, no name, no 
   expect(search.find(handout).filter((leak) => !isAllowed(leak))).toEqual([]);
 });
 
-test("nor is anything of them in the playground", () => {
+test("nothing from the solutions is in the playground", () => {
   const entries = ["playground.js", "playground-worker.js"] as const;
   const sources = closureOf(
     kitRoot(),
@@ -106,7 +106,7 @@ longTest("what students read and edit gives no false alarm", () => {
   expect(search.find(read)).toEqual([]);
 });
 
-test("what is allowed is still there", () => {
+test("every allowed match still exists", () => {
   const stale = ALLOWED.filter(({ path, excerpt }) => {
     const page = [{ path, text: readFileSync(join(kitRoot(), path), "utf8") }];
     return !search.find(page).some((leak) => leak.excerpt.includes(excerpt));
@@ -136,12 +136,12 @@ describe("a planted leak is found", () => {
 
 describe.each(["raft.ts", "server.ts", "client.ts"])("every method of the reference's %s is found", (file) => {
   const methods = methodsOf(all.programs.find(({ path }) => path.endsWith(`reference/${file}`))!.text);
-  /** A shorter one says no more than the paper: `getState`, `kill`, `isMajority`. */
+  /** Shorter methods, such as `getState`, `kill` and `isMajority`, reveal no more than the paper does. */
   const telling = methods.filter(({ text }) => tokensOf(text).length >= SAME_SHAPE);
   const missed = (dress: (code: string) => string, kind: Leak["kind"]): string[] =>
     telling.filter(({ text }) => !planted(dress(text)).includes(kind)).map(({ name }) => name);
 
   test("there are some", () => expect(telling.length).toBeGreaterThan(methods.length / 2));
-  test("as it stands", () => expect(missed((text) => text, "code")).toEqual([]));
+  test("unchanged", () => expect(missed((text) => text, "code")).toEqual([]));
   test("with all names changed", () => expect(missed(renamed, "renamed code")).toEqual([]));
 });

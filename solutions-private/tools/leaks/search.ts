@@ -1,55 +1,57 @@
-/** Looks for pieces of what is private in texts that students get. */
+/** Searches the files that students get for fragments of private material. */
 import { createHash } from "node:crypto";
 import ts from "typescript";
 
-/** One text, by its path. */
+/** A file's path and contents. */
 export interface FileText {
   path: string;
   text: string;
 }
 
-/** What must not get out. */
+/** The material that must not leak. */
 export interface Secrets {
-  /** Solutions: their code in any dress, and their lines. */
+  /** Solutions. The search finds their lines and their code, even if it is renamed or reformatted. */
   programs: readonly FileText[];
-  /** Pieces of code that make a program wrong, and sentences that say how: found line by line. */
+  /** The mutants' code changes and descriptions, matched line by line. */
   snippets: readonly string[];
-  /** Names of wrong programs, and identifiers of the reference's own: found as whole words. */
+  /** The names of mutants and the reference's private identifiers, matched as whole words. */
   words: readonly string[];
-  /** Files whose checksums must not get out either. */
+  /** Files whose checksums must not leak either. */
   files: readonly FileText[];
-  /** What programs and students rightly share: the starter, the interface. */
+  /** Public code that the solutions also contain: the starter and the interface. */
   shared: readonly FileText[];
 }
 
-/** Something found. */
+/** A match. */
 export interface Leak {
   path: string;
   kind: "code" | "renamed code" | "line" | "word" | "checksum";
-  /** As it stands in the text, without its spaces where it is code. */
+  /** The matching text. For code, its original spacing is lost. */
   excerpt: string;
 }
 
-/** Tokens in a row, as they stand, that are no accident. Measured: 20 still finds signatures of the interface. */
+/** The number of identical consecutive tokens that counts as a leak. With 20, the interface's signatures match. */
 const SAME_TOKENS = 24;
-/** Tokens in a row, whatever the names and texts in them, that are no accident. Measured: 28 finds accidents, 30 none. */
+/**
+ * The number of consecutive tokens that counts as a leak when names and strings are ignored. 28 gave false matches; 30 gave none.
+ */
 export const SAME_SHAPE = 30;
-/** Characters of a line, without its spaces, that are no accident. */
+/** The minimum length of a matching line, not counting spaces. */
 const LINE_CHARS = 30;
-/** Characters of an encoded text that is worth decoding. */
+/** Matches base64 or hex text that is long enough to be worth decoding. */
 const ENCODED = /(?:[A-Za-z0-9+/_-]{40,}={0,2}\s*)+/g;
-/** Characters in a row that may hold a checksum, in hex or base64. The shortest checksum has 24. */
+/** Matches text that may contain a checksum in hex or base64. The shortest checksum has 24 characters. */
 const MAY_BE_CHECKSUM = /[A-Za-z0-9+/=]{24,}/g;
-/** Imports tell nothing of a solution, and all lists of them have the same shape. */
+/** Imports are ignored: they reveal nothing about a solution, and they all have the same shape. */
 const IMPORT = /^import [^;]*;/gm;
 
-/** As TypeScript reads it; comments are none. */
+/** A TypeScript token. Comments aren't tokens. */
 export interface Token {
   kind: ts.SyntaxKind;
   text: string;
 }
 
-/** What stands in templates counts as code: without a parser the scanner would take the wrong ends of them for texts. */
+/** Splits text into tokens. Template literals are scanned as code, because the scanner can't find their ends without a parser. */
 export function tokensOf(text: string): Token[] {
   const bare = text.replace(/`|\$\{/g, " ");
   const scanner = ts.createScanner(ts.ScriptTarget.Latest, true, ts.LanguageVariant.Standard, bare);
@@ -63,7 +65,7 @@ function squeezed(line: string): string {
   return line.replace(/\s+/g, "");
 }
 
-/** A text, and what is in it where it is decoded: of escapes, of comment signs, of base64 and hex. */
+/** Returns a text and its decoded forms: unescaped, uncommented, and decoded from base64 and hex. */
 function readings(text: string): string[] {
   const unescaped = text.replace(/\\n/g, "\n").replace(/\\(["'`\\])/g, "$1");
   const uncommented = text.replace(/^\s*(\/\/|\/?\*+)|\*\/|\/\//gm, " ");
@@ -74,7 +76,7 @@ function readings(text: string): string[] {
   return [...new Set([text, unescaped, uncommented, ...decoded])];
 }
 
-/** What stands for a stretch of tokens: names, the interface's too, are told apart only by where they recur. */
+/** Returns a fingerprint of a token sequence that survives renaming. Each name becomes the distance to its previous use. */
 function shapeOf(tokens: readonly Token[], from: number): string {
   const seen = new Map<string, number>();
   let shape = "";
@@ -94,7 +96,7 @@ function wordsOf(tokens: readonly Token[], from: number, count: number): string 
   return words;
 }
 
-/** A hash of the kinds of SAME_TOKENS tokens. Equal code and equal shapes start with equal kinds, and few stretches do. */
+/** Hashes the kinds of SAME_TOKENS tokens. This is a fast prefilter: any match must have the same hash. */
 function kindsOf(tokens: readonly Token[], from: number): number {
   let hash = 0;
   for (let i = from; i < from + SAME_TOKENS; i++) hash = (Math.imul(hash, 257) + tokens[i].kind) | 0;
@@ -112,7 +114,7 @@ function checksumsOf({ text }: FileText): string[] {
   ]);
 }
 
-/** Knows the secrets, and finds them. */
+/** An index of the secrets that can be searched for in other texts. */
 export class LeakSearch {
   private readonly kinds = new Set<number>();
   private readonly same = new Set<string>();
@@ -144,7 +146,7 @@ export class LeakSearch {
     for (const line of lines.map(squeezed)) if (line.length >= LINE_CHARS) this.lines.add(line);
   }
 
-  /** All that leaks through these texts; of code that goes on, its beginning. */
+  /** Returns the leaks in these texts. Long matches of code are reported in pieces. */
   find(texts: readonly FileText[]): Leak[] {
     const all = texts.flatMap(({ path, text }) => readings(text).flatMap((each) => this.findIn({ path, text: each })));
     return [...new Map(all.map((leak) => [JSON.stringify(leak), leak])).values()];

@@ -1,4 +1,4 @@
-/** What of this folder must not reach a student. */
+/** Collects the material in solutions-private that must not reach students. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
@@ -6,7 +6,7 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { allMutants, allVariants } from "../../programs/bank";
 import type { Secrets, FileText } from "./search";
 
-/** Names that Figures 2 and 13 give, and that every Raft has: no secret. */
+/** Names from Figures 2 and 13 of the paper. Every Raft uses them, so they aren't secret. */
 const FIGURES = new Set(
   ["currentTerm", "votedFor", "commitIndex", "lastApplied", "nextIndex", "matchIndex"].concat([
     "lastIncludedIndex",
@@ -26,7 +26,7 @@ function textsUnder(folder: string): FileText[] {
   return files.map(({ parentPath, name }) => textAt(join(parentPath, name).slice(kitRoot().length + 1)));
 }
 
-/** What the reference calls its own methods and fields: two words or more, so that no everyday word is among them. */
+/** Returns the reference's private method and field names. Single words are skipped, because they are too common. */
 function namesOfIts(texts: readonly FileText[], shared: readonly FileText[]): string[] {
   const names = new Set<string>();
   for (const { path, text } of texts) {
@@ -41,7 +41,7 @@ function namesOfIts(texts: readonly FileText[], shared: readonly FileText[]): st
   return [...names].filter((name) => /[a-z][A-Z]/.test(name) && !FIGURES.has(name) && !isShared(name));
 }
 
-/** The secrets, from the folder as it is. */
+/** Reads the secrets from the current files. */
 export function secrets(): Secrets {
   const shared = ["starter/raft.ts", "starter/server.ts", "starter/client.ts", "tester/api.ts"]
     .concat(["tester/protocols/raft/replica.ts", "docs/students/interface.md"])
@@ -61,7 +61,7 @@ export function secrets(): Secrets {
       ...changes.map((text) => ({ path: "a change", text })),
     ],
     snippets: [...changes, ...sentences, ...allVariants.map(({ way }) => way)],
-    // A name of one word (prevote, outbox) says nothing that the paper or a dictionary doesn't.
+    // One-word names, such as prevote and outbox, are common terms and reveal nothing.
     words: [...banked.map(({ name }) => name).filter((name) => name.includes("-")), ...namesOfIts(reference, shared)],
     files: textsUnder("solutions-private").filter((file) => !isGiven(file)),
     shared,

@@ -1,4 +1,4 @@
-/** Tests of the diagnosis on the bank, for a slow suite and a long one. */
+/** Helpers that test the diagnosis on the bank. The slow suite and the long suite share them. */
 import { chooseScenarios } from "../../../tester/course/choose-tests";
 import { rulesBrokenBy } from "../../programs/also-broken";
 import { allMutants } from "../../programs/bank";
@@ -9,7 +9,7 @@ import { runsOf, withTrial } from "./trial";
 
 const { signal } = new AbortController();
 
-/** Checks that the kit names a wrong program's own rule for certain, on the first seed of a test or a lab part. */
+/** Checks that the diagnosis names a mutant's planted rule with certainty, on the first seed of a test or lab part. */
 export async function expectItsRule(name: string, tests: string): Promise<void> {
   const mutant = allMutants.find((each) => each.name === name)!;
   const runs = runsOf(chooseScenarios([tests]), { kind: "count", count: 1 }, 1, false);

@@ -12,8 +12,8 @@ const folder = mkdtempSync(join(tmpdir(), "diagnose-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /**
- * True findings in programs that pass all the same. role-objects makes a new follower, with a new timer, for every higher term.
- * Figure 2 resets no timer there. With pre-votes, it costs too little time to fail a test.
+ * True findings in programs that still pass. role-objects creates a new follower, with a new timer, for every higher term,
+ * although Figure 2 doesn't reset the timer there. With pre-votes, the delay is too short to fail a test.
  */
 const DEPARTURES: Readonly<Record<string, RegExp | undefined>> = {
   "role-objects": /^S\d refuses S\d its vote in term \d+, but clears a timer and sets a new one$/,
@@ -27,10 +27,10 @@ test.each([...allVariants, ...allStyles])("the detectors find nothing in runs of
 test("the reference passes in every style", async () => {
   const scenarios = "2a/random-faults,2b/random-faults,2c/random-faults,2d/random-faults";
   const { stdout } = await raftlab(["mutants", "--styles", "--scenario", scenarios, "--seeds", "1"]);
-  expect(stdout).toMatch(/ right programs: 0 false alarms in \d+ runs\./);
+  expect(stdout).toMatch(/ correct programs: 0 false alarms in \d+ runs\./);
 });
 
-test("--diagnose mutates a style, and listens to its passing runs", async () => {
+test("--diagnose mutates a style, and checks its passing runs", async () => {
   const file = join(folder, "page.md");
   const few = ["--styles", "tuples", "--scenario", "2a/re-election", "--sample", "2", "--listen", "2"];
   const { stdout } = await raftlab(["mutants", "--diagnose", "all", ...few, "--write-page", file]);
@@ -38,7 +38,7 @@ test("--diagnose mutates a style, and listens to its passing runs", async () => 
   expect(readFileSync(file, "utf8")).toContain("\n0 broken rules found");
 });
 
-test("--diagnose-folder runs programs in their lab parts, and says what the kit says", async () => {
+test("--diagnose-folder runs programs in their lab parts, and prints their diagnoses", async () => {
   await raftlab(["mutants", "reference", "two-votes-a-term", "--write", folder]);
   writeFileSync(join(folder, "labs.txt"), "reference 2b\ntwo-votes-a-term 2a\n");
   const tests = "2a,2b/basic-agreement";

@@ -1,4 +1,4 @@
-/** Runs the diagnosis on the bank's programs as they are. */
+/** Runs the diagnosis on the bank's programs without mutating them. */
 import { chooseScenarios } from "../../../tester/course/choose-tests";
 import { defaultProtocol } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";

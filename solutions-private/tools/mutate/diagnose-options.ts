@@ -29,21 +29,21 @@ import { saidOf } from "./score";
 import { Subject } from "./subject";
 import { runsOf, withTrial } from "./trial";
 
-/** The default numbers of failing mutants of each program, and of passing runs of all correct ones. */
+/** Defaults: the number of failing mutants per program, and the total number of passing runs of correct programs. */
 const SAMPLE = 50;
 const LISTEN = 1_000;
 
-/** It may lie in the folder, with a line for each program: its name and its lab parts. */
+/** An optional file in the folder. Each line has a program's name and its lab parts. */
 const LABS_FILE = "labs.txt";
 
 function numberOf(option: string, text: string | undefined, otherwise: number): number {
   if (text !== undefined && !/^\d{1,6}$/.test(text))
-    throw new UsageError(`${option} takes a whole number, not "${text}".`);
+    throw new UsageError(`${option} must be a whole number, not "${text}".`);
   return text === undefined ? otherwise : Number(text);
 }
 
-/** Prints what the kit says of a program as it is. */
-async function tell(
+/** Prints the diagnosis of a program's first failure. */
+async function printDiagnosis(
   name: string,
   subject: Subject,
   tests: readonly Scenario[],
@@ -79,14 +79,20 @@ export async function diagnoseFolder(folder: string, selection: BankSelection): 
     for (const lab of has("raft.ts") ? labNames().filter(isFor) : []) {
       const tests = testsIn(partsOfLabs([lab], selection.rightField));
       if (tests.length === 0) continue;
-      await tell(`${name}, ${lab}`, Subject.read(join(folder, name), selection.protocol), tests, selection, signal);
+      await printDiagnosis(
+        `${name}, ${lab}`,
+        Subject.read(join(folder, name), selection.protocol),
+        tests,
+        selection,
+        signal,
+      );
     }
   }
   return EXIT.pass;
 }
 
-/** Looks for false findings in so many passing runs in all. */
-async function listenTo({ variants }: BankSelection, runs: number, signal: AbortSignal): Promise<Silence[]> {
+/** Looks for false findings in about `runs` passing runs, divided among the correct programs. */
+async function findFalseFindings({ variants }: BankSelection, runs: number, signal: AbortSignal): Promise<Silence[]> {
   const progress = progressOn(process.stderr, "correct programs");
   const count = Math.ceil(runs / variants.length);
   const silences: Silence[] = [];
@@ -98,8 +104,12 @@ async function listenTo({ variants }: BankSelection, runs: number, signal: Abort
   return silences;
 }
 
-/** Returns the wrong programs to diagnose. That takes long for the whole bank, so it needs `--json`, which lists them. */
-function wrongOnes(names: readonly string[], selection: BankSelection, options: MutantsOptions): readonly Mutant[] {
+/** Returns the mutants to diagnose. The whole bank takes a long time, so it is only diagnosed with `--json`. */
+function mutantsToDiagnose(
+  names: readonly string[],
+  selection: BankSelection,
+  options: MutantsOptions,
+): readonly Mutant[] {
   const { mutants, variants, protocol } = selection;
   const { diagnose, json, lab, styles, sample } = options;
   if (styles === undefined && names.length > 0) return mutants;
@@ -114,7 +124,7 @@ function wrongOnes(names: readonly string[], selection: BankSelection, options: 
   return (variants as readonly Style[]).flatMap((style) => fitting(asked, style).slice(0, count));
 }
 
-/** Returns the wrong programs that can be written in a style. None can in one that has a text of its own. */
+/** Returns the mutants that can be rewritten in a style. A style with its own source files fits none. */
 function fitting(mutants: readonly Mutant[], style: Style): Mutant[] {
   if (style.folder !== undefined) return [];
   const styled = mutants.filter(({ lab }) => style.labs.includes(lab)).map((mutant) => inStyle(mutant, style));
@@ -146,7 +156,7 @@ async function studiesOf(
   return studies;
 }
 
-/** Diagnoses wrong programs, mutates correct ones, and listens to passing runs. @returns the exit code */
+/** Diagnoses mutants, mutates correct programs, and checks passing runs for false findings. @returns the exit code */
 export async function diagnoseBank(
   names: readonly string[],
   selection: BankSelection,
@@ -156,18 +166,18 @@ export async function diagnoseBank(
   const signal = interruptSignal();
   const texts: string[] = [];
   const rows: Row[] = [];
-  for (const mutant of wrongOnes(names, selection, options)) {
+  for (const mutant of mutantsToDiagnose(names, selection, options)) {
     const { exempt = [] } = selection.variants.find(({ name }) => mutant.name.endsWith(`@${name}`)) ?? {};
     const tests = testsIn(partsOfMutant(mutant, selection.field)).filter(
       ({ lab, name }) => !exempt.includes(`${lab}/${name}`),
     );
-    const { text, failure } = await tell(mutant.name, subjectOf(mutant), tests, selection, signal);
+    const { text, failure } = await printDiagnosis(mutant.name, subjectOf(mutant), tests, selection, signal);
     texts.push(text);
     rows.push(rowOf(mutant, failure));
   }
   const studies = await studiesOf(names.length > 0, selection, options, signal);
   texts.push(...Object.entries(studies).map(([name, { text }]) => `${name}: ${text}`));
-  const silences = await listenTo(selection, listened, signal);
+  const silences = await findFalseFindings(selection, listened, signal);
   const alarms = silences
     .flatMap((each) => each.alarms)
     .map(({ name, token, rule, what }) => `${name}, ${token}: ${rule}: ${what}`);

@@ -10,21 +10,21 @@ import { frozen } from "../../programs/frozen/reference-bugs";
 import type { BankSelection } from "../bank/selection";
 import type { Silence } from "./bank-programs";
 
-/** The diagnosis of one wrong program. */
+/** The diagnosis of one mutant. */
 export interface Row {
   name: string;
   planted: string;
-  /** Other rules that can't be kept once the planted one is broken. */
+  /** Other rules that the planted bug necessarily breaks. */
   also: string[];
   /** Absent if no run failed. */
   law?: string;
   token?: string;
-  /** The length of the trace, and the words of the message without its events. Absent if the run left no trace. */
+  /** The trace's length, and the message's word count without its events. Absent if the run left no trace. */
   events?: number;
   words?: number;
   /** The rules that were named, in order. */
   named: string[];
-  /** These two are about the first of them. */
+  /** `isHint` and `what` describe the first named rule. */
   isHint?: true | undefined;
   what: string;
   hidden: string[];
@@ -77,7 +77,10 @@ export function stylesJson(
   };
 }
 
-/** A certain finding is right if it names a rule that the program breaks. A hint counts as silence, and is right only if it names the planted rule. */
+/**
+ * Totals the cells. A certain finding is right if it names a rule that the program breaks. A hint counts as silence, and is right
+ * only if it names the planted rule.
+ */
 function sumsOf(cells: readonly Row[], { runs, alarms }: Silence): object {
   const caught = cells.filter(({ law }) => law !== undefined);
   const hinted = caught.filter(({ isHint }) => isHint === true);

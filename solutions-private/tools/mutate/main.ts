@@ -1,4 +1,4 @@
-/** `npm run tools -- mutate`: plants mechanical mistakes in a correct program, and scores what the kit says of them. */
+/** `npm run tools -- mutate`: plants mechanical bugs in a correct program and scores their diagnosis. */
 import { existsSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
@@ -19,10 +19,10 @@ import { hashOf, journalsOf, Study, type Entry, type Plan } from "./study";
 import { Subject } from "./subject";
 import { runsOf } from "./trial";
 
-/** Without a terminal, a line of progress is printed so often. */
+/** The interval between progress lines when there is no terminal. */
 const PROGRESS_MS = 15_000;
 
-/** Returns the mutants of the files that were asked for, or else of all files that the tests load. */
+/** Returns the mutants of the requested files, or by default of all files that the tests load. */
 async function mutantsFor(subject: Subject, tests: readonly Scenario[], asked?: readonly string[]): Promise<Mutant[]> {
   const roles = [...new Set(tests.map(({ lab }) => labPart(lab).role))];
   const programs = await Promise.all(roles.map((role) => subject.program(role)));
@@ -76,15 +76,15 @@ async function runWithProgress(study: Study, total: number, failing: number): Pr
   return study.run(tell).finally(() => progress.clear());
 }
 
-/** What a study has found so far. */
+/** A study's results so far. */
 export interface Findings {
   entries: Entry[];
-  /** The lists that were asked for, and the summary. */
+  /** The requested lists and the summary. */
   text: string;
   exitCode: number;
 }
 
-/** @param name begins the name of the journal, unless the options have one */
+/** @param name the prefix of the journal's file name, unless the options name a journal */
 export async function studyOf(
   subject: Subject,
   name: string,
@@ -99,7 +99,7 @@ export async function studyOf(
   const plan = planOf(tests, options, signal);
   const study = new Study(subject, mutants, journalsOf(journal, subject, fresh), plan);
   const isDone = options.report === true || (await runWithProgress(study, mutants.length, plan.failing));
-  if (!isDone) process.stderr.write("Not finished: the same command goes on from here.\n");
+  if (!isDone) process.stderr.write("Not finished. Run the same command to resume.\n");
   const entries = study.entries();
   const parts = [...list.map((each) => listText(entries, each)), summaryText(entries, mutants.length)];
   const hasError = entries.some(({ fate }) => fate === "error");

@@ -39,7 +39,7 @@ test("no line moves", () => {
   expect(named("9:weaken").text.split("\n")[9]).toBe("a === 100);");
 });
 
-test("the type check is the gate's", () => {
+test("the type check is the same as for a submission", () => {
   const subject = new Subject({ "raft.ts": TEXT }, "raft");
   expect(subject.with(named("9:drop")).typeError("raft")).toMatch(/^raft.ts:1:.* TS2366/);
 });

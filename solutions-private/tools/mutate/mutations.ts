@@ -12,14 +12,14 @@ export interface Mutation {
   /** The first and the last line of the changed code. */
   line: number;
   lastLine: number;
-  /** The name of the function around it. */
+  /** The name of the enclosing function. */
   within: string;
-  /** The changed lines, each time as one line. */
+  /** The affected lines before and after the change, each joined into one line. */
   before: string;
   after: string;
 }
 
-/** A mutation, with all that it takes to run it. */
+/** A mutation and the data needed to run it. */
 export interface Mutant {
   mutation: Mutation;
   /** The whole text of the changed file. */

@@ -1,4 +1,4 @@
-/** Which runs of the correct program reach the code that a mutant changes. In all other runs the mutant passes too. */
+/** Finds the runs of the correct program that reach a mutant's changed code. The mutant must pass all other runs too. */
 import type { Journal } from "../../../tester/base/journal";
 import { UsageError } from "../../../tester/base/usage-error";
 import { findScenario, labPart } from "../../../tester/course/registry";
@@ -8,12 +8,12 @@ import type { RunRequest } from "../../../tester/run/child/child-messages";
 import type { Mutant } from "./mutations";
 import type { Trial } from "./trial";
 
-/** What a run of the correct program reached, as it is kept between commands. */
+/** The coverage of one run of the correct program, as stored in the journal. */
 export interface Reached {
   /** The request, as JSON. */
   key: string;
   times: BranchTimes;
-  /** Its number of events, which unlike CPU time is the same on every machine. */
+  /** The run's number of events. Unlike CPU time, it is the same on every machine. */
   cost: number;
 }
 
@@ -38,7 +38,7 @@ export async function cover(trial: Trial, runs: readonly RunRequest[], journal: 
   return covered;
 }
 
-/** If in doubt, it says yes: code that belongs to no branch always runs. */
+/** Whether a run reaches a mutant's change. When in doubt it returns true, since code outside all branches always runs. */
 export function reaches({ program, times }: Covered, { mutation: { file }, statementLine, ifLine }: Mutant): boolean {
   const hasRun = (isMeant: (branch: Branch) => boolean): boolean => {
     const meant = (program.branches ?? []).flatMap((branch, i) => (branch.file === file && isMeant(branch) ? i : []));
@@ -51,19 +51,19 @@ export function reaches({ program, times }: Covered, { mutation: { file }, state
   );
 }
 
-/** Points follow what a test catches. */
+/** Returns a run's points per event. Points reflect how many bugs a test catches. */
 function worth({ run, cost }: Covered): number {
   return findScenario(run.lab, run.scenario)!.points / (cost + 1);
 }
 
-/** Orders runs by their seeds, and then by points for their cost. */
+/** Sorts runs by seed, and then by points per event. */
 export function likeliestFirst(covered: readonly Covered[]): RunRequest[] {
   return [...covered].sort((a, b) => a.run.seed - b.run.seed || worth(b) - worth(a)).map(({ run }) => run);
 }
 
 /**
- * Chooses the runs that decide whether a mutant survives. In each lab part, they cost `effort` percent of all its runs.
- * The part's first run leads, and the others go by points for their cost.
+ * Chooses the runs that decide whether a mutant survives. In each lab part, they use `effort` percent of the cost of all its
+ * runs. The part's first run is always chosen, and the others are chosen by points per event.
  */
 export function probesOf(reaching: readonly Covered[], all: readonly Covered[], effort: number): RunRequest[] {
   const chosen = new Set<Covered>();

@@ -1,8 +1,8 @@
-/** The summary of a study, and its lists for people to read. */
+/** Formats a study's summary and lists. */
 import { CLASSES, type Place, type Said } from "./score";
 import { FATES, type Entry } from "./study";
 
-/** Returns the heading under which a list has an entry, or undefined to leave the entry out. */
+/** Returns the heading under which an entry is listed, or undefined to omit the entry. */
 type List = (entry: Entry) => string | string[] | undefined;
 
 function ofClass(name: Said["class"], heading: (said: Said) => string | undefined): List {
@@ -44,9 +44,9 @@ export function summaryText(entries: readonly Entry[], total: number): string {
   if (failed === 0) return tried;
   return [
     tried,
-    "The best thing that the kit says of a failure:",
+    "Failures by their best diagnosis:",
     ...CLASSES.map((name) => `  ${name.padEnd(10)}${share(inClass(name), failed)}`),
-    `Certain findings whose lines hold the mutation: ${share(shown, inClass("certain"))}`,
+    `Certain findings whose lines contain the mutation: ${share(shown, inClass("certain"))}`,
     `Failures with a certain finding or a fact: ${share(
       count(({ said }) => said?.class === "certain" || said?.facts.length),
       failed,
@@ -54,7 +54,7 @@ export function summaryText(entries: readonly Entry[], total: number): string {
   ].join("\n");
 }
 
-/** `raft.ts:3-5,9` */
+/** Formats places as `raft.ts:3-5,9`. */
 function placesText(places: readonly Place[]): string {
   const files = [...new Set(places.map(({ file }) => file))].map((name) => {
     const lines = [...new Set(places.filter(({ file }) => file === name).map(({ line }) => line))].sort(
@@ -69,7 +69,7 @@ function placesText(places: readonly Place[]): string {
   return files.join(" ");
 }
 
-/** What the kit said of a failure, a line for each thing. */
+/** Formats a failure's diagnosis, with one line per item. */
 export function saidLines({ token, law, what, class: best, rule, sentence, facts, often }: Said): string[] {
   return [
     `${token} ${law}: ${what}`,
@@ -84,12 +84,12 @@ function entryText({ id, within, before, after, said, isShown, problem, token, r
     `- ${before}`,
     ...(after === ";" ? [] : [`+ ${after}`]),
     ...(said === undefined ? [problem ?? token ?? `${runs ?? 0} runs pass`] : saidLines(said)),
-    ...(said?.lines.length ? [`Lines ${isShown ? "hold it" : "MISS"}: ${placesText(said.lines)}`] : []),
+    ...(said?.lines.length ? [`Lines ${isShown ? "contain it" : "MISS"}: ${placesText(said.lines)}`] : []),
   ];
   return [`${id} in ${within}`, ...lines.map((text) => `  ${text.replace(/\s*\n\s*/g, " ")}`)].join("\n");
 }
 
-/** Lists entries under their headings. The largest group comes first, and in a group they go by file and line. */
+/** Lists entries under their headings. The largest group comes first, and each group is sorted by file and line. */
 export function listText(entries: readonly Entry[], name: ListName): string {
   const groups = new Map<string, Entry[]>();
   for (const entry of [...entries].sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line)) {

@@ -1,4 +1,4 @@
-/** What the kit tells a student about a failure, and whether the lines that it shows hold the mutation. */
+/** Scores the diagnosis of a failure, and checks whether the source lines that it shows contain the mutation. */
 import type { ExplainedResult } from "../../../tester/explain/explain";
 import type { RanLine } from "../../../tester/report/branches/lines-that-ran";
 import { linesOfFailure } from "../../../tester/report/branches/failure-lines";
@@ -7,7 +7,7 @@ import { TerminalReport } from "../../../tester/report/terminal/terminal";
 import type { Mutation } from "./mutations";
 import type { Trial } from "./trial";
 
-/** The best thing that the kit says of a failure, from the best to the worst. */
+/** The classes of diagnosis, from most to least helpful. A failure gets the best class that applies. */
 export const CLASSES = ["certain", "own-line", "fact", "hint", "nothing"] as const;
 
 export interface Place {
@@ -18,7 +18,7 @@ export interface Place {
 export interface Said {
   token: string;
   law: string;
-  /** The law's sentence. */
+  /** The violation's message. */
   what: string;
   class: (typeof CLASSES)[number];
   /** The rule that is named first, and its sentence. */
@@ -28,17 +28,19 @@ export interface Said {
   often: string;
   /** The lines of the program that the terminal prints. */
   lines: Place[];
-  /** The watchdog ended the run. */
+  /** True if the watchdog killed the run. */
   lacksTrace?: true | undefined;
 }
 
-/** The place in a stack frame: `at start (raft.ts:88:39)`. */
+/** Extracts the file and line from a stack frame such as `at start (raft.ts:88:39)`. */
 function placesIn(frame: string | undefined): Place[] {
   const [, file, line] = /([^\s(]+\.m?ts):(\d+)/.exec(frame ?? "") ?? [];
   return file === undefined ? [] : [{ file, line: Number(line) }];
 }
 
-/** Returns the lines that ran, as far as they are on the student's screen. They get the room that the rest leaves. */
+/**
+ * Returns the executed lines that the student's terminal shows. They only get the rows that the rest of the message leaves free.
+ */
 function linesOnScreen(result: ExplainedResult): Place[] {
   let screen = "";
   const write = (text: string): void => void (screen += text);
@@ -84,7 +86,7 @@ export async function saidOf(result: ExplainedResult, trial: Trial): Promise<Sai
 const NO_CODE = /^([\s()[\]{},;]|else)*(\/\/.*|\/?\*.*)?$/;
 
 /**
- * Whether the lines hold the mutation. A dropped statement can't be shown, so the nearest line of code on either side counts.
+ * Whether the lines contain the mutation. A dropped statement can't be shown, so the nearest line of code on either side counts.
  * @param text the mutated file
  */
 export function isShown({ file, line, lastLine, operator }: Mutation, text: string, lines: readonly Place[]): boolean {

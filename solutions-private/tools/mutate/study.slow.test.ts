@@ -32,14 +32,14 @@ const only = [
 const options = { ...DEFAULTS, labs: ["2a/initial-election", "2a/duelling-candidates"], only, journal, jobs: 1 };
 const study = (more: Partial<MutateOptions>) => studyOf(subject, "reference", { ...options, ...more }, signal);
 
-test("a study stops at enough failures, goes on from its journal, and rescores with the failing run", async () => {
+test("a study stops at enough failures, resumes from its journal, and rescores with the failing run", async () => {
   const first = await study({ effort: 100, failing: 1, list: ["certain"] });
   expect(first.entries.map(({ fate }) => fate)).toEqual(["unreached", "ill-typed", "failed"]);
   expect(first.entries[2]).toMatchObject({ isShown: true, said: { class: "certain", rule: "one-vote-a-term" } });
   expect(first.text).toMatch(/^## certain: one-vote-a-term \(1\)\n\nraft.ts:\d+:drop in requestVote\n/);
-  expect(first.text).toContain("Certain findings whose lines hold the mutation: 1 of 1 (100 %)");
+  expect(first.text).toContain("Certain findings whose lines contain the mutation: 1 of 1 (100 %)");
 
-  // As if another diagnosis had written the journal.
+  // Pretend that another version of the diagnosis wrote the journal.
   const stale = readFileSync(journal, "utf8").replace('"scoredWith":"', '"scoredWith":"old').replace("certain", "hint");
   writeFileSync(journal, stale);
   expect((await study({ rescore: true })).entries).toEqual(first.entries);

@@ -1,4 +1,4 @@
-/** Tries a sample of a correct program's mutants, and keeps what came of each in a journal. */
+/** Runs a sample of a correct program's mutants and stores each result in a journal. */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { GivenUp, KitFault } from "../../../tester/base/fault";
@@ -16,23 +16,23 @@ import { isShown, saidOf, type Said } from "./score";
 import type { Subject } from "./subject";
 import { Trial } from "./trial";
 
-/** `capped`: it passed the runs that `effort` allows, but other runs reach it too. `error`: the kit itself failed. */
+/** `capped`: the mutant passed the runs that `effort` allows, but other runs also reach it. `error`: the kit itself failed. */
 export const FATES = ["failed", "survived", "capped", "unreached", "ill-typed", "error"] as const;
 
-/** What came of one mutant: a line of the journal. */
+/** The result of one mutant, as stored in the journal. */
 export interface Entry extends Mutation {
   fate: (typeof FATES)[number];
-  /** The type error, or the kit's. */
+  /** The type error or internal error. */
   problem?: string;
-  /** How many runs it made, and their CPU time. */
+  /** The number of runs and their CPU time. */
   runs?: number;
   cpuMs?: number;
   /** The run that failed, if the diagnosis wasn't scored. */
   token?: string;
   said?: Said;
-  /** Whether the lines of `said` hold the mutation. */
+  /** Whether the lines in `said` contain the mutation. */
   isShown?: boolean;
-  /** Hashes of the kit and the runs that decided its fate, and of the code that chose its failure and that explained it. */
+  /** Hashes that identify the kit, the planned runs, the code that chose the failure, and the code that diagnosed it. */
   kit: string;
   triedWith: string;
   chosenWith?: string;
@@ -41,18 +41,18 @@ export interface Entry extends Mutation {
 
 export interface Plan {
   runs: readonly RunRequest[];
-  /** The share of the runs' cost that a survivor may take, in percent. */
+  /** The percentage of the runs' total cost that may be spent on a surviving mutant. */
   effort: number;
-  /** It ends when so many mutants have failed. */
+  /** The study stops after this many mutants have failed. */
   failing: number;
-  /** Tries no new mutants: it replays the run that was shown for each failing one, or chooses that run anew. */
+  /** Tries no new mutants. For each failing one, "run" replays the reported run, and "choice" selects that run again. */
   rescore: "run" | "choice" | undefined;
-  /** Tries the survivors of another kit again. */
+  /** Retries mutants that survived with another version of the kit. */
   retries: boolean;
-  /** Scores what the kit says of each failure. Without that, any failing run will do. */
+  /** Scores the diagnosis of each failure. If false, any failing run is enough. */
   scores: boolean;
   jobs: number;
-  /** No mutant begins after this time of `performance.now()`. */
+  /** The `performance.now()` time after which no mutant starts. */
   deadlineMs: number;
   signal: AbortSignal;
 }
@@ -61,13 +61,13 @@ export function hashOf(value: unknown): string {
   return createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 12);
 }
 
-/** The results of the mutants, and what the correct program's runs reach. */
+/** The journals of the mutants' results and of the correct program's coverage. */
 interface Journals {
   results: Journal<Entry>;
   reach: Journal<Reached>;
 }
 
-/** Opens a program's journals. Those of another text start over, and so does the second one on another kit. */
+/** Opens a program's journals. Both reset when the program changes, and the coverage journal also resets when the kit changes. */
 export function journalsOf(file: string, { files, protocol }: Subject, isFresh: boolean): Journals {
   const head = { format: "raftlab/mutations/1", program: hashOf([files, protocol]) };
   const ofKit = { ...head, kit: kitIdentity().hash };
@@ -81,7 +81,7 @@ export class Study {
   private readonly children = new SpareChildren(UNCONFINED);
   private readonly kit = hashOf(kitIdentity().hash);
   private readonly triedWith: string;
-  /** The built tool contains the diagnosis. */
+  /** Identifies the version of the diagnosis, which is bundled into this tool. */
   private readonly scoredWith = hashOf(readFileSync(__filename, "utf8"));
   private covered: Promise<Covered[]> | undefined;
 
@@ -95,14 +95,14 @@ export class Study {
     this.triedWith = hashOf([plan.runs, plan.effort]);
   }
 
-  /** Returns the entries up to the last failing one that was asked for. They don't depend on the number of jobs. */
+  /** Returns the entries up to the last requested failure, so that the result doesn't depend on the number of jobs. */
   entries(): Entry[] {
     const all = this.mutants.flatMap(({ mutation }) => this.journals.results.get(mutation.id) ?? []);
     const last = all.filter(({ fate }) => fate === "failed")[this.plan.failing - 1];
     return last === undefined ? all : all.slice(0, all.indexOf(last) + 1);
   }
 
-  /** @returns whether it came to its end */
+  /** @returns whether the study finished */
   async run(tell: (tried: number, failed: number) => void): Promise<boolean> {
     const { jobs, failing, deadlineMs } = this.plan;
     const queue = [...this.mutants];
@@ -129,7 +129,7 @@ export class Study {
     }
   }
 
-  /** Returns what is left to do for a mutant, if anything. */
+  /** Returns the remaining work for a mutant, if any. */
   private stepFor(mutant: Mutant): ((trial: Trial) => Promise<Partial<Entry>>) | undefined {
     const { rescore, retries, runs, scores } = this.plan;
     const known = this.journals.results.get(mutant.mutation.id);
@@ -139,7 +139,7 @@ export class Study {
         known?.fate === "failed" ? !scores : known?.fate === "ill-typed" || (isCurrent && known.fate !== "error");
       return rescore !== undefined || isSettled ? undefined : (trial) => this.tryOut(mutant, trial);
     }
-    // There is no diagnosis, and the run takes seconds.
+    // Without a trace there is nothing to diagnose, and the run would take seconds.
     if (known.said.lacksTrace || !scores) return undefined;
     const shown = parseToken(known.said.token)!;
     if (rescore === "choice" && known.chosenWith !== this.scoredWith) {

@@ -40,7 +40,7 @@ export class Subject {
     return this.programs.get(role)!;
   }
 
-  /** Returns the first error of the gate's type check. It runs in this process, which parses the libraries only once. */
+  /** Returns the first error from the submission type check. It runs in this process, so the libraries are parsed only once. */
   typeError(role: string): string | undefined {
     const { replica } = interfaceOf(this.protocol);
     const { diagnostics, contract } = findTypeErrors(this.sources(), roleInterface(role), replica, kitRoot());

@@ -12,10 +12,10 @@ import { Tally } from "../../../tester/run/order/tally";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
 import type { Subject } from "./subject";
 
-/** After a failure without a certain cause, later tests get this much CPU time to find one. Only floods use it up. */
+/** After a failure without a certain cause, later tests get this much CPU time to find one. Only message floods use it up. */
 const LOOKING_ON_MS = 3_000;
 
-/** The runs of some tests, in the order of the lab. */
+/** Returns the runs of some tests, in lab order. */
 export function runsOf(tests: readonly Scenario[], seeds: SeedChoice, base: number, followsUp: boolean): RunRequest[] {
   return tests.flatMap((test) =>
     seedsFor(seeds, base, test).map((seed) => {
@@ -39,7 +39,7 @@ export class Trial {
     private readonly signal: AbortSignal,
   ) {}
 
-  /** Returns the runner for a lab part. It ends a run that takes too much time or memory. */
+  /** Returns the runner for a lab part. The runner kills a run that uses too much time or memory. */
   private async runner(lab: string): Promise<Pool> {
     const { role } = labPart(lab);
     const program = await this.subject.program(role);
@@ -76,7 +76,7 @@ export class Trial {
     return withAccount(tally.resultOf(reply));
   }
 
-  /** Makes a failed run again, and adds what it takes to tell which lines ran. */
+  /** Repeats a failed run and adds the data that shows which lines were executed. */
   async inspected(result: ExplainedResult): Promise<ExplainedResult> {
     const { lab, scenario, seed, edits } = result.shown!;
     const { states } = await this.run({ lab, scenario, seed, edits, trace: "never", inspects: true });
@@ -84,8 +84,8 @@ export class Trial {
   }
 
   /**
-   * Makes the probes until one fails. Then it makes that lab part's runs in order, until the kit has chosen a failure.
-   * @param probes some of `runs`, in the same order
+   * Runs the probes until one fails. Then it runs that lab part in order until the kit has chosen the failure to report.
+   * @param probes a subset of `runs`, in the same order
    */
   async firstFailure(runs: readonly RunRequest[], probes = runs): Promise<ExplainedResult | undefined> {
     const { lab } = (await this.firstOf(probes)) ?? {};
@@ -96,7 +96,7 @@ export class Trial {
       if (firstToFix(results, false) !== undefined || this.cpuMs > capMs) break;
       const failure = await this.firstOf(runs.filter((run) => run.lab === lab && run.scenario === test.name));
       if (failure !== undefined) capMs = Math.min(capMs, this.cpuMs + LOOKING_ON_MS);
-      // The kit looks a number of tests ahead, so one that doesn't fail keeps its place.
+      // The kit looks ahead by a fixed number of tests, so a passing test needs a placeholder.
       results.push(failure ?? withAccount(new Tally(test, [], { keepGoing: false }).result()));
     }
     return firstToFix(results);
@@ -112,7 +112,7 @@ export class Trial {
   }
 }
 
-/** Calls `use` with a trial that has child processes of its own. */
+/** Calls `use` with a trial that has its own child processes. */
 export function withTrial<T>(subject: Subject, signal: AbortSignal, use: (trial: Trial) => Promise<T>): Promise<T> {
   const children = new SpareChildren(UNCONFINED);
   return use(new Trial(subject, children, signal)).finally(() => children.close());

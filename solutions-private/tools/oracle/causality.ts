@@ -1,13 +1,13 @@
 /**
- * What could have caused what in a run (Lamport 1978), written down as plainly as can be: a graph of steps, searched anew for
- * each question. It knows nothing of how tester/laws answers the same questions.
+ * The happened-before relation of a run (Lamport 1978), implemented as simply as possible: a graph of steps that is searched
+ * again for each query. It is independent of how tester/laws answers the same queries.
  *
- * A step is all that a node does on one thing that comes to it. What a step sends is sent on all that the step knows.
+ * A step is everything that a node does in response to one input. Its messages depend on everything that the step knows.
  */
 import type { NodeId, TraceEvent } from "../../../tester/engine/trace/event";
 import { CALLED_METHODS } from "../../../tester/engine/trace/method-calls";
 
-/** What comes to a node, and so begins a step of its. */
+/** The events that are inputs to a node. Each starts a new step. */
 const INCOMING: ReadonlySet<TraceEvent["kind"]> = new Set([
   "boot",
   "deliver",
@@ -19,16 +19,16 @@ const INCOMING: ReadonlySet<TraceEvent["kind"]> = new Set([
   "resume",
 ]);
 
-/** A step's number: steps count from 0 in the order in which they began. */
+/** A step's number. Steps are numbered from 0 in the order in which they start. */
 export type Step = number;
 
 export class Causality {
   private readonly nodes: NodeId[] = [];
-  /** For each step, those that led to it directly: its node's step before it, and the one that sent what came. */
+  /** Each step's direct causes: the node's previous step, and the step that sent its input. */
   private readonly causes: Step[][] = [];
   private readonly latest = new Map<NodeId, Step>();
   private readonly requests = new Map<number, Step>();
-  /** A call can be answered more than once, and any of the answers may be the one that returns. */
+  /** A request can get several replies, and any of them may be the one that arrives. */
   private readonly answers = new Map<number, Step[]>();
 
   see(event: TraceEvent): void {
@@ -38,12 +38,14 @@ export class Causality {
       this.answers.set(event.call, [...(this.answers.get(event.call) ?? []), this.stepOf(event.server)]);
   }
 
-  /** The step in which a node is now. */
+  /** Returns a node's current step. */
   stepOf(node: NodeId): Step {
     return this.latest.get(node) ?? this.begin(node);
   }
 
-  /** The nodes that had a step after `origin` and before `end`, each included: who knew of it, as far as `end` can know. */
+  /**
+   * Returns the nodes on any causal path from `origin` to `end`, inclusive. `end` can know that they have learned of `origin`.
+   */
   between(origin: Step, end: Step): Set<NodeId> {
     const after = new Set([origin]);
     for (let step = origin + 1; step <= end; step++)

@@ -1,24 +1,24 @@
-/** Holds the laws of tester/laws against the specification, run by run. */
+/** Compares the laws in tester/laws with the specification, run by run. */
 import type { RunOutcome } from "../../../tester/run/outcome";
 import type { TraceEvent } from "../../../tester/engine/trace/event";
 import { breachesIn, PROPERTIES } from "./specification";
 
-/** What came of one run. */
+/** The result of comparing one run. */
 interface Compared {
   /** The law that was broken, if any. */
   law?: string | undefined;
-  /** How the two differ, if they do. */
+  /** How the laws and the specification disagree, if they do. */
   difference?: string;
 }
 
-/** The laws that the specification has in full: the first of each property. */
+/** The laws that the specification covers completely: the first one listed for each property. */
 export const SPECIFIED_LAWS: ReadonlySet<string> = new Set(Object.values(PROPERTIES).map(([law]) => law));
 
-/** Laws that ask for more than the specification at some events, which it leaves to them. */
+/** Whether a law requires more than the specification does at this event. */
 function isBeyond(law: string, event: TraceEvent, events: readonly TraceEvent[]): boolean {
-  // That nobody was elected by the clock is judged when the run has ended.
+  // This law checks at the end of a run that no server became leader merely by a timeout.
   if (law === "elected-by-a-majority") return event.kind === "end";
-  // The specification says nothing of what a crash may take away.
+  // The specification doesn't say which state may be lost in a crash.
   if (law !== "terms-never-go-back" || !("server" in event)) return false;
   const shown = events.slice(0, event.n).filter((each) => {
     return (each.kind === "state" || each.kind === "boot") && each.server === event.server;

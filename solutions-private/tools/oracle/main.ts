@@ -1,4 +1,4 @@
-/** Compares the laws with the specification over runs of the bank's wrong and correct programs, and prints what differs. */
+/** Compares the laws with the specification on runs of the bank's programs, and prints the disagreements. */
 import { EXIT } from "../../../tester/run/outcome";
 import { sampleOf } from "../../../tester/grade/execute/verification";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
@@ -17,20 +17,20 @@ import { compare, SPECIFIED_LAWS } from "./comparison";
 import { schedulesOf, type Schedule } from "./model";
 import { staged } from "./staged";
 
-/** Actions in a schedule of the model. The reference plays all of them, and each other Raft so many. */
+/** The number of actions in a model schedule. The reference runs all schedules; every other Raft runs SCHEDULES_EACH. */
 const DEPTH = 8;
 const SCHEDULES_EACH = 4;
 
 interface Tally {
   runs: number;
   failing: number;
-  /** Runs that fail by a law that the specification has. */
+  /** The number of runs that break a law that the specification covers. */
   unsafe: number;
   /** A line for each run that is judged differently. */
   differing: string[];
 }
 
-/** One program's runs. They are made in this process: the bank's programs end by themselves. */
+/** One program's runs. They run in this process, because the bank's programs always terminate. */
 class Judged {
   readonly tally: Tally = { runs: 0, failing: 0, unsafe: 0, differing: [] };
   private readonly programs = new Map<string, LoadedProgram>();
@@ -66,19 +66,23 @@ function sumOf(tallies: readonly Tally[]): Tally {
   return { runs: sum("runs"), failing: sum("failing"), unsafe: sum("unsafe"), differing };
 }
 
-/** Prints the sums, and writes oracle.json. @param all each program's two tallies @returns the exit code */
+/**
+ * Prints the totals and writes oracle.json.
+ * @param all each program's two tallies
+ * @returns the exit code
+ */
 export function report(all: readonly Tally[][]): number {
   const [tests, model] = [0, 1].map((i) => sumOf(all.map((tallies) => tallies[i])));
   writeReport("oracle", { tests, model });
-  const head = ["schedules", "runs", "fail", "by a law that is specified"];
+  const head = ["schedules", "runs", "fail", "by a specified law"];
   const counts = ({ runs, failing, unsafe }: Tally): string[] => [runs, failing, unsafe].map(thousands);
-  const table = aligned([head, ["the tests'", ...counts(tests)], ["the model's", ...counts(model)]]);
+  const table = aligned([head, ["from the tests", ...counts(tests)], ["from the model", ...counts(model)]]);
   const differing = [...tests.differing, ...model.differing];
   say(...table, ...differing, `Judged differently: ${differing.length}.`);
   return differing.length === 0 ? EXIT.pass : EXIT.fail;
 }
 
-/** Judges so many runs of the tests, and the model's schedules. It resumes. @returns the exit code */
+/** Checks `count` runs of the tests, plus the model's schedules. Resumes after an interrupt. @returns the exit code */
 export async function askOracle(count: number): Promise<number> {
   const { mutants, variants } = bankOf("raft");
   const programs = [...variants, ...mutants];

@@ -1,11 +1,11 @@
 /**
- * Raft for three servers as a state machine with four actions (Ongaro and Ousterhout 2014, §5.2 to §5.4). It generates schedules,
- * and says what must come of each. An action is a whole exchange between two servers, who are a majority.
+ * Raft for three servers, as a state machine with four actions (Ongaro and Ousterhout 2014, §5.2 to §5.4). It generates schedules
+ * and their expected results. An action is a complete exchange between two servers, which form a majority.
  */
 export const SERVERS = [0, 1, 2] as const;
 
 export interface State {
-  /** A log is the terms of its entries. */
+  /** A log is represented by the terms of its entries. */
   servers: { term: number; isLeader: boolean; log: number[] }[];
   /** The longest log that was ever committed. */
   committed: number[];
@@ -14,7 +14,7 @@ export interface State {
 export interface Action {
   kind: "campaign" | "start" | "replicate" | "crash";
   by: number;
-  /** The voter or the follower; `by` itself where there is none. */
+  /** The voter or follower. Equals `by` if the action involves only one server. */
   peer: number;
 }
 
@@ -59,7 +59,7 @@ function after(before: State, { kind, by, peer }: Action): State {
   return state;
 }
 
-/** The same for states that differ only in which server is which, or in terms that have the same order. */
+/** Returns a key that is equal for states that differ only by a permutation of servers or an order-preserving change of terms. */
 function keyOf({ servers, committed }: State): string {
   const terms = [...new Set(servers.flatMap(({ term, log }) => [term, ...log]))].sort((a, b) => a - b);
   const ranked = servers.map(
@@ -68,7 +68,7 @@ function keyOf({ servers, committed }: State): string {
   return [...ranked.sort(), committed.length].join(";");
 }
 
-/** A shortest schedule to each state that so many actions reach, without those that are the beginning of another. */
+/** Returns a shortest schedule to each state within `depth` actions, omitting schedules that are prefixes of others. */
 export function schedulesOf(depth: number): Schedule[] {
   const seen = new Set<string>();
   const open: Schedule[] = [[]];

@@ -1,4 +1,4 @@
-/** The specification, on runs written by hand: a right one, and one for each property that is broken. */
+/** Tests the specification on scripted runs: one safe run, and one that violates each property. */
 import { TraceBuilder } from "../../../tester/explain/raft/trace-builder.fixture";
 import { compare } from "./comparison";
 import { breachesIn } from "./specification";
@@ -15,7 +15,7 @@ function elected(): TraceBuilder {
   return run;
 }
 
-/** S0 is given "x", and S1 hears of it. */
+/** S0 accepts "x" and sends it to S1. */
 function stored(): { run: TraceBuilder; call: number } {
   const run = elected();
   run.record({ kind: "start", server: 0, command: '"x"' });
@@ -26,7 +26,7 @@ function stored(): { run: TraceBuilder; call: number } {
 
 const broken = ({ events }: TraceBuilder): string[] => breachesIn(events).map(({ property }) => property);
 
-test("a right run is safe", () => {
+test("a correct run is safe", () => {
   const { run, call } = stored();
   run.return(call);
   run.apply(0, 1, "x");

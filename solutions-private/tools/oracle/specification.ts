@@ -1,24 +1,24 @@
 /**
- * What Raft promises about safety (Ongaro and Ousterhout 2014, Figure 3 and §5), as a small specification of a run that can be
- * executed. It judges a whole trace, and shares no code with tester/laws: `make oracle` compares the two.
+ * A small executable specification of Raft's safety properties (Ongaro and Ousterhout 2014, Figure 3 and §5). It checks a whole
+ * trace and shares no code with tester/laws. `make oracle` compares the two.
  */
 import { isDeepStrictEqual } from "node:util";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../tester/engine/trace/event";
 import { Causality, type Step } from "./causality";
 
-/** The properties, each with the laws of tester/laws of which one must find the same. */
+/** The properties. When one is violated, one of the listed laws from tester/laws must report it too. */
 export const PROPERTIES = {
-  /** One leader in a term. */
+  /** Each term has at most one leader. */
   "election-safety": ["one-leader-a-term"],
-  /** A leader has been in touch with a majority since it came to its term, and since its boot. */
+  /** A leader has communicated with a majority since it entered its term and since it booted. */
   "elected-by-many": ["elected-by-a-majority", "begins-as-follower"],
-  /** One command at an index. */
+  /** All servers apply the same command at an index. */
   "state-machine-safety": ["same-command-same-index"],
-  /** A log is applied from its beginning, entry by entry. A snapshot only skips forward, over what others applied (§7). */
+  /** A server applies its log in order from the start. A snapshot only skips forward, over entries that were applied (§7). */
   "applied-one-by-one": ["applied-in-order", "snapshots-cover-what-was-applied"],
-  /** Who applies an entry can know that a majority had it. */
+  /** A server that applies an entry can know that a majority had it. */
   "committed-by-many": ["committed-by-a-majority"],
-  /** Terms grow while a server is up. */
+  /** A server's term never decreases while the server is up. */
   "terms-grow": ["terms-never-go-back"],
 };
 type Property = keyof typeof PROPERTIES;
@@ -29,16 +29,16 @@ export interface Breach {
   n: number;
 }
 
-/** One server as it shows itself. */
+/** The observable state of one server. */
 interface Server {
   term: number;
-  /** The step in which it came to its term. */
+  /** The step in which the server entered its term. */
   came: Step;
-  /** A crash has hidden how a step ended: the server may have come to any term in it. */
+  /** A step that a crash cut short. The server may have entered any term in it. */
   cut: Step | undefined;
-  /** The last index that was applied; `undefined` where a snapshot stands for an unknown number of entries. */
+  /** The last applied index, or `undefined` after a snapshot that covers an unknown number of entries. */
   applied: number | undefined;
-  /** The snapshot on its disk, and the one that was there at its boot. */
+  /** The snapshot on the server's disk now, and the one that was there at boot. */
   saved: string | undefined;
   booted: string | undefined;
 }
@@ -54,7 +54,7 @@ class Specification {
 
   constructor(private readonly run: EventOf<"run">) {}
 
-  /** The properties that stop holding with this event. */
+  /** Returns the properties that this event violates. */
   next(event: TraceEvent): Property[] {
     this.causality.see(event);
     switch (event.kind) {
@@ -133,7 +133,7 @@ class Specification {
     const first = this.commands.get(index);
     if (first === undefined) this.commands.set(index, command);
     else if (!isSame(first, command)) broken.push("state-machine-safety");
-    // A service starts its commands inside the servers, where no trace shows it.
+    // A service calls start() inside the servers, so the trace doesn't show those calls.
     if (this.run.role === "raft" && !this.isCommitted(command, this.causality.stepOf(id)))
       broken.push("committed-by-many");
     return broken;
@@ -155,7 +155,7 @@ function isSame(a: JsonText, b: JsonText): boolean {
   return a === b || isDeepStrictEqual(JSON.parse(a), JSON.parse(b));
 }
 
-/** Where a run first breaks the specification, with each property that it breaks there; none for a safe run. */
+/** Returns the properties that are violated at a run's first unsafe event, or an empty list for a safe run. */
 export function breachesIn(events: readonly TraceEvent[]): Breach[] {
   const specification = new Specification(events[0] as EventOf<"run">);
   for (const event of events) {

@@ -1,6 +1,6 @@
 /**
- * A schedule of the model as a scenario. Between two actions no server reaches another, and only leaders are up: so no timer does
- * anything that the schedule doesn't say.
+ * Turns a model schedule into a scenario. Between actions, all servers are isolated and only leaders are up, so timers can't
+ * cause anything that isn't in the schedule.
  */
 import { LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
 import { engineOf, type ClusterEngine } from "../../../tester/engine/cluster/cluster";
@@ -11,10 +11,12 @@ import { SERVERS, type Action, type Schedule, type State } from "./model";
 /** A few round trips, ms. */
 const EXCHANGE_MS = 40;
 
-/** A candidate learns its voter's term from one try, and is ahead of it with the next. */
+/** A candidate learns its voter's term in the first attempt and exceeds it in the second. */
 const TRIES = 2;
 
-/** @param departs called if the cluster doesn't come to the model's state; a correct program with a pre-vote may do that, too */
+/**
+ * @param departs called if the cluster doesn't reach the model's state, which can also happen to a correct Raft with pre-votes
+ */
 export function staged(schedule: Schedule, departs: () => void): Scenario {
   const data = { points: 0, shows: [], servers: SERVERS.length, network: reliable };
   const story = scenario("a schedule of the model", data, async (stage) => {
@@ -38,7 +40,7 @@ async function act(cluster: ClusterEngine, { kind, by, peer }: Action): Promise<
   if (kind === "start") return void (await cluster.start(by, cluster.command("model")));
   if (kind === "crash") return cluster.crash(by);
   if (kind === "replicate") {
-    // A peer that leads a later term deposes the sender by its answer. Its own entries are another action.
+    // A peer that leads a later term deposes the sender with its reply. Hold its own requests, which are a separate action.
     const own = cluster.hold({ from: peer, part: "request", where: ({ isAnswer }) => !isAnswer });
     await meet(cluster, by, peer, SETTLE_MS);
     await cluster.sleep(EXCHANGE_MS);
@@ -52,7 +54,7 @@ async function act(cluster: ClusterEngine, { kind, by, peer }: Action): Promise<
   }
 }
 
-/** The peer comes up, and its link opens, just in time for the next request. */
+/** Restarts the peer and opens its link just in time for the next request. */
 async function meet(cluster: ClusterEngine, by: number, peer: number, withinMs: number): Promise<void> {
   const sent = cluster.capture({ from: by, to: peer, part: "request" });
   await cluster.reach("the next request is sent", () => sent.seen.length > 0, withinMs);

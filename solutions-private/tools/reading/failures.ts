@@ -1,16 +1,16 @@
-/** The failures that the students' page shows. People write the page's text, and `make reading` its messages and pictures. */
+/** The example failures in the students' guide. `make reading` generates that page's messages and pictures, but not its prose. */
 
 export const PAGE = "docs/students/reading-a-failure.md";
 
 export interface Failure {
-  /** The name of its picture. */
+  /** The name of the failure's screenshot. */
   name: string;
   /** The program in the bank that fails. The page doesn't name it. */
   mutant: string;
   token: string;
 }
 
-/** In the order of the page. */
+/** The failures, in page order. */
 export const FAILURES: readonly Failure[] = [
   { name: "two-leaders", mutant: "two-votes-a-term", token: "2a/duelling-candidates/1" },
   { name: "no-leader", mutant: "candidate-never-tries-again", token: "2a/re-election/2" },

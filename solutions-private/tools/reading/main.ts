@@ -1,4 +1,4 @@
-/** `make reading`: renews the messages and pictures of docs/students/reading-a-failure.md, and the README's animation. */
+/** `make reading`: regenerates the messages and pictures of docs/students/reading-a-failure.md, and the README's animation. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Browser } from "playwright-core";
@@ -30,7 +30,7 @@ function write(file: string, contents: string | Buffer): void {
 /** @returns the exit code */
 export async function writeReading(): Promise<number> {
   const browser = hasChromium ? await launchChromium() : undefined;
-  if (browser === undefined) say(`The screenshots stay as they are (${NO_CHROMIUM}).`);
+  if (browser === undefined) say(`The screenshots were not updated (${NO_CHROMIUM}).`);
   const messages: string[] = [];
   try {
     for (const failure of FAILURES) {

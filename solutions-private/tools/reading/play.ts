@@ -1,4 +1,4 @@
-/** The failures that stand in docs/students/reading-a-failure.md: their runs, played again. */
+/** Replays the failures shown in docs/students/reading-a-failure.md. */
 import { failureText } from "../../../tester/report/failure";
 import { paintFor } from "../../../tester/report/terminal/paint";
 import { fileNameOf } from "../../../tester/cli/failure-files";
@@ -13,13 +13,10 @@ import { svgOfRun } from "../../../tester/report/timeline/run-svg";
 import type { Failure } from "./failures";
 import { explain } from "../../../tester/explain/explain";
 
-/** What a student's own folder is called. */
+/** The name of a student's solution folder. */
 export const IMPL = "starter";
 
-/**
- * Plays a failure's run.
- * @throws Error when the program isn't in the bank, or the run doesn't fail by a law
- */
+/** Replays a failure's run. @throws Error if the program isn't in the bank or the run doesn't fail */
 export async function play({ mutant: name, token }: Failure): Promise<RunReply> {
   const mutant = allMutants.find((each) => each.name === name);
   const run = parseToken(token);
@@ -28,10 +25,10 @@ export async function play({ mutant: name, token }: Failure): Promise<RunReply> 
   const runner = new ChildRunner(program, "plain");
   const ending = await runner.run({ ...run, trace: "always", inspects: true }).finally(() => runner.stop());
   if (ending.kind === "reply" && ending.reply.outcome.verdict === "fail") return ending.reply;
-  throw new Error(`${name} doesn't fail ${token} any more: choose another run, in failures.ts.`);
+  throw new Error(`${name} no longer fails ${token}. Choose another run in failures.ts.`);
 }
 
-/** The message as a terminal shows it to whom the program is theirs. */
+/** Returns the failure message as the student's terminal would show it. */
 export function messageOf({ outcome, trace }: RunReply): string {
   const timeline = `.raftlab/failures/starter-${fileNameOf(outcome.token)}.html`;
   return failureText(explain({ shown: outcome, trace }), { impl: IMPL, paint: paintFor(false), timeline }).slice(1);

@@ -25,7 +25,7 @@ longTest(
   120_000,
 );
 
-test("no message tells an event twice in the same words", () => {
+test("no message describes an event twice in the same words", () => {
   for (const [, message] of text.matchAll(/^```text\n([^]*?)^```/gm)) {
     const events = message.replace(/\n {8,}/g, " ").match(/^ {4}[\d.]+ s {2}.*[^.\n]/gm) ?? [];
     expect(events).toEqual([...new Set(events)]);
@@ -49,15 +49,15 @@ test.each(FAILURES)("$name has its picture, of the right size", (failure) => {
   expect(text).toContain(`](${pictureFile(failure)})`);
 });
 
-test("no picture lies there that the page doesn't show", () => {
+test("there are no unused pictures", () => {
   const folder = dirname(fileOf(pictureFile(FAILURES[0])));
   expect(readdirSync(folder).sort()).toEqual(FAILURES.map(({ name }) => `${name}.png`).sort());
 });
 
-/** Lines of a program's change that are long enough to be its own. */
+/** The minimum length at which a line of a mutant's change identifies it. */
 const TELLING = 20;
 
-test("neither a program's name, nor its sin, nor a line of code stands in the page", () => {
+test("the page contains no mutant's name, description or code", () => {
   for (const { name, sin } of allMutants) {
     expect(text).not.toContain(name);
     expect(text).not.toContain(sin);

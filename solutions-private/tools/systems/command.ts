@@ -1,21 +1,21 @@
-/** A command of the built kit, run by the Node that runs this process. */
+/** Runs a command of the built kit with the same Node as this process. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import { builtPath } from "../../../tester/base/outputs";
 import { kitRoot } from "../../../tester/base/kit-root";
 
-/** How long a command may take to print what is waited for, ms. */
+/** The timeout for expected output, ms. */
 const PATIENCE_MS = 180_000;
 const LOOK_EVERY_MS = 100;
 
 export class Command {
-  /** Both streams, as they came. */
+  /** Standard output and standard error, interleaved. */
   printed = "";
   private readonly child: ChildProcess;
   private readonly ended: Promise<number | null>;
   private hasEnded = false;
 
-  /** `node ARGS`, in the kit's folder. */
+  /** Starts `node ARGS` in the kit's folder. */
   constructor(args: readonly string[], variables: NodeJS.ProcessEnv = {}) {
     const env = { ...process.env, NO_COLOR: "1", ...variables };
     this.child = spawn(process.execPath, args, { cwd: kitRoot(), env, stdio: ["ignore", "pipe", "pipe"] });
@@ -25,19 +25,20 @@ export class Command {
     void this.ended.then(() => (this.hasEnded = true));
   }
 
-  /** @returns what it printed @throws Error if it ends with another exit code */
+  /** Waits for the command to exit. @returns its output @throws Error if the exit code isn't `code` */
   async ends(code = 0): Promise<string> {
     const got = await this.ended;
-    if (got !== code) throw new Error(`The exit code is ${got} and not ${code}, after:\n${this.printed}`);
+    if (got !== code) throw new Error(`Expected exit code ${code}, but got ${got}. Output:\n${this.printed}`);
     return this.printed;
   }
 
-  /** Waits until it has printed this. @throws Error if it never does */
+  /** Waits until the output matches. @throws Error if the command exits or times out first */
   async prints(pattern: RegExp): Promise<RegExpExecArray> {
     for (let waitedMs = 0; ; waitedMs += LOOK_EVERY_MS) {
       const found = pattern.exec(this.printed);
       if (found !== null) return found;
-      if (this.hasEnded || waitedMs > PATIENCE_MS) throw new Error(`It didn't print ${pattern}, but:\n${this.printed}`);
+      if (this.hasEnded || waitedMs > PATIENCE_MS)
+        throw new Error(`The command didn't print ${pattern}. Output:\n${this.printed}`);
       await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
     }
   }
@@ -48,7 +49,7 @@ export class Command {
   }
 }
 
-/** `raftlab ARGS` */
+/** Starts `raftlab ARGS`. */
 export function raftlab(...args: string[]): Command {
   return new Command([join(kitRoot(), builtPath("cli.js")), ...args]);
 }

@@ -12,7 +12,7 @@ export const STEP_NAMES = Object.keys(STEPS) as StepName[];
 
 const NAME_WIDTH = 14;
 
-/** @returns whether it went well */
+/** Runs one step. @returns whether it succeeded */
 async function take(name: StepName, setting: Setting): Promise<boolean> {
   const beganAtMs = performance.now();
   try {
@@ -31,14 +31,14 @@ interface SystemOptions {
   labs: string;
 }
 
-/** Takes these steps, or all. @returns the exit code */
+/** Runs the named steps, or all of them. @returns the exit code */
 export async function trySystem(names: StepName[], { copies, sandbox, labs }: SystemOptions): Promise<number> {
   console.log(`Node ${process.versions.node} on ${system.name}`);
   const folder = mkdtempSync(join(realpathSync(tmpdir()), "raftlab-systems-"));
   const setting = { folder, copies, gradeOptions: ["--sandbox", sandbox, "--labs", labs] };
   let code: number = EXIT.pass;
   for (const name of names.length > 0 ? names : STEP_NAMES) if (!(await take(name, setting))) code = EXIT.fail;
-  // Windows removes no file that a process which is just ending still has open.
+  // Retry, because Windows can't delete a file that an exiting process still has open.
   rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
   return code;
 }

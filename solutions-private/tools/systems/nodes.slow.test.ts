@@ -1,4 +1,4 @@
-/** A small class gets the same grades under every Node, in every sandbox, and through the branches of other systems. */
+/** A small class gets the same grades in every Node version and sandbox, and with the code paths for other operating systems. */
 import { execFile } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -31,13 +31,13 @@ const testsIn = (grades: GradesFile["grades"]) =>
 let expected: ReturnType<typeof testsIn>;
 beforeAll(async () => (expected = testsIn(await gradesWith(process.execPath, "none"))));
 
-test("with this Node and no sandbox, the right program passes", () => {
+test("with this Node and no sandbox, the correct program passes", () => {
   expect(expected).toMatchObject([[{ verdict: "pass" }], [{ verdict: "not-started" }]]);
 });
 
 const hasStrict = "sandbox" in findStrict();
 
-// Skipped where `npm run nodes` hasn't installed that Node.
+// Skipped unless `npm run nodes` has installed that Node version.
 for (const major of sampleOf([26, 22, 24, 20], 3)) {
   const isThis = process.versions.node.startsWith(`${major}.`);
   const node = isThis ? process.execPath : otherNode(major);

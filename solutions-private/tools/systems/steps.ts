@@ -1,4 +1,4 @@
-/** What students and instructors do, each as one step. A step returns what it saw, and throws if that is wrong. */
+/** Smoke tests of the main commands for students and instructors. Each step returns a summary, or throws if it fails. */
 import assert from "node:assert/strict";
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -6,11 +6,11 @@ import { isGraded, pointsOf, type GradesFile } from "../../../tester/grade/resul
 import { kitRoot } from "../../../tester/base/kit-root";
 import { Command, raftlab } from "./command";
 
-/** What the steps work with. */
+/** The inputs of the steps. */
 export interface Setting {
   /** An empty folder. */
   folder: string;
-  /** Copies of the reference that are graded. */
+  /** The number of copies of the reference to grade. */
   copies: number;
   /** More options for `raftlab grade`. */
   gradeOptions: readonly string[];
@@ -24,11 +24,11 @@ type Step = (setting: Setting) => Promise<string>;
 
 const TOKEN = "2a/re-election/1";
 
-/** A copy of the reference as an editor on Windows saves it. The comment makes it a program of its own. */
+/** Copies the reference with Windows line endings. `comment` makes each copy distinct. */
 function copyOfReference(folder: string, comment = ""): string {
   const reference = join(kitRoot(), "solutions-private", "reference");
   mkdirSync(folder, { recursive: true });
-  // File by file: on Windows, cpSync of Node 22 garbles a folder's name that isn't ASCII.
+  // Copy file by file, because Node 22's cpSync garbles non-ASCII folder names on Windows.
   for (const name of readdirSync(reference)) {
     const text = `${readFileSync(join(reference, name), "utf8")}// ${comment}\n`;
     writeFileSync(join(folder, name), text.replace(/\r?\n/g, "\r\n"));
@@ -36,17 +36,17 @@ function copyOfReference(folder: string, comment = ""): string {
   return folder;
 }
 
-/** Paths of students' machines have spaces and letters beyond ASCII. */
+/** Returns a copy of the reference whose path has a space and a non-ASCII letter, as students' paths may. */
 function studentsFolder({ folder }: Setting, step: string): string {
   return copyOfReference(join(folder, `Zoë's ${step}`));
 }
 
 const doctor: Step = async () => {
   const printed = await raftlab("doctor").ends();
-  return `the control passes: ${[...printed.matchAll(/^(\w+) +passed/gm)].map(([, sandbox]) => sandbox).join(", ")}`;
+  return `the control run passes: ${[...printed.matchAll(/^(\w+) +passed/gm)].map(([, sandbox]) => sandbox).join(", ")}`;
 };
 
-/** As `npm run test-2a` does it, through jest. */
+/** Runs Lab 2A through jest, like `npm run test-2a`. */
 const test: Step = async (setting) => {
   const { scripts } = JSON.parse(readFileSync(join(kitRoot(), "package.json"), "utf8")) as Manifest;
   const args = [
@@ -69,7 +69,7 @@ const watch: Step = async (setting) => {
   } finally {
     await watching.stop();
   }
-  return "a save is noticed, and its error is told";
+  return "saving a file triggers a rerun, which reports its error";
 };
 
 const replay: Step = async (setting) => {
@@ -115,7 +115,7 @@ const grade: Step = async ({ folder, copies, gradeOptions }) => {
   const { grades } = JSON.parse(readFileSync(join(out, "grades.json"), "utf8")) as GradesFile;
   const full = grades.filter((each) => isGraded(each) && pointsOf(each).earned === pointsOf(each).points);
   assert.equal(full.length, copies, readFileSync(join(out, "grades.csv"), "utf8"));
-  return `${full.length} of ${copies} copies of the reference have all points`;
+  return `${full.length} of ${copies} copies of the reference get full points`;
 };
 
 export const STEPS = { doctor, test, watch, replay, "submit-check": submitCheck, handout, live, grade };

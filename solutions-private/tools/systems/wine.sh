@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# wine.sh MAJOR ARGS...: runs `node ARGS` with that major of Node for Windows, under Wine on Debian or Ubuntu.
+# wine.sh MAJOR ARGS...: runs `node ARGS` with that major version of Node for Windows, under Wine on Debian or Ubuntu.
 # It keeps Wine's drive and Node in .raftlab/windows, and adds the Windows builds of native packages to node_modules.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
@@ -19,7 +19,7 @@ if ! dpkg -s "${packages[@]}" >/dev/null 2>&1; then
 fi
 wine=$(dpkg -L wine64 | grep -m1 '/wine64$')
 
-# add NAME VERSION FOLDER: npm installs no package of another system, but it hands out the archive.
+# add NAME VERSION FOLDER: npm won't install a package for another system, but it can download the archive.
 add() {
   [ -d "$3" ] && return
   local archive
@@ -46,7 +46,7 @@ if [ ! -f "$home/ready" ]; then
   touch "$home/ready"
 fi
 
-# Under Wine, Node writes to files but not to pipes of Linux. tail shows the file while it grows.
+# Under Wine, Node can write to files but not to Linux pipes. tail shows the file while it grows.
 log=$(mktemp)
 trap 'rm "$log"' EXIT
 "$wine" "$home/node$major/bin/node.exe" "$@" <"$home/ready" >"$log" 2>&1 &

@@ -1,11 +1,11 @@
-/** How high a rate can be, given a sample. */
+/** Upper confidence bounds for an error rate. */
 
 const CONFIDENCE = 0.95;
 const HALVINGS = 50;
 
-/** Returns the chance of at most `count` hits in `trials` trials that each hit at this rate. */
+/** Returns the binomial probability of at most `count` hits in `trials` trials. */
 function chanceOfAtMost(count: number, trials: number, rate: number): number {
-  // In logarithms, because the first term of a large sample is too small for a number.
+  // Use logarithms, because the first term underflows for a large sample.
   let logTerm = trials * Math.log1p(-rate);
   let sum = Math.exp(logTerm);
   for (let hits = 1; hits <= count; hits++) {
@@ -15,7 +15,7 @@ function chanceOfAtMost(count: number, trials: number, rate: number): number {
   return sum;
 }
 
-/** Returns the one-sided 95 % upper bound of Clopper and Pearson, from 0 to 1. It is exact, and so holds for tiny samples. */
+/** Returns the one-sided 95 % Clopper-Pearson upper bound, from 0 to 1. It is exact, so it also holds for tiny samples. */
 export function upperBound(count: number, trials: number): number {
   if (count >= trials) return 1;
   let [low, high] = [count / trials, 1];

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import * as z from "zod";
 import { kitRoot } from "../../../tester/base/kit-root";
 
-/** From the kit's folder. */
+/** Relative to the kit's folder. */
 export const EVIDENCE_FILE = "solutions-private/evidence/trust.json";
 const FIRST_SIGHT_FILE = "solutions-private/evidence/first-sight.json";
 
@@ -28,7 +28,7 @@ const findingSchema = z.strictObject({
   cases: z.array(z.string()),
 });
 
-/** How often one error could have happened, and when it did. */
+/** The number of trials for one kind of error, and the cases in which it occurred. */
 export type Finding = z.infer<typeof findingSchema>;
 
 /** The findings of one program. */
@@ -39,7 +39,7 @@ const evidenceSchema = z.strictObject({
   /** The first digits of the kit's hash. */
   kit: z.string(),
   day: z.string(),
-  /** How long the campaign ran, in all its sittings. */
+  /** The campaign's total running time, including earlier invocations. */
   minutes: z.number(),
   /** The size of the bank. `wrong` includes the `indistinguishable` programs. */
   bank: z.strictObject({ wrong: count, indistinguishable: count, correct: count, fakes: count }),
@@ -48,7 +48,7 @@ const evidenceSchema = z.strictObject({
   findings: z.record(z.enum(ERROR_NAMES), findingSchema),
 });
 
-/** What one campaign found on one kit. */
+/** The results of one campaign on one kit. */
 export type Evidence = z.infer<typeof evidenceSchema>;
 
 /** Adds up the findings of samples. */
@@ -69,7 +69,7 @@ const firstSightSchema = z.strictObject({
   sets: z.array(z.strictObject({ about: z.string(), bugs: count, caught: count })),
 });
 
-/** Sets of bugs that ran once, when they were new to the tests. No campaign can repeat that, so this file is kept by hand. */
+/** Results for sets of bugs that the tests had never seen. A campaign can't repeat them, so this file isn't generated. */
 export type FirstSight = z.infer<typeof firstSightSchema>;
 
 function read(file: string): unknown {

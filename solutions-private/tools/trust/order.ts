@@ -1,4 +1,4 @@
-/** A fixed pseudo-random order. Its first items are a fair sample, and a new item leaves the order of the others alone. */
+/** A fixed pseudo-random order. Any prefix is a fair sample, and adding an item doesn't reorder the others. */
 import { createHash } from "node:crypto";
 
 /** Sorts items by the hash of their names. */

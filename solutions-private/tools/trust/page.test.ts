@@ -7,7 +7,7 @@ import { defectsIn, PAGE_FILE, rowsOf, trustPage } from "./page";
 /** The formatter pads the cells of a table. */
 const unpadded = (text: string): string => text.replace(/ +/g, " ").replace(/-{3,}/g, "---");
 
-test("the page says what the evidence does, whatever the kit's hash is by now", () => {
+test("the page matches the evidence, regardless of the kit's current hash", () => {
   const page = readFileSync(join(kitRoot(), PAGE_FILE), "utf8");
   expect(unpadded(page)).toBe(unpadded(trustPage(readEvidence(), readFirstSight())));
 });

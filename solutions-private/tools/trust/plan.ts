@@ -1,4 +1,4 @@
-/** What a campaign runs: a series each of wrong programs, correct programs and fakes. */
+/** Plans a campaign: one series each for buggy programs, correct programs and fakes. */
 import { labPart, labsAbout } from "../../../tester/course/registry";
 import { tokenOf } from "../../../tester/course/token";
 import { Trace } from "../../../tester/engine/trace/trace";
@@ -19,10 +19,10 @@ import type { Evidence, Finding, Findings } from "./evidence";
 import { shuffled } from "./order";
 import type { Series } from "./schedule";
 
-/** The first seed. The tests were tuned on low seeds, so these say more about a class's hidden seeds. */
+/** The first seed. The tests were tuned on low seeds, so high ones better represent a class's hidden seeds. */
 const BASE = 500_001;
 
-/** The tests in one sample of a correct program. With fewer, most of the time would go into starting processes. */
+/** The number of tests in one sample of a correct program. With fewer, starting processes would take most of the time. */
 const TESTS_A_SAMPLE = 40;
 
 const mutants = allProtocols.flatMap((protocol) => bankOf(protocol).mutants);
@@ -40,7 +40,7 @@ export const BANK_SIZE: Evidence["bank"] = {
 
 type Run = Pick<PlannedRun, "lab" | "scenario" | "seed">;
 
-/** The folder of the built kit that makes the runs, and the signal that ends them. */
+/** The folder of the built kit that makes the runs, and the signal that aborts them. */
 interface Means {
   kit: string;
   signal: AbortSignal;
@@ -72,7 +72,7 @@ function askOracle({ outcome, trace }: RunReply, text: string): Finding {
   return once(compare(outcome, Trace.parse(trace!).events).difference !== undefined, text);
 }
 
-/** Runs a wrong program until a run fails. For a Raft, the oracle then judges that run. */
+/** Runs a mutant until a run fails. For a Raft, the oracle then checks that run. */
 export async function sampleWrong(mutant: Mutant, { kit, signal }: Means): Promise<Findings | undefined> {
   const played = await playParts(mutant, partsOfMutant(mutant, gradeTierOf(mutant)), { until: "first", kit, signal });
   if (played === undefined) return undefined;
@@ -113,7 +113,7 @@ async function sampleFake(fake: Fake, { kit, signal }: Means): Promise<Findings 
   return { overpaid: once(isOverpaid, nameOf(fake)) };
 }
 
-/** Returns a `take` that goes through programs in a fixed pseudo-random order, and begins again after the last. */
+/** Returns a `take` function that cycles through the programs in a fixed pseudo-random order. */
 function through<Program extends Changed>(
   programs: readonly Program[],
   sample: (program: Program, index: number, signal: AbortSignal) => Promise<Findings | undefined>,

@@ -1,6 +1,6 @@
 import { samplesOf, spend, type Ledger, type Paid, type Series } from "./schedule";
 
-/** A campaign on a clock that only its samples move. */
+/** A campaign with a fake clock that only its samples advance. */
 function campaign() {
   const kept = new Map<string, Paid>();
   const ledger: Ledger = { get: (key) => kept.get(key), add: (sample) => void kept.set(sample.key, sample) };
@@ -28,7 +28,7 @@ test("each series gets its share of the time, and the rest goes to those that ha
   expect(plan.map((each) => samplesOf(each, ledger).length)).toEqual([30, 10, 2]);
 });
 
-test("a later sitting repeats nothing, and counts the time of the earlier ones", async () => {
+test("a later invocation repeats nothing, and counts the time of the earlier ones", async () => {
   const { taken, series, sit } = campaign();
   const plan = [series("a", 1, Infinity)];
   for (const budgetMs of [20, 20, 40]) await sit(plan, budgetMs);
@@ -42,7 +42,7 @@ test("a sample that outlasts the budget counts", async () => {
   expect(samplesOf(slow, ledger)).toHaveLength(1);
 });
 
-test("samples behind a gap count only when the gap is filled", async () => {
+test("samples after a gap count only when the gap is filled", async () => {
   const { kept, ledger, taken, series, sit } = campaign();
   const only = series("a", 1, 3);
   await sit([only], 100);

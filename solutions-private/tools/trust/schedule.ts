@@ -1,7 +1,7 @@
-/** Spends a budget of time on several series of samples, each in its fixed order and by its share. */
+/** Divides a time budget among several series of samples, in proportion to their shares. */
 import type { Findings } from "./evidence";
 
-/** What one program came to. */
+/** The findings for one program. */
 export interface Sample {
   program: string;
   findings: Findings;
@@ -16,27 +16,27 @@ export interface Paid extends Sample {
 
 export interface Series {
   name: string;
-  /** Its part of the budget, in proportion to the others'. When a series ends, the others get its time. */
+  /** The series' relative share of the budget. When a series ends, the others get its time. */
   share: number;
-  /** The number of samples; `Infinity` for a series that goes on with new seeds. */
+  /** The number of samples; `Infinity` for a series that continues with new seeds. */
   length: number;
-  /** @returns `undefined` if the signal came */
+  /** @returns `undefined` after an interrupt */
   take(index: number, signal: AbortSignal): Promise<Sample | undefined>;
 }
 
-/** Keeps samples from one sitting to the next. */
+/** Stores samples between invocations. */
 export interface Ledger {
   get(key: string): Paid | undefined;
   add(sample: Paid): void;
 }
 
 export interface Sitting {
-  /** For all sittings together. */
+  /** The budget for all invocations together. */
   budgetMs: number;
   jobs: number;
   signal: AbortSignal;
   now(): number;
-  /** Hears of each new sample, with the time that is spent so far. */
+  /** Called for each new sample, with the time spent so far. */
   tell(series: Series, sample: Sample, spentMs: number): void;
 }
 
@@ -53,8 +53,8 @@ export function costOf(samples: readonly Paid[]): number {
 }
 
 /**
- * Takes samples until the budget is spent. A sample that has begun is always finished: a program that gets through takes
- * longest, so a hard deadline would drop the very samples that matter.
+ * Takes samples until the budget is spent. A sample that has started always finishes: a surviving mutant takes the longest, so a
+ * hard deadline would drop the most important samples.
  */
 export async function spend(all: readonly Series[], ledger: Ledger, sitting: Sitting): Promise<void> {
   const { budgetMs, jobs, now, tell } = sitting;

@@ -1,4 +1,4 @@
-/** `make trust`: runs a campaign within a budget of time, and writes its evidence and the trust page. It resumes. */
+/** `make trust`: runs a resumable campaign within a time budget, and writes its evidence and the trust page. */
 import { createHash } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -27,7 +27,7 @@ export interface TrustOptions {
   fresh?: boolean;
 }
 
-/** Opens the samples of this kit. The kit's hash leaves out the diagnosis and the bank, so the first line covers them too. */
+/** Opens this kit's stored samples. The kit's hash doesn't cover the diagnosis or the bank, so the journal's header adds them. */
 function openLedger(isFresh: boolean): Ledger {
   const hash = createHash("sha256").update(kitIdentity().hash).update(builtFile("tools.js"));
   for (const program of PROGRAMS) hash.update(JSON.stringify(sourcesOf(program)));
@@ -57,14 +57,14 @@ function show(evidence: Evidence): void {
   say("", ...aligned([["Error", "Seen", "At most"], ...rowsOf(evidence)]), "", ...defectsIn(evidence));
 }
 
-/** Writes the page from the evidence that git keeps. @returns the exit code */
+/** Writes the page from the checked-in evidence. @returns the exit code */
 export function writePage(): number {
   writeFileSync(join(kitRoot(), PAGE_FILE), trustPage(readEvidence(), readFirstSight()));
   say(`Wrote ${PAGE_FILE}.`);
   return format(EVIDENCE_FILE, PAGE_FILE) === 0 ? EXIT.pass : EXIT.testerError;
 }
 
-/** Says how far the campaign of this kit has come. @returns the exit code */
+/** Prints the progress of this kit's campaign. @returns the exit code */
 export function showStatus(minutes: number): number {
   const evidence = evidenceIn(planFor(frozenKit()), openLedger(false));
   say(`The campaign of kit ${evidence.kit} has used ${evidence.minutes} of ${minutes} minutes.`);
@@ -84,7 +84,7 @@ export async function trust({ minutes, jobs, only, fresh = false }: TrustOptions
   const chosen = plan.filter(({ name }) => only === undefined || name === only);
   await spend(chosen, ledger, { budgetMs: minutes * MINUTE_MS, jobs, signal, now: () => performance.now(), tell });
   if (signal.aborted) {
-    say("Stopped. The same command goes on from here.");
+    say("Stopped. Run the same command to resume.");
     return EXIT.unknown;
   }
   const evidence = evidenceIn(plan, ledger);

@@ -1,13 +1,13 @@
-/** What the benchmark measures with, and what comes of it. */
+/** The benchmark's settings and results. */
 
 /** The older kit, and this one. */
 export type Pair<T> = readonly [before: T, now: T];
 
 export interface Bench {
-  /** Both are built. */
+  /** The folders of the two built kits. */
   kits: Pair<string>;
   scratch: string;
-  /** Measurements of which the median counts. */
+  /** The number of measurements per median. */
   rounds: number;
   wrong: number;
   /** The folder of a correct solution in TypeScript, which is graded beside the reference. */
@@ -23,11 +23,11 @@ export interface Figure {
   what: string;
   unit: "s" | "CPU s";
   values: Pair<number>;
-  /** The largest ratio that is wanted. */
+  /** The maximum acceptable ratio of new to old. */
   target: number;
-  /** How long this kit took, where the values are CPU time, s. */
+  /** This kit's wall time in seconds, if `values` are CPU times. */
   wallS?: number;
-  /** The CPU time of this kit's runs alone, over the cores that they can use, s. */
+  /** A lower bound in seconds: the CPU time of this kit's runs, divided by the cores that they can use. */
   floorS: number;
   note?: string;
 }

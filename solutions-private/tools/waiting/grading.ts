@@ -1,4 +1,4 @@
-/** What a grader waits for, measured in an older kit and in this one. */
+/** Measures grading time in an older kit and in this one. */
 import { mkdtempSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, dirname, join } from "node:path";
@@ -14,7 +14,7 @@ interface Grading {
   s: number;
   cpuS: number;
   out: string;
-  /** Of the first submission. */
+  /** The first submission's score. */
   points: number;
 }
 
@@ -32,13 +32,13 @@ async function graded(
   return { s, cpuS: command.cpuS(), out, points: pointsOf(grades[0]).earned };
 }
 
-/** The floor of all that has been graded into a folder. */
+/** Returns the lower bound on wall time for everything graded into a folder: CPU time divided by cores. */
 function floorIn(out: string): number {
   const cpuMs = new GradeJournal(join(out, "journal.jsonl")).all().reduce((sum, { cost }) => sum + cost.cpuMs, 0);
   return cpuMs / 1_000 / availableParallelism();
 }
 
-/** A first grade in both kits, and then this kit's grade of the same submission with another server.ts. */
+/** Grades a submission in both kits, and then regrades it in this kit after a change to server.ts. */
 async function* gradesOf(bench: Bench, name: string, program: Changed | string): AsyncGenerator<Figure> {
   const impl = written(bench.scratch, program);
   const [before, now] = await inBoth(bench.kits, (kit) => graded(bench, kit, dirname(impl)));
@@ -69,5 +69,5 @@ async function* gradesOf(bench: Bench, name: string, program: Changed | string):
 export async function* oneGrade(bench: Bench): AsyncGenerator<Figure | Skipped> {
   yield* gradesOf(bench, "the reference", REFERENCE);
   if (bench.impl !== undefined) yield* gradesOf(bench, basename(bench.impl), bench.impl);
-  else yield { what: "a grade of another solution", because: "IMPL=DIR names one, best one that polls" };
+  else yield { what: "a grade of another solution", because: "set IMPL=DIR, preferably to a solution that polls" };
 }

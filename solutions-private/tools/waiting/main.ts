@@ -1,4 +1,4 @@
-/** `make bench`: how long people wait for this kit, against an older commit. docs/internals/speed.md has the method. */
+/** `make bench`: compares this kit's waiting times with an older commit's. docs/internals/speed.md describes the method. */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { availableParallelism, cpus, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -18,7 +18,7 @@ const BEFORE = "fb025b1c";
 const ROWS = { lab: labParts, failure: firstFailure, go: labInGo, grade: oneGrade };
 type RowName = keyof typeof ROWS;
 
-/** Rows that an earlier version measured, each with the nearest of today's. */
+/** Maps the row names of earlier versions to their closest current equivalents. */
 const OLD_ROWS: Readonly<Record<string, RowName>> = { clone: "lab", seed: "lab", watch: "failure", class: "grade" };
 
 export interface WaitingOptions extends Omit<Bench, "kits" | "scratch"> {
@@ -26,7 +26,7 @@ export interface WaitingOptions extends Omit<Bench, "kits" | "scratch"> {
   old?: string;
 }
 
-/** Clones and builds the older commit. It gets all packages, or else `raftlab grade` would install them on the clock. */
+/** Clones and builds the older commit. It installs all packages now, so that `raftlab grade` doesn't do so while it is timed. */
 async function olderKit(scratch: string): Promise<string> {
   const kit = join(scratch, BEFORE);
   await finished(["git", "clone", "--quiet", "--no-checkout", kitRoot(), kit], scratch, /^$/);
@@ -44,7 +44,7 @@ function rowNamed(name: string): RowName {
   return OLD_ROWS[name];
 }
 
-/** Prints each row when it is done. Figures are no verdict, so the exit code is 0. */
+/** Prints each row when it is done. The exit code is 0 even if a target is missed. */
 export async function measureWaiting(asked: readonly string[], options: WaitingOptions): Promise<number> {
   const names = new Set((asked.length === 0 ? Object.keys(ROWS) : asked).map(rowNamed));
   const missing = [options.old, options.impl, options.go].find((folder) => folder !== undefined && !existsSync(folder));
@@ -54,8 +54,8 @@ export async function measureWaiting(asked: readonly string[], options: WaitingO
   for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(EXIT.unknown));
   say(
     `Node ${process.versions.node}, ${availableParallelism()} x ${cpus()[0]?.model ?? "?"}`,
-    `A lab part is the median of ${options.rounds} rounds, and a failure that of ${options.wrong} wrong programs.`,
-    "CPU time is that of the whole machine. The floor is the runs' CPU time over cores.",
+    `Times are medians: of ${options.rounds} rounds for a lab part, and of ${options.wrong} buggy programs for a failure.`,
+    "CPU time covers the whole machine. The floor is the runs' CPU time divided by the number of cores.",
     "",
     headLine(BEFORE),
   );

@@ -1,4 +1,4 @@
-/** The programs that the benchmark runs. Each lies in a new folder, and has code that no cache has seen. */
+/** The programs that the benchmark runs. Each gets a new folder and unique code, to defeat caches. */
 import { appendFileSync, cpSync, mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { allMutants } from "../../programs/bank";
@@ -19,7 +19,7 @@ export function edit(impl: string, file = "raft.ts"): void {
   appendFileSync(join(impl, file), `\n${declaration} edit${++edits} = "${Date.now()}";\n`);
 }
 
-/** Writes a program of the bank, or copies a folder. @returns the new folder, which is alone in the one above it */
+/** Writes a bank program or copies a folder. @returns the new folder, which is the only entry in its parent */
 export function written(scratch: string, program: Changed | string): string {
   const impl = join(mkdtempSync(join(scratch, "class-")), "program");
   if (typeof program === "string") cpSync(program, impl, { recursive: true });

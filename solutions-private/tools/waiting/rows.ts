@@ -1,4 +1,4 @@
-/** What a student waits for, measured in an older kit and in this one. The two take turns. */
+/** Measures a student's waiting times, alternating between an older kit and this one. */
 import { readdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
@@ -10,14 +10,14 @@ import { edit, written, WRONG } from "./programs";
 import { finished, raftlab, Timed } from "./timed";
 
 const SUMMARY = /(\d+) runs? of \d+ tests?/;
-/** A whole failure ends with the command that replays it. */
+/** Matches a complete failure message, which ends with the replay command. */
 const FAILURE = /^FAILED {2}[^]*?Replay: +npx raftlab replay [^/]+\/[^/]+\/\d+/m;
 const POINTS = /^Lab \w+: (\d+) of \d+ points/m;
 const ALL_POINTS = /: (\d+) of \1 points/;
 
 const median = (values: readonly number[]): number => medianOf(values)!;
 
-/** Runs tests of a kit once more, for the CPU time of each run. A run can't be shared among cores. */
+/** Reruns the tests and returns their CPU time divided by the usable cores. A single run can use only one core. */
 async function floorOf(kit: string, scratch: string, args: readonly string[]): Promise<number> {
   const file = join(scratch, "results.json");
   await finished(raftlab("test", ...args, "--no-shrink", "--json", file), kit, POINTS);
@@ -28,7 +28,7 @@ async function floorOf(kit: string, scratch: string, args: readonly string[]): P
 
 const ONE_SEED = ["TEST=initial-election", "SEED=1"];
 
-/** The time of `make test-…` for the reference, and its runs. Commands before the first round fill the kits' caches. */
+/** Times `make test-…` on the reference and counts its runs. A warm-up command first fills the kits' caches. */
 async function ofReference(bench: Bench, lab: string) {
   const impl = written(bench.scratch, REFERENCE);
   const once = (kit: string, more: readonly string[] = []) => {
@@ -55,7 +55,7 @@ export async function* labParts(bench: Bench): AsyncGenerator<Figure> {
   }
 }
 
-/** Each program is tested for the first time, with its own lab part. So nothing is remembered of it. */
+/** Times the first failure. Each mutant is tested for the first time, in its own lab part, so nothing about it is cached. */
 export async function* firstFailure(bench: Bench): AsyncGenerator<Figure> {
   const all: Pair<{ s: number; impl: string; text: string }>[] = [];
   const floors: number[] = [];
@@ -84,10 +84,10 @@ export async function* firstFailure(bench: Bench): AsyncGenerator<Figure> {
   };
 }
 
-/** Lab 2 with its build. A command before that compiles Go's own packages for each kit. */
+/** Times Lab 2 in Go, including the build. A warm-up command first compiles Go's standard library for each kit. */
 export async function* labInGo({ kits, scratch, go }: Bench): AsyncGenerator<Figure | Skipped> {
   const what = "make test-2, in Go";
-  if (go === undefined) return yield { what, because: "GO_IMPL=DIR names a solution, best one that polls" };
+  if (go === undefined) return yield { what, because: "set GO_IMPL=DIR, preferably to a solution that polls" };
   const impl = written(scratch, go);
   const file = readdirSync(impl, { recursive: true, encoding: "utf8" }).find((path) => basename(path) === "raft.go");
   if (file === undefined) return yield { what, because: `${go} has no raft.go` };

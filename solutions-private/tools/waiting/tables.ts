@@ -21,7 +21,7 @@ export function comparedLine(figure: Figure | Skipped): string {
   const { what, unit, values, target, note } = figure;
   const ratio = values[1] / values[0];
   const cells = [...values.map((value) => amount(value, unit)), ratio.toFixed(2), String(target)];
-  const verdict = ratio <= target ? "kept" : "MISSED";
+  const verdict = ratio <= target ? "met" : "MISSED";
   return row(what, cells, verdict) + (note === undefined ? "" : `\n  ${note}`);
 }
 

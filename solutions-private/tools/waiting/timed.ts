@@ -1,31 +1,31 @@
-/** Runs a command as a person would, and tells when it printed what. */
+/** Runs a command and times its output. */
 import { spawn, type ChildProcessByStdio } from "node:child_process";
 import { cpus } from "node:os";
 import type { Readable } from "node:stream";
 import { builtPath } from "../../../tester/base/outputs";
 
-/** The make that started the benchmark hands its own variables on. */
+/** The variables to drop, since the make that started the benchmark exports its own. */
 const NOT_INHERITED =
   /^(MAKE.*|MFLAGS|SEEDS?|TEST|BEYOND|IMPL|PROTOCOL|FIRST|ALL|SHRINK|VERBOSE|JOBS|BASE|RAFTLAB_SALT|npm_(?!config_).*)$/;
 
-/** The CPU time that the whole machine has used, s. A command's own count would miss the children that it kills. */
+/** Returns the whole machine's CPU time in seconds. A command's own count would miss the child processes that it kills. */
 function busyS(): number {
   return cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0) / 1_000;
 }
 
-/** The kit's command, in the folder of any kit. */
+/** Returns a `raftlab` command line that works in any kit's folder. */
 export function raftlab(...args: string[]): string[] {
   return [process.execPath, builtPath("cli.js"), ...args];
 }
 
-/** A command in a pipe, with all that it starts. */
+/** A timed command, including its child processes. Its output goes to a pipe. */
 export class Timed {
   private readonly child: ChildProcessByStdio<null, Readable, Readable>;
   private readonly ended: Promise<void>;
   private readonly sinceMs = performance.now();
   private readonly busyAtFirstS = busyS();
   private heard = (): void => undefined;
-  /** Both outputs, as they came. */
+  /** Standard output and standard error, interleaved. */
   text = "";
 
   constructor([program, ...args]: readonly string[], cwd: string) {
@@ -42,7 +42,7 @@ export class Timed {
     void this.ended.catch(() => undefined).then(() => process.off("exit", kill));
   }
 
-  /** It is null until the command has ended by itself. */
+  /** Null unless the command has exited by itself. */
   get exitCode(): number | null {
     return this.child.exitCode;
   }
@@ -52,7 +52,7 @@ export class Timed {
     return busyS() - this.busyAtFirstS;
   }
 
-  /** @returns the seconds until it printed this, or until its end if it never does */
+  /** @returns the seconds until the output matches, or until the command exits if it never does */
   async until(pattern?: RegExp): Promise<number> {
     const printed = new Promise<void>((resolve) => (this.heard = () => void (pattern?.test(this.text) && resolve())));
     this.heard();
@@ -69,12 +69,12 @@ export class Timed {
     try {
       process.kill(-this.child.pid!, "SIGKILL");
     } catch {
-      // It has ended.
+      // The command has already exited.
     }
   }
 }
 
-/** Runs a command to its end. @throws Error with what it printed, unless that matches */
+/** Runs a command until it exits. @throws Error if its output doesn't match `expected` */
 export async function finished(
   command: readonly string[],
   cwd: string,

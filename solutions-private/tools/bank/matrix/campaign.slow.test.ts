@@ -1,4 +1,4 @@
-/** Parts of a mutant, played in order by real children. */
+/** Tests that a mutant's parts run in order, using real child processes. */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,7 +15,7 @@ import type { Until } from "./until";
 const folder = mkdtempSync(join(tmpdir(), "campaign-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** Caught by the second of these two, on any seed. */
+/** The second of these two tests catches this mutant on any seed. */
 const changed = allMutants.find(({ name }) => name === "timer-reset-by-refused-vote")!;
 const harmless = (seed: number): PlannedRun => ({ lab: "2b", scenario: "lone-server", seed, number: seed });
 const deadly = (seed: number): PlannedRun => ({ lab: "2b", scenario: "out-of-date-candidate", seed, number: seed });
@@ -34,7 +34,7 @@ async function played(name: string, until: Until, ...parts: Part[]): Promise<Pla
   return { ...result!, lines: readFileSync(file, "utf8").trimEnd().split("\n").length };
 }
 
-test("a cell that has its kill is left alone in the parts that follow", async () => {
+test("later parts skip a cell that already has a kill", async () => {
   const { cells } = await played("cell", "cell", partOf(harmless(1), deadly(1)), partOf(harmless(2), deadly(2)));
   expect(cells).toMatchObject([
     { scenario: "lone-server", runs: 2 },
@@ -42,7 +42,7 @@ test("a cell that has its kill is left alone in the parts that follow", async ()
   ]);
 });
 
-test("where the first kill ends it, what follows isn't played, and what came before counts", async () => {
+test("with --until first, later runs are skipped and earlier ones count", async () => {
   const result = await played("first", "first", partOf(harmless(1)), partOf(deadly(1)), partOf(harmless(2)));
   expect(result).toMatchObject({ lines: 2, runs: 2, first: { scenario: "out-of-date-candidate", runs: 2 } });
   expect(result.first!.cpuMs).toBeCloseTo(result.cpuMs);
@@ -50,7 +50,7 @@ test("where the first kill ends it, what follows isn't played, and what came bef
   expect(again).toEqual(result);
 });
 
-test("each cell may go on to its third kill, over several parts", async () => {
+test("a cell can continue to its third kill across several parts", async () => {
   const parts = [partOf(harmless(1), deadly(1)), partOf(harmless(2), deadly(2), deadly(3)), partOf(deadly(4))];
   expect((await played("cell-third", "cell-third", ...parts)).cells).toMatchObject([
     { scenario: "lone-server", runs: 2, kills: 0 },
@@ -58,7 +58,7 @@ test("each cell may go on to its third kill, over several parts", async () => {
   ]);
 });
 
-test("where the third kill ends it, one test may kill it more than once", async () => {
+test("with --until third, one test can kill a mutant more than once", async () => {
   const runs = [1, 2, 3, 4].map(deadly);
   expect(await played("third", "third", partOf(...runs))).toMatchObject({ runs: 3, kills: 3, first: { number: 1 } });
 });

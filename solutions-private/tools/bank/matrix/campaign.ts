@@ -1,4 +1,4 @@
-/** Plays many programs side by side, and resumes from a journal. */
+/** Runs many programs in parallel, and resumes from a journal. */
 import { createHash } from "node:crypto";
 import pLimit from "p-limit";
 import type { Role } from "../../../../tester/submission/compiler/compile";
@@ -12,11 +12,11 @@ import { play, type Manner, type Played } from "./runner";
 import { joined } from "./tally";
 import { isOver, isSettled } from "./until";
 
-/** A program of the bank, and the runs that are to be made of it. */
+/** A program from the bank and its planned runs. */
 export interface Row<C extends Changed = Changed> {
   changed: C;
   parts: readonly Part[];
-  /** A right program's parts are played side by side; a mutant's in order, as a kill ends a cell or the row. */
+  /** True for a mutant, whose parts run in order because a kill ends a cell or the row. Other programs' parts run in parallel. */
   isInOrder: boolean;
 }
 
@@ -26,18 +26,18 @@ export function rowOfMutant(mutant: Mutant, field: Field): Row<Mutant> {
 
 export interface Means {
   journal: MatrixJournal;
-  /** Children at a time. */
+  /** The number of parallel child processes. */
   jobs: number;
-  /** A row has been played to its end, now or earlier. */
+  /** Called when a row is complete, even if its results came from the journal. */
   done(row: Row, played: Played): void;
 }
 
-/** Plays one part of a row, or finds it in the journal. `settled`: what the parts before it came to. */
+/** Runs one part of a row, or reads it from the journal. `settled` holds the results of the earlier parts. */
 type PlayPart = (number: number, settled: readonly Played[]) => Promise<Played | undefined>;
 
 /**
- * Plays rows, or reads them in the journal: each part once. @returns for each row what it came to, `undefined` where it
- * was given up
+ * Runs the rows, skipping parts that are already in the journal.
+ * @returns each row's result, or `undefined` for a row that was interrupted
  */
 export async function playRows(
   rows: readonly Row[],
@@ -78,7 +78,7 @@ async function inOrder({ parts }: Row, play: PlayPart, { until }: Manner): Promi
   return all;
 }
 
-/** Without those of cells that have their kills. */
+/** Drops the runs of cells that already have enough kills. */
 function unsettled(runs: readonly PlannedRun[], before: readonly Played[], { until }: Manner): readonly PlannedRun[] {
   const settled = joined(before).cells.filter((cell) => isSettled(cell, until));
   const names = new Set(settled.map(nameOfCell));
@@ -91,7 +91,7 @@ async function programsOf({ changed, parts }: Row): Promise<Map<Role, Program>> 
   return programs;
 }
 
-/** Of what a part is a function, besides what the journal's file is named by: kit, seeds and base. */
+/** Returns a part's journal key. It covers all inputs except the kit, seeds and base, which are in the journal's file name. */
 function keyOf({ changed, parts }: Row, number: number, programs: Map<Role, Program>, { until }: Manner): string {
   const { role, runs } = parts[number];
   const asked = createHash("sha256");
@@ -112,7 +112,7 @@ async function playPart(
   if (known !== undefined) return known;
   if (manner.signal.aborted) return undefined;
   const played = await play(program, runs, manner);
-  // What our own error spoiled is played again.
+  // A part with an internal error isn't saved, so it runs again next time.
   if (played?.cells.every(({ fault }) => fault === undefined)) journal.add(key, played);
   return played;
 }

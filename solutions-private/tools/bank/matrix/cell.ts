@@ -6,12 +6,12 @@ export const ms = z.number().nonnegative();
 
 /** A run that failed. */
 const killSchema = z.strictObject({
-  /** The seed's place among the scenario's seeds, from 1. */
+  /** The seed's position among the scenario's seeds, starting at 1. */
   number: count,
   seed: count,
-  /** Those of the audit or the search that failed after this seed had passed. */
+  /** The edits of the audit or search that failed after this seed had passed. */
   edits: z.string().optional(),
-  /** `runaway` for a run that the watchdog ended: too much CPU time or memory. */
+  /** `runaway` if the watchdog killed the run for using too much CPU time or memory. */
   law: z.string(),
   what: z.string(),
   /** CPU time of the scenario's runs up to and including this one. */
@@ -21,28 +21,28 @@ const killSchema = z.strictObject({
 export const cellSchema = z.strictObject({
   lab: z.string(),
   scenario: z.string(),
-  /** Runs made: up to the first that kills, where the matrix stops there. */
+  /** The number of runs. A cell may stop at its first kill. */
   runs: count,
-  /** Those among them that failed. */
+  /** The number of runs that failed. */
   kills: count.default(0),
   cpuMs: ms,
-  /** Runs without a verdict. They kill nobody. */
+  /** The number of runs without a verdict. They don't count as kills. */
   unknown: count,
   kill: killSchema.optional(),
-  /** The kit's own error, where there was one. */
+  /** The kit's internal error, if there was one. */
   fault: z.string().optional(),
 });
 
 /**
- * A program's first kill, in the order in which its runs are made: every scenario's first seed, then every one's second.
- * `runs` and `cpuMs` count the runs of all its scenarios up to and including this one.
+ * A program's first kill. Runs go in seed order: the first seed of every scenario, then the second, and so on. `runs` and `cpuMs`
+ * count the runs of all scenarios up to and including this one.
  */
 export const firstKillSchema = killSchema.extend({ lab: z.string(), scenario: z.string(), runs: count });
 
 export type Cell = z.infer<typeof cellSchema>;
 export type FirstKill = z.infer<typeof firstKillSchema>;
 
-/** `2a/initial-election` */
+/** Returns a name such as `2a/initial-election`. */
 export function nameOfCell({ lab, scenario }: Pick<Cell, "lab" | "scenario">): string {
   return `${lab}/${scenario}`;
 }

@@ -11,7 +11,7 @@ function played(runs: number): Played {
   return { cells: [], kills: 0, cpuMs: 1, runs };
 }
 
-test("what was played is there again; a line that was cut off isn't, and spoils none after it", () => {
+test("results are read back, and a truncated line is ignored without affecting later ones", () => {
   const file = join(folder, "a", "matrix.jsonl");
   const before = new MatrixJournal(file, false);
   before.add("one", played(1));
@@ -25,7 +25,7 @@ test("what was played is there again; a line that was cut off isn't, and spoils 
   expect(readFileSync(file, "utf8").split("\n")).toHaveLength(4);
 });
 
-test("afresh nothing counts, and what is played then takes the place of the old, others stay", () => {
+test("a fresh journal ignores old results, and replaces only those that run again", () => {
   const file = join(folder, "b.jsonl");
   const before = new MatrixJournal(file, false);
   before.add("one", played(1));

@@ -1,4 +1,4 @@
-/** The journal of a matrix: what came of each part that was played, so that an interrupted matrix continues. */
+/** Stores the result of each finished part of a matrix, so that an interrupted measurement can resume. */
 import { Journal } from "../../../../tester/base/journal";
 import type { Played } from "./runner";
 
@@ -10,7 +10,7 @@ interface Entry<T> {
 export class MatrixJournal<T = Played> {
   private readonly entries: Journal<Entry<T>>;
 
-  /** @param isFresh ignore what was played before; what is played now takes its place */
+  /** @param isFresh if true, earlier results are ignored and replaced */
   constructor(file: string, isFresh: boolean) {
     this.entries = new Journal(
       file,

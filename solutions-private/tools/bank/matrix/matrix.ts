@@ -1,6 +1,6 @@
 /**
- * What `raftlab mutants --json FILE` writes, and what its table and its page are drawn from. This schema is its single
- * source; docs/internals/bank.md explains it. A reader must look at `format` first.
+ * The schema of the kill matrix, which `raftlab mutants --json FILE` writes and from which the table and the page are rendered.
+ * docs/internals/bank.md explains it. Readers of the file must check `format` first.
  */
 import * as z from "zod";
 import { cellSchema, count, firstKillSchema, ms } from "./cell";
@@ -17,18 +17,18 @@ const mutantSchema = playedSchema.extend({
   lab: z.string(),
   sin: z.string(),
   source: z.string(),
-  /** Why it needn't be killed. */
+  /** The reason why no test has to kill this mutant. */
   indistinguishable: z.string().optional(),
-  /** Runs that failed, as far as they were made. */
+  /** The number of runs that failed before the measurement stopped. */
   kills: count.default(0),
   first: firstKillSchema.optional(),
   /** The cell that kills in the least CPU time, `lab/scenario`. */
   cheapest: z.string().optional(),
-  /** By the classic scenarios alone: on the first seed, and on all. */
+  /** Whether the classic scenarios alone kill the mutant, on the first seed and on any seed. */
   classic: z.strictObject({ oneSeed: z.boolean(), all: z.boolean() }),
 });
 
-/** The reference, too. Each `kill` in its cells is a false alarm, the scenario's first. */
+/** A correct program, including the reference. A `kill` in one of its cells is that scenario's first false alarm. */
 const variantSchema = playedSchema.extend({ name: z.string(), way: z.string() });
 
 const scenarioSchema = z.strictObject({
@@ -36,7 +36,7 @@ const scenarioSchema = z.strictObject({
   scenario: z.string(),
   title: z.string(),
   classic: z.boolean(),
-  /** Mutants that were held against it, and that it kills. */
+  /** The number of mutants that ran in this scenario, and the number that it killed. */
   mutants: count,
   kills: count,
   /** Mutants that nothing else kills. */
@@ -47,21 +47,21 @@ const scenarioSchema = z.strictObject({
 
 const totalsSchema = z.strictObject({
   mutants: count,
-  /** Without the indistinguishable ones. */
+  /** The number of mutants that must be killed: all except the indistinguishable ones. */
   owed: count,
   killed: count,
   survivors: z.array(z.string()),
-  /** Killed, and by fewer runs than it takes to be sure of it. Known where rows end at the third kill. */
+  /** Mutants that too few runs killed to rule out luck. Only filled in with `--until third`. */
   seldom: z.array(z.string()).default([]),
   indistinguishable: z.array(z.string()),
-  /** Of those owed, by the classic scenarios alone. */
+  /** The number of required mutants that the classic scenarios alone kill. */
   classic: z.strictObject({ oneSeed: count, all: count }),
-  /** Of those killed, CPU time to the first kill. */
+  /** The CPU time until a mutant's first kill, over all killed mutants. */
   firstKillCpuMs: z.strictObject({ median: ms, max: ms }),
   right: count,
   rightRuns: count,
   falseAlarms: count,
-  /** Runs of right programs without a verdict. */
+  /** The number of runs of correct programs that had no verdict. */
   unknown: count,
   faults: count,
   runs: count,
@@ -74,16 +74,16 @@ export const matrixSchema = z.strictObject({
   seeds: z.strictObject({ choice: z.string(), base: count }),
   /** `cell`, `cell-third`: each cell ends at its own first or third kill. `first`, `third`: a mutant's row ends there. */
   until: z.enum(UNTIL),
-  /** The law that was switched off. */
+  /** The law that was disabled. */
   without: z.string().optional(),
-  /** Where only some scenarios were run. */
+  /** Describes the selection, if only some scenarios ran. */
   only: z.string().optional(),
   exitCode: count.max(3),
   totals: totalsSchema,
   mutants: z.array(mutantSchema),
   variants: z.array(variantSchema),
   scenarios: z.array(scenarioSchema),
-  /** Each law switched off: the mutants that it was the first to catch, and those that nothing else catches. */
+  /** For each law, the mutants that it caught first, and those that survive when it is disabled. */
   canaries: z
     .array(z.strictObject({ law: z.string(), first: z.array(z.string()), only: z.array(z.string()) }))
     .optional(),
@@ -95,7 +95,7 @@ export type VariantRow = Matrix["variants"][number];
 export type Column = Matrix["scenarios"][number];
 export type Canary = NonNullable<Matrix["canaries"]>[number];
 
-/** A mutant that must be killed. */
+/** Whether the tests must kill a mutant. */
 export function isOwed({ indistinguishable }: Pick<MutantRow, "indistinguishable">): boolean {
   return indistinguishable === undefined;
 }

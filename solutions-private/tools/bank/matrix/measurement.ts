@@ -1,4 +1,4 @@
-/** Plays the bank's programs against the tests, and sums up which test catches which. */
+/** Runs the tests on the bank's programs and records which test catches which program. */
 import { join } from "node:path";
 import { progressOn } from "../../../../tester/report/terminal/progress";
 import { kitIdentity } from "../../../../tester/run/kit-identity";
@@ -15,13 +15,13 @@ import { tally, type Harvest } from "./tally";
 import { lawNamesOf, type BankSelection } from "../selection";
 
 export interface Circumstances {
-  /** Nothing of what was played before counts. */
+  /** Ignores earlier results. */
   isFresh: boolean;
   withCanaries: boolean;
   signal: AbortSignal;
 }
 
-/** Plays what was wished for, and counts. @returns `undefined` when it was given up, which is said */
+/** Runs the selection and builds its matrix. @returns `undefined` after an interrupt, which it also reports */
 export async function measure(selection: BankSelection, circumstances: Circumstances): Promise<Matrix | undefined> {
   const { until, without, field } = selection;
   const harvest = await harvestOf(selection, circumstances);
@@ -54,8 +54,8 @@ async function harvestOf(selection: BankSelection, circumstances: Circumstances)
 }
 
 /**
- * Switches off each law that was the first to catch a mutant which no other law caught anywhere. What survives then has
- * that law alone to fear.
+ * Finds the mutants that depend on a single law. If only one law has caught a mutant, the mutant runs again with that law
+ * disabled, to see whether it survives.
  */
 async function canariesOf(
   { mutants }: Harvest,
@@ -78,7 +78,7 @@ async function canariesOf(
   return canaries;
 }
 
-/** What has been played on this kit with these seeds. */
+/** Opens the journal for this kit and these seeds. */
 export function matrixJournalOf(
   { without, seeds, field }: Pick<BankSelection, "without" | "seeds" | "field">,
   isFresh: boolean,
@@ -88,7 +88,7 @@ export function matrixJournalOf(
   return new MatrixJournal(join(MATRIX_FOLDER, `${name.join("-")}.jsonl`), isFresh);
 }
 
-/** Plays rows with a bar on a terminal, and a line a row elsewhere. */
+/** Runs the rows. Shows a progress bar on a terminal, and otherwise prints a line per row. */
 export async function playAll(
   rows: readonly Row[],
   {
@@ -120,7 +120,7 @@ export async function playAll(
   );
   progress.clear();
   if (played.every((each) => each !== undefined)) return played;
-  process.stderr.write(`Given up after ${rowsDone} of ${rows.length} programs; the same command goes on from here.\n`);
+  process.stderr.write(`Stopped after ${rowsDone} of ${rows.length} programs. Run the same command to resume.\n`);
   return undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Draws a matrix as a page: a grid of mutants and tests, and below it all that the terminal prints. */
+/** Renders a matrix as an HTML page: a grid of mutants and tests, followed by the terminal output. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../../tester/base/kit-root";
@@ -8,14 +8,14 @@ import { nameOfCell, type Cell } from "./cell";
 import type { Column, Matrix, MutantRow } from "./matrix";
 import { matrixText } from "./table";
 
-/** @param date the day, as it is shown */
+/** @param date the date to show on the page */
 export function matrixPage(matrix: Matrix, date: string): string {
   const style = readFileSync(join(kitRoot(), "solutions-private", "tools", "bank", "matrix", "page.css"), "utf8");
   const columns = matrix.scenarios.filter(({ mutants }) => mutants > 0);
   const heads = columns.map((column) => `<th title="${escape(column.title)}">${escape(nameOfCell(column))}</th>`);
-  const body = `<h1>${matrix.totals.killed} of ${matrix.totals.owed} wrong programs are caught</h1>
-<p>A number counts the seeds to the first kill. It has a frame if no other test killed that mutant. A dot means that all runs
-passed, and an empty cell that none was made. ${escape(date)}.</p>
+  const body = `<h1>${matrix.totals.killed} of ${matrix.totals.owed} mutants were caught</h1>
+<p>Each number shows how many seeds the test needed to kill the mutant. It is outlined if no other test killed that mutant.
+A dot means that all runs passed. An empty cell means that the test didn't run. ${escape(date)}.</p>
 <table><thead><tr><td></td>${heads.join("")}</tr></thead>
 ${matrix.mutants.map((row) => gridRow(row, columns)).join("\n")}
 </table>

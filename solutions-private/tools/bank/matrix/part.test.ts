@@ -6,7 +6,7 @@ import { partsOfMutant, partsOfVariant, type Field } from "./part";
 const field: Field = { seeds: { kind: "count", count: 3 }, base: 7, isIn: () => true };
 const mutant = (lab: Mutant["lab"]): Mutant => ({ name: "m", lab, sin: "", rule: "no-error", source: "", changes: [] });
 
-test("a mutant meets its own lab and those after it that load the same files, each scenario's first seed first", () => {
+test("a mutant runs in its lab part and in later ones with the same files, in seed order", () => {
   const [{ role, runs }] = partsOfMutant(mutant("2c"), field);
   expect(role).toBe("raft");
   expect([...new Set(runs.map(({ lab }) => lab))]).toEqual(["2c", "2d"]);
@@ -16,7 +16,7 @@ test("a mutant meets its own lab and those after it that load the same files, ea
   expect(runs.at(-1)).toMatchObject({ number: 3, seed: 9 });
 });
 
-test("a right program meets every lab, but for what it is exempt from, in parts of one role", () => {
+test("a correct program runs all tests except its exempt ones, with one role per part", () => {
   const parts = partsOfVariant(
     { name: "v", changes: [], exempt: ["3a/speed"] },
     { ...field, seeds: { kind: "count", count: 60 } },
@@ -31,7 +31,7 @@ test("a right program meets every lab, but for what it is exempt from, in parts 
   expect(met.has("3a/speed")).toBe(false);
 });
 
-test("a right program with the reference's Raft meets lab 3 alone; the reference itself meets all", () => {
+test("a correct program with the reference's Raft runs only Lab 3, and the reference runs all labs", () => {
   const rolesOf = (file?: "server.ts" | "raft.ts") =>
     partsOfVariant({ name: "v", changes: [{ file, find: "a", replace: "b" }] }, field).map(({ role }) => role);
   expect(new Set(rolesOf("server.ts"))).toEqual(new Set(["kv"]));
@@ -41,7 +41,7 @@ test("a right program with the reference's Raft meets lab 3 alone; the reference
   expect(new Set(partsOfVariant(written, field).map(({ role }) => role))).toEqual(new Set(["raft", "kv"]));
 });
 
-test("scenarios that are out aren't run", () => {
+test("unselected scenarios don't run", () => {
   const only = findScenario("2d", "snapshot-basic");
   const isIn: Field["isIn"] = (scenario) => scenario === only;
   expect(partsOfMutant(mutant("2a"), { ...field, isIn })[0].runs).toHaveLength(3);

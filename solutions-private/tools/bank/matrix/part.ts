@@ -1,4 +1,4 @@
-/** Plans the runs of a program, in parts of which one child process makes each. */
+/** Plans a program's runs and divides them into parts, one per child process. */
 import {
   defaultProtocol,
   electiveLabs,
@@ -14,47 +14,47 @@ import type { Scenario } from "../../../../tester/course/scenario";
 import { nameOfCell } from "./cell";
 import type { Change, Changed, Fake, Mutant, Variant } from "../../../programs/change";
 
-/** One run that is to be made. */
+/** A planned run of one scenario with one seed. */
 export interface PlannedRun {
   lab: string;
   scenario: string;
   seed: number;
-  /** The how-manyeth of the scenario's seeds it is, from 1. */
+  /** The seed's position among the scenario's seeds, starting at 1. */
   number: number;
 }
 
-/** What one child process does in one go, and what the journal keeps as one: runs of one program, in this order. */
+/** A batch of one program's runs. One child process makes them in order, and the journal stores them as one entry. */
 export interface Part {
   role: Role;
   runs: readonly PlannedRun[];
 }
 
-/** Where and on what programs are run. */
+/** The scenarios and seeds that programs run with. */
 export interface Field {
   seeds: SeedChoice;
   base: number;
-  /** Whether a scenario is run at all. */
+  /** Whether a scenario is selected. */
   isIn: (scenario: Scenario) => boolean;
-  /** Mutants meet their own lab alone, and none after it. */
+  /** Runs each mutant only in its own lab part, and not in later ones. */
   isOwnLabAlone?: boolean;
-  /** By mutant, tests whose runs come before all others: the same runs in another order, so that kills come sooner. */
+  /** For each mutant, the tests to run first. This only reorders the runs, so that kills come sooner. */
   likely?: ReadonlyMap<string, readonly string[]> | undefined;
 }
 
 /**
- * Runs of one part, at most: half a minute and more, of which a new child's first second, before its code is compiled
- * well, is little. (With 500 it was a tenth.)
+ * The maximum number of runs in a part. They take at least 30 s, so the second that V8 needs to warm up in a new child process
+ * hardly matters. With 500 runs, it was a tenth of the time.
  */
 const RUNS_A_PART = 2_000;
 
-/** A mutant's lab and those after it that load the same files. */
+/** Returns a lab part and the later parts that load the same files. */
 export function labsFrom(lab: Lab): readonly Lab[] {
   const { role, protocol } = labPart(lab);
   const isAlike = (later: Lab): boolean => labPart(later).role === role && labPart(later).protocol === protocol;
   return labNames().slice(labNames().indexOf(lab)).filter(isAlike);
 }
 
-/** Of a mutant. What comes of one part settles what is left to do in those after it. */
+/** Returns a mutant's parts. The result of each part determines which runs the later ones can skip. */
 export function partsOfMutant({ name, lab }: Mutant, field: Field): Part[] {
   const met = field.isOwnLabAlone === true ? [lab] : labsFrom(lab);
   const runs = runsOf(
@@ -69,13 +69,13 @@ export function partsOfMutant({ name, lab }: Mutant, field: Field): Part[] {
   );
 }
 
-/** Whether its Raft is the reference's: then its runs in lab 2 are those of the reference, and no evidence of their own. */
+/** Whether a program uses the reference's Raft. If so, its Lab 2 runs equal the reference's and add no evidence. */
 function hasReferencesRaft({ folder, changes }: Changed): boolean {
   const isOfService = ({ file }: Change): boolean => file === "server.ts" || file === "client.ts";
   return folder === undefined && changes.length > 0 && changes.every(isOfService);
 }
 
-/** Of a right program: every lab in which it differs from the reference, but for what it is exempt from. */
+/** Returns a correct program's parts: every lab in which it differs from the reference, minus its exempt tests. */
 export function partsOfVariant(variant: Changed & Partial<Variant>, field: Field): Part[] {
   const { exempt = [], protocol } = variant;
   if (variant.isElective) return partsOfLabs(electiveLabs(), field);
@@ -92,7 +92,7 @@ export function partsOfVariant(variant: Changed & Partial<Variant>, field: Field
   });
 }
 
-/** A right program's runs, or a mutant's in its own lab part, on the first seeds. */
+/** Returns the runs on the first `count` seeds. A mutant gets only those of its own lab part. */
 export function ownRunsOf(changed: Mutant | Variant, count: number): PlannedRun[] {
   const field: Field = { seeds: { kind: "count", count }, base: 1, isIn: () => true, isOwnLabAlone: true };
   return ("lab" in changed ? partsOfMutant(changed, field) : partsOfVariant(changed, field)).flatMap(
@@ -100,7 +100,7 @@ export function ownRunsOf(changed: Mutant | Variant, count: number): PlannedRun[
   );
 }
 
-/** Of a fake: all its lab parts, whatever it earns in the first. */
+/** Returns a fake's parts. They cover all its lab parts, regardless of its score in the first. */
 export function partsOfFake({ labs }: Fake, field: Field): Part[] {
   return partsOfLabs(labs, field);
 }
@@ -113,7 +113,7 @@ export function partsOfLabs(labs: readonly Lab[], field: Field): Part[] {
   });
 }
 
-/** In the order of the runs, of one size. */
+/** Splits the runs into parts of about equal size, keeping their order. */
 function partsOf(role: Role, runs: readonly PlannedRun[]): Part[] {
   if (runs.length === 0) return [];
   const size = Math.ceil(runs.length / Math.ceil(runs.length / RUNS_A_PART));

@@ -1,4 +1,4 @@
-/** Plays all runs of one program, without a journal. */
+/** Makes all runs of one program, without a journal. */
 import { KitFault } from "../../../../tester/base/fault";
 import { buildProgram } from "../../../programs/build";
 import type { Changed } from "../../../programs/change";
@@ -9,7 +9,7 @@ import { joined } from "./tally";
 import { isOver } from "./until";
 
 /**
- * @returns what the parts came to, or `undefined` if the signal came
+ * @returns the combined result of the parts, or `undefined` after an interrupt
  * @throws KitFault if the kit itself failed in a run: such a run says nothing about the program
  */
 export async function playParts(changed: Changed, parts: readonly Part[], manner: Manner): Promise<Played | undefined> {

@@ -9,35 +9,35 @@ import { isOver, isSettled, type Until } from "./until";
 
 export interface Manner {
   until: Until;
-  /** A law or a demand that is switched off. */
+  /** The law or demand to disable. */
   without?: string | undefined;
-  /** No audit or walk follows a run. */
+  /** Skips the audits and walks that follow a run. */
   ownRunsOnly?: boolean;
-  /** Folder of the built kit that runs it. */
+  /** The folder of the built kit to use. */
   kit: string;
   signal: AbortSignal;
 }
 
-/** What a part came to: plain data, a line of the journal. */
+/** The result of a part. It is plain data, because the journal stores it. */
 export interface Played {
   cells: Cell[];
   first?: FirstKill | undefined;
-  /** Runs that failed, as far as they were made. */
+  /** The number of runs that failed before the part stopped. */
   kills: number;
   cpuMs: number;
   runs: number;
 }
 
-/** How one run ended, as far as it matters here. */
+/** The fields of a run's outcome that the matrix needs. */
 type RunEnd = { cpuMs: number; edits?: string | undefined } & ({ law: string; what: string } | { law?: undefined });
 
-/** A verdict that kills nobody. */
+/** A verdict that doesn't count as a kill. */
 const UNKNOWN = "unknown";
 const FAULT = "tester";
-/** What no deterministic budget stopped, and the watchdog did: no law, and never switched off. */
+/** Marks a run that the watchdog killed because no deterministic budget stopped it. It isn't a law and can't be disabled. */
 const RUNAWAY = "runaway";
 
-/** Makes the runs of one part in a child, and in a new one after a runaway. @returns `undefined` when it was given up */
+/** Makes one part's runs in a child process, and starts a new one after a runaway. @returns `undefined` after an interrupt */
 export async function play(program: Program, runs: readonly PlannedRun[], manner: Manner): Promise<Played | undefined> {
   const { until, without, ownRunsOnly, kit, signal } = manner;
   const played: Played = { cells: [], kills: 0, cpuMs: 0, runs: 0 };
@@ -58,7 +58,7 @@ export async function play(program: Program, runs: readonly PlannedRun[], manner
       const followsUp = ownRunsOnly ? undefined : true;
       const ending = await runner.run({ lab, scenario, seed, edits: "", trace: "never", followsUp, without });
       if (ending.kind === "stopped") return undefined;
-      enter(told(ending, without !== undefined), asked, cell, played);
+      enter(endOf(ending, without !== undefined), asked, cell, played);
     }
   } finally {
     stop();
@@ -74,17 +74,17 @@ function cellFor({ lab, scenario }: PlannedRun, cells: Map<string, Cell>): Cell 
   return cell;
 }
 
-/** `isMaimed`: with a law switched off a run may stumble where else it would have ended. That catches nobody. */
-function told(ending: Ending, isMaimed: boolean): RunEnd {
-  if (ending.kind === "reply") return toldBy(ending.reply.outcome);
-  if (ending.kind === "fault") return isMaimed ? { cpuMs: 0 } : { cpuMs: 0, law: FAULT, what: ending.text };
+/** @param isLawDisabled a law is disabled, so a run may crash after the point where it would have failed; that isn't a kill */
+function endOf(ending: Ending, isLawDisabled: boolean): RunEnd {
+  if (ending.kind === "reply") return endOfOutcome(ending.reply.outcome);
+  if (ending.kind === "fault") return isLawDisabled ? { cpuMs: 0 } : { cpuMs: 0, law: FAULT, what: ending.text };
   if (ending.kind === "unloadable") return { cpuMs: 0, law: "submission", what: ending.text };
-  if (ending.kind === "died") return { cpuMs: 0, law: FAULT, what: `the child ended: ${ending.how}` };
-  const what = ending.kind === "cpu" ? "an endless loop, or nearly" : "more memory than a run may take";
+  if (ending.kind === "died") return { cpuMs: 0, law: FAULT, what: `the child process died: ${ending.how}` };
+  const what = ending.kind === "cpu" ? "the run exceeded its CPU time limit" : "the run exceeded its memory limit";
   return { cpuMs: ending.kind === "cpu" ? RUN_CPU_LIMIT_MS : 0, law: RUNAWAY, what };
 }
 
-function toldBy({ verdict, violation, reason, cpuMs, edits }: RunOutcome): RunEnd {
+function endOfOutcome({ verdict, violation, reason, cpuMs, edits }: RunOutcome): RunEnd {
   if (verdict === "pass") return { cpuMs };
   if (verdict === "unknown") return { cpuMs, law: UNKNOWN, what: reason ?? "" };
   const what = [violation?.what, violation?.expected, violation?.got].filter((part) => part).join(" | ");

@@ -5,13 +5,13 @@ import { nameOfCell } from "./cell";
 import { isOwed, type Canary, type Column, type Matrix, type MutantRow, type VariantRow } from "./matrix";
 import { isByCell, KILLS_WANTED } from "./until";
 
-/** Of fewer mutants it means nothing which columns none of them fills. */
+/** The minimum number of mutants for statistics per scenario. With fewer, an empty column means nothing. */
 const MANY_MUTANTS = 10;
 
-/** Width of lists of names. */
+/** The line width for lists of names. */
 const WIDTH = 118;
 
-/** The matrix for a terminal: rows, survivors, right programs, columns, the sum. */
+/** Formats the matrix for a terminal: mutants, survivors, correct programs, scenarios and totals. */
 export function matrixText(matrix: Matrix, paint: Paint): string {
   const { mutants, variants, totals, until, canaries } = matrix;
   const paragraphs = [
@@ -47,7 +47,7 @@ function firstRow({ name, lab, first }: MutantRow): string[] {
   return [name, lab, nameOfCell(first!), String(number), cpuMs.toFixed(0), law];
 }
 
-/** Columns side by side; numbers to the right. */
+/** Aligns rows in columns. Numeric columns are right-aligned. */
 export function aligned(rows: readonly (readonly string[])[]): string[] {
   const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)));
   const isNumber = rows[0].map((_, column) => rows.slice(1).every((row) => /^\d+$/.test(row[column])));
@@ -63,7 +63,7 @@ function survivorsText(mutants: readonly MutantRow[], paint: Paint): string {
     `  ${name} (${lab}, ${runs} runs, ${seconds(cpuMs)}): ${sin} ${source}.`,
     ...(indistinguishable === undefined ? [] : [`    indistinguishable: ${indistinguishable}`]),
   ]);
-  const title = survivors.some(isOwed) ? paint.bad(line`Not killed`) : "Not killed, and needn't be";
+  const title = survivors.some(isOwed) ? paint.bad(line`Not killed`) : "Not killed, as expected";
   return [`${title}:`, ...lines].join("\n");
 }
 
@@ -80,27 +80,25 @@ function variantsText(variants: readonly VariantRow[], paint: Paint): string {
       ...unknown.map((cell) => `    ${nameOfCell(cell)}: ${cell.unknown} runs without a verdict`),
     ];
   });
-  return ["Right programs:", ...lines].join("\n");
+  return ["Correct programs:", ...lines].join("\n");
 }
 
 function columnsTexts({ scenarios, totals, seeds, only: limits }: Matrix): string[] {
   const met = scenarios.filter(({ mutants }) => mutants > 0);
-  // One that was run alone has nothing beside it that could have killed too.
+  // A single scenario is trivially the only killer, so there is nothing to report.
   if (met.length < 2) return [];
   const only = met.filter(({ onlyKillerOf }) => onlyKillerOf.length > 0);
   const others = met.filter(({ kills, onlyKillerOf }) => kills > 0 && onlyKillerOf.length === 0);
   const idle = met.filter(({ kills }) => kills === 0);
-  const of = `of ${totals.owed} mutants that must be killed`;
+  const of = `of ${totals.owed} required mutants`;
   return [
     list(
-      limits === undefined
-        ? "The only killer of something"
-        : "The only killer of something, of the scenarios that were run",
+      limits === undefined ? "Scenarios with unique kills" : "Scenarios with unique kills, among those that ran",
       only.map((column) => `${nameOfCell(column)}: ${column.onlyKillerOf.join(", ")}`),
     ),
-    wrapped("Killing nothing that others don't", others.map(withKills)),
-    wrapped("Killing nothing", idle.map(nameOfCell)),
-    `The classic scenarios alone: ${totals.classic.oneSeed} ${of} at one seed each, ${totals.classic.all} at ${seeds.choice}.`,
+    wrapped("Scenarios without unique kills", others.map(withKills)),
+    wrapped("Scenarios without kills", idle.map(nameOfCell)),
+    `The classic scenarios alone kill ${totals.classic.oneSeed} ${of} with one seed each, and ${totals.classic.all} with all seeds (${seeds.choice}).`,
   ];
 }
 
@@ -115,14 +113,14 @@ function canariesText(canaries: readonly Canary[]): string {
     String(only.length),
     only.join(", "),
   ]);
-  return aligned([["law switched off", "first to catch", "alone", "which get through"], ...lines]).join("\n");
+  return aligned([["disabled law", "caught first", "caught alone", "survivors"], ...lines]).join("\n");
 }
 
 function faultsText({ mutants, variants }: Matrix, paint: Paint): string {
   const faults = [...mutants, ...variants].flatMap(({ name, cells }) =>
     cells.flatMap((cell) => (cell.fault === undefined ? [] : [`  ${name}, ${nameOfCell(cell)}, ${cell.fault}`])),
   );
-  return faults.length === 0 ? "" : [paint.bad(line`tester: errors of raftlab's own:`), ...faults].join("\n");
+  return faults.length === 0 ? "" : [paint.bad(line`tester: internal errors in raftlab:`), ...faults].join("\n");
 }
 
 function totalsText({ totals, without, only, exitCode }: Matrix, paint: Paint): string {
@@ -132,7 +130,7 @@ function totalsText({ totals, without, only, exitCode }: Matrix, paint: Paint): 
   if (limits !== "") sentences.push(`${limits[0].toUpperCase()}${limits.slice(1)}:`);
   if (totals.mutants > 0) {
     sentences.push(
-      `${killed} of ${owed} mutants killed, ${survivors.length} ${survivors.length === 1 ? "survives" : "survive"}, ${indistinguishable.length} needn't be killed.`,
+      `${killed} of ${owed} mutants killed, ${survivors.length} ${survivors.length === 1 ? "survives" : "survive"}, ${indistinguishable.length} indistinguishable.`,
     );
     sentences.push(
       `CPU to the first kill: median ${seconds(firstKillCpuMs.median)}, at most ${seconds(firstKillCpuMs.max)}.`,
@@ -141,7 +139,7 @@ function totalsText({ totals, without, only, exitCode }: Matrix, paint: Paint): 
   if (right > 0) {
     const silent = unknown > 0 ? `, ${unknown} without a verdict` : "";
     sentences.push(
-      `${right} right ${right === 1 ? "program" : "programs"}: ${falseAlarms} false alarms in ${rightRuns} runs${silent}.`,
+      `${right} correct ${right === 1 ? "program" : "programs"}: ${falseAlarms} false alarms in ${rightRuns} runs${silent}.`,
     );
   }
   sentences.push(`${totals.runs} runs, ${seconds(totals.cpuMs)} of CPU.`);

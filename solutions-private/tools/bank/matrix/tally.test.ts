@@ -70,7 +70,7 @@ describe("the tally", () => {
     expect(matrix().mutants[0]).toMatchObject({ cheapest: "2a/new", classic: { oneSeed: false, all: true } });
   });
 
-  test("names those that too few runs kill, where the third kill was looked for", () => {
+  test("lists mutants with too few kills under --until third", () => {
     const good = { mutants: [wrong("twice", played(cell("old", 2), cell("new", 1), cell("idle")))] };
     expect(matrix(good)).toMatchObject({ exitCode: 0, totals: { seldom: [] } });
     expect(matrix(good, { until: "third" })).toMatchObject({ exitCode: 1, totals: { seldom: ["twice"] } });
@@ -86,7 +86,7 @@ describe("the tally", () => {
     ]);
   });
 
-  test("its exit code says whether all is as it should be", () => {
+  test("sets the exit code", () => {
     const [both, , , alike] = HARVEST.mutants;
     const good = { mutants: [both, alike] };
     expect(matrix().exitCode).toBe(1);
@@ -97,13 +97,13 @@ describe("the tally", () => {
     expect(matrix(right({ ...cell("old"), fault: "seed 1: oops" })).exitCode).toBe(3);
   });
 
-  test("fits its schema after a way through JSON", () => {
+  test("matches its schema after a JSON round trip", () => {
     const canaries = [{ law: "calm", first: ["both"], only: [] }];
     const written = JSON.parse(JSON.stringify(matrix({ canaries }, { without: "calm", only: "2a" }))) as unknown;
     expect(matrixSchema.parse(written)).toEqual(written);
   });
 
-  test("takes parts of one program together", () => {
+  test("merges the parts of one program", () => {
     const both = joined([played(cell("old"), cell("new", 5)), played(cell("old", 2))]);
     expect(both.cells).toMatchObject([
       { scenario: "old", runs: 10, kill: { number: 2 } },
@@ -113,7 +113,7 @@ describe("the tally", () => {
   });
 });
 
-test("the table says who is killed by what, who isn't, and the sum", () => {
+test("the table shows kills, survivors and totals", () => {
   expect(matrixText(matrix(), paintFor(false)).split("\n")).toEqual([
     "mutant  lab  scenarios  cheapest killer  seeds  CPU ms  law",
     "both    2a   2 of 3     2a/new               1      10  calm",
@@ -124,21 +124,21 @@ test("the table says who is killed by what, who isn't, and the sum", () => {
     "  alike (2a, 24 runs, 0.24 s): Does <alike>. Raft §5.",
     "    indistinguishable: nobody could tell.",
     "",
-    "Right programs:",
+    "Correct programs:",
     "  reference: 16 runs, 0 false alarms, 0.16 s",
     "",
-    "2 of 3 mutants killed, 1 survives, 1 needn't be killed. CPU to the first kill: median 0.04 s, at most 0.04 s. 1 right program: 0 false alarms in 16 runs. 94 runs, 0.94 s of CPU.",
+    "2 of 3 mutants killed, 1 survives, 1 indistinguishable. CPU to the first kill: median 0.04 s, at most 0.04 s. 1 correct program: 0 false alarms in 16 runs. 94 runs, 0.94 s of CPU.",
     "Seeds: quick from 1; kit abcdefabcdef, Node 20.",
   ]);
 });
 
-test("with many mutants the table speaks of columns", () => {
+test("with many mutants, the table has statistics per scenario", () => {
   const many = Array.from({ length: 3 }, () => HARVEST.mutants).flat();
   const text = matrixText(matrix({ mutants: many }), paintFor(false));
-  expect(text).toContain("The only killer of something:\n  2a/new: once, once, once\n");
-  expect(text).toContain("Killing nothing that others don't:\n  2a/old (3)\n\nKilling nothing:\n  2a/idle\n");
+  expect(text).toContain("Scenarios with unique kills:\n  2a/new: once, once, once\n");
+  expect(text).toContain("Scenarios without unique kills:\n  2a/old (3)\n\nScenarios without kills:\n  2a/idle\n");
   expect(text).toContain(
-    "The classic scenarios alone: 0 of 9 mutants that must be killed at one seed each, 3 at quick.",
+    "The classic scenarios alone kill 0 of 9 required mutants with one seed each, and 3 with all seeds (quick).",
   );
 });
 
@@ -158,7 +158,7 @@ describe("the page", () => {
     expect(page).not.toMatch(/https?:|<script|<link/);
   });
 
-  test("whatever the bank says stays text", () => {
+  test("escapes text from the bank", () => {
     expect(page).toContain("Does &#60;alive&#62;.");
     expect(page).not.toContain("<alive>");
   });

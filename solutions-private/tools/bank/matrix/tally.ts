@@ -1,4 +1,4 @@
-/** Sums up played programs into a matrix. */
+/** Combines the programs' results into a matrix. */
 import type { Scenario } from "../../../../tester/course/scenario";
 import { nameOfCell, type Cell } from "./cell";
 import type { Mutant, Variant } from "../../../programs/change";
@@ -7,20 +7,20 @@ import { isOwed, type Canary, type Column, type Matrix, type MutantRow, type Var
 import type { Played } from "./runner";
 import { KILLS_WANTED } from "./until";
 
-/** All that was played. */
+/** The results of all programs. */
 export interface Harvest {
   mutants: readonly { mutant: Mutant; played: Played }[];
-  /** The reference among them. */
+  /** The correct programs, including the reference. */
   variants: readonly { variant: Pick<Variant, "name" | "way">; played: Played }[];
-  /** Every scenario that was in. */
+  /** The selected scenarios. */
   scenarios: readonly Scenario[];
   canaries?: Canary[] | undefined;
 }
 
-/** Under which conditions it was. */
+/** The settings of a measurement. */
 export type Conditions = Pick<Matrix, "kit" | "seeds" | "until" | "without" | "only">;
 
-/** Several parts of one program as one, in the order of their seeds. */
+/** Merges the results of one program's parts, which must be in seed order. */
 export function joined(parts: readonly Played[]): Played {
   const cells = new Map<string, Cell>();
   for (const cell of parts.flatMap((part) => part.cells)) {
@@ -38,7 +38,7 @@ export function joined(parts: readonly Played[]): Played {
   return whole;
 }
 
-/** The kill's CPU time is that of all the cell's runs before it. */
+/** Merges two cells. The kill's CPU time includes all of the cell's earlier runs. */
 function bothCells(a: Cell, b: Cell): Cell {
   const kill = a.kill ?? (b.kill && { ...b.kill, cpuMs: a.cpuMs + b.kill.cpuMs });
   const sums = {
@@ -50,7 +50,7 @@ function bothCells(a: Cell, b: Cell): Cell {
   return { ...a, ...sums, kill, fault: a.fault ?? b.fault };
 }
 
-/** What came of it all, counted. */
+/** Builds the matrix and its totals. */
 export function tally({ scenarios, canaries, ...harvest }: Harvest, conditions: Conditions): Matrix {
   const classic = new Set(scenarios.filter((each) => each.classic === true).map(nameOf));
   const mutants = harvest.mutants.map(({ mutant, played }) => mutantRow(mutant, played, classic));

@@ -1,10 +1,10 @@
-/** When the bank needs no more runs of a program. */
+/** The stopping rules, which decide when a program needs no more runs. */
 import type { Cell } from "./cell";
 
-/** A wrong program that fewer runs kill is caught by luck: after the next change of the kit it may get through. */
+/** A mutant with fewer kills than this is caught by luck, and may survive the next change to the kit. */
 export const KILLS_WANTED = 3;
 
-/** How many kills are enough: of the program, or of each of its cells. */
+/** The number of kills at which each rule stops, per program or per cell. */
 const ENDS = {
   first: { of: "program", kills: 1 },
   third: { of: "program", kills: KILLS_WANTED },
@@ -16,17 +16,17 @@ export type Until = keyof typeof ENDS;
 
 export const UNTIL = Object.keys(ENDS) as Until[];
 
-/** Whether each cell has its own kills. */
+/** Whether the rule counts kills per cell. */
 export function isByCell(until: Until): boolean {
   return ENDS[until].of === "cell";
 }
 
-/** Whether a program with so many kills needs no more runs. */
+/** Whether a program has enough kills to stop running it. */
 export function isOver({ kills }: { kills: number }, until: Until): boolean {
   return !isByCell(until) && kills >= ENDS[until].kills;
 }
 
-/** Whether it needs no more runs of this test. */
+/** Whether a cell has enough kills to stop running its test. */
 export function isSettled({ kills }: Pick<Cell, "kills">, until: Until): boolean {
   return isByCell(until) && kills >= ENDS[until].kills;
 }

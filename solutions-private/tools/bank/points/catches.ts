@@ -1,18 +1,21 @@
-/** Measures how often the tests of a lab part catch one wrong program. It makes few runs of a program that is easy to catch. */
+/** Measures how often the tests of a lab part catch one buggy program. A program that is easy to catch needs few runs. */
 
-/** For each test that has caught the program, the share of its seeds on which it does. Tests are named `2a/re-election`. */
+/**
+ * The fraction of seeds on which each test catches a program, keyed by names like `2a/re-election`. Tests that never do are
+ * absent.
+ */
 export type Chances = Readonly<Record<string, number>>;
 
 /** Makes one run with its audits and walks, and returns whether it fails. */
 export type Fails = (test: string, seed: number) => Promise<boolean>;
 
-/** Every test runs on at most so many seeds. */
+/** The maximum number of seeds on which a test tries for its first catch. */
 const SEEDS = 4;
 
-/** A test that has caught the program runs on so many other seeds. Only these estimate its chance, because the first was luck. */
+/** The number of extra seeds for a test that has caught the program. The estimate uses only these, to avoid selection bias. */
 const FURTHER_SEEDS = 6;
 
-/** The measurement ends when two seeds of each test would miss the program less often than this. */
+/** The measurement stops once the probability of a miss, with two seeds per test, is below this value. */
 const SAFE = 0.005;
 
 /** Returns how likely it is that all runs pass. */
@@ -20,7 +23,7 @@ export function chanceOfMiss(chances: Chances, seedsOf: (test: string) => number
   return Object.entries(chances).reduce((all, [test, chance]) => all * (1 - chance) ** seedsOf(test), 1);
 }
 
-/** @param tests the likeliest for their cost first */
+/** @param tests sorted by expected catches per CPU time, best first */
 export async function chancesIn(tests: readonly string[], fails: Fails): Promise<Chances> {
   const chances: Record<string, number> = {};
   for (let seed = 1; seed <= SEEDS; seed++) {
@@ -33,7 +36,7 @@ export async function chancesIn(tests: readonly string[], fails: Fails): Promise
   return chances;
 }
 
-/** A few runs prove neither "never" nor "always", so the estimate counts a little of both. */
+/** Estimates a test's probability of a catch. The estimate is smoothed, because a few runs can't prove 0 or 1. */
 async function chanceOf(test: string, fails: Fails): Promise<number> {
   let catches = 0;
   for (let i = 1; i <= FURTHER_SEEDS; i++) if (await fails(test, SEEDS + i)) catches++;

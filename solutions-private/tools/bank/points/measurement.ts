@@ -1,4 +1,4 @@
-/** Measures what the tests of a protocol cost, and which wrong programs they catch. */
+/** Measures the CPU time of a protocol's tests and which buggy programs they catch. */
 import { join } from "node:path";
 import pLimit from "p-limit";
 import { GivenUp } from "../../../../tester/base/fault";
@@ -20,10 +20,10 @@ import { chancesIn, type Chances } from "./catches";
 import type { Evidence } from "./seed-counts";
 import { wrongInBank, type WrongProgram } from "./wrong-programs";
 
-/** A test's cost is the mean over so many seeds. */
+/** The number of seeds over which a test's cost is averaged. */
 const COST_SEEDS = 3;
 
-/** A line of the journal: the costs of a lab part's tests, or the chances of a program. */
+/** A journal entry: either the costs of a lab part's tests, or the tests' probabilities of catching one program. */
 interface Measured {
   key: string;
   byTest: Readonly<Record<string, number>>;
@@ -48,7 +48,7 @@ async function costsIn(lab: string, trial: Trial): Promise<Measured["byTest"]> {
   return costs;
 }
 
-/** Points follow what a test catches, so the tests with the most points for their cost come first. */
+/** Measures the catch probabilities. Points reflect what a test catches, so tests with the most points per CPU time go first. */
 function catchesIn(lab: string, cpuMs: Evidence["cpuMs"], trial: Trial): Promise<Chances> {
   const tests = testsOf(lab).sort((a, b) => b.points / cpuMs[b.test] - a.points / cpuMs[a.test]);
   const fails = async (test: string, seed: number): Promise<boolean> =>
@@ -59,7 +59,7 @@ function catchesIn(lab: string, cpuMs: Evidence["cpuMs"], trial: Trial): Promise
   );
 }
 
-/** It keeps a journal, and goes on from there. */
+/** A measurement that resumes from its journal. */
 export class Measurement {
   private readonly children = new SpareChildren(UNCONFINED);
   private readonly signal = interruptSignal();
@@ -75,7 +75,7 @@ export class Measurement {
     private readonly deadlineMs: number,
   ) {}
 
-  /** @throws GivenUp after Ctrl-C, or when the time is up */
+  /** @throws GivenUp after Ctrl-C or at the deadline */
   async evidenceOf(protocol: string, mutants: readonly WrongProgram[]): Promise<Evidence> {
     const labs = labsAbout(protocol).filter((lab) => protocolOfLab(lab) === protocol);
     const subject = subjectOf(bankOf(protocol).variants[0]);

@@ -12,7 +12,7 @@ async function measured(fails: (test: string, seed: number) => boolean) {
   return { chances, runs: runs.join("") };
 }
 
-test("a program that one test always catches meets no other test", async () => {
+test("a program that one test always catches runs no other test", async () => {
   expect(await measured(() => true)).toEqual({ chances: { a: 0.94 }, runs: "aaaaaaa" });
 });
 
@@ -33,7 +33,7 @@ test("without known programs, cheap tests get more seeds", () => {
   expect(chooseSeeds({ cpuMs: { cheap: 10, dear: 40 }, programs: {} }, 2.6)).toEqual({ cheap: 5, dear: 2 });
 });
 
-test("a program is missed more often if it had no say in the choice", () => {
+test("a program is missed more often if it was held out", () => {
   const evidence = { cpuMs: { x: 10, y: 10 }, programs: { rare: { x: 0.1 }, uncaught: {} } };
   expect(missed(Object.values(evidence.programs), chooseSeeds(evidence, 4))).toBeCloseTo(0.9 ** 6);
   expect(heldOut(evidence, 4)).toBeCloseTo(0.9 ** 4);

@@ -1,29 +1,31 @@
-/** Chooses the seeds of each test for a grade: the next seed always goes where it catches most for its CPU time. */
+/** Chooses each test's number of grading seeds greedily: the next seed goes to the test that catches the most per CPU time. */
 import { chanceOfMiss, type Chances } from "./catches";
 
 /** Half of the seeds are hidden, so a test needs two. */
 const LEAST = 2;
 
-/** More seeds of a tiny test would cost more than was measured: in their requests and reports, and in Go in their boots. */
+/**
+ * The maximum per test. More seeds of a tiny test would add overhead that wasn't measured: requests, reports, and boots in Go.
+ */
 const MOST = 6;
 
-/** For mistakes that nobody has written yet, each test counts as the only one to catch a share of one more program. */
+/** To allow for unknown bugs, each test is assumed to be the only one that catches a fraction of one more program. */
 const UNKNOWN = { programs: 0.25, chance: 0.3 };
 
-/** The programs are cut into so many parts for {@link heldOut}. */
+/** The number of cross-validation folds for {@link heldOut}. */
 const FOLDS = 5;
 
 /** The measurements of one protocol's tests. */
 export interface Evidence {
   /** The CPU time of a run that passes, with its audits and walks, for each test. */
   cpuMs: Readonly<Record<string, number>>;
-  /** The wrong programs by name. */
+  /** The buggy programs, by name. */
   programs: Readonly<Record<string, Chances>>;
 }
 
 export type SeedCounts = Record<string, number>;
 
-/** @param rounds the budget: the CPU time of all tests on so many seeds */
+/** @param rounds the budget, as a multiple of the CPU time of running every test once */
 export function chooseSeeds({ cpuMs, programs }: Evidence, rounds: number): SeedCounts {
   const tests = Object.keys(cpuMs);
   const counts: SeedCounts = Object.fromEntries(tests.map((test) => [test, LEAST]));
@@ -41,13 +43,13 @@ export function chooseSeeds({ cpuMs, programs }: Evidence, rounds: number): Seed
   }
 }
 
-/** Returns how many of these programs a grade misses on average, without those that no run has caught. */
+/** Returns the expected number of programs that a grade misses, ignoring those that no run has caught. */
 export function missed(programs: readonly Chances[], counts: SeedCounts): number {
   const caught = programs.filter((each) => Object.keys(each).length > 0);
   return sum(caught.map((each) => chanceOfMiss(each, (test) => counts[test])));
 }
 
-/** Returns the same figure for seeds that were chosen without the program. Each fifth of the programs is held out in turn. */
+/** Cross-validates {@link missed}: each fifth of the programs is scored with seeds that were chosen without it. */
 export function heldOut({ cpuMs, programs }: Evidence, rounds: number): number {
   const all = Object.entries(programs);
   const inFold = (fold: number): number => {

@@ -1,4 +1,4 @@
-/** `npm run tools -- seeds`: measures which tests catch the wrong programs, and writes each test's seeds for a grade. */
+/** `npm run tools -- seeds`: measures which tests catch the buggy programs, and writes each test's number of grading seeds. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { GivenUp } from "../../../../tester/base/fault";
@@ -13,10 +13,10 @@ import { mutantsIn } from "./wrong-programs";
 const TABLE = join(kitRoot(), "tester", "course", "grade-seeds.json");
 const EVIDENCE = join(kitRoot(), "solutions-private", "evidence", "seeds.json");
 
-/** The budget of each protocol, in seeds of all its tests. */
+/** Each protocol's budget, as a multiple of the CPU time of running every test once. */
 const ROUNDS: Readonly<Record<string, number>> = { raft: 2.3, vr: 2.2, px: 2.4 };
 
-/** The evidence has no fakes. With fewer seeds than these, a fake earns more points than the bank allows. */
+/** Minimum seed counts. The evidence doesn't cover fakes, and with fewer seeds a fake earns too many points. */
 const AT_LEAST: Readonly<Record<string, number>> = { "2c/partitioned-pair-crashes": 6 };
 
 type ByProtocol = Record<string, Evidence>;
@@ -24,7 +24,7 @@ type ByProtocol = Record<string, Evidence>;
 export interface SeedsOptions {
   /** Folders of correct programs whose mechanical mutants count too. */
   mutated?: string[];
-  /** It chooses anew from the stored evidence, and runs nothing. */
+  /** Recomputes the seed counts from the stored evidence without running anything. */
   choose?: boolean;
   minutes?: number;
   jobs: number;
@@ -40,7 +40,7 @@ export function tableOf(evidence: ByProtocol): SeedCounts {
   return Object.fromEntries(chosen.map(([test, seeds]) => [test, Math.max(seeds, AT_LEAST[test] ?? 0)]));
 }
 
-/** Returns undefined if it was stopped. */
+/** Measures all protocols. Returns undefined after an interrupt or at the deadline. */
 async function measure({ mutated = [], minutes = Infinity, jobs }: SeedsOptions): Promise<ByProtocol | undefined> {
   const mutants = mutated.flatMap(mutantsIn);
   const measurement = new Measurement(jobs, performance.now() + 60_000 * minutes);
@@ -66,9 +66,9 @@ function summaryOf(protocol: string, evidence: Evidence, table: SeedCounts): str
       Object.fromEntries(Object.keys(evidence.cpuMs).map((test) => [test, seeds])),
     ).toFixed(1);
   return [
-    `${protocol}: ${runs} runs, chosen with ${programs.length} wrong programs.`,
-    `  Of those that some run has caught, a grade misses about ${known.toFixed(1)}, or ${unseen.toFixed(1)} if they are held out.`,
-    `  Two seeds for every test would miss ${withEach(2)}, and three ${withEach(3)}.`,
+    `${protocol}: ${runs} runs, chosen with ${programs.length} buggy programs.`,
+    `  A grade misses about ${known.toFixed(1)} of the programs that any run has caught (${unseen.toFixed(1)} in cross-validation).`,
+    `  Two seeds per test would miss ${withEach(2)}, and three would miss ${withEach(3)}.`,
     ...programs.flatMap(([name, chances]) => (Object.keys(chances).length === 0 ? `  No run has caught ${name}.` : [])),
   ];
 }
@@ -77,12 +77,12 @@ function summaryOf(protocol: string, evidence: Evidence, table: SeedCounts): str
 export async function chooseSeedCounts(options: SeedsOptions): Promise<number> {
   const evidence = options.choose === true ? storedEvidence() : await measure(options);
   if (evidence === undefined) {
-    process.stderr.write("Not finished: the same command goes on from here.\n");
+    process.stderr.write("Not finished. Run the same command to resume.\n");
     return EXIT.unknown;
   }
   const table = tableOf(evidence);
   writeFileSync(TABLE, jsonFile(table));
-  // The formatter keeps an object on one line only if it finds it there.
+  // Prettier keeps an object on one line only if it is on one line already.
   writeFileSync(EVIDENCE, JSON.stringify(evidence));
   say(...Object.entries(evidence).flatMap(([protocol, each]) => summaryOf(protocol, each, table)));
   return format(TABLE, EVIDENCE);

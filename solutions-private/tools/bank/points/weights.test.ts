@@ -18,13 +18,13 @@ const row = (lab: string, ...caughtBy: string[]): MutantRow =>
     cells: caughtBy.map((name) => ({ lab: name.slice(0, 2), scenario: name.slice(3), kill: {} })),
   }) as unknown as MutantRow;
 
-test("a wrong program's share goes to the tests of its own part that catch it, alike", () => {
+test("a mutant's credit is split equally among the tests of its lab part that catch it", () => {
   const scenarios = [column("2a", "x"), column("2a", "y"), column("2b", "x")];
   const mutants = [row("2a", "2a/x", "2a/y", "2b/x"), row("2a", "2a/x"), row("2a"), row("2b", "2b/x")];
   expect(creditsOf({ scenarios, mutants })).toEqual({ "2a/x": 1.5, "2a/y": 0.5, "2b/x": 1 });
 });
 
-test("half of the points go alike, half by what is caught", () => {
+test("half of the points are split equally, and half by credit", () => {
   expect(pointsByRule({ "2a/x": 3, "2a/y": 1, "2b/x": 0, "2b/y": 0 })).toEqual({
     "2a/x": 62.5,
     "2a/y": 37.5,
@@ -32,16 +32,16 @@ test("half of the points go alike, half by what is caught", () => {
     "2b/y": 25,
   });
   expect(weightsText({ "2a/x": 3 }, () => 7)).toBe(
-    "test  catches  by the rule  points\n2a/x  3.00     100.0             7",
+    "test  catches  by formula  points\n2a/x  3.00     100.0            7",
   );
 });
 
-test("every test's credit is known, and nothing else's", () => {
+test("the stored credits cover exactly the current tests", () => {
   expect(Object.keys(credits).sort()).toEqual(tests.map(({ name }) => name).sort());
 });
 
-test(`a test's points are those of the rule, give or take ${SLACK}`, () => {
+test(`a test's points follow the formula, give or take ${SLACK}`, () => {
   const rule = pointsByRule(credits);
   const off = tests.filter(({ name, points }) => Math.abs(points - rule[name]) > SLACK);
-  expect(off.map(({ name, points }) => `${name}: ${points}, by the rule ${rule[name].toFixed(1)}`)).toEqual([]);
+  expect(off.map(({ name, points }) => `${name}: ${points}, by formula ${rule[name].toFixed(1)}`)).toEqual([]);
 });

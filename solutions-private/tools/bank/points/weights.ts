@@ -1,23 +1,26 @@
-/** What a test is worth: by what it alone catches. docs/internals/decisions/0022-points-follow-what-a-test-catches.md says why. */
+/**
+ * Derives a test's points from the mutants that it catches. See
+ * docs/internals/decisions/0022-points-follow-what-a-test-catches.md.
+ */
 import { labNames } from "../../../../tester/course/registry";
 import * as z from "zod";
 import { nameOfCell } from "../matrix/cell";
 import type { Matrix } from "../matrix/matrix";
 import { aligned } from "../matrix/table";
 
-/** Of a lab part's points, those that all its tests share alike: what is simple must be worth something too. */
+/** The points of a lab part that are split equally among its tests, so that simple tests are worth something too. */
 const SHARED_ALIKE = 50;
 
-/** A test's points may differ from the rule by so many: they are whole, and some weights are a matter of judgment. */
+/** How far a test's points may differ from the formula. Points are integers, and some are a matter of judgment. */
 export const SLACK = 2;
 
 /**
- * What each test catches, by its name `2a/lone-server`: of every wrong program of its lab part that it catches one share,
- * as large as that of each other test of the part that catches it. What it alone catches counts whole.
+ * Each test's credit, keyed by names like `2a/lone-server`. Each mutant is worth 1, split equally among the tests of its lab part
+ * that catch it.
  */
 export type Credits = Readonly<Record<string, number>>;
 
-/** The credits of the parts in a matrix, kept in solutions-private/evidence. */
+/** The schema of the credits file in solutions-private/evidence. */
 export const creditsSchema = z.strictObject({
   format: z.literal("raftlab/credits/1"),
   seeds: z.strictObject({ choice: z.string(), base: z.number().int() }),
@@ -33,7 +36,7 @@ export function creditsOf({ mutants, scenarios }: Pick<Matrix, "mutants" | "scen
   return Object.fromEntries([...credits].map(([name, credit]) => [name, Number(credit.toFixed(2))]));
 }
 
-/** The points of each test by the rule, not rounded: half of a part's 100 alike, half by credit. */
+/** Returns each test's unrounded points. Half of a part's 100 points are split equally, and half by credit. */
 export function pointsByRule(credits: Credits): Readonly<Record<string, number>> {
   const byRule: Record<string, number> = {};
   for (const lab of labNames()) {
@@ -46,7 +49,7 @@ export function pointsByRule(credits: Credits): Readonly<Record<string, number>>
   return byRule;
 }
 
-/** A line a test: what it catches, its points by the rule, and those that it has. */
+/** Formats a line per test with its credit, its points by the formula, and its actual points. */
 export function weightsText(credits: Credits, pointsOf: (name: string) => number): string {
   const rule = pointsByRule(credits);
   const rows = Object.keys(credits).map((name) => [
@@ -55,5 +58,5 @@ export function weightsText(credits: Credits, pointsOf: (name: string) => number
     rule[name].toFixed(1),
     String(pointsOf(name)),
   ]);
-  return aligned([["test", "catches", "by the rule", "points"], ...rows]).join("\n");
+  return aligned([["test", "catches", "by formula", "points"], ...rows]).join("\n");
 }

@@ -1,4 +1,4 @@
-/** The wrong programs that choose the seeds: those of the bank, and mechanical mutants that `mutate` has seen to fail. */
+/** The buggy programs that seed counts are chosen with: the bank's, and mechanical mutants that failed in `mutate`. */
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { kitRoot } from "../../../../tester/base/kit-root";
@@ -19,7 +19,7 @@ export interface WrongProgram {
   subject: Subject;
 }
 
-/** A mutant that fails within so many runs says nothing about seeds. */
+/** A mutant that fails within this many runs is too easy to affect the seed counts. */
 const EASY_RUNS = 4;
 
 export function wrongInBank(protocol: string): WrongProgram[] {
