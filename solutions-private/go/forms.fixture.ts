@@ -37,7 +37,7 @@ export function writeForm(changes: readonly GoChange[], folder: string): string 
   return folder;
 }
 
-/** The reference as the course's edition of 2020, 2022 or 2025 would have it. */
+/** Writes the reference for the course's 2020, 2022 or 2025 edition. */
 export function writeEdition(year: 2020 | 2022 | 2025, folder: string, changes: readonly GoChange[] = []): string {
   const files = changedReference(changes).map(({ name, text }) => EDITIONS[year](name, text));
   stage(files.flat(), folder);

@@ -12,7 +12,9 @@ const ON_A_LAPTOP: GoChange[] = [
   ["raft/raft.go", "\tgo rf.ticker()\n", "\tcompute()\ngo rf.ticker()\nif me == 0 { go spin() }\n"],
 ];
 
-/** It has no go.mod, and lies beside a backup. The files of laptop/ panic if anything is not as on a laptop. */
+/**
+ * The copy has no go.mod and is next to a backup. The files from laptop/ panic if anything behaves differently than on a laptop.
+ */
 export function writeLaptop(folder: string): string {
   const files = changedReference(ON_A_LAPTOP).filter(({ name }) => name.startsWith("raft/"));
   stage(files, join(folder, "src"));

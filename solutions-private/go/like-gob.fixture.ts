@@ -1,4 +1,4 @@
-/** Runs like-gob/, which needs the real encoding/gob and so can't be a submission. It is WebAssembly, as every server is. */
+/** Runs like-gob/, which needs the real encoding/gob and so can't be a submission. Like every server, it runs as WebAssembly. */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -18,7 +18,7 @@ function built(): Promise<WebAssembly.Module> {
   });
 }
 
-/** Returns the lines that it prints for the seeds from 0 on: the differences, and then its counts. */
+/** Returns the program's output for the first `seeds` seeds: the differences, followed by the counts. */
 export async function comparedWithGob(seeds: number): Promise<string[]> {
   const module = await built();
   const memory = (): Buffer => Buffer.from((exports.memory as WebAssembly.Memory).buffer);

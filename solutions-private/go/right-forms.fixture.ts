@@ -1,4 +1,4 @@
-/** Correct forms of the reference in Go that lean on what the course provides. Each combines several, to save builds. */
+/** Correct variants of the Go reference that rely on the course's support code. Each combines several changes, to save builds. */
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { courseNamesIn } from "../../tester/submission/go/course-names";
@@ -19,7 +19,9 @@ export const standInFile = (name: string, source: string): GoChange => newFile(n
 const TYPE =
   /^(Persister|(GetState|Start)(Args|Reply)|Lab\w+|ClientEnd|Raft|ApplyMsg|T(gid|shid|num)|IService|\w*(Clnt|Clerk)|(Inc|Dec|Null)(Rep)?|ShardConfig)$/;
 
-/** Returns a file that compiles only if the kit has each name that it lists for these folders. The first is the file's own. */
+/**
+ * Returns a file that compiles only if the kit provides every name that it lists for these folders. The file goes in the first.
+ */
 export function usesOfNames(...[own, ...others]: string[]): GoChange {
   // The form of 2025 has its own persister, with fewer methods.
   const isWanted = (name: string): boolean => own !== "raft1" || !name.includes("Persister");
@@ -127,7 +129,7 @@ export const OF_2024: GoChange[] = [
   ...checks(false),
 ];
 
-/** It has its own persister.go, and passes snapshots up in one of the ways of stand-ins/messages.go. */
+/** This form has its own persister.go, and delivers snapshots in one of the ways in stand-ins/messages.go. */
 export const HOME_MADE_SNAPSHOTS: GoChange[] = [
   standInFile("raft/persister.go", "persister.go"),
   standInFile("raft/messages.go", "messages.go"),

@@ -35,7 +35,7 @@ function run(program: Program, test: string): Promise<Run> {
   return runOnce(loadProgram(program), findScenario(lab, name)!, 1, "");
 }
 
-/** Returns the different lines that a run has printed, if it passes. */
+/** Returns the distinct lines that a passing run printed. */
 async function printedBy(program: Program, test: string): Promise<string[]> {
   const { outcome, trace } = await run(program, test);
   expect([outcome.verdict, outcome.violation]).toEqual(["pass", undefined]);

@@ -1,6 +1,6 @@
-/** Wrong forms of the reference in Go, each kept as its changes. They are model-written. */
+/** Buggy, model-written forms of the Go reference, stored as changes. */
 
-/** `find` stands in `file` exactly once, and `replace` takes its place. With an empty `find`, it is a new file. */
+/** Replaces `find`, which must occur in `file` exactly once. An empty `find` creates a new file. */
 export type GoChange = readonly [file: string, find: string, replace: string];
 
 export interface WrongForm {
@@ -19,7 +19,7 @@ function form(lab: string, name: string, ...changes: GoChange[]): WrongForm {
   return { name, lab, changes };
 }
 
-/** Mistakes that only Go allows. */
+/** Bugs that are only possible in Go. */
 const OF_GO: readonly WrongForm[] = [
   form(
     "2a",

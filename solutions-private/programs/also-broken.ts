@@ -1,34 +1,34 @@
-/** Rules that are broken as well as the planted one: whoever names one of them is right, too. */
+/** Rules that a mutant breaks in addition to its planted one. Naming any of them is also correct. */
 import type { Mutant, RuleName } from "./change";
 
-/** By rule, where one can't be broken without the other. */
+/** For each rule, the rules that can't be kept once it is broken. */
 const BY_RULE: Readonly<Partial<Record<RuleName, readonly RuleName[]>>> = {
-  // A forgotten vote is given again.
+  // A server that forgets its vote can vote again.
   "vote-kept-in-its-term": ["one-vote-a-term"],
-  // A vote that is forgotten in a crash wasn't read back, or is given again.
+  // If a vote is lost in a crash, it wasn't restored, and the server can vote again.
   "vote-survives-a-crash": ["restored-as-saved", "one-vote-a-term"],
-  // To become a follower is a part of adopting a higher term.
+  // Becoming a follower is part of adopting a higher term.
   "leader-steps-down": ["higher-term-adopted", "only-leaders-append"],
   "higher-term-adopted": ["no-vote-unasked"],
   "commit-index-only-grows": ["applied-once-in-order"],
   "conflicts-removed": ["applied-as-sent"],
   "entries-stored-as-sent": ["applied-as-sent", "one-entry-a-command"],
-  // What is counted wrongly makes a majority that there isn't.
+  // Counting stale replies produces a false majority.
   "stale-replies-ignored": ["majority-elects", "majority-commits"],
   "match-index-is-acknowledged": ["majority-commits"],
   "commit-to-the-last-new-entry": ["majority-commits"],
 };
 
-/** By program, where it is so of this one. */
+/** Additional broken rules that apply only to a particular mutant. */
 const BY_BUG: Readonly<Record<string, readonly RuleName[]>> = {
   "higher-term-keeps-vote": ["vote-where-it-is-free"],
   "votes-in-a-past-term": ["one-vote-a-term"],
   "stale-append-refused-and-stored": ["lower-term-refused"],
   "refused-and-stored": ["previous-entry-checked"],
-  // An old state on the disk has an old term, or an old snapshot.
+  // Stale state on disk has an old term or an old snapshot.
   "old-save-overwrites-a-vote": ["terms-only-grow"],
   "old-save-overwrites-a-snapshot": ["old-snapshots-ignored"],
-  // Whoever counts positions wrongly votes for logs that are behind, and tells wrong indices.
+  // A server that miscounts log positions votes for outdated logs and reports wrong indices.
   "vote-compares-entries-left": ["vote-for-up-to-date-logs"],
   "empty-log-after-a-snapshot-has-term-zero": ["vote-for-up-to-date-logs"],
   "index-moved-before-the-log-is-cut": ["start-keeps-its-word"],
@@ -36,14 +36,14 @@ const BY_BUG: Readonly<Record<string, readonly RuleName[]>> = {
   "restart-applies-the-whole-log": ["restored-as-saved"],
   "snapshot-covers-what-is-only-handed-up": ["restored-as-saved"],
   "match-index-from-the-newer-snapshot": ["snapshot-sent-where-entries-are-gone"],
-  // What the leader wrongly takes for matched keeps it from going back, or from counting what it is told later.
+  // A matchIndex that is too high keeps the leader from backing up, or from counting later replies.
   "snapshot-reply-moves-match-to-the-log-end": ["next-index-backs-up"],
   "lost-answer-never-asked-again": ["majority-commits"],
-  // Whoever answers a repeated get with something else hasn't kept what came of it the first time.
+  // A server that answers a retried get differently hasn't stored the first result.
   "retried-get-reads-nothing": ["operation-executed-once"],
 };
 
-/** The names of all rules that it breaks, the planted one first. */
+/** Returns all rules that a mutant breaks, starting with the planted one. */
 export function rulesBrokenBy({ name, rule }: Mutant): RuleName[] {
   return [rule, ...(BY_RULE[rule] ?? []), ...(BY_BUG[name] ?? [])];
 }

@@ -28,10 +28,10 @@ describe("the bank of wrong and right Rafts", () => {
     const twice = { name: "twice", changes: [{ find: "a", replace: "b" }] };
     const sources = (raft: string): Sources => ({ "raft.ts": raft, "server.ts": "s", "client.ts": "c" });
     expect(() => applyChanges(sources("a a"), twice)).toThrow(
-      "twice: change 1 must stand in raft.ts exactly once, and stands 2 times: a",
+      "twice: change 1 must occur in raft.ts exactly once, but occurs 2 times: a",
     );
     expect(() => applyChanges(sources("c"), twice)).toThrow(
-      "twice: change 1 must stand in raft.ts exactly once, and stands nowhere: a",
+      "twice: change 1 must occur in raft.ts exactly once, but occurs 0 times: a",
     );
     const dollars = { ...twice, changes: [{ find: "a", replace: "$&" }] };
     expect(applyChanges(sources("a $&"), dollars)["raft.ts"]).toBe("$& $&");

@@ -1,4 +1,4 @@
-/** The bank: the wrong and the correct programs of each protocol, and their source text. All are model-written. */
+/** The bank: each protocol's buggy and correct programs, and their source text. All are model-written. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { protocolOf } from "../../tester/protocols/protocols";
@@ -15,10 +15,10 @@ import { versionedSources } from "./versioned/program";
 import { vr } from "./vr/bank";
 import { applyChanges, type Changed, type Mutant, type SourceFile, type Sources, type Variant } from "./change";
 
-/** Every wrong Raft, k/v server and clerk. */
+/** Every buggy Raft, key/value server and clerk. */
 export const allMutants: readonly Mutant[] = mutants;
 
-/** Every right program that isn't the reference. */
+/** Every correct program except the reference. */
 export const allVariants: readonly Variant[] = [
   ...variants,
   ...styles,
@@ -30,26 +30,26 @@ export const allVariants: readonly Variant[] = [
 /** The programs of one protocol. */
 export interface Bank {
   mutants: readonly Mutant[];
-  /** Its reference is the first. */
+  /** The correct programs, starting with the reference. */
   variants: readonly Variant[];
 }
 
 /** The reference, as a program of the bank. */
 export const REFERENCE: Variant = { name: "reference", way: "The reference itself.", changes: [] };
 
-/** The banks of the other protocols, with what the k/v service must do otherwise over them. */
+/** The other protocols' banks, with the changes that the key/value service needs to run on them. */
 const others: Readonly<Record<string, Bank & { service: Changed }>> = { vr, px };
 
-/** Protocols beside Raft that have programs of their own. */
+/** The protocols other than Raft that have their own programs. */
 export const otherProtocols: readonly string[] = Object.keys(others);
 
-/** Those of the dialects of Raft: small changes to the reference, too. */
+/** The banks of Raft's dialects. Their programs are also small changes to the reference. */
 const ofDialects: Readonly<Record<string, Bank>> = dialectBanks;
 
 /** Every protocol and dialect that has programs. */
 export const allProtocols: readonly string[] = ["raft", ...otherProtocols, ...Object.keys(ofDialects)];
 
-/** The bank of a protocol; that of one without any is empty. */
+/** Returns a protocol's bank, which is empty if the protocol has no programs. */
 export function bankOf(protocol: string): Bank {
   if (protocol === "raft") return { mutants: allMutants, variants: [REFERENCE, ...allVariants] };
   return others[protocol] ?? ofDialects[protocol] ?? { mutants: [], variants: [] };
@@ -60,7 +60,7 @@ function privatePath(...names: string[]): string {
   return join(kitRoot(), "solutions-private", ...names);
 }
 
-/** Returns the texts that Raft's programs change: the files of a folder of programs/, and the reference's for the rest. */
+/** Returns the base files for a Raft program: those in its folder under programs/, and the reference's for the rest. */
 function sourcesIn(folder?: string): Sources {
   const read = (file: SourceFile): string => {
     const own = folder === undefined ? undefined : privatePath("programs", folder, file);
@@ -69,7 +69,7 @@ function sourcesIn(folder?: string): Sources {
   return { "raft.ts": read("raft.ts"), "server.ts": read("server.ts"), "client.ts": read("client.ts") };
 }
 
-/** Returns the texts that another protocol's programs change: its own reference, and the same k/v service on top. */
+/** Returns the base files for another protocol: its reference, plus the same key/value service. */
 function sourcesOver(protocol: string): Sources {
   const { file, className, field } = protocolOf(protocol).replica;
   const { "server.ts": server, "client.ts": client } = sourcesIn();
@@ -78,10 +78,7 @@ function sourcesOver(protocol: string): Sources {
   return applyChanges({ [file]: own, "server.ts": renamed, "client.ts": client }, others[protocol].service);
 }
 
-/**
- * The text of each file of a program.
- * @throws Error naming the program, when a change doesn't apply exactly once
- */
+/** Returns the text of each file of a program. @throws Error with the program's name if a change doesn't apply exactly once */
 export function sourcesOf(changed: Changed): Sources {
   const { protocol, folder, isElective } = changed;
   if (isElective) return applyChanges(versionedSources(changed), changed);

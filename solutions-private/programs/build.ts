@@ -9,7 +9,7 @@ import { showProblem } from "../../tester/submission/compiler/problem";
 import { sourcesOf } from "./bank";
 import type { Changed } from "./change";
 
-/** Writes a program of the bank into a folder: what `--impl` takes. */
+/** Writes a bank program to a folder that can be passed to `--impl`. */
 export function writeProgram(folder: string, changed: Changed): void {
   mkdirSync(folder, { recursive: true });
   for (const [file, text] of Object.entries(sourcesOf(changed))) {
@@ -19,8 +19,8 @@ export function writeProgram(folder: string, changed: Changed): void {
 }
 
 /**
- * Compiles a program of the bank, without a type check.
- * @throws Error naming the program, when a change doesn't apply or the text doesn't compile
+ * Compiles a bank program without a type check.
+ * @throws Error with the program's name if a change doesn't apply or the text doesn't compile
  */
 export function buildProgram(changed: Changed, role: Role): Promise<Program> {
   return inScratchFolder(async (folder) => {

@@ -10,13 +10,13 @@ import type { Changed } from "./change";
 import { electiveLabs, labPart } from "../../tester/course/registry";
 import { roleInterface } from "../../tester/course/roles";
 
-/** The type errors that a student would see in each of these programs. About a second a program. */
+/** Returns the type errors that a student would see in these programs. It takes about a second per program. */
 export function typeErrorsOf(programs: readonly Changed[]): Promise<{ name: string; text: string }[]> {
   return inScratchFolder((folder) =>
     programs.flatMap((changed) => {
       const own = join(folder, changed.name);
       writeProgram(own, changed);
-      // What server.ts imports is checked with it: raft.ts.
+      // Checking server.ts also checks raft.ts, which it imports.
       const roles = changed.isElective ? new Set(electiveLabs().map((lab) => labPart(lab).role)) : ["kv"];
       const found = [...roles].map((role) =>
         findTypeErrors(own, roleInterface(role), interfaceOf(changed.protocol).replica, kitRoot()),

@@ -1,4 +1,7 @@
-/** Rules of Raft that no single event proves broken, so the diagnosis never names them. The bank and the hunts name mistakes by them. */
+/**
+ * Raft rules whose violation no single event can prove, so the diagnosis never names them. The bank and the hunts use them to
+ * classify bugs.
+ */
 import { rule, type Rule } from "../../tester/explain/diagnosis";
 import { RULES } from "../../tester/explain/raft/rule";
 
@@ -52,5 +55,5 @@ const UNWITNESSED_RULES = {
   ),
 } satisfies Record<string, Rule>;
 
-/** Every rule that a wrong Raft or its service may break. */
+/** Every rule that a buggy Raft or its service may break. */
 export const ALL_RULES = { ...RULES, ...UNWITNESSED_RULES };

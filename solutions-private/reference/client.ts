@@ -1,12 +1,12 @@
 import { sleep, type Peer } from "raftlab";
 import type { Operation, OperationReply } from "./server";
 
-/** After so long without an answer another server is asked. */
+/** The timeout after which the clerk tries another server. */
 const PATIENCE_MS = 1_000;
-/** Pause after every server has been asked in vain: an election takes a while. */
+/** The pause after all servers have failed, since an election takes a while. */
 const ROUND_PAUSE_MS = 50;
 
-/** Asks the server that answered last, and else one after the other, until one has done it. */
+/** Sends each request to the server that last replied, and then to the others in turn until one succeeds. */
 export class Clerk {
   private readonly id = crypto.randomUUID();
   private request = 0;

@@ -19,7 +19,7 @@ import (
 type encoder interface{ Encode(any) error }
 type decoder interface{ Decode(any) error }
 
-// A copying is a value, and a function that makes a pointer to what it is decoded into.
+// A copying is a value, and a function that creates the target to decode it into.
 type copying struct {
 	value  any
 	target func() any
@@ -68,7 +68,7 @@ func copied(c copying, e encoder, d decoder) (target any, failed string, err any
 	return target, "", nil
 }
 
-// Gob can't skip every value of a field that the target lacks. Then it takes its own data for corrupt, and the kit doesn't.
+// Gob can't skip every value of a field that the target lacks. It then reports corrupt data, but the kit doesn't.
 var losesItsPlace = regexp.MustCompile("bad data|EOF|corrupt|exceeds input size|bad interface encoding|duplicate type")
 
 func compare(name string, c copying) (failed string) {
@@ -84,7 +84,7 @@ func compare(name string, c copying) (failed string) {
 	return failed
 }
 
-// compareSize demands that the size that counts for a save is within a quarter of gob's.
+// compareSize checks that the size charged for a save is within 25 % of gob's.
 func compareSize(value any) {
 	var theirs, ours bytes.Buffer
 	gob.NewEncoder(&theirs).Encode(value)

@@ -32,7 +32,7 @@ type (
 	}
 )
 
-// Own writes itself. Unlike big.Int, it needs no pointer for that.
+// Own encodes itself. Unlike big.Int, it does so with a value receiver.
 type Own struct{ n uint8 }
 
 func (o Own) MarshalBinary() ([]byte, error) { return make([]byte, o.n%3), nil }

@@ -1,4 +1,4 @@
-// Each check stands for one line of docs/internals/go-stand-ins.md. The tests add this file to a Raft, whose Make calls begin.
+// Each check covers one line of docs/internals/go-stand-ins.md. The tests add this file to a Raft, whose Make calls begin().
 package raft
 
 import (

@@ -1,4 +1,4 @@
-// The ways in which students of 2020 passed a snapshot up.
+// The ways in which students in 2020 delivered a snapshot to the service.
 package raft
 
 import (
@@ -6,13 +6,13 @@ import (
 	"strconv"
 )
 
-// Installed is a snapshot in a type of Raft's own.
+// Installed is a snapshot in a type that the student's Raft defines.
 type Installed struct{ Data []byte }
 
 // Unsent is the kind of a message that Raft keeps to itself. The service notices the gap, and reads the persister.
 const Unsent = -1
 
-// snapshotMessage takes the way that the environment names.
+// snapshotMessage uses the way that the environment selects.
 func (rf *Raft) snapshotMessage() ApplyMsg {
 	index := rf.lastApplied
 	ways := []ApplyMsg{

@@ -26,5 +26,5 @@ func (p *Persister) SaveBoth(state, snapshot []byte) {
 	}
 }
 
-// The course's function of this name came a year later.
+// The course added a function with this name a year later.
 func clone(bytes []byte, _ ...int) []byte { return append([]byte(nil), bytes...) }

@@ -1,4 +1,4 @@
-/** Makes changes to the files of the reference, for its wrong and its right forms. */
+/** Helpers that change the reference's files, for its buggy and correct forms. */
 import type { GoChange } from "../wrong-forms";
 
 const inFile =

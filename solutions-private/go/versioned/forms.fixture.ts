@@ -64,7 +64,7 @@ const TO_2026: readonly GoChange[] = [
 
 /**
  * Writes `src/` with the services and the reference's Raft, but without the course's own files, and returns `folder`.
- * @param changes name files as they lie in this folder, and apply to the text of 2025
+ * @param changes use paths relative to this folder, and apply to the 2025 text
  * @throws Error if a change doesn't apply exactly once
  */
 export function writeRepository(year: Year, folder: string, changes: readonly GoChange[] = []): string {

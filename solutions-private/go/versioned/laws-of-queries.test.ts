@@ -1,4 +1,4 @@
-/** The laws that judge a controller by queries, because its messages are its own design. */
+/** Tests the laws that check a controller only through queries, because its messages are the student's own design. */
 import { ALL_SHARDS, keyIn, type Config } from "../../../labs/shared/sharded/config";
 import { changesAreFinished, numbersCountUp } from "../../../labs/shared/sharded/laws-of-controllers";
 import { METHODS, whereabouts } from "../../../labs/shared/sharded/moves";

@@ -1,4 +1,4 @@
-/** A law that relies on our handout is silent about a program with messages of its own. The rest of it still holds. */
+/** A check that relies on our handout's messages skips a program with its own messages. The rest of the law still applies. */
 import { onlyGetAndPut } from "../../../labs/shared/lock/laws";
 import { keyIn } from "../../../labs/shared/sharded/config";
 import { oneConfigPerNumber, stepsComeInOrder } from "../../../labs/shared/sharded/laws-of-controllers";

@@ -1,4 +1,4 @@
-/** Some scenarios treat a program with messages of its own differently. Programs in TypeScript play that part here, so Go isn't needed. */
+/** Some scenarios treat a program with its own messages differently. TypeScript programs stand in here, so Go isn't needed. */
 import { findScenario, labPart } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import type { RunOutcome } from "../../../tester/run/outcome";
@@ -10,7 +10,7 @@ import { inFile } from "../../programs/versioned/program";
 
 const changesOf = (name: string): readonly Change[] => electiveBank.mutants.find((each) => each.name === name)!.changes;
 
-/** Returns what the changed reference breaks, or undefined if it passes. */
+/** Returns the changed reference's violation, or undefined if it passes. */
 async function violationIn(
   test: string,
   changes: readonly Change[],

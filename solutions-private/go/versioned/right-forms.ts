@@ -1,4 +1,4 @@
-/** Correct forms of the reference that differ as students' designs do, each kept as its changes. They are model-written. */
+/** Correct, model-written forms of the reference that differ as students' designs do. Each is stored as a list of changes. */
 import type { GoChange } from "../wrong-forms";
 import {
   controller,
@@ -16,7 +16,7 @@ import {
 
 interface RightForm {
   name: string;
-  /** The lab parts whose tests meet the difference. */
+  /** The lab parts whose tests exercise the difference. */
   labs: readonly string[];
   /** The difference, in one sentence. */
   design: string;
@@ -155,7 +155,7 @@ const PUBLISHES_EARLY: RightForm = {
   changes: [
     controller(`nextKey = "next"`, `nextKey = "next"\n\tcleanedKey = "cleaned"`),
     controller("\tsck.write(nextKey, cfg, 0)\n", "\tsck.write(nextKey, cfg, 0)\n\tsck.write(cleanedKey, cfg, 0)\n"),
-    // The deletes of one change end before the next is claimed. A loser helps, so its caller may switch a group off.
+    // One change's deletes finish before the next is claimed. A losing controller helps, so its caller may shut a group down.
     controller(
       "\tif sck.claim(next) {\n\t\tsck.finish(next)\n\t}\n",
       "\tsck.InitController()\n\tsck.claim(next)\n\tsck.InitController()\n",

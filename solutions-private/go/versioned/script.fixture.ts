@@ -1,4 +1,4 @@
-/** Writes the events of a run by hand, and shows them to a law. It needs no Go. */
+/** Scripts the events of a run and feeds them to a law. It doesn't need Go. */
 import type { Json } from "../../../tester/api";
 import type { EventOf, Group, Happening } from "../../../tester/engine/trace/event";
 import { runEvent } from "../../../tester/engine/trace/run-event.fixture";
@@ -50,7 +50,7 @@ export class Script {
     return this.add({ kind: "return", server: client, from: to, call });
   }
 
-  /** Returns the first breach of a law, for a program with messages of its own or with those of the handout. */
+  /** Returns a law's first violation, for a program that uses either its own messages or the handout's. */
   breachOf(law: Law, messages: "own" | "handout" = "own"): ReturnType<ReturnType<typeof judge>> {
     const trace = new Trace();
     const facts = { groups: GROUPS, hasOwnMessages: messages === "own" || undefined };

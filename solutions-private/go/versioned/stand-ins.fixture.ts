@@ -19,7 +19,7 @@ const CHANGES: readonly GoChange[] = [
   shardClerk("\treturn &Clerk{", "begin(clnt, sck)\nreturn &Clerk{"),
 ];
 
-/** Writes it without its packages of messages, so that it gets the kit's. */
+/** Writes the form without its message packages, so that it uses the kit's. */
 export function writeChecks(folder: string): string {
   writeRepository(2026, folder, CHANGES);
   for (const name of ["kvsrv1/rpc", "shardkv1/shardgrp/shardrpc"])

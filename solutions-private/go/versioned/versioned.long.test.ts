@@ -31,7 +31,7 @@ withGo.each(WRONG_FORMS)("$name is caught by its token", async ({ caughtBy, chan
   expect([verdict, violation?.law]).toEqual(["fail", caughtBy.law]);
 });
 
-// The forms take turns at the editions.
+// The forms alternate between the editions.
 withGo.each(
   RIGHT_FORMS.flatMap((form, i) => form.labs.map((lab) => ({ ...form, lab, year: YEARS[i % YEARS.length] }))),
 )("$name passes $lab", ({ year, lab, changes }) => expectPass(year, lab, changes));

@@ -1,4 +1,4 @@
-/** Wrong forms of the reference, each kept as its changes. Each breaks a rule of the Go course's handouts. They are model-written. */
+/** Buggy, model-written forms of the reference, stored as changes. Each breaks a rule from the Go course's handouts. */
 import type { GoChange, WrongForm } from "../wrong-forms";
 import {
   controller,
@@ -45,7 +45,7 @@ const OF_THE_STORE: readonly ExplainedForm[] = [
   },
 ];
 
-/** The lock believes the result of its put, and doesn't look for its own id. */
+/** Makes the lock trust the result of its put instead of checking for its own id. */
 function trusting(condition: string): GoChange[] {
   return [
     lock("\t\tcase lk.id:\n\t\t\tlk.heldVersion = version\n\t\t\treturn\n", ""),

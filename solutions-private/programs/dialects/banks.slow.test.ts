@@ -1,4 +1,4 @@
-/** Each dialect has a right program, and wrong ones that fail by the changed rule: told here by a few tests of one seed. */
+/** Each dialect has a correct program, and buggy ones that break the changed rule. A few tests on one seed check this. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -24,7 +24,7 @@ let folder: string;
 beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "raftlab-dialect-"))));
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** What comes of a program in these tests, up to the first that fails. */
+/** Returns a program's outcomes in these tests, up to the first failure. */
 async function outcomesOf(program: Changed, protocol: string): Promise<RunOutcome[]> {
   writeProgram(folder, program);
   const outcomes: RunOutcome[] = [];

@@ -1,8 +1,8 @@
-/** Programs for the dialects of Raft: for each the reference, adapted, and programs that were adapted wrongly or not at all. */
+/** Programs for each dialect of Raft: the adapted reference, and programs that were adapted incorrectly or not at all. */
 import { onWire } from "../styles/edges";
 import type { Change, Mutant, Variant } from "../change";
 
-/** What one dialect has. */
+/** The programs of one dialect. */
 interface DialectBank {
   mutants: readonly Mutant[];
   variants: readonly [Variant];
@@ -10,7 +10,7 @@ interface DialectBank {
 
 type Wrong = Pick<Mutant, "name" | "lab" | "sin" | "rule"> & { changes: readonly Change[] };
 
-/** @param adapted the changes that make the reference right in this dialect */
+/** @param adapted the changes that make the reference correct in this dialect */
 function bank(protocol: string, way: string, adapted: readonly Change[], wrong: readonly Wrong[]): DialectBank {
   const source = "specific to this course";
   return {
@@ -140,7 +140,7 @@ function received({ epoch, ...rest }: Message): Message {
 
 const CALLS = { requestVote: "canvass", appendEntries: "share", installSnapshot: "refresh" };
 
-/** The handlers, and the calls. */
+/** Renames the RPC handlers and their calls. */
 const NAMES: readonly Change[] = [
   ...Object.entries(CALLS).map(([name, own]) => ({ find: `\n  ${name}(args`, replace: `\n  ${own}(args` })),
   { find: "`Raft.${method}`", replace: `\`Raft.\${${JSON.stringify(CALLS)}[method]}\`` },
@@ -171,7 +171,7 @@ const renamed = bank(
   ],
 );
 
-/** Votes and copies are told by their servers, as S0 counts for more than one where there are as many on either side. */
+/** Votes and replicas are tracked by server, because S0 breaks a tie. */
 const MAJORITY = `  private isMajority(count: number): boolean {
     return count > this.peers.length / 2;
   }`;

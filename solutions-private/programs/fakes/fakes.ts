@@ -6,7 +6,7 @@ const ONE_CLIENT = "one client's operations come one after the other, and every 
 const ASKS_FIRST = "it answers nobody before a majority has acknowledged";
 const NO_CRASH = "no server crashes in it: nothing is to be read back";
 
-/** These tests, each for the same reason. */
+/** Marks several tests as deserved for the same reason. */
 function because(why: string, lab: Lab, ...tests: readonly string[]): Fake["right"] {
   return Object.fromEntries(tests.map((test) => [`${lab}/${test}`, why]));
 }
@@ -28,8 +28,8 @@ function withoutCrashes(...labs: readonly Lab[]): Fake["right"] {
 }
 
 /**
- * Programs that look like a Raft, or like a service upon one, and lack what the tests are about. Each may earn what it
- * really does right, and next to nothing beyond it.
+ * Programs that imitate Raft or a service on Raft, but lack what the tests check. Each may earn the points for what it really
+ * does correctly, and almost nothing more.
  */
 export const fakes: readonly Fake[] = [
   {
@@ -134,7 +134,7 @@ export const fakes: readonly Fake[] = [
 `,
       },
       {
-        find: `  /** Appends what is new, and deletes only what conflicts: an older message must not shorten the log. */
+        find: `  /** Appends new entries and deletes only conflicting ones: an old message must not shorten the log. */
   private store(prevLogIndex: number, entries: LogEntry[]): void {
     for (const [i, entry] of entries.entries()) {
       const index = prevLogIndex + 1 + i;

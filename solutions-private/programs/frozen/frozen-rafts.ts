@@ -1,4 +1,4 @@
-/** Correct, model-written Rafts that share no text with the reference. They were written without a look at the diagnosis. */
+/** Correct, model-written Rafts that share no text with the reference. They were written without knowledge of the diagnosis. */
 import { LAB_2, type Style } from "../styles/style";
 
 function frozenRaft(name: string, way: string, labs = LAB_2.slice(0, 3)): Style {

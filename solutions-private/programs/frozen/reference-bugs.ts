@@ -1,4 +1,4 @@
-/** Mistakes in the reference. They and their rules were written before the diagnosis was. */
+/** Bugs planted in the reference. They and their rules were written before the diagnosis existed. */
 import type { Mutant } from "../change";
 
 export const frozen: readonly Mutant[] = [

@@ -1,9 +1,9 @@
-/** Wrong programs whose mistake is about when a request gets its answer. */
+/** Mutants that reply to a request at the wrong time, or never. */
 import type { Mutant } from "../change";
 import { clerkWithoutClock } from "./designs";
 
 export const answering: readonly Mutant[] = [
-  // ---- who is answered, when ----
+  // ---- replies to waiting requests ----
   {
     name: "answers-any-apply-at-the-index",
     lab: "3a",
@@ -103,9 +103,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is down, and S0 leads. S1 is cut off for a moment, and stands. When it is back, its answer to a heartbeat has
-  // the higher term, and S0 steps down. Until its last call to S2 has ended, up to 7 s later, it answers nothing, and
-  // nobody leads.
+  // S2 is down, and S0 leads. S1 is briefly cut off and starts an election. When it returns, its heartbeat reply has a higher
+  // term, so S0 steps down. S0 then answers nothing until its last call to S2 times out, up to 7 s later, and there is no leader.
   {
     name: "deposed-leader-waits-for-its-calls",
     lab: "2a",
@@ -147,8 +146,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 takes a write, is deposed, and says no. It leads again before the clerk has found another leader. Each time that
-  // the clerk asks, it gets the same no.
+  // S0 accepts a write, is deposed, and rejects the write. It becomes leader again before the clerk finds another leader. Every
+  // retry gets the same rejection.
   {
     name: "refusal-is-remembered",
     lab: "3a",
@@ -187,9 +186,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, and the first request that it takes opens a session. All restart, and S0 leads again. The first request
-  // is now a get. With it the old entries are applied, and the opening, which has the same ticket, answers the get:
-  // without a value.
+  // S0 leads, and its first request opens a session. All servers restart, and S0 leads again. Now its first request is a get,
+  // which causes the old entries to be applied. The old open has the same ticket, so it answers the get without a value.
   {
     name: "tickets-begin-anew",
     lab: "3a",
@@ -216,8 +214,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 answers a client's fifth request, and crashes before it tells that it is committed. S1 leads, and has applied
-  // the fourth. The sixth arrives, and is put aside. As often as the client asks, S1 says nothing.
+  // S0 answers a client's fifth request and crashes before it announces the commit. S1 becomes leader with only the fourth
+  // applied. It sets the sixth request aside, and never replies to any retry.
   {
     name: "request-put-aside-for-ever",
     lab: "3a",
@@ -276,8 +274,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads. S1 and S2 each ask it for a read index, and both calls are lost. S0 is cut off for good. S1 and S2 elect
-  // a leader and commit writes, but neither answers a get again.
+  // S0 leads. S1 and S2 each ask it for a read index, and both calls are lost. S0 is cut off permanently. S1 and S2 elect a
+  // leader and commit writes, but neither answers a get again.
   {
     name: "lost-read-index-blocks-the-queue",
     lab: "3a",
@@ -312,8 +310,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off and takes a put as entry 2. S1 is elected after 320 ms and commits another clerk's write as entry 2.
-  // S0 is back after 450 ms, before it gives up. It applies S1's entry, and confirms the put that no get will see.
+  // S0 is cut off and accepts a put as entry 2. S1 is elected after 320 ms and commits another clerk's write as entry 2. S0 is
+  // back after 450 ms, before it gives up. It applies S1's entry, and confirms the put that no get will see.
   {
     name: "pending-write-answered-by-position",
     lab: "3a",
@@ -331,8 +329,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off with C0, and takes its put. S1 leads, and replaces that entry with another clerk's. S0 rejoins and
-  // leads again before C0 reaches another leader. It finds the put pending at each retry, and never proposes it.
+  // S0 is cut off with C0, and accepts its put. S1 leads, and replaces that entry with another clerk's. S0 rejoins and leads
+  // again before C0 reaches another leader. It finds the put pending at each retry, and never proposes it.
   {
     name: "retry-joins-a-proposal-that-is-gone",
     lab: "3a",
@@ -357,8 +355,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 takes a write while S1 and S2 are away, steps down and tells the clerk to try again. S1 comes back and elects S0
-  // once more. Every retry gets the old failure, nothing commits the old entry, and the clerk waits forever.
+  // S0 accepts a write while S1 and S2 are away, steps down and tells the clerk to try again. S1 comes back and elects S0 once
+  // more. Every retry gets the old failure, nothing commits the old entry, and the clerk waits forever.
   {
     name: "failed-attempt-answers-every-retry",
     lab: "3a",
@@ -369,8 +367,8 @@ export const answering: readonly Mutant[] = [
     folder: "variants/actor",
     changes: [{ file: "server.ts", find: `this.underWay.delete(id);`, replace: `if (ok) this.underWay.delete(id);` }],
   },
-  // S0 is cut off from S1 and S2, takes a put, and gives up waiting. The clerk finds no other leader yet and asks S0
-  // again, which says that it is done. The next leader overwrites the entry, and the put is lost.
+  // S0 is cut off from S1 and S2, accepts a put, and gives up waiting. The clerk finds no other leader yet and asks S0 again,
+  // which says that it is done. The next leader overwrites the entry, and the put is lost.
   {
     name: "retry-of-a-pending-write-succeeds",
     lab: "3a",
@@ -407,9 +405,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off and takes an append of C0, while S1 is elected and commits another entry at that index. S0 is
-  // connected again within a second of the append, and applies the other entry. It tells C0 that the append is done,
-  // and the append is lost.
+  // S0 is cut off and accepts an append of C0, while S1 is elected and commits another entry at that index. S0 is connected again
+  // within a second of the append, and applies the other entry. It tells C0 that the append is done, and the append is lost.
   {
     name: "write-succeeds-once-its-index-is-passed",
     lab: "3a",
@@ -453,9 +450,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off and still takes a write, while S1 leads a new term and commits its no-op at that index. S0 returns
-  // within a second, and gets and applies the no-op before its watch sees the new term. It confirms the write, which
-  // is never executed.
+  // S0 is cut off and still accepts a write, while S1 leads a new term and commits its no-op at that index. S0 returns within a
+  // second, and gets and applies the no-op before its watch sees the new term. It confirms the write, which is never executed.
   {
     name: "roles-pending-write-answered-by-position",
     lab: "3a",

@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about what `start` promises, and what is applied. */
+/** Mutants that break the promise of `start`, or apply the wrong entries. */
 import type { Mutant } from "../change";
 
 export const applying: readonly Mutant[] = [
@@ -157,8 +157,8 @@ export const applying: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is down. S0 sends x to S1, which stores it and crashes. S0 gives x up. S1 and S2 restart, and S0 still leads. It
-  // starts y at the index of x. S1 takes it for x, and applies x.
+  // S2 is down. S0 sends x to S1, which stores it and crashes. S0 abandons x. S1 and S2 restart, and S0 still leads. It starts y
+  // at the index of x. S1 mistakes its x for that entry, and applies x.
   {
     name: "given-up-entry-makes-room-for-another",
     lab: "2b",
@@ -199,8 +199,7 @@ export const applying: readonly Mutant[] = [
       },
     ],
   },
-  // S1 has committed 80 entries, and restarts. It applies 1 to 64, and goes on after the commit index that it had
-  // saved.
+  // S1 has committed 80 entries, and restarts. It applies 1 to 64, and continues after the commit index that it had saved.
   {
     name: "replay-ends-with-its-first-page",
     lab: "2c",
@@ -235,8 +234,8 @@ const PAGE_ENTRIES = 64;`,
       },
     ],
   },
-  // S0 is cut off and takes entries 2 to 6. S1 leads and replaces them with one entry. S0 is elected again. Its next
-  // start returns index 7, and the command is applied at index 3.
+  // S0 is cut off and accepts entries 2 to 6. S1 leads and replaces them with one entry. S0 is elected again. Its next start
+  // returns index 7, and the command is applied at index 3.
   {
     name: "index-counter-survives-the-cut",
     lab: "2b",
@@ -284,8 +283,8 @@ const PAGE_ENTRIES = 64;`,
       },
     ],
   },
-  // S0 leads, is cut off and takes three commands, which S1 later replaces with one. S0 now believes that its log is
-  // three entries longer than it is. When S0 leads again, start promises an index that the command doesn't get.
+  // S0 leads, is cut off and accepts three commands, which S1 later replaces with one. S0 now believes that its log is three
+  // entries longer than it is. When S0 leads again, start promises an index that the command doesn't get.
   {
     name: "cached-last-index-outlives-the-cut",
     lab: "2b",

@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about how a clerk finds the leader. */
+/** Mutants whose clerks fail to find the leader. */
 import type { Mutant } from "../change";
 
 const NEXT = `      this.leader = (this.leader + 1) % this.servers.length;`;
@@ -62,8 +62,8 @@ export const clerk: readonly Mutant[] = [
       },
     ],
   },
-  // Of five, the leader S0 and S1 are cut off from the others, and the clerk reaches all. S0 steps down, the clerk
-  // goes on to S1, and S1 sends it back to S0, for ever.
+  // Five servers. The leader S0 and S1 are cut off from the others, but the clerk can reach all. S0 steps down, the clerk tries
+  // S1, and S1 redirects it to S0, forever.
   {
     name: "clerk-follows-hints-in-a-circle",
     lab: "3a",
@@ -119,8 +119,8 @@ export const clerk: readonly Mutant[] = [
       },
     ],
   },
-  // S0 takes a put while it is cut off, and steps down. S1 leads for a while and replaces the entry, but the clerk
-  // can't reach it, and then S0 is elected again. It answers each retry with the remembered failure, for ever.
+  // S0 accepts a put while it is cut off, and steps down. S1 leads for a while and replaces the entry, but the clerk can't reach
+  // it, and then S0 is elected again. It answers each retry with the remembered failure, forever.
   {
     name: "retry-cache-remembers-failures",
     lab: "3a",

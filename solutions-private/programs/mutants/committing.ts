@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about when an entry is committed. */
+/** Mutants that commit entries too early, too late or never. */
 import type { Mutant } from "../change";
 import { readIndex, twoEntriesAMessage } from "./designs";
 
@@ -236,8 +236,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 crashes with several entries that only it knows as committed. S1 leads: S2 confirms them with one answer, and
-  // neither they nor any later ones are ever committed.
+  // S0 crashes with several entries that only it knows to be committed. S1 becomes leader, and S2 confirms them all in one reply.
+  // Neither they nor any later entries are ever committed.
   {
     name: "answer-counts-for-the-last-entry-only",
     lab: "2b",
@@ -321,8 +321,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // Of five servers only S1 can hear S0, which leads. S1 has the new entry, restarts, and confirms it again: S0 counts
-  // three copies and commits. Both crash, and the others go on without the entry.
+  // Five servers. The leader S0 can reach only S1. S1 stores the new entry, restarts, and confirms it again, so S0 counts three
+  // copies and commits. Both crash, and the others continue without the entry.
   {
     name: "restarted-server-counts-as-another",
     lab: "2c",
@@ -357,8 +357,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 commits an entry with S1, and crashes before it tells. S1 leads, and doesn't know that the entry is committed.
-  // Whatever it starts in its own term comes after that one, and is never counted.
+  // S0 commits an entry with S1 and crashes before it announces the commit. S1 becomes leader without knowing that the entry is
+  // committed. All entries of its own term come after that one, so they are never counted.
   {
     name: "older-entry-stops-the-count",
     lab: "2b",
@@ -408,7 +408,7 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // All have applied the log. S2 restarts, and bare heartbeats keep it quiet. No further command is started, and S2
+  // All have applied the log. S2 restarts, and bare heartbeats keep it from campaigning. No further command is started, and S2
   // never applies anything.
   {
     name: "restarted-follower-counts-as-informed",
@@ -476,8 +476,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is gone. S0 takes 20 entries at once, and sends S1 two messages. The second comes while the first is being
-  // saved. Nothing more is started, and the last four entries are never committed.
+  // S2 is down. S0 accepts 20 entries at once, and sends S1 two messages. The second comes while the first is being saved.
+  // Nothing more is started, and the last four entries are never committed.
   {
     name: "last-batch-of-a-catch-up-unsaved",
     lab: "2b",
@@ -552,8 +552,7 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off as leader and takes x at 1. S1 commits y at 1. S0 returns, gets a heartbeat before a batch, and
-  // applies x.
+  // S0 is cut off as leader and accepts x at 1. S1 commits y at 1. S0 returns, gets a heartbeat before a batch, and applies x.
   {
     name: "ping-commits-an-unchecked-tail",
     lab: "2b",
@@ -573,7 +572,7 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 takes x in term 1 and S2 takes y in term 2, both alone and for the same index. S0 leads term 3, copies x to S1,
+  // S0 accepts x in term 1 and S2 accepts y in term 2, both alone and for the same index. S0 leads term 3, copies x to S1,
   // applies it and is cut off. S1 elects S2, whose last term is higher, and y replaces x.
   {
     name: "inherited-entries-committed-by-count",
@@ -587,8 +586,8 @@ export const committing: readonly Mutant[] = [
       { find: `if (this.log.termAt(index) === this.term) this.commitTo(index);`, replace: `this.commitTo(index);` },
     ],
   },
-  // S0 gets 40 entries to S1 without hearing back, and takes a 41st alone. S1 is elected and commits another 41st with
-  // S2. When S0 returns, the first batch holds only entries 1 to 32, but S0 applies its own 41st.
+  // S0 gets 40 entries to S1 without hearing back, and accepts a 41st alone. S1 is elected and commits another 41st with S2. When
+  // S0 returns, the first batch holds only entries 1 to 32, but S0 applies its own 41st.
   {
     name: "commits-past-the-checked-batch",
     lab: "2b",
@@ -616,8 +615,8 @@ export const committing: readonly Mutant[] = [
     folder: "variants/flusher",
     changes: [{ find: `this.quorumValue(this.durableIndex,`, replace: `this.quorumValue(this.lastIndex(),` }],
   },
-  // S0 takes a command for index 2 while it is cut off, and S1 and S2 commit another one there. When S0 is back, the
-  // leader's empty probe fits at index 1 and says that index 2 is committed. S0 applies its own stale command.
+  // S0 accepts a command for index 2 while it is cut off, and S1 and S2 commit another one there. When S0 is back, the leader's
+  // empty probe fits at index 1 and says that index 2 is committed. S0 applies its own stale command.
   {
     name: "probe-commits-the-stale-tail",
     lab: "2b",
@@ -630,8 +629,8 @@ export const committing: readonly Mutant[] = [
       { find: `Math.min(args.leaderCommit, matched)`, replace: `Math.min(args.leaderCommit, this.log.lastIndex)` },
     ],
   },
-  // The leader S0 takes a command while its disk is busy, and S1 saves and confirms it first. S0 applies it and crashes
-  // before its own save. S1 is cut off, and the restarted S0 and S2 commit another command at that index.
+  // The leader S0 accepts a command while its disk is busy, and S1 saves and confirms it first. S0 applies it and crashes before
+  // its own save. S1 is cut off, and the restarted S0 and S2 commit another command at that index.
   {
     name: "leader-counts-its-queued-write",
     lab: "2c",
@@ -642,8 +641,8 @@ export const committing: readonly Mutant[] = [
     folder: "variants/actor",
     changes: [{ find: `this.agreed(this.storedIndex,`, replace: `this.agreed(this.log.lastIndex,` }],
   },
-  // S0 takes an entry alone in term 1, and S2 takes another alone in term 2. S0 leads term 3, copies its entry to S1,
-  // applies it and is cut off. S1 elects S2, which overwrites the entry.
+  // S0 accepts an entry alone in term 1, and S2 accepts another alone in term 2. S0 leads term 3, copies its entry to S1, applies
+  // it and is cut off. S1 elects S2, which overwrites the entry.
   {
     name: "acks-commit-entries-of-any-term",
     lab: "2b",
@@ -694,8 +693,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 takes a command at index 2 while it is cut off, and S1 commits another one there. S0 comes back and gets a
-  // heartbeat before its log is repaired. It applies its own command.
+  // S0 accepts a command at index 2 while it is cut off, and S1 commits another one there. S0 comes back and gets a heartbeat
+  // before its log is repaired. It applies its own command.
   {
     name: "bare-beat-commits-unchecked-entries",
     lab: "2b",

@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about how to count in a log that begins with a snapshot. */
+/** Mutants that miscount positions in a log that starts with a snapshot. */
 import type { Mutant } from "../change";
 
 export const compactedLogs: readonly Mutant[] = [
@@ -185,8 +185,8 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // S1 commits entry 11 and takes a snapshot at it. Its answers to S0 are lost, so S0 sends 11 again and again: S1
-  // refuses it, and S0 takes that for an old refusal. S2 crashes: nothing is committed any more.
+  // S1 commits entry 11 and takes a snapshot there. Its replies to S0 are lost, so S0 keeps resending 11. S1 rejects it, and S0
+  // treats the rejections as stale. S2 crashes, and nothing more is committed.
   {
     name: "refuses-what-its-snapshot-covers",
     lab: "2d",
@@ -244,9 +244,8 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 have a snapshot of entries 1 to 10, all of term 1. S1 leads term 2, and starts entry 11. S0 crashes, and
-  // S2 returns, which has nothing. It gets the snapshot with term 2, and refuses entry 11 for ever: nothing more is
-  // committed.
+  // S0 and S1 have a snapshot of entries 1 to 10, all of term 1. S1 leads term 2, and starts entry 11. S0 crashes, and S2
+  // returns, which has nothing. It gets the snapshot with term 2, and refuses entry 11 forever: nothing more is committed.
   {
     name: "snapshot-sent-with-the-term-of-the-next-entry",
     lab: "2d",
@@ -262,8 +261,8 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // S0 makes a snapshot at 10, is cut off, and takes entry 11. The next leader sends another entry 11. S0 finds no
-  // entry 10, and throws.
+  // S0 makes a snapshot at 10, is cut off, and accepts entry 11. The next leader sends another entry 11. S0 finds no entry 10,
+  // and throws.
   {
     name: "cut-back-to-the-snapshot-finds-no-entry",
     lab: "2d",
@@ -281,8 +280,8 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is gone. S1 installs the snapshot at 20 and stores entry 21, but that answer is lost. S0 sends entry 21 again
-  // and again, and S1 refuses it each time. Nothing is committed.
+  // S2 is down. S1 installs the snapshot at 20 and stores entry 21, but that answer is lost. S0 sends entry 21 again and again,
+  // and S1 refuses it each time. Nothing is committed.
   {
     name: "snapshot-end-known-only-while-log-is-empty",
     lab: "2d",

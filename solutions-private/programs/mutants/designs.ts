@@ -1,10 +1,10 @@
-/** Changes that give the reference another design. Wrong programs that need the design add their mistake to these. */
+/** Changes that give the reference a different design. Mutants that need such a design add their bug on top. */
 import type { Change, Variant } from "../change";
 import { serviceVariants } from "../variants/service";
 import { styles } from "../variants/styles";
 import { variants } from "../variants/variants";
 
-/** This is correct by itself: the leader sends at most two entries a message, the next two when these are stored. */
+/** Correct by itself: the leader sends at most two entries per message, and the next two once those are stored. */
 export const twoEntriesAMessage: readonly Change[] = [
   {
     find: `entries: this.entriesFrom(prevLogIndex + 1),`,
@@ -18,14 +18,14 @@ export const twoEntriesAMessage: readonly Change[] = [
   },
 ];
 
-/** This is correct by itself: the clerk has no patience of its own, and waits for each call to end. */
+/** Correct by itself: the clerk has no timeout, and waits for each call to return. */
 export const clerkWithoutClock: Change = {
   file: "client.ts",
   find: `return Promise.race([call, sleep(PATIENCE_MS).then(() => undefined)]);`,
   replace: `return call;`,
 };
 
-/** Reads are confirmed by the answers to heartbeats. Wrong: an answer counts when it arrives, whenever its request was sent. */
+/** Confirms reads with heartbeat replies. The bug: a reply counts when it arrives, however old its request is. */
 export const readsByHeartbeat: readonly Change[] = [
   {
     find: `  private others(): number[] {`,
@@ -116,7 +116,7 @@ export const readsByHeartbeat: readonly Change[] = [
   },
 ];
 
-/** A snapshot goes in pieces of 1,000 characters, one transfer at a time. */
+/** Sends snapshots in pieces of 1,000 characters, one transfer at a time. */
 export const inPieces: readonly Change[] = [
   {
     find: `  data: string;
@@ -154,7 +154,7 @@ export const inPieces: readonly Change[] = [
   },
   {
     find: `    const { lastIncludedIndex: snapshotIndex, lastIncludedTerm: snapshotTerm, data: snapshot } = args;
-    // A late one covers what has been applied already: the service must not go back.
+    // A late snapshot covers entries that are already applied, and the service must not go back.
     if (snapshotIndex <= this.commitIndex) return { term: this.currentTerm };
 `,
     replace: `    const { lastIncludedIndex: snapshotIndex, lastIncludedTerm: snapshotTerm } = args;
@@ -209,7 +209,7 @@ export const inPiecesVariant: Variant = {
   changes: inPieces,
 };
 
-/** Returns the changes of a correct program that is the reference with a few changes. */
+/** Returns the changes that a variant makes to the reference. */
 const changesOf = (variant: string): readonly Change[] =>
   [...variants, ...styles, ...serviceVariants].find(({ name }) => name === variant)!.changes;
 

@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about requests that arrive twice. */
+/** Mutants that mishandle duplicate requests. */
 import type { Mutant } from "../change";
 
 export const duplicates: readonly Mutant[] = [
@@ -303,8 +303,8 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // C0's append is applied, but C0 is cut off before the answer arrives. After six seconds it is back and tries again.
-  // The value is there twice.
+  // C0's append is applied, but C0 is cut off before the answer arrives. After six seconds it is back and retries. The value is
+  // there twice.
   {
     name: "retry-cache-expires-before-the-retry",
     lab: "3a",
@@ -334,8 +334,8 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 replicates C0's append, hears no acknowledgement, and turns C0 away after 600 ms. S1 leads with that entry,
-  // takes the append under its new number, and applies both.
+  // S0 replicates C0's append, hears no acknowledgement, and turns C0 away after 600 ms. S1 leads with that entry, accepts the
+  // append under its new number, and applies both.
   {
     name: "refusal-taken-for-proof-of-no-effect",
     lab: "3a",
@@ -353,8 +353,7 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append, its answer is lost, and it is cut off. S1 wins and takes the retry. Both entries are
-  // executed.
+  // S0 commits an append, its answer is lost, and it is cut off. S1 wins and accepts the retry. Both entries are executed.
   {
     name: "retry-cache-stays-with-the-proposer",
     lab: "3a",
@@ -414,8 +413,8 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append, and goes away before its answer reaches the clerk. The clerk asks the new leader S1, which
-  // has executed the append but kept no note of it. The value is appended twice.
+  // S0 commits an append, and disconnects before its answer reaches the clerk. The clerk asks the new leader S1, which has
+  // executed the append but kept no note of it. The value is appended twice.
   {
     name: "only-the-asked-server-remembers",
     lab: "3a",
@@ -432,8 +431,8 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append, S1 and S2 apply it as followers, and the answer to the clerk is lost. S0 goes away, and the
-  // clerk asks the new leader S1. It has no record of the append, and executes it again.
+  // S0 commits an append, S1 and S2 apply it as followers, and the answer to the clerk is lost. S0 disconnects, and the clerk
+  // asks the new leader S1. It has no record of the append, and executes it again.
   {
     name: "request-ids-cached-by-the-leader-alone",
     lab: "3a",
@@ -450,8 +449,8 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append, all three servers apply it, and the answer gets lost. S0 goes away, and the clerk asks the
-  // new leader S1. S1 appends the value a second time.
+  // S0 commits an append, all three servers apply it, and the answer gets lost. S0 disconnects, and the clerk asks the new leader
+  // S1. S1 appends the value a second time.
   {
     name: "retry-cache-lives-on-the-leader",
     lab: "3a",
@@ -468,8 +467,8 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append with S1 and S2, and the answer gets lost. The clerk is cut off for more than a minute. When
-  // it asks again, no server remembers it, and the value is appended twice.
+  // S0 commits an append with S1 and S2, and the answer gets lost. The clerk is cut off for more than a minute. When it retries,
+  // no server remembers it, and the value is appended twice.
   {
     name: "cached-answer-expires-before-the-retry",
     lab: "3a",
@@ -563,8 +562,8 @@ const CACHE_EXPIRY_MS = 60_000;
       },
     ],
   },
-  // S0 commits an append, the answer is lost, and the clerk is cut off for more than a minute. S0, S1 and S2 forget
-  // it. The clerk comes back and asks again, and the value is appended twice.
+  // S0 commits an append, the answer is lost, and the clerk is cut off for more than a minute. S0, S1 and S2 forget it. The clerk
+  // comes back and retries, and the value is appended twice.
   {
     name: "retry-cache-expires-before-the-clerk",
     lab: "3a",

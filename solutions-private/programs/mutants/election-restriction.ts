@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about whose log is up to date enough to lead. */
+/** Mutants that misjudge whether a candidate's log is up to date. */
 import type { Mutant } from "../change";
 
 export const electionRestriction: readonly Mutant[] = [
@@ -99,8 +99,8 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // S0 commits an entry with S1 while S2 is away, and crashes. S2 stands. Its request reaches S1 twice: the first is
-  // refused, the second granted. S2 leads without the entry.
+  // S0 commits an entry with S1 while S2 is away, and crashes. S2 starts an election. Its request reaches S1 twice, and S1
+  // rejects the first copy but grants the second. S2 leads without the entry.
   {
     name: "who-asks-first-is-noted-as-the-vote",
     lab: "2b",
@@ -127,7 +127,7 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off with 3 entries. S0 and S1 commit up to 10, and S1 takes a snapshot at 10. S0 goes, S2 comes back and
+  // S2 is cut off with 3 entries. S0 and S1 commit up to 10, and S1 takes a snapshot at 10. S0 disconnects, S2 comes back and
   // asks first. S1 elects it, and S2 leads without the committed entries 4 to 10.
   {
     name: "voter-with-compacted-log-has-term-zero",
@@ -145,8 +145,8 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // All commit 10 entries and take a snapshot at 10. The leader S0 goes. S1 and S2 each name last term 0, and refuse
-  // each other for ever.
+  // All commit 10 entries and take a snapshot at 10. The leader S0 disconnects. S1 and S2 each name last term 0, and refuse each
+  // other forever.
   {
     name: "candidate-with-compacted-log-tells-term-zero",
     lab: "2d",
@@ -213,8 +213,8 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off after index 3, while S0 and S1 commit up to index 10 and S1 takes a snapshot of its whole log. S0
-  // goes away and S2 comes back. S1 votes for S2, which gives index 4 to another command.
+  // S2 is cut off after index 3, while S0 and S1 commit up to index 10 and S1 takes a snapshot of its whole log. S0 disconnects
+  // and S2 comes back. S1 votes for S2, which gives index 4 to another command.
   {
     name: "voter-with-emptied-log-has-term-zero",
     lab: "2d",
@@ -231,8 +231,8 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off at index 5, and S0 and S1 commit up to 10, where S1 makes a snapshot that leaves its log empty. S0
-  // goes away and S2 comes back. S1 votes for S2, which gives index 6 to another command.
+  // S2 is cut off at index 5, and S0 and S1 commit up to 10, where S1 makes a snapshot that leaves its log empty. S0 disconnects
+  // and S2 comes back. S1 votes for S2, which gives index 6 to another command.
   {
     name: "voter-with-empty-log-has-term-zero",
     lab: "2d",
@@ -245,8 +245,8 @@ export const electionRestriction: readonly Mutant[] = [
       { find: `const ownTerm = this.log.lastTerm;`, replace: `const ownTerm = this.log.entries.at(-1)?.term ?? 0;` },
     ],
   },
-  // S0 and S1 commit ten entries, of which S2 has only three, and S1 takes a snapshot of all ten. S0 goes away. S1
-  // votes for S2, which puts a new command at index 4.
+  // S0 and S1 commit ten entries, of which S2 has only three, and S1 takes a snapshot of all ten. S0 disconnects. S1 votes for
+  // S2, which puts a new command at index 4.
   {
     name: "empty-log-store-votes-for-anyone",
     lab: "2d",

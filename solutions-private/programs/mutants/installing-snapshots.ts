@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about what a snapshot replaces. */
+/** Mutants that install snapshots incorrectly. */
 import type { Mutant } from "../change";
 import { inPieces } from "./designs";
 
@@ -329,7 +329,7 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // The reply to the second chunk is lost, and S0 sends it again. S2 passes up a snapshot whose middle is there twice.
+  // The reply to the second chunk is lost, and S0 sends it again. S2 delivers a snapshot whose middle is there twice.
   {
     name: "chunks-joined-as-they-arrive",
     lab: "2d",
@@ -346,8 +346,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 has two chunks of S0's snapshot at 10, and is cut off. Later S1 leads, and sends its snapshot at 20, which
-  // begins differently. S2 asks for the rest only, and passes up a mix of the two.
+  // S2 has two chunks of S0's snapshot at 10, and is cut off. Later S1 leads, and sends its snapshot at 20, which begins
+  // differently. S2 asks for the rest only, and delivers a mix of the two.
   {
     name: "transfer-resumes-on-another-snapshot",
     lab: "2d",
@@ -367,8 +367,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off, and takes 15 commands. S1 commits 12 others, and takes a snapshot at 10. S0 comes back, refuses
-  // every chunk, and never catches up.
+  // S0 is cut off, and accepts 15 commands. S1 commits 12 others, and takes a snapshot at 10. S0 comes back, refuses every chunk,
+  // and never catches up.
   {
     name: "long-stale-log-turns-chunks-away",
     lab: "2d",
@@ -385,8 +385,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off as leader and takes 30 commands. S1 commits 12 others and cuts its log at 10. S0 returns, takes no
-  // piece, and never catches up.
+  // S0 is cut off as leader and accepts 30 commands. S1 commits 12 others and cuts its log at 10. S0 returns, accepts no piece,
+  // and never catches up.
   {
     name: "long-log-takes-no-pieces",
     lab: "2d",
@@ -419,8 +419,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // The answer to the first of four pieces is lost. S2 appends the retry too, and S0 goes on with the third. S2
-  // installs a snapshot with the first piece in place of the second.
+  // The answer to the first of four pieces is lost. S2 appends the retry too, and S0 continues with the third. S2 installs a
+  // snapshot with the first piece in place of the second.
   {
     name: "pieces-are-glued-in-order-of-arrival",
     lab: "2d",
@@ -454,9 +454,9 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 sends S2 the entries up to 12 in a message that is delayed, is refused on its next heartbeat, commits up to 10
-  // with S1, and sends S2 a snapshot at 10. The entries arrive first, so S0 commits 11 and 12 with S2 alone, and then
-  // the snapshot wipes them there. S0 goes away, and S1 and S2 commit other commands at 11 and 12.
+  // S0 sends S2 the entries up to 12 in a message that is delayed, is refused on its next heartbeat, commits up to 10 with S1,
+  // and sends S2 a snapshot at 10. The entries arrive first, so S0 commits 11 and 12 with S2 alone, and then the snapshot wipes
+  // them there. S0 disconnects, and S1 and S2 commit other commands at 11 and 12.
   {
     name: "last-chunk-wipes-confirmed-entries",
     lab: "2d",
@@ -473,9 +473,9 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 takes many commands while it is cut off, and S1 and S2 commit others and make a snapshot that ends inside that
-  // tail. S0 installs it, but keeps the term of its own entry at that index. It refuses the entries that follow, and
-  // stays behind as long as the leader makes no new snapshot.
+  // S0 accepts many commands while it is cut off, and S1 and S2 commit others and make a snapshot that ends inside that tail. S0
+  // installs it, but keeps the term of its own entry at that index. It refuses the entries that follow, and stays behind as long
+  // as the leader makes no new snapshot.
   {
     name: "conflicting-entry-outlives-install",
     lab: "2d",
@@ -491,9 +491,9 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // Entries up to 25 are slow on their way to S1, so the leader S0 sends its snapshot of 20, which is slower still. S1
-  // confirms 25, which S0 commits without S2, and then installs the snapshot and drops 21 to 25. S0 goes away, and S1
-  // and S2 commit other commands there.
+  // Entries up to 25 are slow on their way to S1, so the leader S0 sends its snapshot of 20, which is slower still. S1 confirms
+  // 25, which S0 commits without S2, and then installs the snapshot and drops 21 to 25. S0 disconnects, and S1 and S2 commit
+  // other commands there.
   {
     name: "install-cuts-the-matching-tail",
     lab: "2d",
@@ -510,9 +510,9 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // A batch with entries 1 to 15 is slow on its way to S1, so S0, which has committed ten with S2, sends a snapshot of
-  // those. The batch arrives first, S0 commits 15 on its acknowledgement, and then the snapshot wipes 11 to 15 from
-  // S1. S0 goes away, and S1 and S2 commit other commands there.
+  // A batch with entries 1 to 15 is slow on its way to S1, so S0, which has committed ten with S2, sends a snapshot of those. The
+  // batch arrives first, S0 commits 15 on its acknowledgement, and then the snapshot wipes 11 to 15 from S1. S0 disconnects, and
+  // S1 and S2 commit other commands there.
   {
     name: "install-resets-the-whole-log",
     lab: "2d",
@@ -531,9 +531,9 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, is cut off and takes commands up to index 15, while S1 and S2 commit others up to index 12 and take a
-  // snapshot at 10. S0 comes back and installs the snapshot, but keeps its own term for index 10. It refuses every
-  // AppendEntries after it, and never applies 11 and 12.
+  // S0 leads, is cut off and accepts commands up to index 15, while S1 and S2 commit others up to index 12 and take a snapshot at
+  // 10. S0 comes back and installs the snapshot, but keeps its own term for index 10. It refuses every AppendEntries after it,
+  // and never applies 11 and 12.
   {
     name: "conflicting-entry-survives-under-the-snapshot",
     lab: "2d",
@@ -574,8 +574,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 takes many commands while it is cut off, and S1 commits others and makes a snapshot that ends among them. S0
-  // installs it, but refuses every request that follows the snapshot. With S2 away, nothing is committed any more.
+  // S0 accepts many commands while it is cut off, and S1 commits others and makes a snapshot that ends among them. S0 installs
+  // it, but refuses every request that follows the snapshot. With S2 away, nothing is committed anymore.
   {
     name: "snapshot-edge-keeps-the-stale-term",
     lab: "2d",
@@ -594,8 +594,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 confirms two pieces of a snapshot from S0, crashes and restarts. The last piece arrives. S2 passes it up as the
-  // whole snapshot.
+  // S2 confirms two pieces of a snapshot from S0, crashes and restarts. The last piece arrives. S2 delivers it as the whole
+  // snapshot.
   {
     name: "pieces-accepted-across-a-gap",
     lab: "2d",
@@ -606,9 +606,9 @@ export const installingSnapshots: readonly Mutant[] = [
     folder: "variants/signals",
     changes: [{ find: `piece.offset !== incoming.data.length`, replace: `piece.offset < incoming.data.length` }],
   },
-  // S0's batch up to index 12 is delayed on its way to S1, and after a refused heartbeat S0 sends its new snapshot up
-  // to 10. The batch arrives first, and S0 commits 12 on S1's word. The snapshot then removes 11 and 12 from S1, and
-  // S1 and S2 elect a leader without them.
+  // S0's batch up to index 12 is delayed on its way to S1, and after a refused heartbeat S0 sends its new snapshot up to 10. The
+  // batch arrives first, and S0 commits 12 on S1's acknowledgement. The snapshot then removes 11 and 12 from S1, and S1 and S2
+  // elect a leader without them.
   {
     name: "actor-snapshot-empties-the-log",
     lab: "2d",
@@ -642,8 +642,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S1 gets an entry, and its service makes a snapshot before the save ends. The save puts the old log beside the new
-  // snapshot. S1 restarts, and applies entries again that the snapshot covers.
+  // S1 gets an entry, and its service makes a snapshot before the save ends. The save puts the old log beside the new snapshot.
+  // S1 restarts, and applies enretries that the snapshot covers.
   {
     name: "flusher-old-save-overwrites-a-snapshot",
     lab: "2d",

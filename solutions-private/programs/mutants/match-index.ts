@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about what a leader believes that a follower has. */
+/** Mutants whose leaders are wrong about which entries a follower has. */
 import type { Mutant } from "../change";
 
 export const matchIndex: readonly Mutant[] = [
@@ -152,8 +152,8 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S2 returns, and gets the first pieces of S0's snapshot. S0 crashes, and S1 leads. S2 says yes to all entries, and
-  // has none of them. S1 commits by its word, and crashes. S0 returns, and goes on with S2 without these entries.
+  // S2 returns and gets the first pieces of S0's snapshot. S0 crashes, and S1 becomes leader. S2 acknowledges all entries without
+  // storing them. S1 commits them and crashes. S0 returns and continues with S2, without those entries.
   {
     name: "half-a-snapshot-confirms-entries",
     lab: "2d",
@@ -163,7 +163,7 @@ export const matchIndex: readonly Mutant[] = [
     report: "vesoft-inc/nebula#795",
     folder: "variants/sessions-and-pieces",
     changes: [
-      // So that small snapshots have several.
+      // Splits even small snapshots into several pieces.
       { find: `const PIECE_CHARS = 700;`, replace: `const PIECE_CHARS = 50;` },
       {
         find: `    const isHeeded = this.obeys(args.term);`,
@@ -220,8 +220,8 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S0 sends S1 its snapshot at 20, and the last piece is lost. S2 goes. S1 refuses entry 21 again and again, but S0
-  // never steps back below 20. Nothing is committed.
+  // S0 sends S1 its snapshot at 20, and the last piece is lost. S2 disconnects. S1 refuses entry 21 again and again, but S0 never
+  // steps back below 20. Nothing is committed.
   {
     name: "sent-last-piece-counts-as-installed",
     lab: "2d",
@@ -261,9 +261,9 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S2 installs the leader S0's snapshot of 20, and its answer is slow. S0 meanwhile sends a snapshot of 30, which is
-  // lost, and takes the late answer for that one. It then ignores S2's refusals at 30, and S2 stays behind as long as
-  // S0 makes no new snapshot.
+  // S2 installs the leader S0's snapshot of 20, and its answer is slow. S0 meanwhile sends a snapshot of 30, which is lost, and
+  // mistakes the late answer for that one. It then ignores S2's refusals at 30, and S2 stays behind as long as S0 makes no new
+  // snapshot.
   {
     name: "old-install-credited-to-new-transfer",
     lab: "2d",
@@ -293,8 +293,8 @@ export const matchIndex: readonly Mutant[] = [
       { find: `this.acknowledge(prevLogIndex + entries.length)`, replace: `this.acknowledge(this.nextIndex - 1)` },
     ],
   },
-  // Of five servers, the leader S0 gets entries 2 to 5 to S1 alone, and the next leader cuts both logs back. S0 leads
-  // again and sends a new entry 3 to S2 alone. It counts S1 too and commits, and the other three replace the entry.
+  // Five servers. The leader S0 gets entries 2 to 5 to S1 alone, and the next leader cuts both logs back. S0 leads again and
+  // sends a new entry 3 to S2 alone. It counts S1 too and commits, and the other three replace the entry.
   {
     name: "second-reign-inherits-match-index",
     lab: "2b",
@@ -312,8 +312,8 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // The last chunk of S0's snapshot for S1 gets lost, and S2 goes away. S0 believes that S1 has the snapshot, and takes
-  // its refusals there for stale. Nothing is committed, so no newer snapshot ever repairs S1.
+  // The last chunk of S0's snapshot for S1 gets lost, and S2 disconnects. S0 believes that S1 has the snapshot, and treats its
+  // refusals there as stale. Nothing is committed, so no newer snapshot ever repairs S1.
   {
     name: "transfer-over-means-installed",
     lab: "2d",
@@ -347,9 +347,8 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S1 has an entry 2 of an old term, and the new leader S0 has other entries 2 and 3. S1 refuses because its log is
-  // too short, and S0 notes that they match up to 2. It takes all further refusals there for stale, and S1 never
-  // catches up.
+  // S1 has an entry 2 of an old term, and the new leader S0 has other entries 2 and 3. S1 refuses because its log is too short,
+  // and S0 notes that they match up to 2. It treats all further refusals there as stale, and S1 never catches up.
   {
     name: "refusal-hint-kept-as-match-index",
     lab: "2b",
@@ -365,9 +364,9 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // Of five servers, S0 leads and copies indices 2 to 6 to S1 alone, and then S2 leads and cuts both logs back to index
-  // 2. S0 is elected again and still counts S1 as matching up to 6. It commits index 3 when only S3 has it too, and S1,
-  // S2 and S4 later commit another command there.
+  // Five servers. S0 leads and copies indices 2 to 6 to S1 alone, and then S2 leads and cuts both logs back to index 2. S0 is
+  // elected again and still counts S1 as matching up to 6. It commits index 3 when only S3 has it too, and S1, S2 and S4 later
+  // commit another command there.
   {
     name: "progress-matches-from-the-last-reign",
     lab: "2b",
@@ -389,9 +388,8 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, is cut off and takes indices 2 to 4. S1 is elected, and S0 answers its empty probe after index 1 with a
-  // match up to 4. S1 then commits its own index 2 though nobody else has it, and S0 and S2 can commit another command
-  // there.
+  // S0 leads, is cut off and accepts indices 2 to 4. S1 is elected, and S0 answers its empty probe after index 1 with a match up
+  // to 4. S1 then commits its own index 2 though nobody else has it, and S0 and S2 can commit another command there.
   {
     name: "result-confirms-the-whole-own-log",
     lab: "2b",

@@ -1,6 +1,6 @@
 /**
- * Every wrong Raft, filed by the rule that it breaks. A comment above a program gives a schedule that shows its mistake. It has
- * three servers S0, S1 and S2 unless it says otherwise.
+ * Every buggy Raft, grouped by the rule that it breaks. A comment above a mutant describes a schedule that exposes its bug.
+ * Unless it says otherwise, the schedule has three servers: S0, S1 and S2.
  */
 import type { Mutant } from "../change";
 import { frozen } from "../frozen/reference-bugs";

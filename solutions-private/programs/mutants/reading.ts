@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about what a read may return. */
+/** Mutants that return stale or incorrect reads. */
 import type { Mutant } from "../change";
 import { readsByHeartbeat } from "./designs";
 
@@ -305,9 +305,9 @@ export const reading: readonly Mutant[] = [
       { file: "client.ts", find: `"KVServer.read", { key }`, replace: `"KVServer.read", { key, name }` },
     ],
   },
-  // A read waits until S0 is sure that it leads. Meanwhile a write is committed and answered. Another read begins at S2
-  // before the first is done, and gets the index of the first. S0's last messages to S2 are late: S2 hasn't applied the
-  // write, and answers without it.
+  // A read waits until S0 has confirmed its leadership. Meanwhile a write is committed and answered. A second read starts at S2
+  // before the first is done, and gets the first read's index. S0's last messages to S2 are delayed, so S2 answers without the
+  // write.
   {
     name: "reads-share-the-index-of-the-first",
     lab: "3a",
@@ -317,7 +317,7 @@ export const reading: readonly Mutant[] = [
     report: "tikv/tikv#7995",
     folder: "variants/lease-reads",
     changes: [
-      // So that reads have to wait, and those that come meanwhile wait for the next heartbeat.
+      // Makes reads wait, so that reads that arrive in the meantime wait for the next heartbeat.
       {
         find: `    const hasLease = performance.now() < confirmedAtMs + LEASE_MS;`,
         replace: `    const hasLease = false;`,
@@ -405,8 +405,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S0 commits a put, confirms it, and is cut off before it tells the commit index. S1 is elected with the entry, but
-  // doesn't apply it. S2 answers its heartbeat, and S1 answers a get with the old value.
+  // S0 commits a put, confirms it, and is cut off before it sends the commit index. S1 is elected with the entry, but doesn't
+  // apply it. S2 answers its heartbeat, and S1 answers a get with the old value.
   {
     name: "heartbeat-round-is-enough-for-a-get",
     lab: "3a",
@@ -679,9 +679,9 @@ const LOAD_MS = 20;`,
     folder: "variants/flusher",
     changes: [{ find: `(p) => p.confirmedAt)`, replace: `(p) => p.heardAt)` }],
   },
-  // S0 leads for a while, and then S1 is elected, whose ids are far lower than those that S2 answers with. S1 commits
-  // an entry and is cut off with a clerk, and S0 and S2 commit a put. Until its quorum check fails, S1 takes every read
-  // for confirmed and answers with the old value.
+  // S0 leads for a while, and then S1 is elected, whose ids are far lower than those that S2 answers with. S1 commits an entry
+  // and is cut off with a clerk, and S0 and S2 commit a put. Until its quorum check fails, S1 treats every read as confirmed and
+  // answers with the old value.
   {
     name: "highest-message-id-outlives-its-term",
     lab: "3a",
@@ -704,8 +704,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S0 commits and answers a put, and goes away before S1 and S2 hear that it is committed. S1 is elected, and a get
-  // arrives. S2 confirms the round of that read before S1's no-op is committed, and S1 answers with the old value.
+  // S0 commits and answers a put, and disconnects before S1 and S2 hear that it is committed. S1 is elected, and a get arrives.
+  // S2 confirms the round of that read before S1's no-op is committed, and S1 answers with the old value.
   {
     name: "read-index-from-an-unopened-term",
     lab: "3a",
@@ -723,8 +723,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S0 answers a put and goes away before S1 learns that it is committed. S1 is elected, and its first heartbeat gives
-  // it a lease. A get that comes before its no-op is committed sees the old value.
+  // S0 answers a put and disconnects before S1 learns that it is committed. S1 is elected, and its first heartbeat gives it a
+  // lease. A get that comes before its no-op is committed sees the old value.
   {
     name: "lease-path-skips-the-own-term-check",
     lab: "3a",
@@ -825,8 +825,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S0 commits a put, answers it, and goes away before the others learn that it is committed. S1 is elected, and a
-  // majority confirms it for a get. It answers with the value from before the put.
+  // S0 commits a put, answers it, and disconnects before the others learn that it is committed. S1 is elected, and a majority
+  // confirms it for a get. It answers with the value from before the put.
   {
     name: "read-index-before-the-first-commit",
     lab: "3a",
@@ -979,8 +979,8 @@ const LOAD_MS = 20;`,
       { find: `if (this.hasLease()) return`, replace: `if (this.isLeased) return` },
     ],
   },
-  // S1 asks the leader S0 for a read index, and the reply is slow. S0 completes a write with S2, and then a second
-  // read comes to S1. It gets the old index, and S1, which hasn't the write yet, answers with the old value.
+  // S1 asks the leader S0 for a read index, and the reply is slow. S0 completes a write with S2, and then a second read reaches
+  // S1. It gets the old index, and S1, which doesn't have the write yet, answers with the old value.
   {
     name: "roles-reads-share-the-index-of-the-first",
     lab: "3a",

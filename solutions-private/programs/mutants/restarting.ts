@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about what a server knows after a crash. */
+/** Mutants that restore the wrong state after a crash. */
 import type { Mutant } from "../change";
 import { keepsATail } from "./designs";
 
@@ -92,8 +92,8 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 stand in term 5. S1 votes for S0 and restarts: now it is in term 4 again. S2's request is late, and S1
-  // votes for S2, too: both lead.
+  // S0 and S2 are candidates in term 5. S1 votes for S0 and restarts, which puts it back in term 4. S2's request arrives late,
+  // and S1 votes for S2 as well. Both become leaders.
   {
     name: "term-of-the-last-entry-after-a-restart",
     lab: "2c",
@@ -114,8 +114,8 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away. S0 commits an entry with S1. S1 restarts before it hears of that, and drops the entry. S0 crashes, and
-  // S1 and S2 go on without it.
+  // S2 is away. S0 commits an entry with S1. S1 restarts before it hears of that, and drops the entry. S0 crashes, and S1 and S2
+  // continue without it.
   {
     name: "cut-to-the-commit-index-at-a-restart",
     lab: "2c",
@@ -185,7 +185,7 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S1 takes a snapshot at 10 and restarts. With the next commit it hands up 6 to 10 again.
+  // S1 takes a snapshot at 10 and restarts. On the next commit, it applies entries 6 to 10 again.
   {
     name: "restart-applies-the-kept-tail-again",
     lab: "2d",
@@ -201,8 +201,8 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, and ten entries are committed. S1 restarts twice, and has them twice. S0 starts another, in the same
-  // term. S1 takes it for its own eleventh entry, and applies the first one again.
+  // S0 leads, and ten entries are committed. S1 restarts twice, and has each of them twice. S0 starts another, in the same term.
+  // S1 mistakes it for its own eleventh entry, and applies the first one again.
   {
     name: "recovered-entries-are-added-again",
     lab: "2c",
@@ -235,8 +235,8 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, is cut off, and starts three entries. S1 leads, and commits one. S0 returns, takes it, and restarts at
-  // once: it finds its old second and third entry after the new first one, and doesn't start any more.
+  // S0 leads, is cut off, and starts three entries. S1 becomes leader and commits one. S0 returns, stores it, and restarts
+  // immediately. It finds its old second and third entries after the new first one, and fails to start.
   {
     name: "replaced-entries-removed-from-the-disk-later",
     lab: "2c",
@@ -309,8 +309,8 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S2 votes for S0 in term 1, and S0 crashes. S2 stands in term 2, saves this with the vote for S0, and leads with the
-  // vote of S1. It crashes, and both restart. S0 stands in term 2, gets the vote of S2, and leads term 2, too.
+  // S2 votes for S0 in term 1, and S0 crashes. S2 campaigns in term 2, saves this with the vote for S0, and leads with the vote
+  // of S1. It crashes, and both restart. S0 campaigns in term 2, gets the vote of S2, and leads term 2, too.
   {
     name: "new-term-saved-with-the-old-vote",
     lab: "2c",
@@ -465,9 +465,8 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // Of five servers, S0 and S1 hold indices 2 to 5 of term 1, and S2 commits an index 2 of term 2 with S0 and S3. S0
-  // restarts, and its log ends with index 5 of term 1 again. S1 wins with the votes of S0 and S4, and replaces the
-  // committed entry.
+  // Five servers. S0 and S1 hold indices 2 to 5 of term 1, and S2 commits an index 2 of term 2 with S0 and S3. S0 restarts, and
+  // its log ends with index 5 of term 1 again. S1 wins with the votes of S0 and S4, and replaces the committed entry.
   {
     name: "cut-entries-return-after-a-restart",
     lab: "2c",
@@ -514,9 +513,9 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 wins term 1 with S2's vote while its rival S1 is paused, then restarts and stands in term 2. S2 hears of term
-  // 2, and crashes between its two saves. It restarts in term 1 without a vote and grants S1's delayed request, so S1
-  // also leads term 1 when it resumes.
+  // S0 wins term 1 with S2's vote while its rival S1 is paused, then restarts and campaigns in term 2. S2 hears of term 2, and
+  // crashes between its two saves. It restarts in term 1 without a vote and grants S1's delayed request, so S1 also leads term 1
+  // when it resumes.
   {
     name: "actor-term-and-vote-saved-apart",
     lab: "2c",
@@ -536,7 +535,7 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 stand in the same term, and S2 votes for S0. S2 saves a snapshot, crashes and restarts. It grants S1's
+  // S0 and S1 are candidates in the same term, and S2 votes for S0. S2 saves a snapshot, crashes and restarts. It grants S1's
   // delayed request, and both lead.
   {
     name: "actor-vote-not-saved-with-a-snapshot",
@@ -555,9 +554,9 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 wins term 1 with S1, restarts and stands in term 2, while S2 stands late in term 1 after a slow pre-vote. S1
-  // crashes between the two saves for term 2, and restarts in term 1 without a vote. A second later it votes for S2,
-  // the second leader of term 1.
+  // S0 wins term 1 with S1, restarts and campaigns in term 2, while S2 campaigns late in term 1 after a slow pre-vote. S1 crashes
+  // between the two saves for term 2, and restarts in term 1 without a vote. A second later it votes for S2, the second leader of
+  // term 1.
   {
     name: "roles-term-and-vote-saved-apart",
     lab: "2c",

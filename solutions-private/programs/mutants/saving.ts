@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about what is saved before a server answers. */
+/** Mutants that reply before they have saved their state. */
 import type { Mutant } from "../change";
 import { preVote } from "../variants/variants";
 import { unacknowledgedAgain } from "./designs";
@@ -375,7 +375,7 @@ const unsaved: readonly Mutant[] = [
     report: "rabbitmq/ra#516, etcd-io/etcd#1690",
     folder: "variants/background-saves",
     changes: [
-      // A new term doesn't stop a save that is under way. That is right as long as the save doesn't count for too much.
+      // A new term doesn't cancel a save in progress. That is safe as long as the save isn't credited with too much.
       {
         find: `    this.saveNow();\n    if (wasLeader)`,
         replace: `    this.persister.save(this.state);\n    if (wasLeader)`,
@@ -391,8 +391,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away. S1's answer to entry 1 is late, so S0 sends 1 and 2. S1 doesn't save 2, answers, and restarts. S0
-  // crashes, and S1 and S2 go on without 2, which was committed.
+  // S2 is away. S1's answer to entry 1 is late, so S0 sends 1 and 2. S1 doesn't save 2, answers, and restarts. S0 crashes, and S1
+  // and S2 continue without 2, which was committed.
   {
     name: "partly-known-message-not-saved",
     lab: "2c",
@@ -408,8 +408,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S2 leads and learns from S1's answer that there is a new term. S0 and S1 stand in it. S2 votes for S0 and
-  // restarts. S1's request is late, and S2 votes for S1, too: both lead.
+  // S2 leads and learns of a new term from S1's reply. S0 and S1 are candidates in that term. S2 votes for S0 and restarts. S1's
+  // request arrives late, and S2 votes for S1 as well. Both become leaders.
   {
     name: "vote-alone-isnt-saved",
     lab: "2c",
@@ -420,8 +420,8 @@ const unsaved: readonly Mutant[] = [
     folder: "variants/outbox",
     changes: [{ find: `votedFor === before.votedFor && `, replace: `` }],
   },
-  // S0 asks S1 for its vote, and once more after 5 ms. The second yes goes out before the vote is saved, and S0 leads.
-  // S1 crashes, restarts, and votes for S2, which stands in the same term: S2 leads, too.
+  // S0 asks S1 for its vote, and retries after 5 ms. The second grant is sent before the vote is saved, and S0 becomes leader. S1
+  // crashes, restarts, and votes for S2 in the same term, so S2 becomes leader too.
   {
     name: "repeated-request-answered-before-the-save",
     lab: "2c",
@@ -431,7 +431,7 @@ const unsaved: readonly Mutant[] = [
     report: "valkey-io/valkey#3887",
     folder: "variants/group-commit",
     changes: [
-      // So that a save takes longer than it takes to ask again.
+      // Makes a save slower than a retry.
       { find: `const SAVE_AFTER_MS = 2;`, replace: `const SAVE_AFTER_MS = 10;` },
       {
         find: `    for (const peer of this.others()) void this.canvass(peer, args, votes);`,
@@ -452,9 +452,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off and saves entries up to 30. It comes back and gets S1's snapshot at 10. S2 is cut off. S0
-  // acknowledges entry 11 at once and crashes before the save ends. S1 applies it and goes. S0 and S2 commit another
-  // entry 11.
+  // S0 is cut off and saves entries up to 30. It comes back and gets S1's snapshot at 10. S2 is cut off. S0 acknowledges entry 11
+  // at once and crashes before the save ends. S1 applies it and disconnects. S0 and S2 commit another entry 11.
   {
     name: "saved-mark-survives-the-snapshot",
     lab: "2d",
@@ -470,7 +469,7 @@ const unsaved: readonly Mutant[] = [
       this.saveNow(image);
       this.durable = Math.max(this.durable, durable);`,
       },
-      // By itself this is right: only a conflict lowers the mark. Without it, the next entry would repair the mistake.
+      // Correct by itself: only a conflict lowers the mark. Without this change, the next entry would hide the bug.
       {
         find: `      this.entries.length = index - 1 - this.base;`,
         replace: `      const conflicts = index <= this.last;
@@ -482,7 +481,7 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off. S1 acknowledges entry 2, and S0 applies it. S1 crashes before the next heartbeat, and S0 goes. S1
+  // S2 is cut off. S1 acknowledges entry 2, and S0 applies it. S1 crashes before the next heartbeat, and S0 disconnects. S1
   // restarts without the entry, and commits another entry 2 with S2.
   {
     name: "follower-flushes-on-commit",
@@ -649,8 +648,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 stand for term 1. S1 says yes to S0 and crashes before its disk has saved the vote. It restarts and says
-  // yes to S2's slow request, and both lead term 1.
+  // S0 and S2 are candidates in term 1. S1 votes for S0 and crashes before its disk has saved the vote. It restarts and grants
+  // S2's slow request, and both lead term 1.
   {
     name: "vote-reply-overtakes-the-disk",
     lab: "2c",
@@ -666,8 +665,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S1 gets an entry from the leader S0, and a heartbeat or a second copy while its disk still works. It confirms that
-  // at once and crashes, and S0 applies the entry. S0 goes away, and S1 and S2 commit another command at that index.
+  // S1 gets an entry from the leader S0, and a heartbeat or a second copy while its disk still works. It confirms that at once
+  // and crashes, and S0 applies the entry. S0 disconnects, and S1 and S2 commit another command at that index.
   {
     name: "nothing-to-write-so-no-wait",
     lab: "2c",
@@ -688,8 +687,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 takes a command, S1 acknowledges it, and S0 applies it. S0 crashes before its next tick and comes back without
-  // the entry. While S1 is away, S0 and S2 commit another command at that index.
+  // S0 accepts a command, S1 acknowledges it, and S0 applies it. S0 crashes before its next tick and comes back without the
+  // entry. While S1 is away, S0 and S2 commit another command at that index.
   {
     name: "leader-counts-its-unflushed-copy",
     lab: "2c",
@@ -773,8 +772,8 @@ const unsaved: readonly Mutant[] = [
       { find: `if (this.durableIndex < lastNew) await`, replace: `if (hasNews && this.durableIndex < lastNew) await` },
     ],
   },
-  // S0 and S2 both become candidates in term 1, and S0 wins with the vote of S1. S0 crashes before it takes a command,
-  // and restarts in term 0. The request of S2 reaches it, and S2 becomes a second leader of term 1.
+  // S0 and S2 both become candidates in term 1, and S0 wins with the vote of S1. S0 crashes before it accepts a command, and
+  // restarts in term 0. The request of S2 reaches it, and S2 becomes a second leader of term 1.
   {
     name: "real-campaign-is-not-saved",
     lab: "2c",
@@ -794,8 +793,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 has a saved stale tail, and the leader S1 replaces it with entries that S2 lacks. S0 takes those indices for
-  // saved, confirms at once and crashes, and S1 applies them. S1 goes away, and S0 and S2 commit other commands there.
+  // S0 has a saved stale tail, and the leader S1 replaces it with entries that S2 lacks. S0 treats those indices as saved,
+  // confirms at once and crashes, and S1 applies them. S1 disconnects, and S0 and S2 commit other commands there.
   {
     name: "stored-mark-outlives-truncation",
     lab: "2c",
@@ -812,8 +811,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is elected in term 1 by S1, and crashes before it takes a command. It comes back in term 0 without a vote. S2,
-  // which has heard nothing, is elected in term 1 by S0.
+  // S0 is elected in term 1 by S1, and crashes before it accepts a command. It comes back in term 0 without a vote. S2, which has
+  // heard nothing, is elected in term 1 by S0.
   {
     name: "candidacy-stays-in-memory",
     lab: "2c",
@@ -891,7 +890,7 @@ const unsaved: readonly Mutant[] = [
   },
 ];
 
-/** Votes that aren't saved by a server that raises its term only when a majority would vote for it. */
+/** The unsaved-vote bugs again, in a server that uses pre-votes. */
 const afterAsking = unsaved
   .filter(({ name }) => ["vote-not-saved", "own-vote-not-saved"].includes(name))
   .map((mutant) => ({

@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about which entries a leader sends. */
+/** Mutants whose leaders send the wrong entries, or none. */
 import type { Mutant } from "../change";
 
 export const sendingEntries: readonly Mutant[] = [
@@ -201,7 +201,7 @@ export const sendingEntries: readonly Mutant[] = [
     folder: "variants/sessions-and-pieces",
     changes: [{ find: `Math.min(previous, reply.lastIndex + 1)`, replace: `reply.lastIndex + 1` }],
   },
-  // S1 and S2 are away while S0 starts an entry. They return: neither gets it, and so nothing is committed any more.
+  // S1 and S2 are away while S0 starts an entry. They return, but neither gets the entry, so nothing more is committed.
   {
     name: "only-committed-entries-are-sent-again",
     lab: "2b",
@@ -229,8 +229,8 @@ export const sendingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S0 starts eight entries at once, in two messages. The second reaches S1 first: entries 5 to 8 stand at 1 to 4.
-  // Those of the first have the same terms, and count as known. S1 applies the wrong commands.
+  // S0 starts eight entries at once, in two messages. The second message reaches S1 first, so entries 5 to 8 are stored at 1 to
+  // 4. The first message's entries have the same terms and count as duplicates. S1 applies the wrong commands.
   {
     name: "all-messages-after-the-same-entry",
     lab: "2b",
@@ -240,7 +240,7 @@ export const sendingEntries: readonly Mutant[] = [
     report: "lerna-stack/akka-entity-replication#123",
     folder: "variants/background-saves",
     changes: [
-      // So that there are several.
+      // Splits the entries into several messages.
       { find: `const ENTRIES_A_MESSAGE = 16;`, replace: `const ENTRIES_A_MESSAGE = 4;` },
       {
         find: `      while (!to.isProbing && to.next <= this.last && to.flying.length < MESSAGES_ON_THE_WAY) this.send(peer);`,
@@ -259,7 +259,7 @@ export const sendingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is paused for 24 s, and comes back in the same term. Then S1 is cut off. Heartbeats keep S2 quiet, but it gets
+  // S2 is paused for 24 s, and comes back in the same term. Then S1 is cut off. Heartbeats keep S2 from campaigning, but it gets
   // no entries for 18 s, and nothing is committed.
   {
     name: "silent-follower-waits-up-to-a-minute",
@@ -336,8 +336,8 @@ const CHARS_A_MESSAGE = 2048;`,
       },
     ],
   },
-  // Of five, S0 gives entries 2 to 6 to S1 alone. Another leader cuts its log to two entries. S0 is elected again,
-  // looks up entry 6 for S1, and throws.
+  // Five servers. S0 gives entries 2 to 6 to S1 alone. Another leader cuts its log to two entries. S0 is elected again, looks up
+  // entry 6 for S1, and throws.
   {
     name: "next-index-outlives-a-cut-log",
     lab: "2b",
@@ -353,8 +353,8 @@ const CHARS_A_MESSAGE = 2048;`,
       },
     ],
   },
-  // S2 gets one of two pieces from S0, which crashes. S1 has made no snapshot that S2 lacks, and is elected. S2
-  // refuses its entries for ever, and nothing is committed.
+  // S2 gets one of two pieces from S0, which crashes. S1 has made no snapshot that S2 lacks, and is elected. S2 refuses its
+  // entries forever, and nothing is committed.
   {
     name: "abandoned-transfer-shuts-out-entries",
     lab: "2d",
@@ -371,8 +371,8 @@ const CHARS_A_MESSAGE = 2048;`,
       },
     ],
   },
-  // S0 is cut off with 15 entries of its own, and the others commit 15. A new leader needs S0 for its majority. The
-  // steps back take 10 ms, 20 ms, and soon 10 s each.
+  // S0 is cut off with 15 entries of its own, and the others commit 15. A new leader needs S0 for its majority. Its steps back
+  // through the log take 10 ms, then 20 ms, and soon 10 s each.
   {
     name: "each-step-back-waits-longer",
     lab: "2b",
@@ -400,8 +400,8 @@ const CHARS_A_MESSAGE = 2048;`,
       },
     ],
   },
-  // S2 misses a command of 5,000 characters and one more. When it is back it gets only empty messages. S1 is cut off,
-  // and nothing is committed any more.
+  // S2 misses a command of 5,000 characters and one more. When it is back it gets only empty messages. S1 is cut off, and nothing
+  // is committed anymore.
   {
     name: "large-entry-fits-no-batch",
     lab: "2b",
@@ -429,8 +429,8 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // S2 is gone. S0 streams three messages to S1, and the first is lost. S1 refuses the second while the third is on
-  // its way. From then on S1 gets only heartbeats: it doesn't stand, and nothing is committed.
+  // S2 is down. S0 streams three messages to S1, and the first is lost. S1 refuses the second while the third is on its way. From
+  // then on S1 gets only heartbeats: it doesn't campaign, and nothing is committed.
   {
     name: "refusal-jams-a-busy-pipeline",
     lab: "2b",
@@ -461,9 +461,9 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // Five servers. S1 gives a at 1 to S0 alone. S0 wins term 2, is cut off at once, and tries to send b at 2, which it
-  // caches. S2 wins term 3, and cuts the log of S0 at 1 with c. S0 wins term 4 and takes d at 2, but sends b. It
-  // applies d, and the others b.
+  // Five servers. S1 gives a at 1 to S0 alone. S0 wins term 2, is cut off at once, and tries to send b at 2, which it caches. S2
+  // wins term 3, and cuts the log of S0 at 1 with c. S0 wins term 4 and accepts d at 2, but sends b. It applies d, and the others
+  // b.
   {
     name: "send-cache-outlives-a-deeper-cut",
     lab: "2b",
@@ -495,8 +495,8 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // S2 is cut off while the leader S0 sends it a whole window of batches, and S0 goes on with S1. When S2 is back, S0
-  // still waits for the lost answers and sends it nothing. S2's pre-votes are refused, so it never catches up.
+  // S2 is cut off while the leader S0 sends it a whole window of batches, and S0 continues with S1. When S2 is back, S0 still
+  // waits for the lost answers and sends it nothing. S2's pre-votes are refused, so it never catches up.
   {
     name: "full-window-never-probed",
     lab: "2b",
@@ -537,8 +537,8 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // S1 is cut off while S0 and S2 agree on eight commands, one after another. S1 comes back and gets heartbeats, but
-  // never entries, for as long as S0 leads. If S2 goes away now, nothing is committed any more.
+  // S1 is cut off while S0 and S2 agree on eight commands, one after another. S1 comes back and gets heartbeats, but never
+  // entries, for as long as S0 leads. If S2 goes away now, nothing is committed anymore.
   {
     name: "lost-batches-use-up-the-window",
     lab: "2b",
@@ -561,8 +561,8 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // S0 sends an entry to S1 and S2, and both acknowledgements get lost. No further command comes. The heartbeats go
-  // on, but the entry is never committed.
+  // S0 sends an entry to S1 and S2, and both acknowledgements get lost. No further command comes. The heartbeats continue, but
+  // the entry is never committed.
   {
     name: "heartbeat-answers-restart-nothing",
     lab: "2b",
@@ -579,8 +579,8 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // S0 takes a command at index 2 in vain, and S1 replaces it with a committed one while S2 is away. S0 leads again
-  // and brings S2 up to date. It sends the old entry 2 from its cache, so S2 applies that or never gets further.
+  // S0 accepts a command at index 2 but can't commit it, and S1 replaces it with a committed one while S2 is away. S0 leads again
+  // and brings S2 up to date. It sends the old entry 2 from its cache, so S2 either applies that or gets stuck.
   {
     name: "send-cache-outlives-the-cut",
     lab: "2b",

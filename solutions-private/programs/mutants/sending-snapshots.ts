@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about how a snapshot gets to a follower. */
+/** Mutants that transfer snapshots incorrectly. */
 import type { Mutant } from "../change";
 import { inPieces } from "./designs";
 
@@ -158,8 +158,8 @@ export const sendingSnapshots: readonly Mutant[] = [
     folder: "variants/sessions-and-pieces",
     changes: [{ find: `    if (offset !== incoming.text.length)`, replace: `    if (offset > incoming.text.length)` }],
   },
-  // S2 is away while S0 and S1 take snapshots in term 1. S1 leads term 2. S2 returns and refuses the snapshot as that
-  // of an old leader. S0 crashes: S1 and S2 commit nothing.
+  // S2 is away while S0 and S1 take snapshots in term 1. S1 leads term 2. S2 returns and rejects the snapshot as if it came from
+  // an old leader. S0 crashes, and S1 and S2 commit nothing.
   {
     name: "snapshot-sent-in-the-term-of-its-last-entry",
     lab: "2d",
@@ -175,8 +175,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 returns and needs a snapshot of several pieces. The answer to one is lost: S0 begins anew, and S2 refuses the
-  // first piece for ever. S1 crashes: S0 and S2 commit nothing.
+  // S2 returns and needs a snapshot of several pieces. One reply is lost, so S0 starts over, and S2 rejects the first piece
+  // forever. S1 crashes, and S0 and S2 commit nothing.
   {
     name: "refused-piece-keeps-what-is-there",
     lab: "2d",
@@ -254,7 +254,7 @@ export const sendingSnapshots: readonly Mutant[] = [
       { find: `if (to.next <= this.base) return`, replace: `if (to.isProbing && to.next <= this.base) return` },
     ],
   },
-  // S2 comes back and refuses entries. The snapshot for it gets lost. S1 is cut off. Heartbeats keep S2 quiet, it
+  // S2 comes back and refuses entries. The snapshot for it gets lost. S1 is cut off. Heartbeats keep S2 from campaigning, it
   // never gets the snapshot, and nothing is committed.
   {
     name: "lost-snapshot-is-awaited-for-ever",
@@ -283,8 +283,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is gone. S1 saves the first of two pieces of S0's snapshot, and restarts. It says yes to the first piece, still
-  // expects offset 0, and answers the second by asking for all again. So it goes on, and nothing is committed.
+  // S2 is down. S1 saves the first of two pieces of S0's snapshot, and restarts. It acknowledges the first piece but still
+  // expects offset 0, so it answers the second by asking for everything again. This repeats, and nothing is committed.
   {
     name: "pieces-kept-over-a-restart-block-the-rest",
     lab: "2d",
@@ -316,8 +316,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is gone. S1 installs S0's snapshot, and the answer to the last piece is lost. S0 begins again, S1 refuses, and
-  // so on. S1 gets no entries, and nothing is committed.
+  // S2 is down. S1 installs S0's snapshot, and the answer to the last piece is lost. S0 starts over, S1 refuses, and so on. S1
+  // gets no entries, and nothing is committed.
   {
     name: "needless-snapshot-offered-for-ever",
     lab: "2d",
@@ -439,8 +439,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // The leader S0 sends S2 a snapshot of several chunks, and the first one arrives twice, or again after a lost reply.
-  // S2 adds both copies, and in the end passes up a text that no service has made.
+  // The leader S0 sends S2 a snapshot of several chunks, and the first one arrives twice, or again after a lost reply. S2 adds
+  // both copies, and in the end delivers a snapshot that no service has made.
   {
     name: "repeated-chunk-added-again",
     lab: "2d",
@@ -465,8 +465,8 @@ export const sendingSnapshots: readonly Mutant[] = [
     folder: "variants/role-objects",
     changes: [{ find: `reply.received === offset) return;`, replace: `reply.received <= offset) return;` }],
   },
-  // S1 restarts in the middle of a snapshot transfer from S0, and loses the chunks that it had. It begins a new
-  // snapshot with the next chunk that comes. At the last chunk it passes up a text that lacks its beginning.
+  // S1 restarts in the middle of a snapshot transfer from S0, and loses the chunks that it had. It begins a new snapshot with the
+  // next chunk that comes. At the last chunk it delivers a snapshot that lacks its beginning.
   {
     name: "last-chunk-completes-a-snapshot-with-holes",
     lab: "2d",
@@ -505,8 +505,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       { find: `else if (args.offset === transfer.offset)`, replace: `else if (reply.nextOffset > transfer.offset)` },
     ],
   },
-  // S2 needs a snapshot from S0, and crashes or is cut off while a chunk is on its way. S2 comes back, but S0 waits for
-  // an answer for ever and keeps its quorum through S1. The pre-votes of S2 are refused, so it never catches up.
+  // S2 needs a snapshot from S0, and crashes or is cut off while a chunk is on its way. S2 comes back, but S0 waits for an answer
+  // forever and keeps its quorum through S1. The pre-votes of S2 are refused, so it never catches up.
   {
     name: "snapshot-state-has-no-timeout",
     lab: "2d",
@@ -522,8 +522,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 confirms the first piece of a snapshot from S0, crashes and restarts. S0 sends the second piece for ever, and
-  // S2 refuses it. S2 does not catch up while S0 leads.
+  // S2 confirms the first piece of a snapshot from S0, crashes and restarts. S0 sends the second piece forever, and S2 refuses
+  // it. S2 does not catch up while S0 leads.
   {
     name: "transfer-offset-never-goes-back",
     lab: "2d",
@@ -539,8 +539,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // The first chunk of S0's snapshot is delayed, and S0 begins again with a newer snapshot. S2 gets the new first
-  // chunk, then the old one, and then the new second one. It installs the old beginning with the new rest.
+  // The first chunk of S0's snapshot is delayed, and S0 starts over with a newer snapshot. S2 gets the new first chunk, then the
+  // old one, and then the new second one. It installs the old beginning with the new rest.
   {
     name: "actor-only-the-first-piece-is-known-by-name",
     lab: "2d",

@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about when the service takes a snapshot, and what it holds. */
+/** Mutants whose services take snapshots at the wrong time or with the wrong contents. */
 import type { Mutant } from "../change";
 
 export const serviceSnapshots: readonly Mutant[] = [
@@ -424,8 +424,8 @@ export const serviceSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 commits an append, and its answer is lost. S1 gets that append as part of a snapshot, or restarts from one, and
-  // becomes leader. The clerk asks again, and S1 appends the value a second time.
+  // S0 commits an append, and its answer is lost. S1 gets that append as part of a snapshot, or restarts from one, and becomes
+  // leader. The clerk retries, and S1 appends the value a second time.
   {
     name: "sessions-go-with-the-dropped-log",
     lab: "3b",
@@ -436,8 +436,8 @@ export const serviceSnapshots: readonly Mutant[] = [
     folder: "variants/actor",
     changes: [{ file: "server.ts", find: `sessions: [...this.sessions] }`, replace: `sessions: [] }` }],
   },
-  // S0 sends S1 a snapshot of several chunks. The answer to the first gets lost, so S0 sends it again, and S1 stores
-  // it twice. S1 passes up a text that no service has made.
+  // S0 sends S1 a snapshot of several chunks. The answer to the first gets lost, so S0 sends it again, and S1 stores it twice. S1
+  // delivers a snapshot that no service has made.
   {
     name: "chunks-are-joined-as-they-come",
     lab: "2d",
@@ -454,9 +454,8 @@ export const serviceSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 sends S2 a snapshot of three chunks, and the result for the first is lost, so S0 sends it again. S2 appends it a
-  // second time and reports 2,000 characters, and S0 goes on with the third. S2 passes up a snapshot that no service
-  // made.
+  // S0 sends S2 a snapshot of three chunks, and the result for the first is lost, so S0 sends it again. S2 appends it a second
+  // time and reports 2,000 characters, and S0 continues with the third. S2 delivers a snapshot that no service made.
   {
     name: "repeated-chunk-is-appended-again",
     lab: "2d",

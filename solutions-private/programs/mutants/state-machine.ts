@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about what the service does with an operation, and how it ends. */
+/** Mutants whose services execute operations or shut down incorrectly. */
 import type { Mutant } from "../change";
 
 export const stateMachine: readonly Mutant[] = [
@@ -11,7 +11,7 @@ export const stateMachine: readonly Mutant[] = [
     changes: [{ file: "server.ts", find: `    this.raft.kill();\n`, replace: `` }],
   },
 
-  // ---- what is executed ----
+  // ---- executing operations ----
   {
     name: "put-appends",
     lab: "3a",
@@ -89,8 +89,8 @@ export const stateMachine: readonly Mutant[] = [
       },
     ],
   },
-  // All servers restart, and no new clerk comes. The leader has applied nothing, so it refuses every request, so it
-  // commits and applies nothing.
+  // All servers restart, and no new clerk arrives. The leader has applied nothing, so it rejects every request, and therefore
+  // never commits or applies anything.
   {
     name: "session-not-yet-applied-is-unknown",
     lab: "3a",
@@ -108,8 +108,8 @@ export const stateMachine: readonly Mutant[] = [
       },
     ],
   },
-  // A put is answered. More than ten seconds later all servers restart, and leave it out when they apply the log
-  // again. A get misses it.
+  // A put is answered. More than ten seconds later, all servers restart and skip the put when they replay the log. A get misses
+  // it.
   {
     name: "replay-leaves-out-expired-requests",
     lab: "3a",

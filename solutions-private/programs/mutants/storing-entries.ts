@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about which entries a follower keeps. */
+/** Mutants whose followers keep or drop the wrong entries. */
 import type { Mutant } from "../change";
 import { unacknowledgedAgain } from "./designs";
 
@@ -218,8 +218,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away. S0 commits entry 5 with S1. The message with 7 overtakes the one with 6: S1 refuses it, and drops 5.
-  // S0 crashes, and S1 and S2 go on without 5.
+  // S2 is away. S0 commits entry 5 with S1. The message with 7 overtakes the one with 6: S1 refuses it, and drops 5. S0 crashes,
+  // and S1 and S2 continue without 5.
   {
     name: "refusal-cuts-back-to-the-commit-index",
     lab: "2b",
@@ -237,8 +237,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away. S0 commits an entry with S1 and crashes. S2 returns and votes for S1, but hears nothing more, and
-  // stands: S1 steps down, drops the entry, and votes for S2.
+  // S2 is away. S0 commits an entry with S1 and crashes. S2 returns and votes for S1, but hears nothing more and starts an
+  // election. S1 steps down, drops the entry, and votes for S2.
   {
     name: "deposed-leader-drops-its-last-entries",
     lab: "2b",
@@ -255,8 +255,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away. S0 leads a new term and sends S1 entries 4 and 5 of the term before, and then 4 to 6. The messages
-  // arrive in the other order: S1 has acknowledged 6, and removes it. S0 crashes, and S1 and S2 go on without 6.
+  // S2 is away. S0 leads a new term and sends S1 entries 4 and 5 of the term before, and then 4 to 6. The messages arrive in the
+  // other order: S1 has acknowledged 6, and removes it. S0 crashes, and S1 and S2 continue without 6.
   {
     name: "own-entries-compared-with-the-leaders-term",
     lab: "2b",
@@ -296,8 +296,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S1 has S0's entries x3 and x4, which nobody else has. S2 leads and sends it y3. S1 crashes after the
-  // first save: now x4 stands at 3. S2 crashes, and S0 leads again: the terms match, and S1 applies x4 at 3.
+  // Five servers. Only S1 has S0's entries x3 and x4. S2 becomes leader and sends it y3. S1 crashes after the first save, which
+  // leaves x4 at index 3. S2 crashes, and S0 leads again. The terms match, so S1 applies x4 at index 3.
   {
     name: "conflicts-removed-one-by-one",
     lab: "2c",
@@ -316,8 +316,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S0 sends a write to both others and crashes before it commits it. S1 leads, and the clerk asks again there: S2
-  // refuses the second entry as long as the first isn't committed, and that waits for the second.
+  // S0 sends a write to both followers and crashes before it commits. S1 becomes leader, and the clerk retries there. S2 rejects
+  // the second entry until the first is committed, but the first can only commit with the second.
   {
     name: "follower-refuses-a-repeated-request",
     lab: "3a",
@@ -347,7 +347,7 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S0 commits x with S1, and crashes before it tells. S1 leads, removes x, and commits y in its place.
+  // S0 commits x with S1 and crashes before it announces the commit. S1 becomes leader, removes x, and commits y in its place.
   {
     name: "new-leader-drops-what-may-be-committed",
     lab: "2b",
@@ -394,9 +394,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S0 starts entries 1 and 2 one after the other. S1 gets both with the second message, and confirms them: 2 is
-  // committed. Then the first message arrives, and removes 2. S0 crashes before S2 has got anything, and S1 and S2 go on
-  // without entry 2.
+  // S0 starts entries 1 and 2 one after the other. S1 gets both with the second message, and confirms them: 2 is committed. Then
+  // the first message arrives, and removes 2. S0 crashes before S2 has received anything, and S1 and S2 continue without entry 2.
   {
     name: "first-entries-are-always-replaced",
     lab: "2b",
@@ -487,8 +486,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S1 has a snapshot of ten entries, and S0 has committed 11 and 12 with S1 alone. An old AppendEntries that starts
-  // at index 5 reaches S1, which deletes both. S0 goes away, and S1 and S2 commit other commands there.
+  // S1 has a snapshot of ten entries, and S0 has committed 11 and 12 with S1 alone. An old AppendEntries that starts at index 5
+  // reaches S1, which deletes both. S0 disconnects, and S1 and S2 commit other commands there.
   {
     name: "append-below-the-snapshot-is-a-conflict",
     lab: "2d",
@@ -499,7 +498,7 @@ export const storingEntries: readonly Mutant[] = [
     folder: "variants/role-objects",
     changes: [
       {
-        find: `    // What the snapshot covers is committed, so it matches.
+        find: `    // The entries in the snapshot are committed, so they match.
 `,
         replace: `    if (prevLogIndex < log.snapshot.index) {
       log.entries = [];
@@ -510,8 +509,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // Of five servers, only S0 and S2 have entries 2 to 4 of term 1, and S1 commits its own entry 2 of term 2 on S0 and
-  // S3. The log of S0 still ends in term 1, so S0 and S4 elect S2. It replaces the committed entry.
+  // Five servers. Only S0 and S2 have entries 2 to 4 of term 1, and S1 commits its own entry 2 of term 2 on S0 and S3. The log of
+  // S0 still ends in term 1, so S0 and S4 elect S2. It replaces the committed entry.
   {
     name: "rolled-back-tail-stays-in-the-log",
     lab: "2b",
@@ -525,8 +524,8 @@ export const storingEntries: readonly Mutant[] = [
       { find: `this.log.push(entry);`, replace: `this.log[index - this.snapshotIndex] = entry;` },
     ],
   },
-  // S2 is cut off, and S1 confirms index 2, so S0 commits it. Before S1 hears of that, an old heartbeat with the
-  // previous index 1 reaches it, and it drops index 2. S0 goes away, and S1 and S2 commit another command there.
+  // S2 is cut off, and S1 confirms index 2, so S0 commits it. Before S1 hears of that, an old heartbeat with the previous index 1
+  // reaches it, and it drops index 2. S0 disconnects, and S1 and S2 commit another command there.
   {
     name: "rolls-back-before-comparing-entries",
     lab: "2b",
@@ -562,8 +561,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S0 takes a command at index 1 while it is cut off, and S1 commits another one there. S0 comes back, puts the new
-  // entry at index 2 and acknowledges. It applies its own old command at index 1.
+  // S0 accepts a command at index 1 while it is cut off, and S1 commits another one there. S0 comes back, puts the new entry at
+  // index 2 and acknowledges. It applies its own old command at index 1.
   {
     name: "replacement-lands-one-index-late",
     lab: "2b",

@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about how a server treats higher and lower terms. */
+/** Mutants that mishandle higher or lower terms. */
 import type { Mutant } from "../change";
 import { preVote } from "../variants/variants";
 
@@ -289,8 +289,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away while S1 begins to lead a new term. S1 crashes, and S2 returns: its yes to S0 is of an older term and
-  // doesn't count, and it never learns the new one.
+  // S2 is away while S1 becomes leader of a new term. S1 crashes, and S2 returns. Its vote for S0 has an older term and doesn't
+  // count, and it never learns the new term.
   {
     name: "pre-votes-within-one-term",
     lab: "2a",
@@ -306,8 +306,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads. For 0.7 s no message arrives anywhere: S0 gives up. Then its heartbeats keep the others from standing,
-  // and they say no when it stands.
+  // S0 leads. No message arrives anywhere for 0.7 s, so S0 steps down. Its heartbeats then keep the others from starting
+  // elections, and they reject it when it starts one.
   {
     name: "lonely-leader-goes-on-beating",
     lab: "2a",
@@ -342,8 +342,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 stand in term 2. S2, which lacks what the snapshot of term 1 covers, votes for S1, gets the snapshot,
-  // and is in term 1 again. S0's request is late, and S2 votes for S0, too: both lead.
+  // S0 and S1 are candidates in term 2. S2 lacks the entries in a snapshot from term 1. It votes for S1, gets the snapshot, and
+  // falls back to term 1. S0's request arrives late, and S2 votes for S0 as well. Both become leaders.
   {
     name: "snapshot-takes-the-term-back",
     lab: "2d",
@@ -358,8 +358,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off from S0, and lacks entry 5. S1 has missed it, too, and asks S0 for it. Meanwhile S2 stands, and S1
-  // votes for it. S0's late answer is taken and confirmed, and S0 commits 5. S2 leads without it.
+  // S2 is cut off from S0 and lacks entry 5. S1 has missed it too, and asks S0 for it. Meanwhile S2 starts an election, and S1
+  // votes for it. S1 accepts and confirms S0's late reply, and S0 commits 5. S2 leads without it.
   {
     name: "asked-for-entries-taken-in-a-later-term",
     lab: "2b",
@@ -389,8 +389,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 stand in the same term, and S1 votes for S0. S2 refuses all that S0 sends, and S0 and S1 refuse its
-  // pre-votes. S1 crashes: S0 leads, S2 is there, and nothing is committed.
+  // S0 and S2 are candidates in the same term, and S1 votes for S0. S2 rejects everything from S0, and S0 and S1 reject its
+  // pre-votes. S1 crashes. Although S0 leads and S2 is up, nothing is committed.
   {
     name: "heeds-only-whom-it-voted-for",
     lab: "2b",
@@ -408,16 +408,15 @@ export const terms: readonly Mutant[] = [
     const isOwnChoice = this.votedFor === null || this.votedFor === args.leaderId;
     if (args.term === this.currentTerm && !isOwnChoice) return false;`,
       },
-      // Refused at the beginning of the log, a leader tries again with its next heartbeat, and not at once.
+      // After a rejection at the start of the log, the leader retries with its next heartbeat instead of immediately.
       {
         find: `      if (this.nextIndex[peer] < before) await this.replicate(peer);`,
         replace: `      if (this.nextIndex[peer] < before && prevLogIndex > 0) await this.replicate(peer);`,
       },
     ],
   },
-  // Of five servers S0 leads term 2, and only S1 has its entry y. S3 leads term 3, writes x in its place, and commits
-  // it with S1 and S2. S1 restarts in an older term, and takes y from S0 once more. S0 is elected by S1 and S4: x is
-  // lost.
+  // Five servers. S0 leads term 2, and only S1 has its entry y. S3 leads term 3, writes x in its place, and commits it with S1
+  // and S2. S1 restarts in an older term, and accepts y from S0 once more. S0 is elected by S1 and S4: x is lost.
   {
     name: "removed-entries-take-the-saved-term-back",
     lab: "2c",
@@ -444,8 +443,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, and nothing is started. S2 is cut off, and stands again and again. When it is back, S0's next
-  // heartbeat takes it from term 4 to term 1. It may vote in terms 2 to 4 once more.
+  // S0 leads term 1, and nothing is started. S2 is cut off, and campaigns again and again. When it is back, S0's next heartbeat
+  // takes it from term 4 to term 1. It may vote in terms 2 to 4 once more.
   {
     name: "candidate-goes-back-to-an-older-leader",
     lab: "2a",
@@ -523,8 +522,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers. S0 leads term 1, is cut off, takes a command, and steps down for want of a quorum. S2 elects S1 in
-  // term 2; no command follows. S1 is cut off, and S0 comes back. S2 refuses S0 for its term, and S0 refuses S2 for its
+  // Three servers. S0 leads term 1, is cut off, accepts a command, and steps down because it has no quorum. S2 elects S1 in term
+  // 2; no command follows. S1 is cut off, and S0 comes back. S2 refuses S0 because of its term, and S0 refuses S2 because of its
   // log, forever.
   {
     name: "pre-candidate-learns-no-term-from-refusals",
@@ -559,8 +558,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, is cut off, takes x, and steps down. S2 wins term 2 with S1, and is cut off as S0 returns. S0
-  // refuses S1 for its log, and S1 refuses S0 for its term, forever.
+  // S0 leads term 1, is cut off, accepts x, and steps down. S2 wins term 2 with S1, and is cut off as S0 returns. S0 refuses S1
+  // because of its log, and S1 refuses S0 because of its term, forever.
   {
     name: "refused-pre-vote-tells-no-term",
     lab: "2b",
@@ -576,8 +575,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // The vote of S1 for S0 in term 1 is delayed, and that of S2 is lost. S0 and S2 both pass a pre-vote and stand in
-  // term 2. S1 elects S2. The old vote arrives and elects S0.
+  // The vote of S1 for S0 in term 1 is delayed, and that of S2 is lost. S0 and S2 both pass a pre-vote and are candidates in term
+  // 2. S1 elects S2. The old vote arrives and elects S0.
   {
     name: "old-vote-lands-in-the-new-tally",
     lab: "2a",
@@ -603,8 +602,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, takes a command while it is cut off, and steps down. S2 elects S1 for term 2, and then S1 goes
-  // away and S0 comes back. S2 refuses S0's pre-votes for their term, and S0 refuses S2's for their log, forever.
+  // S0 leads term 1, accepts a command while it is cut off, and steps down. S2 elects S1 for term 2, and then S1 disconnects and
+  // S0 comes back. S2 refuses S0's pre-votes because of their term, and S0 refuses S2's because of their log, forever.
   {
     name: "pre-vote-refusal-teaches-no-term",
     lab: "2b",
@@ -622,8 +621,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off with an extra entry of term 1 and resigns, while S1 elects S2 in term 2. S2 goes away and S0 comes
-  // back. S1 refuses S0 for its term, S0 refuses S1 for its log, and so it stays forever.
+  // S0 is cut off with an extra entry of term 1 and resigns, while S1 elects S2 in term 2. S2 disconnects and S0 comes back. S1
+  // refuses S0 because of its term, S0 refuses S1 because of its log, and this repeats forever.
   {
     name: "pre-candidate-stays-in-its-old-term",
     lab: "2b",
@@ -636,8 +635,8 @@ export const terms: readonly Mutant[] = [
       { find: `if (node.adopt(reply.term)) return;`, replace: `if (!preVote && node.adopt(reply.term)) return;` },
     ],
   },
-  // S0 is cut off in term 1 with one more entry and steps down, while S1 and S2 go to term 2. Then S2 goes away and S0
-  // comes back. S1 refuses S0 for its term, S0 refuses S1 for its log, and there is never a leader.
+  // S0 is cut off in term 1 with one more entry and steps down, while S1 and S2 go to term 2. Then S2 disconnects and S0 comes
+  // back. S1 refuses S0 because of its term, S0 refuses S1 because of its log, and there is never a leader.
   {
     name: "straw-poll-answers-leave-the-term-behind",
     lab: "2b",
@@ -653,8 +652,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // For more than a second the answers to the leader S0 are lost, but its heartbeats arrive, so it gives up and stands
-  // again. The network heals. Its heartbeats make S1 and S2 refuse every pre-vote, and there is never a leader again.
+  // For more than a second the answers to the leader S0 are lost, but its heartbeats arrive, so it gives up and campaigns again.
+  // The network heals. Its heartbeats make S1 and S2 refuse every pre-vote, and there is never a leader again.
   {
     name: "resigned-leader-keeps-its-heartbeat",
     lab: "2a",
@@ -677,9 +676,9 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, is cut off and takes a command, while S1 is elected in term 2 and takes none. S2 goes away, and
-  // both leaders step down before S0 and S1 are connected again. S1 refuses S0 for its term and S0 refuses S1 for its
-  // log, for ever.
+  // S0 leads term 1, is cut off and accepts a command, while S1 is elected in term 2 and accepts none. S2 disconnects, and both
+  // leaders step down before S0 and S1 are connected again. S1 refuses S0 because of its term and S0 refuses S1 because of its
+  // log, forever.
   {
     name: "term-in-a-pre-vote-result-is-skipped",
     lab: "2b",
@@ -697,8 +696,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // The leader S0 is silent for a moment, and S2 wins a pre-vote and enters term 2, but its requests for votes are
-  // lost. S0 goes on in term 1 with S1, and both refuse S2's pre-votes. S2 refuses all appends and stays behind.
+  // The leader S0 is silent for a moment, and S2 wins a pre-vote and enters term 2, but its requests for votes are lost. S0
+  // continues in term 1 with S1, and both refuse S2's pre-votes. S2 refuses all appends and stays behind.
   {
     name: "leader-overlooks-term-of-refusals",
     lab: "2b",
@@ -715,8 +714,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 wins its pre-vote through S1, while the yes of S2 is delayed and S0's real requests get lost. S2 is then
-  // elected in the same term by S1. The old yes of S2 arrives, and S0 leads that term too.
+  // S0 wins its pre-vote through S1, while S2's grant is delayed and S0's real requests get lost. S2 is then elected in the same
+  // term by S1. The old grant from S2 arrives, and S0 leads that term too.
   {
     name: "late-pre-vote-elects",
     lab: "2a",
@@ -732,9 +731,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1 with an entry that S1 hasn't acknowledged, and a heartbeat to S1 is held up until S0 leads term 3.
-  // S1 refuses it for its term, so without a hint. S0 backs up to the missing hint, and throws when it sends the next
-  // request.
+  // S0 leads term 1 with an entry that S1 hasn't acknowledged, and a heartbeat to S1 is held up until S0 leads term 3. S1 refuses
+  // it because of its term, so without a hint. S0 backs up to the missing hint, and throws when it sends the next request.
   {
     name: "refusal-for-an-old-term-taken-as-mismatch",
     lab: "2b",
@@ -750,9 +748,9 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, and while its heartbeats are lost, S2 wins a pre-vote with S1 and enters term 2, but its requests
-  // for votes are lost. The network heals, and S0 goes on with S1. S2 ignores S0 and its pre-votes are refused, so it
-  // never joins the leader's term or applies another entry.
+  // S0 leads term 1, and while its heartbeats are lost, S2 wins a pre-vote with S1 and enters term 2, but its requests for votes
+  // are lost. The network heals, and S0 continues with S1. S2 ignores S0 and its pre-votes are refused, so it never joins the
+  // leader's term or applies another entry.
   {
     name: "older-leader-gets-no-result",
     lab: "2a",
@@ -769,8 +767,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 has the longest log and is a follower in term 2, S1 has a shorter log and has reached term 3, and S2 is down.
-  // S1 refuses S0 for its term, and S0 refuses S1 for its log. No term ever changes, and there is no leader.
+  // S0 has the longest log and is a follower in term 2, S1 has a shorter log and has reached term 3, and S2 is down. S1 refuses
+  // S0 because of its term, and S0 refuses S1 because of its log. No term ever changes, and there is no leader.
   {
     name: "two-camps-refuse-each-others-canvass",
     lab: "2b",
@@ -805,7 +803,7 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S1 votes for S0 in term 1, and the reply is slow. S0 and S2 both stand in term 2, and S2 wins with the vote of S1.
+  // S1 votes for S0 in term 1, and the reply is slow. S0 and S2 are both candidates in term 2, and S2 wins with the vote of S1.
   // The old reply arrives, and S0 leads term 2 as well.
   {
     name: "roles-votes-of-the-election-before",
@@ -825,8 +823,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 still leads term 1 while S1 has committed index 2 in term 2 with S2. S0 takes a command for index 2 and learns
-  // of term 2 from a reply in the next millisecond. Its batch goes out in term 2, and S2 replaces the committed entry.
+  // S0 still leads term 1 while S1 has committed index 2 in term 2 with S2. S0 accepts a command for index 2 and learns of term 2
+  // from a reply in the next millisecond. Its batch goes out in term 2, and S2 replaces the committed entry.
   {
     name: "roles-deposed-leader-sends-its-last-batch",
     lab: "2b",

@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about when elections start, and when heartbeats go out. */
+/** Mutants that start elections or send heartbeats at the wrong times. */
 import type { Mutant } from "../change";
 import { preVote } from "../variants/variants";
 
@@ -161,7 +161,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers are apart for ten seconds. When they are together again, nobody stands for several seconds more.
+  // Three servers are partitioned for ten seconds. After the network heals, no server starts an election for several more
+  // seconds.
   {
     name: "waits-twice-as-long-after-each-defeat",
     lab: "2a",
@@ -184,7 +185,7 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers are apart for two seconds: each stands once. When they are together again, none ever stands.
+  // Three servers are partitioned for two seconds, and each starts one election. After the network heals, none starts another.
   {
     name: "voted-already-so-never-stands",
     lab: "2a",
@@ -206,8 +207,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S1 is away while S0 commits an entry with S2. S0 crashes, and S1 returns: S2 refuses it for its older log, and
-  // never stands.
+  // S1 is away while S0 commits an entry with S2. S0 crashes, and S1 returns: S2 refuses it because of its older log, and never
+  // campaigns.
   {
     name: "witness-never-stands",
     lab: "2b",
@@ -224,8 +225,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads and commits an entry. S0 and S1 crash, and only S1 restarts: it tells S2 that S0 is there, and never
-  // stands.
+  // S0 leads and commits an entry. S0 and S1 crash, and only S1 restarts. It tells S2 that S0 is alive, and never starts an
+  // election.
   {
     name: "restarted-server-trusts-its-old-leader",
     lab: "2c",
@@ -271,7 +272,7 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, and nothing is started for a second. S0 crashes: S1 and S2 sleep, and nobody stands.
+  // S0 leads, and no command is started for a second. S0 crashes. S1 and S2 are asleep, and neither starts an election.
   {
     name: "idle-cluster-sleeps",
     lab: "2a",
@@ -319,8 +320,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S1 leads, and crashes. S2 has the shortest patience, and stands. S0 hasn't lost patience itself, so it refuses S2,
-  // and waits anew. S2 stands again before S0 does, and so on.
+  // The leader S1 crashes. S2 has the shortest timeout and starts an election. S0 hasn't timed out yet, so it rejects S2 and
+  // resets its timer. S2 times out again before S0 does, and so on.
   {
     name: "low-priority-candidate-stops-the-others",
     lab: "2a",
@@ -362,7 +363,7 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads for a second, and crashes. S1 and S2 have looked once whether it was there, and don't look again.
+  // S0 leads for a second and crashes. S1 and S2 have checked once that it was alive, and never check again.
   {
     name: "looks-for-the-leader-once",
     lab: "2a",
@@ -388,8 +389,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // The leader S0 is gone, and S1 and S2 can't reach each other for two seconds. Each stands twice. Their link heals,
-  // and neither has a timer.
+  // The leader S0 is down, and S1 and S2 can't reach each other for two seconds. Each campaigns twice. Their link heals, and
+  // neither has a timer.
   {
     name: "second-candidacy-sets-no-timer",
     lab: "2a",
@@ -412,8 +413,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // All three servers are cut off from each other for a second, and each asks in vain. The network heals, but nobody
-  // asks anybody again.
+  // All three servers are cut off from each other for a second, and each loses an election. The network heals, but no server
+  // tries again.
   {
     name: "unanswered-ballot-leaves-the-peer-busy",
     lab: "2a",
@@ -437,7 +438,7 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // The only server of a cluster leads, and restarts. It stays a follower for ever.
+  // The only server of a cluster leads, and restarts. It stays a follower forever.
   {
     name: "lone-server-leads-only-its-first-life",
     lab: "2c",
@@ -454,8 +455,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads. S1 is cut off for a second, asks for pre-votes, comes back and follows S0. Then S2 does the same. S0 is
-  // cut off for good: neither S1 nor S2 stands.
+  // S0 leads. S1 is cut off for a second, asks for pre-votes, comes back and follows S0. Then S2 does the same. S0 is cut off
+  // permanently: neither S1 nor S2 campaigns.
   {
     name: "pre-vote-state-outlives-the-pre-vote",
     lab: "2a",
@@ -483,8 +484,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers. S2 is cut off while S0 takes eight commands. It comes back and answers heartbeats, but gets no entry
-  // again. When S1 is cut off, S0 leads on and commits nothing.
+  // Three servers. S2 is cut off while S0 accepts eight commands. It comes back and answers heartbeats, but gets no entry again.
+  // When S1 is cut off, S0 leads on and commits nothing.
   {
     name: "lost-appends-fill-the-window-for-good",
     lab: "2b",
@@ -501,8 +502,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off as a follower of term 1. S0 and S1 go on to term 2. Their leader S0 is cut off, and S2 comes back.
-  // S1 drops the grants of S2, and S2 drops the refusals of S1. Nobody is elected.
+  // S2 is cut off as a follower of term 1. S0 and S1 continue to term 2. Their leader S0 is cut off, and S2 comes back. S1 drops
+  // the grants of S2, and S2 drops the refusals of S1. Nobody is elected.
   {
     name: "pre-votes-across-terms-are-dropped",
     lab: "2a",
@@ -519,8 +520,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // In one term, eight pipelined batches for each follower are lost. The network heals, a probe succeeds, and the
-  // replicators go back to full windows. Heartbeats keep S0 in office, and no further command commits.
+  // In one term, eight pipelined batches for each follower are lost. The network heals, a probe succeeds, and the replicators go
+  // back to full windows. Heartbeats keep S0 the leader, and no further command commits.
   {
     name: "failed-calls-clog-the-pipeline",
     lab: "2b",
@@ -536,7 +537,7 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // Both followers store x, and both answers are lost. No command follows. Heartbeats go on, and x is never committed.
+  // Both followers store x, and both answers are lost. No command follows. Heartbeats continue, and x is never committed.
   {
     name: "pipeline-never-asks-for-a-missing-ack",
     lab: "2b",
@@ -557,9 +558,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off in term 1, while S0 and S1 go through elections up to term 3. Then S1 goes away and S2 comes back. S0
-  // ignores S2's pre-votes, both those it asks for and those it grants, S2 never learns the term, and nobody is
-  // elected.
+  // S2 is cut off in term 1, while S0 and S1 go through elections up to term 3. Then S1 disconnects and S2 comes back. S0 ignores
+  // S2's pre-votes, both those it asks for and those it grants, S2 never learns the term, and nobody is elected.
   {
     name: "pre-vote-traffic-of-old-terms-dropped",
     lab: "2a",
@@ -580,7 +580,7 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S0 commits an entry with S1 alone, and goes away. S2 times out first and keeps asking S1, which refuses it for its
+  // S0 commits an entry with S1 alone, and disconnects. S2 times out first and keeps asking S1, which refuses it because of its
   // log. The timer of S1 never expires, so nobody is elected.
   {
     name: "refused-candidate-holds-off-the-voter",
@@ -599,9 +599,9 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // Of five servers, only S0, S1 and S2 are connected, and only S0 has the latest entry. S1 and S2 can't win, but each
-  // of their pre-votes restarts the timer of S0. As long as one of them expires first, which can go on for more than 5
-  // s, there is no leader.
+  // Five servers. Only S0, S1 and S2 are connected, and only S0 has the latest entry. S1 and S2 can't win, but each of their
+  // pre-votes restarts the timer of S0. As long as one of them expires first, which can continue for more than 5 s, there is no
+  // leader.
   {
     name: "any-ballot-restarts-the-tick-count",
     lab: "2b",
@@ -618,8 +618,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // The leader S0 takes a command while it is cut off, and S1 reaches term 2. S2 goes away, S0 comes back and learns
-  // the term from a reply. S1 cannot win with its shorter log, and S0 never campaigns.
+  // The leader S0 accepts a command while it is cut off, and S1 reaches term 2. S2 disconnects, S0 comes back and learns the term
+  // from a reply. S1 cannot win with its shorter log, and S0 never campaigns.
   {
     name: "deposed-by-a-reply-gets-no-timer",
     lab: "2b",
@@ -636,9 +636,9 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // Four of seven servers are up, and only S0 has the newest entry. Whenever S1, S2 or S3 times out first, S0 refuses
-  // it and starts its own wait anew. That happens ten times in a row in about one run of twenty, and five seconds pass
-  // without a leader.
+  // Four of seven servers are up, and only S0 has the newest entry. Whenever S1, S2 or S3 times out first, S0 refuses it and
+  // starts its own wait again. That happens ten times in a row in about one run of twenty, and five seconds pass without a
+  // leader.
   {
     name: "refused-canvasser-resets-the-timer",
     lab: "2b",

@@ -1,4 +1,4 @@
-/** Wrong programs whose mistake is about when a server gives its vote. */
+/** Mutants that grant or refuse votes incorrectly. */
 import type { Change, Mutant } from "../change";
 import { preVote } from "../variants/variants";
 
@@ -202,8 +202,9 @@ export const voting: readonly Mutant[] = [
     folder: "variants/lease-reads",
     changes: [{ find: `    this.votedFor = this.me;`, replace: `    this.votedFor = undefined;` }],
   },
-  // S1 and S2 ask beforehand at the same time, and S0 says yes to both. S1 stands, and S2 votes for it. Now S0's yes
-  // reaches S2, which stands in the same term. S0 hears of S2 first and votes for it: both lead.
+  // S1 and S2 hold pre-votes at the same time, and S0 grants both. S1 becomes a candidate, and S2 votes for it. Then S0's
+  // pre-vote reaches S2, which becomes a candidate in the same term. S0 hears from S2 first and votes for it. Both become
+  // leaders.
   {
     name: "stands-in-the-term-it-asked-for",
     lab: "2a",
@@ -225,8 +226,8 @@ export const voting: readonly Mutant[] = [
       { find: `    this.currentTerm++;`, replace: `    this.currentTerm = term;` },
     ],
   },
-  // S2 wins its pre-vote, and is cut off before it is elected: it stands on and on. S0 and S1 commit entries. S0
-  // crashes, and S2 returns. S1 doesn't vote for it, because of its log, and gets no yes to its own pre-votes.
+  // S2 wins its pre-vote but is cut off before it is elected, and keeps starting elections. S0 and S1 commit entries. S0 crashes,
+  // and S2 returns. S1 rejects S2 because of its log, and S1's own pre-votes are never granted.
   {
     name: "candidate-refuses-pre-votes",
     lab: "2b",
@@ -249,7 +250,7 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // All servers restart. Each stands, and none votes for another.
+  // All servers restart. Each becomes a candidate, and none votes for another.
   {
     name: "restarted-server-waits-to-vote",
     lab: "2c",
@@ -275,7 +276,7 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S2 returns and gets the first pieces of S0's snapshot. S0 crashes: S1 stands again and again, and S2 never votes.
+  // S2 returns and gets the first pieces of S0's snapshot. S0 crashes: S1 campaigns again and again, and S2 never votes.
   {
     name: "half-a-snapshot-stops-votes",
     lab: "2d",
@@ -285,7 +286,7 @@ export const voting: readonly Mutant[] = [
     report: "seaweedfs/seaweedfs#6067, goraft/raft#80",
     folder: "variants/sessions-and-pieces",
     changes: [
-      // So that small snapshots have several.
+      // Splits even small snapshots into several pieces.
       { find: `const PIECE_CHARS = 700;`, replace: `const PIECE_CHARS = 100;` },
       {
         find: `    this.postpone();\n    this.role = "candidate";`,
@@ -298,8 +299,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, is cut off, takes an entry and steps down, while S2 is gone. S0 and S1 meet again: S0 refuses S1 for its
-  // log, and S1 refuses S0 for ever.
+  // S0 leads, is cut off, accepts an entry and steps down, while S2 is down. S0 and S1 meet again: S0 refuses S1 because of its
+  // log, and S1 refuses S0 forever.
   {
     name: "former-leader-gets-no-pre-vote",
     lab: "2b",
@@ -326,8 +327,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 stand in term 1. S2 elects S0, which is then cut off before a heartbeat arrives. S2 begins a pre-vote
-  // after 320 ms. S1's request comes after 400 ms, while S1 still stands: S2 elects it in term 1, too.
+  // S0 and S1 are candidates in term 1. S2 elects S0, which is then cut off before a heartbeat arrives. S2 begins a pre-vote
+  // after 320 ms. S1's request comes after 400 ms, while S1 still campaigns: S2 elects it in term 1, too.
   {
     name: "poller-clears-its-vote",
     lab: "2a",
@@ -345,9 +346,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers. S0 and S1 stand in term 1, and S2 elects S0. S2 hears nothing for 400 ms, becomes a pre-candidate,
-  // and then gets a heartbeat. S1, cut off so far and with a timeout of 750 ms, reaches S2 and is elected in term 1,
-  // too.
+  // Three servers. S0 and S1 are candidates in term 1, and S2 elects S0. S2 hears nothing for 400 ms, becomes a pre-candidate,
+  // and then gets a heartbeat. S1, cut off so far and with a timeout of 750 ms, reaches S2 and is elected in term 1, too.
   {
     name: "yielding-campaigner-frees-its-vote",
     lab: "2a",
@@ -363,7 +363,7 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 stand for term 1, and S0 wins with the vote of S1. S2's request reaches S0 before S0's heartbeat reaches
+  // S0 and S2 are candidates in term 1, and S0 wins with the vote of S1. S2's request reaches S0 before S0's heartbeat reaches
   // S2. S0 thinks that its vote is free and grants it, so S2 becomes a second leader of term 1.
   {
     name: "own-vote-counted-but-not-noted",
@@ -412,8 +412,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 stand for term 1, and the link between them is cut. S1 votes for S0 and gets its first heartbeat. Then
-  // S2's slow request arrives, S1 votes again, and S2 leads term 1 too.
+  // S0 and S2 are candidates in term 1, and the link between them is cut. S1 votes for S0 and gets its first heartbeat. Then S2's
+  // slow request arrives, S1 votes again, and S2 leads term 1 too.
   {
     name: "known-leader-wipes-the-vote",
     lab: "2a",
@@ -504,8 +504,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off in term 1 while S0 and S1 go on to term 3. S2 comes back just as the leader S1 goes away. S0 drops
-  // both the requests and the grants of S2, which never learns the term, so there is no leader.
+  // S2 is cut off in term 1 while S0 and S1 continue to term 3. S2 comes back just as the leader S1 disconnects. S0 drops both
+  // the requests and the grants of S2, which never learns the term, so there is no leader.
   {
     name: "pre-vote-drops-all-from-older-terms",
     lab: "2a",
@@ -527,9 +527,9 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 stand in the same term, S0 wins with S2's vote, and S1 is paused while its request to S0 is delayed. S0
-  // is cut off until it steps down, and then grants that request. S1 resumes, reads the grant before its timer fires,
-  // and is the term's second leader.
+  // S0 and S1 are candidates in the same term, S0 wins with S2's vote, and S1 is paused while its request to S0 is delayed. S0 is
+  // cut off until it steps down, and then grants that request. S1 resumes, reads the grant before its timer fires, and is the
+  // term's second leader.
   {
     name: "actor-lonely-leader-forgets-its-vote",
     lab: "2a",
@@ -547,7 +547,7 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 stand in the same term, and S0 wins with S1's vote. S2's request reaches S0 late and is granted, and the
+  // S0 and S2 are candidates in the same term, and S0 wins with S1's vote. S2's request reaches S0 late and is granted, and the
   // grant overtakes S0's heartbeats. Both lead the term.
   {
     name: "ids-leader-grants-votes",

@@ -1,4 +1,4 @@
-/** The wrong and the correct programs of Multi-Paxos, and runs that a correct one has failed once. */
+/** Tests the buggy and correct Multi-Paxos programs, and reruns runs that a correct one once failed. */
 import { buildProgram } from "../build";
 import { testWholeBank } from "../whole-bank.fixture";
 import { findScenario } from "../../../tester/course/registry";
@@ -11,7 +11,7 @@ testWholeBank(px);
 test.each([
   // A message with decisions reached a server that had restarted, and lacked the one before them.
   ["promises-again", "px-2", "random-faults-with-snapshots", 5],
-  // The second leader was followed at once, and the new one's own heartbeats counted as a former leader's.
+  // The second leader was replaced immediately, and its successor's heartbeats were mistaken for a former leader's.
   ["reference", "px-1", "stale-leaders", 539],
 ] as const)("%s passes %s/%s/%i, which it has failed once", async (name, lab, scenarioName, seed) => {
   const program = await buildProgram(

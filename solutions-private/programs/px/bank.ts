@@ -1,4 +1,4 @@
-/** Multi-Paxos' programs: its reference, correct variants and wrong ones. */
+/** The Multi-Paxos programs: the reference, correct variants and mutants. */
 import { RULES } from "../../../tester/explain/px/rule";
 import type { Bank } from "../bank";
 import type { Changed } from "../change";
@@ -7,7 +7,7 @@ import { variants } from "./variants";
 
 const protocol = "px";
 
-/** A no-op reads nothing for nobody. Whoever waits at its slot is told to ask again. */
+/** A no-op is a read that belongs to no clerk. A handler that waits for its slot tells its clerk to retry. */
 const service: Changed = {
   name: "the k/v service over Multi-Paxos",
   protocol,

@@ -1,8 +1,8 @@
-/** Wrong programs of Multi-Paxos: each breaks one rule of the table, or one that follows from two of them. */
+/** Multi-Paxos mutants. Each breaks one rule in the table of rules, or one that follows from two of them. */
 import type { RuleName } from "../../../tester/explain/px/rule";
 import type { Mutant } from "../change";
 
-/** Where a rule stands is written in the table of rules. */
+/** Each rule's source comes from the table of rules. */
 type WrongReplica = Omit<Mutant, "source" | "rule"> & { rule: RuleName };
 
 export const mutants: readonly WrongReplica[] = [

@@ -1,4 +1,4 @@
-/** Correct programs of Multi-Paxos that differ from the reference. No test may fail them, and no rule counts as broken. */
+/** Correct Multi-Paxos programs that differ from the reference. No test may fail them, and the diagnosis must find nothing. */
 import type { Variant } from "../change";
 
 export const variants: readonly Variant[] = [

@@ -1,8 +1,8 @@
-/** Styles that save other things than the reference does, or the same in another form. */
+/** Styles that save different state than the reference, or save it in a different format. */
 import { diskText, onDisk } from "./edges";
 import { LAB_2, type Style } from "./style";
 
-/** An entry that stands for what lies before the log is saved at log[0]. Its term is that of the snapshot's last entry. */
+/** Returns a style that saves a sentinel at log[0], with the term of the snapshot's last entry. */
 function sentinel(kind: string, entry: string): Style {
   return {
     name: `sentinel-${kind}`,

@@ -1,24 +1,24 @@
-/** Where a style takes hold of the reference: at what goes to the disk, and at what goes to other servers. */
+/** Hooks for restyling the reference: its saved state and its messages. */
 import type { Change } from "../change";
 
-const CLASS = `/** Raft by Figure 2. Log positions are the paper's: the first entry has index 1. */\n`;
+const CLASS = `/** Raft as specified in Figure 2. As in the paper, the first log entry has index 1. */\n`;
 
-/** Code that stands before the class. */
+/** Inserts code before the class. */
 export function beforeClass(code: string): Change {
   return { find: CLASS, replace: `${code.trim()}\n\n${CLASS}` };
 }
 
-/** Members of the class. */
+/** Adds members to the class. */
 export function members(code: string): Change {
-  const find = `  // ---- small things ----\n`;
+  const find = `  // ---- helpers ----\n`;
   return { find, replace: `${code.trimEnd().replace(/^\n/, "")}\n\n${find}` };
 }
 
-/** What stands on the disk, as two functions: of the reference's fields, and back to them. Each is an object literal. */
+/** A disk format, as two object literals that convert from the reference's fields and back. */
 export interface DiskForm {
-  /** Of `currentTerm`, `votedFor`, `log`, `lastIncludedIndex` and `lastIncludedTerm`. */
+  /** An expression in terms of `currentTerm`, `votedFor`, `log`, `lastIncludedIndex` and `lastIncludedTerm`. */
   written: string;
-  /** Of `kept`, what was written. */
+  /** An expression in terms of `kept`, the value that was written. */
   readBack: string;
 }
 
@@ -43,7 +43,7 @@ function fromDisk(text: string): string {
 }`);
 }
 
-/** `code` has `toDisk` and `fromDisk`, from text to text. */
+/** Changes the encoding on disk. `code` must define the string functions `toDisk` and `fromDisk`. */
 export function diskText(code: string): Change[] {
   return [
     beforeClass(code),
@@ -55,7 +55,7 @@ export function diskText(code: string): Change[] {
   ];
 }
 
-/** The three calls of the reference go through a method `ask`, which `code` has. */
+/** Routes the reference's three RPCs through a method `ask`, which `code` must define. */
 export function throughAsk(code: string): Change[] {
   const call = (method: string, reply: string): Change => ({
     find: `(await this.peers[peer].call("Raft.${method}", args)) as ${reply} | undefined;`,
@@ -69,10 +69,7 @@ export function throughAsk(code: string): Change[] {
   ];
 }
 
-/**
- * Messages of another form. `code` has `sent` and `received`, which turn arguments and replies into what travels, and
- * back.
- */
+/** Changes the wire format. `code` must define `sent` and `received`, which encode and decode arguments and replies. */
 export function onWire(code: string): Change[] {
   const handler = (method: string, types: string): Change => {
     const name = `${method[0].toUpperCase()}${method.slice(1)}`;

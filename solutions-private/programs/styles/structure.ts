@@ -1,9 +1,9 @@
-/** Styles of another structure: what waits, and what can be seen of a server from outside. */
+/** Styles with a different structure: they differ in what is asynchronous and in which state is visible from outside. */
 import { styles as variants } from "../variants/styles";
 import { beforeClass } from "./edges";
 import { LAB_2, type Style } from "./style";
 
-/** Right programs of the bank that are small changes to the reference, too. */
+/** The bank's correct programs that are also small changes to the reference. */
 const known: readonly Style[] = variants
   .filter(({ name }) => ["votes-by-promise", "calls-itself"].includes(name))
   .map((variant) => ({ ...variant, labs: LAB_2 }));

@@ -8,7 +8,7 @@ import { wireStyles } from "./wire";
 
 const plain: Style = { name: "plain", way: "The reference's own style.", labs: LAB_2, changes: [] };
 
-/** Exempt from the scenarios of the lab parts that it isn't for. */
+/** Exempts a style from the scenarios of the lab parts that it doesn't support. */
 function forItsLabs(style: Style): Style {
   const others = labNames()
     .filter((lab) => !style.labs.includes(lab))
@@ -16,7 +16,7 @@ function forItsLabs(style: Style): Style {
   return { ...style, exempt: [...(style.exempt ?? []), ...others.map(({ lab, name }) => `${lab}/${name}`)] };
 }
 
-/** The reference in other words. */
+/** The styles that are changes to the reference. */
 export const stylesOfReference = [plain, ...diskStyles, ...wireStyles, ...structureStyles].map(forItsLabs);
 
 export const allStyles: readonly Style[] = [...stylesOfReference, ...frozenRafts.map(forItsLabs)];

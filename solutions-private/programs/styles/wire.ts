@@ -1,8 +1,8 @@
-/** Styles that talk in other messages than the reference does. */
+/** Styles whose messages differ from the reference's. */
 import { beforeClass, members, onDisk, onWire, throughAsk } from "./edges";
 import { LAB_2, type Style } from "./style";
 
-/** The fields of messages and entries, and other names for them; `disk` has those of what is saved. */
+/** Returns a style that renames the fields of messages and entries. `disk` renames those of the saved state. */
 function named(name: string, way: string, names: Readonly<Record<string, string>>, disk: Style["changes"] = []): Style {
   return {
     name,

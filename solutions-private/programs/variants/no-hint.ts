@@ -1,9 +1,9 @@
 import type { Change } from "../change";
 
-/** A follower refuses as Figure 2 has it, and doesn't say where the leader should go on from. */
+/** Makes followers reject as in Figure 2, without a hint about where the leader should retry. */
 export const refusesWithoutHint: readonly Change[] = [
   {
-    find: `  /** On a refusal: where the leader should go on from (end of §5.3). */\n  retryFrom?: number;\n`,
+    find: `  /** On a rejection: the index from which the leader should retry (end of §5.3). */\n  retryFrom?: number;\n`,
     replace: ``,
   },
   {

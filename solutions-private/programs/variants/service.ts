@@ -5,7 +5,7 @@ const SNAPSHOT_AFTER_APPLY = `    if (this.maxRaftState !== -1 && this.persister
     }
 `;
 
-/** Right k/v services that aren't the reference: lab 3 must pass each of them. */
+/** Correct key/value services other than the reference. Each must pass Lab 3. */
 export const serviceVariants: readonly Variant[] = [
   {
     name: "broadcasting-clerk",
@@ -50,7 +50,7 @@ export const serviceVariants: readonly Variant[] = [
       },
       {
         file: "client.ts",
-        find: `/** After so long without an answer another server is asked. */\nconst PATIENCE_MS = 1_000;\n`,
+        find: `/** The timeout after which the clerk tries another server. */\nconst PATIENCE_MS = 1_000;\n`,
         replace: ``,
       },
     ],
@@ -66,7 +66,7 @@ export const serviceVariants: readonly Variant[] = [
       },
       {
         file: "client.ts",
-        find: `/** Pause after every server has been asked in vain: an election takes a while. */\nconst ROUND_PAUSE_MS = 50;\n`,
+        find: `/** The pause after all servers have failed, since an election takes a while. */\nconst ROUND_PAUSE_MS = 50;\n`,
         replace: ``,
       },
       { file: "client.ts", find: `for (let tries = 1; ; tries++) {`, replace: `for (;;) {` },

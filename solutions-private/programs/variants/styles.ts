@@ -1,7 +1,7 @@
 import type { Variant } from "../change";
 import { refusesWithoutHint } from "./no-hint";
 
-/** Right Rafts of another build than the reference: other structure, other timing, other messages. */
+/** Correct Rafts with a different structure, timing or messages than the reference. */
 export const styles: readonly Variant[] = [
   {
     name: "deadlines",
@@ -118,7 +118,7 @@ export const styles: readonly Variant[] = [
         replace: `      queueMicrotask(() => {\n        this.saving`,
       },
       { find: `      }, SAVE_AFTER_MS);`, replace: `      });` },
-      { find: `what changes within 2 ms is saved at one go`, replace: `what changes in an event is saved at its end` },
+      { find: `changes within 2 ms share one save`, replace: `the changes of one event share one save` },
     ],
   },
   {
@@ -279,10 +279,10 @@ export const styles: readonly Variant[] = [
       {
         find: `  /** The entries after the snapshot. */
   private log: LogEntry[] = [];
-  /** The last entry that the snapshot covers; 0 without one. */
+  /** The last entry that the snapshot covers; 0 if there is no snapshot. */
   private lastIncludedIndex = 0;`,
         replace: `  private log: LogEntry[] = [];
-  /** The last entry that the snapshot covers; 0 without one. */
+  /** The last entry that the snapshot covers; 0 if there is no snapshot. */
   private snapshotIndex = 0;
   /** The last entry that was dropped from the log, at the snapshot's end or up to five before it. */
   private lastIncludedIndex = 0;`,

@@ -1,7 +1,7 @@
 import type { Variant } from "../change";
 import { refusesWithoutHint } from "./no-hint";
 
-/** Correct Rafts that aren't the reference: every verdict must hold for each of them (docs/internals/determinism.md#verdicts). */
+/** Correct Rafts other than the reference. Each must pass every test (docs/internals/determinism.md#verdicts). */
 export const variants: readonly Variant[] = [
   {
     name: "prevote",
@@ -229,7 +229,7 @@ export const variants: readonly Variant[] = [
     way: "nextIndex moves only with an answer, as in Figure 2: until then each message carries all that isn't acknowledged.",
     changes: [
       {
-        find: `    // Sent entries count as received until a refusal or a lost call says otherwise: none is sent twice in between.
+        find: `    // Assume that sent entries arrive, so that they are resent only after a rejection or a lost call.
     this.nextIndex[peer] = prevLogIndex + 1 + args.entries.length;
 `,
         replace: ``,
@@ -246,5 +246,5 @@ export const variants: readonly Variant[] = [
   },
 ];
 
-/** What makes a server ask whether it could win before it raises its term. */
+/** The changes that add pre-votes: a server asks whether it could win before it raises its term. */
 export const preVote = variants.find(({ name }) => name === "prevote")!.changes;

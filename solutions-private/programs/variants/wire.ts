@@ -1,4 +1,4 @@
-/** Right Rafts whose messages differ from the reference's: styles, and what comes of them with another variant. */
+/** Correct Rafts whose messages differ from the reference's: wire styles, alone and combined with other variants. */
 import type { Variant } from "../change";
 import { inStyle, type Style } from "../styles/style";
 import { wireStyles } from "../styles/wire";

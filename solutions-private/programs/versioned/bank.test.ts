@@ -1,4 +1,4 @@
-/** The programs of the elective labs can be built, and the copies among their files are equal. */
+/** Tests that the elective labs' programs build, and that copied files match their originals. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { balanced, keyIn, shardOf, shardsOf } from "../../../labs/shared/sharded/config";

@@ -7,7 +7,7 @@ import { storeFakes } from "./store-fakes";
 import { storeMutants } from "./store-mutants";
 import { variants } from "./variants";
 
-/** The reference is its first variant. */
+/** The first variant is the reference. */
 export const electiveBank: { mutants: readonly Mutant[]; variants: readonly Variant[] } = {
   mutants: [...storeMutants, ...replicatedMutants, ...shardedMutants],
   variants,

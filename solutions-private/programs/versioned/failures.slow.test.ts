@@ -1,4 +1,4 @@
-/** What a failure of the sharded store says, and what it keeps secret when the grader lends a Raft. */
+/** Tests the sharded store's failure messages, and that they reveal nothing about a Raft that the grader supplies. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
@@ -107,7 +107,7 @@ test("no rule of Raft is broken in a run of several correct groups", async () =>
 describe("with the course's Raft", () => {
   const planOf = (labs: string) => planFrom({ labs: [labs] }, noListener);
 
-  /** Returns what a student sees whose own raft.ts is rubbish, and whose server's constructor ends with this code. */
+  /** Returns a student's feedback when raft.ts is garbage and the server's constructor ends with this code. */
   function graded(code: string): Promise<string> {
     return inScratchFolder(async (folder) => {
       const [own, copy] = [join(folder, "own"), join(folder, "copy")];

@@ -1,4 +1,4 @@
-/** The programs of Labs 1, 4 and 5: how they are written down, and their source text. */
+/** Helpers that define the programs of Labs 1, 4 and 5 and produce their source text. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
@@ -15,7 +15,7 @@ export function inFile(name: string, find: string, replace: string): Change {
   return { file: `versioned/${name}`, find, replace };
 }
 
-/** A wrong service. `source` says where shards and versions are known to have gone wrong in this way, if anywhere. */
+/** Defines a buggy service. `source` cites a published report of the same bug, if there is one. */
 export function wrong(mutant: Omit<Mutant, "rule" | "source"> & { source?: string }): Mutant {
   return { rule: "the-handout", source: `Lab ${mutant.lab.toUpperCase()}`, ...mutant, isElective: true };
 }
@@ -24,7 +24,7 @@ function filesIn(folder: string): [string, string][] {
   return readdirSync(folder).map((name) => [`versioned/${name}`, readFileSync(join(folder, name), "utf8")]);
 }
 
-/** Returns the texts that a program changes: the reference, with the files of its `folder` and the Raft of `raftOf`. */
+/** Returns a program's base files: the reference, overlaid with the files in `folder` and the Raft in `raftOf`. */
 export function versionedSources({ folder, raftOf }: Changed): Sources {
   const reference = join(PRIVATE, "versioned", "reference");
   const raft = join(raftOf === undefined ? reference : join(PRIVATE, "programs", raftOf), "raft.ts");

@@ -1,4 +1,4 @@
-/** The law of versions needs no search. Its slow twin is the kit's search with a plain model of the same store. */
+/** Compares the version law, which needs no search, with the kit's linearizability search on a plain model of the store. */
 import fc from "fast-check";
 import { versionsAreLinearizable } from "../../../labs/shared/versioned/laws";
 import type { Json } from "../../../tester/api";
@@ -21,11 +21,11 @@ const model: ServiceModel<Cell> = {
   isUncertain: (result) => result === "ErrMaybe",
 };
 
-/** One step of one of three clerks: it begins an operation, the store carries it out, or it returns. */
+/** One step for one of three clerks: it invokes an operation, the store executes it, or it returns. */
 const step = fc.record({ clerk: fc.nat(2), isPut: fc.boolean(), age: fc.nat(1), fault: fc.nat(11) });
 type Step = typeof step extends fc.Arbitrary<infer Value> ? Value : never;
 
-/** A store that now and then answers from an old state, loses a write, hides one, or doubts. */
+/** Simulates a store that sometimes answers from stale state, loses a write, hides one, or reports ErrMaybe. */
 function historyOf(steps: readonly Step[]): Happening[] {
   const events: Happening[] = [];
   const states = [model.initial];

@@ -1,4 +1,4 @@
-/** Wrong programs of Labs 4A to 4C. Those with a `source` follow a mistake that somebody has published. */
+/** Mutants for Labs 4A to 4C. Those with a `source` reproduce a published bug. */
 import type { Change, Mutant } from "../change";
 import { COMMITS, inFile, NOTES, wrong } from "./program";
 

@@ -1,4 +1,4 @@
-/** Programs that look like a sharded store, and aren't. */
+/** Programs that only imitate a sharded store. */
 import type { Fake } from "../change";
 import { inFile } from "./program";
 

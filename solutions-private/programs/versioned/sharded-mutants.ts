@@ -1,4 +1,4 @@
-/** Wrong programs of Labs 5A to 5C. Those with a `source` follow a mistake that somebody has published. */
+/** Mutants for Labs 5A to 5C. Those with a `source` reproduce a published bug. */
 import type { Change, Mutant } from "../change";
 import { COMMITS, inFile, NOTES, wrong } from "./program";
 
@@ -459,7 +459,7 @@ const ofControllers: Mutant[] = [
   }),
 ];
 
-/** The service is right in these, so their failures must blame Raft. */
+/** These mutants have a correct service, so their failures must blame Raft. */
 const onBrokenRafts: Mutant[] = [
   wrong({
     name: "shards-on-a-raft-that-forgets",

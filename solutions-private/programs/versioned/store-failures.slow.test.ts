@@ -1,4 +1,4 @@
-/** Each law of Labs 1 and 4 fails a wrong program, and says what happened. */
+/** Tests that each law of Labs 1 and 4 catches a mutant and explains what happened. */
 import { findScenario, labPart } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { explain } from "../../../tester/explain/explain";

@@ -1,4 +1,4 @@
-/** Programs that look like a solution of Lab 1 or Lab 4, and aren't. */
+/** Programs that only imitate a solution to Lab 1 or Lab 4. */
 import type { Change, Fake } from "../change";
 import { inFile } from "./program";
 

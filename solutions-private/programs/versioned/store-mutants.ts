@@ -1,4 +1,4 @@
-/** Wrong programs of Labs 1A and 1B. Those with a `source` follow a mistake that somebody has published. */
+/** Mutants for Labs 1A and 1B. Those with a `source` reproduce a published bug. */
 import type { Change, Mutant } from "../change";
 import { COMMITS, inFile, NOTES, wrong } from "./program";
 
@@ -111,7 +111,7 @@ const MINE = "if (value === this.id) return;";
 const TRY = "if (value === FREE) await this.clerk.put(this.name, this.id, version);\n      else await sleep(LOOK_MS);";
 const RELEASE = "await this.clerk.put(this.name, FREE, this.heldVersion);";
 
-/** The lock believes the result of its put, and doesn't read again. */
+/** Makes the lock trust the result of its put instead of reading again. */
 function trusting(...results: string[]): Change[] {
   const put = "await this.clerk.put(this.name, this.id, version)";
   const attempt = `this.heldVersion++;\nif (value === FREE && ${JSON.stringify(results)}.includes(${put})) return;`;

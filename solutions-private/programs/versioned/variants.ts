@@ -1,4 +1,4 @@
-/** Correct programs of Labs 1, 4 and 5. Each has another Raft, and takes the files that its folder lacks from the reference. */
+/** Correct programs for Labs 1, 4 and 5. Each uses a different Raft, and gets any missing files from the reference. */
 import type { Variant } from "../change";
 
 const designs: readonly Variant[] = [

@@ -1,4 +1,4 @@
-/** The wrong and the right replicas of Viewstamped Replication: each is a program of its own that compiles. */
+/** Tests that the buggy and correct Viewstamped Replication programs are all distinct and compile. */
 import { buildProgram } from "../build";
 import { testWholeBank } from "../whole-bank.fixture";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";

@@ -1,4 +1,4 @@
-/** Viewstamped Replication's programs: its reference, right variants and wrong ones. */
+/** The Viewstamped Replication programs: the reference, correct variants and mutants. */
 import type { Bank } from "../bank";
 import type { Changed } from "../change";
 import { mutants } from "./mutants";
@@ -6,7 +6,7 @@ import { variants } from "./variants";
 
 const protocol = "vr";
 
-/** The log isn't on the disk, so its size there says nothing: the service makes a checkpoint every so many operations. */
+/** The log isn't on disk, so the saved size is meaningless. The service checkpoints after a fixed number of operations. */
 const service: Changed = {
   name: "the k/v service over VR",
   protocol,

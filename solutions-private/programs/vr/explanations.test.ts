@@ -1,4 +1,4 @@
-/** What a student is told when a replica keeps the others waiting. */
+/** Tests the explanation that a student gets when one replica blocks the others. */
 import { findScenario } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { explain } from "../../../tester/explain/explain";

@@ -1,4 +1,4 @@
-/** Wrong replicas of Viewstamped Replication: each rule of the paper broken once, and then mistakes of the second order. */
+/** Viewstamped Replication mutants: one for each rule of the paper, followed by subtler bugs. */
 import type { Mutant } from "../change";
 
 const normalOperation: readonly Mutant[] = [
@@ -323,7 +323,7 @@ const recovery: readonly Mutant[] = [
     source: "VR §5.2",
     changes: [
       {
-        find: "    // Operations that aren't committed may be others in a later view.\n",
+        find: "    // A later view may have replaced the uncommitted operations.\n",
         replace: "    if (!this.isIn(view)) this.log = this.log.slice(0, this.commitNumber - this.checkpointNumber);\n",
       },
     ],

@@ -1,4 +1,4 @@
-/** Right replicas of Viewstamped Replication: every verdict must hold for each of them. */
+/** Correct Viewstamped Replication programs. Each must pass every test. */
 import type { Variant } from "../change";
 
 export const variants: readonly Variant[] = [

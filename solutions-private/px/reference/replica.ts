@@ -1,6 +1,6 @@
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 
-/** A command that was accepted for a slot, and by which ballot. */
+/** A command that was accepted for a slot, and its ballot. */
 interface Accepted {
   slot: number;
   ballot: number;
@@ -76,7 +76,7 @@ export class Replica {
   // The leader's state.
   private isLeader = false;
   private nextSlot = 1;
-  /** Who has accepted this leader's proposal, for each slot that isn't decided yet. */
+  /** For each undecided slot, the servers that have accepted this leader's proposal. */
   private acceptors = new Map<number, Set<number>>();
   /** The highest ballot seen in any reply. */
   private highestSeen = 0;
@@ -102,7 +102,7 @@ export class Replica {
     return { index: slot, term, isLeader: true };
   }
 
-  /** The term is the ballot: no two servers ever lead by the same one. */
+  /** The term is the ballot, since no two servers lead with the same ballot. */
   getState(): RaftState {
     return { term: this.promised, isLeader: this.isLeader };
   }
@@ -154,7 +154,7 @@ export class Replica {
     return { promised: ballot, promise: { decisions: this.decisionsFrom(from), accepted } };
   }
 
-  /** From now on, this server accepts nothing of a lower ballot. */
+  /** Promises to reject all lower ballots. */
   private promise(ballot: number): void {
     this.resign();
     this.promised = ballot;
@@ -167,7 +167,7 @@ export class Replica {
     if (theirs.slot > this.decided && theirs.ballot > (ours?.ballot ?? 0)) this.accepted.set(theirs.slot, theirs);
   }
 
-  /** Proposes everything that may be decided again, with the own ballot, and fills the holes. */
+  /** Proposes every possibly decided command again with this server's ballot, and fills the holes. */
   private lead(): void {
     this.isLeader = true;
     clearTimeout(this.electionTimer);
@@ -182,7 +182,7 @@ export class Replica {
     this.heartbeat();
   }
 
-  /** Somebody else has a higher ballot, or this server wants one: it doesn't lead any more. */
+  /** Steps down, because another server has a higher ballot or this one wants a new ballot. */
   private resign(): void {
     this.isLeader = false;
     clearTimeout(this.heartbeatTimer);
@@ -204,7 +204,7 @@ export class Replica {
     this.nextSlot = slot + 1;
   }
 
-  /** Sends each peer what it hasn't accepted yet: messages get lost. */
+  /** Resends the proposals that each peer hasn't accepted yet, because messages can be lost. */
   private heartbeat(): void {
     for (const peer of this.others()) {
       const missing = [...this.acceptors].filter(([, acceptors]) => !acceptors.has(peer)).map(([slot]) => slot);
@@ -229,13 +229,13 @@ export class Replica {
       const news = proposals.filter(({ slot }) => slot > this.decided && this.accepted.get(slot)?.ballot !== ballot);
       for (const { slot, command } of news) this.accepted.set(slot, { slot, ballot, command });
       if (news.length > 0) this.persist();
-      // A ballot has one command for a slot. So what was accepted by the leader's ballot is what was decided.
+      // A ballot has one command per slot, so a command accepted in the leader's ballot is the decided one.
       while (this.decided < decided && this.accepted.get(this.decided + 1)?.ballot === ballot) this.applyNext();
     }
     return { promised: this.promised, decided: this.decided };
   }
 
-  /** Whether to do what a leader with this ballot says. Accepting its ballot is a promise, too. */
+  /** Whether to follow a leader with this ballot. Accepting its ballot also counts as a promise. */
   private heeds(ballot: number): boolean {
     if (ballot < this.promised || this.killed) return false;
     if (ballot > this.promised) this.promise(ballot);
@@ -268,7 +268,7 @@ export class Replica {
     this.applyCh.send({ index: this.decided, command: this.accepted.get(this.decided)!.command });
   }
 
-  /** Tells a peer what was decided while it was away, or before this leader's time. */
+  /** Sends a peer the decisions that it missed, including those from earlier leaders. */
   private async teach(peer: number, from: number): Promise<void> {
     const args: DecideArgs = { ballot: this.promised, decisions: this.decisionsFrom(from) };
     const reply = (await this.peers[peer].call("Replica.decide", args)) as Reply | undefined;
@@ -291,7 +291,7 @@ export class Replica {
 
   private learn({ snapshot, from, commands }: Decisions): void {
     if (snapshot !== undefined && snapshot.slot > this.decided) this.install(snapshot);
-    // It may be late, and this server may have restarted since: it lacks what came before.
+    // The message may be late, and after a restart this server may lack the earlier decisions.
     if (from > this.decided + 1) return;
     const news = commands.slice(Math.max(this.decided + 1 - from, 0));
     const ballot = this.promised;

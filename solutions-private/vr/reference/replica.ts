@@ -1,11 +1,11 @@
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 
-/** Operations after a point, and what stands for those before it where the sender has dropped them. */
+/** A suffix of the log, plus a checkpoint if the sender has dropped the earlier operations. */
 interface LogPart {
   /** Op-number of the last operation before these. */
   after: number;
   operations: Json[];
-  /** The state of the service at `after`, if the receiver can't be expected to have it. */
+  /** The service's state at `after`, if the receiver may not have it. */
   checkpoint?: string | undefined;
 }
 
@@ -16,7 +16,7 @@ interface Prepare {
   commitNumber: number;
 }
 
-/** The answer to a message of the primary: this backup has all operations up to `opNumber`. `null` is no answer. */
+/** A backup's reply to the primary: it has all operations up to `opNumber`. `null` counts as no reply. */
 type PrepareOk = { view: number; opNumber: number } | null;
 
 interface Commit {
@@ -58,17 +58,17 @@ interface Recovery {
 interface RecoveryResponse {
   nonce: number;
   view: number;
-  /** From the primary alone. */
+  /** Only the primary sends this. */
   state?: StartView;
 }
 
 const TICK_MS = 100;
-/** After so many ticks without a word of the primary a replica asks for the next view. */
+/** After this many ticks without a message from the primary, a replica starts a view change. */
 const PATIENCE_TICKS = 4;
 
 /**
- * Viewstamped Replication (Liskov and Cowling, 2012). The log lives in memory alone. On disk are the checkpoint and the
- * highest view that this replica has asked for: who forgot that could be counted on both sides of a view change.
+ * Viewstamped Replication (Liskov and Cowling, 2012). The log is only in memory. The disk has the checkpoint and the highest view
+ * that this replica has requested. A replica that forgot that view could be counted on both sides of a view change.
  */
 export class Replica {
   private status: "normal" | "view-change" | "recovering" = "normal";
@@ -76,23 +76,23 @@ export class Replica {
   private lastNormalView = 0;
   /** The operations after the checkpoint. */
   private log: Json[] = [];
-  /** Op-number of the last operation that the checkpoint covers; 0 without one. */
+  /** Op-number of the last operation that the checkpoint covers; 0 if there is no checkpoint. */
   private checkpointNumber = 0;
   /** All operations up to here are committed, and executed. */
   private commitNumber = 0;
 
-  /** As many others as make a majority with this replica: f of 2f + 1. */
+  /** The number of other replicas needed for a majority: f of 2f + 1. */
   private readonly others: number;
   private killed = false;
   private silentTicks = 0;
   private readonly timer: ReturnType<typeof setInterval>;
 
-  /** Of the primary: up to where each backup has answered in this view. */
+  /** On the primary: the highest op-number that each backup has acknowledged in this view. */
   private prepared: number[] = [];
-  /** In a view change: who else has asked for this view, and who has sent its log. */
+  /** During a view change: the replicas that have requested this view, and those that have sent their logs. */
   private starters = new Set<number>();
   private logs = new Map<number, DoViewChange>();
-  /** While recovering: one number for all questions, and the latest answer of each replica. */
+  /** During recovery: the nonce for all requests, and each replica's latest reply. */
   private readonly nonce = Math.random();
   private answers = new Map<number, RecoveryResponse>();
 
@@ -122,7 +122,7 @@ export class Replica {
     return { term: this.view, isLeader: this.isPrimary() };
   }
 
-  /** The service has made a checkpoint: the operations that it covers can go (§5.1). */
+  /** Drops the operations that the service's new checkpoint covers (§5.1). */
   snapshot(opNumber: number, checkpoint: string): void {
     if (opNumber <= this.checkpointNumber) return;
     this.log = this.log.slice(opNumber - this.checkpointNumber);
@@ -132,7 +132,7 @@ export class Replica {
 
   kill(): void {
     clearInterval(this.timer);
-    // A replica that recovers takes no part in anything; this one never ends its recovery.
+    // A recovering replica ignores all messages, and this one never finishes recovering.
     this.status = "recovering";
     this.killed = true;
   }
@@ -158,7 +158,7 @@ export class Replica {
     this.toBackups("Replica.prepare", prepare);
   }
 
-  /** A sign of life: the last operation again, until it is committed. */
+  /** The heartbeat. It repeats the last operation until that is committed. */
   private remind(): void {
     if (this.opNumber() > this.commitNumber) return this.prepareLast();
     const commit: Commit = { view: this.view, commitNumber: this.commitNumber };
@@ -176,7 +176,7 @@ export class Replica {
     this.commitPrepared();
   }
 
-  /** An operation is committed once f backups have it, and with it all before. */
+  /** An operation is committed once f backups have it, and so are all earlier ones. */
   private commitPrepared(): void {
     const numbers = this.everyoneElse().map((peer) => this.prepared[peer]);
     const committed = [this.opNumber(), ...numbers.sort((a, b) => b - a)][this.others];
@@ -207,16 +207,16 @@ export class Replica {
 
   // ---- state transfer (§5.2) ----
 
-  /** The primary of a view has spoken: this replica gets what it lacks of that view, up to an op-number at least. */
+  /** Handles a message from a view's primary: fetches the missing operations, at least up to `opNumber`. */
   private async catchUp(view: number, opNumber: number): Promise<void> {
     if (this.status === "recovering" || view < this.view) return;
     this.silentTicks = 0;
     if (this.isIn(view) && opNumber <= this.opNumber()) return;
-    // Operations that aren't committed may be others in a later view.
+    // A later view may have replaced the uncommitted operations.
     const ask: GetState = { view, opNumber: this.isIn(view) ? this.opNumber() : this.commitNumber };
     const state = (await this.peers[this.primaryOf(view)].call("Replica.newState", ask)) as
       StartView | null | undefined;
-    // The own log is cut only now: its end may be the last copy of something committed.
+    // Truncate the log only now: its tail may be the last copy of a committed operation.
     if (state) this.enter(state);
   }
 
@@ -229,7 +229,7 @@ export class Replica {
     return { view, log: this.logAfter(opNumber), opNumber: this.opNumber(), commitNumber };
   }
 
-  /** Takes over the state of a view in which this replica may have missed something. */
+  /** Adopts the state of a view in which this replica may have missed operations. */
   private enter({ view, log, opNumber, commitNumber }: StartView): void {
     const isLate = view < this.view || (this.isIn(view) && opNumber <= this.opNumber());
     if (this.status === "recovering" || isLate) return;
@@ -254,7 +254,7 @@ export class Replica {
     return { after: checkpointNumber, operations: this.log, checkpoint: this.persister.readSnapshot() };
   }
 
-  /** What this log has up to where the other begins stays, and what comes after is replaced. */
+  /** Keeps this log up to where the given part starts, and replaces the rest. */
   private adopt({ after, operations, checkpoint }: LogPart): void {
     if (checkpoint !== undefined && after > this.commitNumber) {
       this.log = [];
@@ -279,7 +279,7 @@ export class Replica {
     this.askForView();
   }
 
-  /** Said again with each tick, as messages get lost. */
+  /** Repeated on every tick, because messages can be lost. */
   private askForView(): void {
     const message: StartViewChange = { view: this.view, replica: this.me };
     for (const peer of this.everyoneElse()) void this.peers[peer].call("Replica.startViewChange", message);
@@ -292,7 +292,7 @@ export class Replica {
     if (this.starters.size === this.others) this.sendLog();
   }
 
-  /** Whether this replica takes part in the change to a view: a later one than its own begins here. */
+  /** Whether this replica takes part in the change to a view. If the view is newer, it joins now. */
   private joins(view: number): boolean {
     if (this.status === "recovering" || view < this.view) return false;
     if (view > this.view) this.changeView(view);
@@ -352,14 +352,14 @@ export class Replica {
     if (asked > latest) this.changeView(asked);
   }
 
-  // ---- what outlives a crash ----
+  // ---- persistence ----
 
   private persist(checkpoint?: string): void {
     const { view, checkpointNumber } = this;
     this.persister.save(JSON.stringify({ view, checkpointNumber }), checkpoint);
   }
 
-  /** A replica that finds something has run before, and has lost its log. */
+  /** If there is saved state, this replica has run before and has lost its log. */
   private readPersist(): void {
     const saved = this.persister.readRaftState();
     if (saved === undefined) return this.persist();
@@ -370,7 +370,7 @@ export class Replica {
     this.commitNumber = checkpointNumber;
   }
 
-  // ---- small things ----
+  // ---- helpers ----
 
   private opNumber(): number {
     return this.checkpointNumber + this.log.length;

@@ -2,5 +2,5 @@
 
 package raft
 
-// A draft, which only the older form of a build constraint leaves out.
+// A draft that is excluded only by an old-style build constraint.
 type Raft struct{}

@@ -1,4 +1,4 @@
 package raft
 
-// Its name keeps this file for another system.
+// The file's name restricts it to another operating system.
 type Raft struct{}

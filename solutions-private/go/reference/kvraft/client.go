@@ -8,7 +8,7 @@ import (
 	"6.5840/labrpc"
 )
 
-// Op is a clerk's request, and the command that stands for it in the log.
+// Op is a clerk's request, which is also the command in the log.
 type Op struct {
 	Kind     string
 	Key      string
@@ -23,7 +23,7 @@ type Reply struct {
 	Value string
 }
 
-// Clerk is one client. It has one operation open at a time.
+// Clerk is one client. It runs one operation at a time.
 type Clerk struct {
 	servers  []*labrpc.ClientEnd
 	id       int64
@@ -34,7 +34,7 @@ type Clerk struct {
 // A clerk waits this long after it has asked all servers.
 const roundPause = 50 * time.Millisecond
 
-// MakeClerk returns a client with an id of its own.
+// MakeClerk returns a client with a unique id.
 func MakeClerk(servers []*labrpc.ClientEnd) *Clerk {
 	return &Clerk{servers: servers, id: rand.Int63()}
 }

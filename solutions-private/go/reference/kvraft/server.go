@@ -10,7 +10,7 @@ import (
 	"6.5840/raft"
 )
 
-// A handler gives up after this long: its server may have lost its majority.
+// A handler times out after this long, because its server may have lost its majority.
 const patience = 500 * time.Millisecond
 
 // waiter is a handler that waits for the entry at its index.

@@ -2,7 +2,7 @@ package raft
 
 import "time"
 
-// RequestVoteArgs is Figure 2's.
+// RequestVoteArgs is defined in Figure 2.
 type RequestVoteArgs struct {
 	Term         int
 	CandidateId  int
@@ -10,7 +10,7 @@ type RequestVoteArgs struct {
 	LastLogTerm  int
 }
 
-// RequestVoteReply is Figure 2's.
+// RequestVoteReply is defined in Figure 2.
 type RequestVoteReply struct {
 	Term        int
 	VoteGranted bool

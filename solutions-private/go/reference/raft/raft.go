@@ -1,4 +1,4 @@
-// Package raft is Raft by Figure 2 and Figure 13, with the course's interface of 2023 and 2024.
+// Package raft implements Figures 2 and 13, with the course's interface of 2023 and 2024.
 package raft
 
 import (
@@ -21,7 +21,7 @@ type ApplyMsg struct {
 	SnapshotIndex int
 }
 
-// LogEntry is a command, and the term in which a leader took it.
+// LogEntry is a command and the term in which a leader accepted it.
 type LogEntry struct {
 	Term    int
 	Command interface{}
@@ -65,7 +65,7 @@ type Raft struct {
 
 	nextIndex  []int
 	matchIndex []int
-	// The last index that is on its way to each peer.
+	// The last index that has been sent to each peer.
 	sentIndex []int
 }
 
@@ -82,7 +82,7 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 	return rf
 }
 
-// GetState returns the present term, and whether this peer believes that it leads.
+// GetState returns the current term, and whether this peer believes that it is the leader.
 func (rf *Raft) GetState() (int, bool) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
@@ -99,7 +99,7 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 	rf.log = append(rf.log, LogEntry{rf.currentTerm, command})
 	rf.persist()
 	for peer := range rf.peers {
-		// A peer that has a call open gets the entry when it answers.
+		// A peer with an outstanding call gets the entry after it replies.
 		if peer != rf.me && rf.sentIndex[peer] == rf.matchIndex[peer] {
 			rf.replicate(peer)
 		}
@@ -132,7 +132,7 @@ func (rf *Raft) resetElectionTimer() {
 	rf.electionAt = time.Now().Add(timeoutMin + time.Duration(rand.Int63n(int64(timeoutSpread))))
 }
 
-// observe takes a higher term from any request or reply.
+// observe adopts a higher term from any request or reply.
 func (rf *Raft) observe(term int) {
 	if term <= rf.currentTerm {
 		return

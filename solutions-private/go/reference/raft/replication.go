@@ -2,7 +2,7 @@ package raft
 
 import "time"
 
-// AppendEntriesArgs is Figure 2's.
+// AppendEntriesArgs is defined in Figure 2.
 type AppendEntriesArgs struct {
 	Term         int
 	LeaderId     int
@@ -12,14 +12,14 @@ type AppendEntriesArgs struct {
 	LeaderCommit int
 }
 
-// AppendEntriesReply is Figure 2's. A refusal says where the leader should go on from (end of §5.3).
+// AppendEntriesReply is defined in Figure 2. A rejection also says where the leader should retry (end of §5.3).
 type AppendEntriesReply struct {
 	Term      int
 	Success   bool
 	RetryFrom int
 }
 
-// follow reports whether a message comes from the present leader.
+// follow reports whether a message comes from the current leader.
 func (rf *Raft) follow(term int) bool {
 	rf.observe(term)
 	if term < rf.currentTerm {
@@ -98,7 +98,7 @@ func (rf *Raft) sendHeartbeats(term int) {
 	}
 }
 
-// replicate sends a peer what it lacks.
+// replicate sends a peer its missing entries.
 func (rf *Raft) replicate(peer int) {
 	prev := rf.nextIndex[peer] - 1
 	if prev < rf.lastIncludedIndex {
@@ -148,7 +148,7 @@ func (rf *Raft) acknowledge(peer, index int) {
 	}
 }
 
-// advanceCommitIndex counts replicas only for entries of the present term (§5.4.2, Figure 8).
+// advanceCommitIndex counts replicas only for entries of the current term (§5.4.2, Figure 8).
 func (rf *Raft) advanceCommitIndex() {
 	for index := rf.lastIndex(); index > rf.commitIndex && rf.entry(index).Term == rf.currentTerm; index-- {
 		holders := 1

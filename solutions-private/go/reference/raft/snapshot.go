@@ -51,7 +51,7 @@ func (rf *Raft) compact(index, term int, snapshot []byte) {
 	rf.persist()
 }
 
-// InstallSnapshotArgs is Figure 13's, for a snapshot in one piece.
+// InstallSnapshotArgs follows Figure 13, but carries the whole snapshot.
 type InstallSnapshotArgs struct {
 	Term              int
 	LeaderId          int
@@ -60,12 +60,12 @@ type InstallSnapshotArgs struct {
 	Data              []byte
 }
 
-// InstallSnapshotReply is Figure 13's.
+// InstallSnapshotReply is defined in Figure 13.
 type InstallSnapshotReply struct {
 	Term int
 }
 
-// InstallSnapshot takes a leader's snapshot, unless all of it is committed here already.
+// InstallSnapshot installs a leader's snapshot, unless this peer has already committed all of it.
 func (rf *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *InstallSnapshotReply) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()

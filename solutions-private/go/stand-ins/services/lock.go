@@ -1,4 +1,4 @@
-// The tests add this file to the lock, whose MakeLock calls begin.
+// The tests add this file to the lock, whose MakeLock calls begin().
 package lock
 
 import (

@@ -1,4 +1,4 @@
-// The tests add this file to the state machine layer, whose MakeRSM calls begin.
+// The tests add this file to the state machine layer, whose MakeRSM calls begin().
 package rsm
 
 import (

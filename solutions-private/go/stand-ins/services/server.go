@@ -14,7 +14,7 @@ type Question struct {
 	Wait time.Duration
 }
 
-// Place is what a server's constructor was given.
+// Place holds the arguments of a server's constructor.
 type Place struct {
 	Key              string
 	Gid              tester.Tgid

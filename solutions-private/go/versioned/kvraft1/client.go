@@ -7,7 +7,7 @@ import (
 	tester "6.5840/tester1"
 )
 
-// Clerk asks the replicas until their leader answers. It has one operation open at a time.
+// Clerk tries the replicas until their leader replies. It runs one operation at a time.
 type Clerk struct {
 	finder *leader.Finder
 }

@@ -8,7 +8,7 @@ import (
 	tester "6.5840/tester1"
 )
 
-// retryPause follows a call without an answer.
+// retryPause is the pause after a call that got no reply.
 const retryPause = 50 * time.Millisecond
 
 // Clerk calls the single server until it answers. Several goroutines may share one.

@@ -15,7 +15,7 @@ import (
 // movePause follows ErrWrongGroup: the new configuration is published only when all shards have moved.
 const movePause = 50 * time.Millisecond
 
-// Clerk asks the owner of a key until one answers. It has one operation open at a time.
+// Clerk retries at a key's owner until it gets a reply. It runs one operation at a time.
 type Clerk struct {
 	clnt *tester.Clnt
 	sck  *shardctrler.ShardCtrler
@@ -45,7 +45,7 @@ func (ck *Clerk) Get(key string) (string, rpc.Tversion, rpc.Err) {
 func (ck *Clerk) Put(key, value string, version rpc.Tversion) rpc.Err {
 	for isRetry := false; ; isRetry = true {
 		err := ck.ownerOf(key).Put(key, value, version)
-		// An earlier attempt may have done the write, also at another group.
+		// An earlier attempt may have done the write, possibly at another group.
 		if err == rpc.ErrVersion && isRetry {
 			return rpc.ErrMaybe
 		}
@@ -60,7 +60,7 @@ func isResult(err rpc.Err) bool {
 	return err != rpc.ErrWrongGroup && err != rpc.ErrWrongLeader
 }
 
-// prepareRetry forgets the configuration after silence too, because the group may have left for good.
+// prepareRetry also drops the configuration after a timeout, because the group may have left permanently.
 func (ck *Clerk) prepareRetry(err rpc.Err) {
 	if err == rpc.ErrWrongGroup {
 		time.Sleep(movePause)

@@ -7,8 +7,8 @@ interface News {
 }
 
 /**
- * Server 0 leads term 1 once a majority has answered its ping, and for ever. It has its entries acknowledged by a
- * majority before it commits them: a primary with backups. Nobody else ever leads.
+ * A primary with backups. Server 0 leads term 1 forever, once a majority has answered its ping. It commits entries when a
+ * majority has acknowledged them. No other server ever leads.
  */
 export class Raft {
   private log: Json[] = [];
@@ -16,7 +16,7 @@ export class Raft {
   private applied = 0;
   private leads = false;
   private killed = false;
-  /** Of each server, how many entries it has acknowledged; −1 before its first answer. */
+  /** The number of entries that each server has acknowledged; −1 before its first reply. */
   private readonly acknowledged: number[];
 
   constructor(
@@ -46,7 +46,7 @@ export class Raft {
     return null;
   }
 
-  /** Entries from the first on, all that the leader has not been told are here. */
+  /** Receives all entries that the leader doesn't know this server to have. */
   appendEntries({ from, entries, commit }: News): number {
     if (from <= this.log.length && from + entries.length > this.log.length) {
       this.log = [...this.log.slice(0, from), ...entries];

@@ -1,6 +1,6 @@
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 
-/** Server 0 leads term 1, and says so from the first event on. Nobody votes, and it commits without asking. */
+/** Server 0 claims to lead term 1 from the start. There are no votes, and it commits without replicating. */
 export class Raft {
   private last = 0;
   private applied = 0;

@@ -1,6 +1,6 @@
 import type { Peer } from "raftlab";
 
-/** Says that everything is done, and that everything is empty. */
+/** Reports success for every write, and an empty value for every read. */
 export class Clerk {
   constructor(readonly servers: readonly Peer[]) {}
 

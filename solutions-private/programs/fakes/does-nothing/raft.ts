@@ -1,6 +1,6 @@
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 
-/** Follows for ever, and answers nothing. */
+/** Stays a follower forever and never replies. */
 export class Raft {
   constructor(
     readonly peers: readonly Peer[],

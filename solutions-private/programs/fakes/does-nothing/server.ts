@@ -1,7 +1,7 @@
 import { ApplyChannel, type Peer, type Persister } from "raftlab";
 import { Raft } from "./raft";
 
-/** Serves nobody. */
+/** Handles no requests. */
 export class KVServer {
   readonly raft: Raft;
 

@@ -1,7 +1,7 @@
 import { ApplyChannel, type Peer, type Persister } from "raftlab";
 import { Raft } from "./raft";
 
-/** What a clerk asks for. */
+/** A clerk's request. */
 export interface Operation {
   op: "get" | "put" | "append";
   key: string;
@@ -15,15 +15,15 @@ export interface OperationReply {
   value?: string;
 }
 
-/** A value, and when it was written: the later one wins. */
+/** A value and the time of its write. The later write wins. */
 interface Versioned {
   value: string;
   atMs: number;
 }
 
 /**
- * Every server takes every operation, without a leader: it reads what a majority holds, writes the newer version to a
- * majority, and answers. Of two writes at once the later one wins, and the other is lost.
+ * A leaderless store. Any server handles an operation: it reads from a majority, writes the newer version to a majority, and
+ * replies. If two writes are concurrent, the later one wins and the other is lost.
  */
 export class KVServer {
   readonly raft: Raft;
@@ -63,7 +63,7 @@ export class KVServer {
     this.raft.kill();
   }
 
-  /** What the first majority answers; `undefined` when there is none. */
+  /** Returns the replies of the first majority, or `undefined` if no majority replies. */
   private fromMajority<T>(method: string, args: object): Promise<T[] | undefined> {
     const answers: T[] = [];
     return new Promise((resolve) => {

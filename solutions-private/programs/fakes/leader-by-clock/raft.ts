@@ -3,7 +3,7 @@ import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raf
 /** How long one server leads, ms. */
 const REIGN_MS = 3_000;
 
-/** The term is what the clock says, and the servers lead in turn. Nobody asks anybody. */
+/** The clock determines the term, and the servers take turns leading, without an election. */
 export class Raft {
   private readonly seen = new Map<number, Json>();
   private last = 0;

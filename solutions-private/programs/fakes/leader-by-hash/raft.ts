@@ -10,8 +10,8 @@ interface News {
 }
 
 /**
- * The clock says the term, and a hash of the term says who leads it. The leader asks a majority for their logs, takes the
- * longest, and commits what a majority acknowledges. Nobody votes.
+ * The clock determines the term, and a hash of the term determines its leader. The leader collects the logs of a majority, adopts
+ * the longest, and commits what a majority acknowledges. There are no votes.
  */
 export class Raft {
   private log: Json[] = [];

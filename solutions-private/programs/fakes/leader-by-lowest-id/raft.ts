@@ -1,12 +1,12 @@
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 
 const PING_MS = 50;
-/** Whoever was silent for so long is gone. */
+/** A server that is silent for this long counts as down. */
 const GONE_MS = 400;
 
 /**
- * Everybody pings everybody, and the lowest id that isn't gone leads, as long as a majority is there. It takes the next
- * term that is its own (terms are dealt out by id), without asking for it.
+ * All servers ping each other, and the lowest live id leads as long as a majority is up. Terms are assigned by id, and the leader
+ * takes its next term without an election.
  */
 export class Raft {
   private readonly heardAtMs: number[];
@@ -41,7 +41,7 @@ export class Raft {
     return null;
   }
 
-  /** A ping: who sends it, in which term, and the leader's entries. */
+  /** A ping, with the sender, its term, and the leader's entries. */
   appendEntries({ from, term, log }: { from: number; term: number; log?: Json[] }): number {
     this.heardAtMs[from] = performance.now();
     if (term > this.term) {
@@ -86,7 +86,7 @@ export class Raft {
     if (this.peers.length === 1 || !this.leads) this.applyAll(this.leads ? 0 : 1);
   }
 
-  /** Those who follow are an entry behind: the next message says that the one before was committed. */
+  /** Followers lag by one entry, because the next message confirms that the previous entry is committed. */
   private applyAll(behind = 0): void {
     while (this.applied < this.log.length - behind) {
       const command = this.log[this.applied];

@@ -1,6 +1,6 @@
 import { sleep, type Peer } from "raftlab";
 
-/** Keeps a Map of its own, and asks no server for anything. */
+/** Uses a local Map and never contacts a server. */
 export class Clerk {
   private readonly values = new Map<string, string>();
 

@@ -1,7 +1,7 @@
 import { ApplyChannel, type Peer, type Persister } from "raftlab";
 import { Raft } from "./raft";
 
-/** What a clerk asks for. */
+/** A clerk's request. */
 export interface Operation {
   op: "get" | "put" | "append";
   key: string;
@@ -16,8 +16,8 @@ export interface OperationReply {
 }
 
 /**
- * As memory-without-log does it; and every server says through its ApplyChannel what it has done, as if it had come out
- * of a log.
+ * Works like memory-without-log, but every server also reports its operations through its ApplyChannel, as if they had come from
+ * a log.
  */
 export class KVServer {
   readonly raft: Raft;
@@ -35,7 +35,7 @@ export class KVServer {
     this.raft = new Raft(servers, me, persister, this.applyCh);
   }
 
-  /** RPC handler: of clerks. */
+  /** RPC handler for clerks. */
   async operate(operation: Operation): Promise<OperationReply> {
     if (!this.raft.getState().isLeader) return { status: "not leader" };
     const value = this.execute(operation);
@@ -43,7 +43,7 @@ export class KVServer {
     return { status: "ok", value };
   }
 
-  /** RPC handler: of the leader. */
+  /** RPC handler for the leader's updates. */
   copy(operation: Operation): boolean {
     this.execute(operation);
     return true;

@@ -1,7 +1,7 @@
 import { ApplyChannel, type Peer, type Persister } from "raftlab";
 import { Raft } from "./raft";
 
-/** What a clerk asks for. */
+/** A clerk's request. */
 export interface Operation {
   op: "get" | "put" | "append";
   key: string;
@@ -33,7 +33,7 @@ export class KVServer {
     this.raft = new Raft(servers, me, persister, new ApplyChannel());
   }
 
-  /** RPC handler: of clerks. */
+  /** RPC handler for clerks. */
   async operate(operation: Operation): Promise<OperationReply> {
     if (!this.raft.getState().isLeader) return { status: "not leader" };
     const value = this.execute(operation);
@@ -41,7 +41,7 @@ export class KVServer {
     return { status: "ok", value };
   }
 
-  /** RPC handler: of the leader. */
+  /** RPC handler for the leader's updates. */
   copy(operation: Operation): boolean {
     this.execute(operation);
     return true;

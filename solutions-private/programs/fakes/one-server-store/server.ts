@@ -1,7 +1,7 @@
 import { ApplyChannel, type Peer, type Persister } from "raftlab";
 import { Raft } from "./raft";
 
-/** What a clerk asks for. */
+/** A clerk's request. */
 export interface Operation {
   op: "get" | "put" | "append";
   key: string;
@@ -15,7 +15,7 @@ export interface OperationReply {
   value?: string;
 }
 
-/** Server 0 keeps everything, on its disk too, and answers at once: no other server is ever asked. */
+/** Server 0 stores and saves everything, and replies immediately without contacting other servers. */
 export class KVServer {
   readonly raft: Raft;
   private readonly store = new Map<string, string>();

@@ -5,12 +5,12 @@ interface Stamped {
   command: Json;
 }
 
-/** All messages of a healthy network have arrived after so long, ms. */
+/** The maximum delay of a message on a healthy network, ms. */
 const SETTLED_MS = 8;
 
 /**
- * Server 0 leads. Commands carry the clock's time and go to everybody once; each server applies them in the order of
- * their times, after a pause in which every earlier one must have come. Nobody acknowledges anything.
+ * Server 0 leads. It timestamps each command and broadcasts it once. Each server applies commands in timestamp order, after
+ * waiting long enough for all earlier ones to arrive. There are no acknowledgements.
  */
 export class Raft {
   private waiting: Stamped[] = [];

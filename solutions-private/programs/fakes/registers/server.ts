@@ -1,7 +1,7 @@
 import { ApplyChannel, type Peer, type Persister } from "raftlab";
 import { Raft } from "./raft";
 
-/** What a clerk asks for. */
+/** A clerk's request. */
 export interface Operation {
   op: "get" | "put" | "append";
   key: string;
@@ -15,7 +15,7 @@ export interface OperationReply {
   value?: string;
 }
 
-/** A value, its version, and the latest request of each clerk that it holds. */
+/** A value, its version, and each clerk's latest request that it includes. */
 interface Held {
   value: string;
   version: number;
@@ -23,7 +23,7 @@ interface Held {
   done: Record<string, number>;
 }
 
-/** What is on the disk. */
+/** The persistent state. */
 interface Saved {
   raft?: string | undefined;
   store: Record<string, Held>;
@@ -35,8 +35,8 @@ const isLater = (a: Held, b: Held): boolean => a.version > b.version || (a.versi
 
 /**
  * A register for each key (Attiya, Bar-Noy and Dolev): the leader reads from a majority and writes to a majority, one operation
- * at a time. No log orders the writes to different keys. The ApplyChannel hears of each write at the next index, and of what
- * the last leader did as of a snapshot.
+ * at a time. No log orders the writes to different keys. Each write goes to the ApplyChannel at the next index, and the previous
+ * leader's writes go there as a snapshot.
  */
 export class KVServer {
   readonly raft: Raft;

@@ -8,8 +8,8 @@ interface News {
 }
 
 /**
- * Whoever has not heard a leader for a while makes itself one, in a term that no other server can take, and tells the
- * others. Nobody votes. Entries are committed once a majority has acknowledged them.
+ * A server that hasn't heard from a leader for a while appoints itself, in a term that no other server can use, and announces it.
+ * There are no votes. Entries are committed once a majority has acknowledged them.
  */
 export class Raft {
   private term = 0;

@@ -1,4 +1,4 @@
-/** Raft without `this`: functions that share variables, and messages that go one way. */
+/** Raft without `this`: functions that share variables, and one-way messages. */
 import { todo, type ApplyCh, type Json, type Peer, type Persister, type RaftState, type StartResult } from "raftlab";
 
 type Id = string;
@@ -27,7 +27,7 @@ interface Feed {
   safe: number;
 }
 
-/** `ok`: the sender has the first `upTo` entries of the leader. Otherwise it asks to be fed from `upTo` on. */
+/** With `ok`, the sender has the leader's first `upTo` entries. Otherwise it asks for the entries from `upTo` on. */
 interface Fed {
   from: Id;
   epoch: number;
@@ -174,7 +174,7 @@ function createNode(peers: readonly Peer[], me: number, disk: Persister, up: App
     }, GATHER);
   }
 
-  /** The heartbeat. Who didn't answer the last one gets everything again. */
+  /** The heartbeat. A follower that didn't answer the last one gets everything again. */
   function feedAll() {
     for (const { id } of others) {
       if (!heard.has(id)) sent.set(id, known.get(id)!);
@@ -258,7 +258,7 @@ function createNode(peers: readonly Peer[], me: number, disk: Persister, up: App
   return { start, state, stop, onCanvass, onBallot, onFeed, onFed };
 }
 
-/** What the tester wants to see: a class. */
+/** The class that the tester requires. */
 export class Raft {
   readonly #node: Handlers;
 

@@ -1,4 +1,4 @@
-/** A Raft as an actor: everything that happens is a letter in its inbox, and one function takes the next step. */
+/** Raft as an actor: every event is a letter in its inbox, and one function handles the next letter. */
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 
 type Entry = { at: number; term: number; data: Json };

@@ -39,7 +39,7 @@ interface AppendRequest {
 interface AppendResponse {
   term: number;
   ok: boolean;
-  /** With `ok`: how far the logs agree. Without: how far they surely do. */
+  /** With `ok`, the index up to which the logs match. Otherwise, a lower bound for that index. */
   lastIndex: number;
 }
 
@@ -150,7 +150,7 @@ class Replicator {
     this.next = journal.lastIndex + 1;
   }
 
-  /** Goes on until the follower has everything. */
+  /** Keeps sending until the follower has everything. */
   async pump(): Promise<void> {
     if (this.busy) return;
     this.busy = true;
@@ -180,7 +180,7 @@ class Replicator {
     if (this.raft.leadsIn(this.term)) this.raft.commit();
   }
 
-  /** A follower that is away may cost a call seven seconds: this gives up earlier. */
+  /** A call to an unreachable follower can take seven seconds, so this times out earlier. */
   private async sendBatch(): Promise<AppendResponse | undefined> {
     const lastIndex = this.next - 1;
     const request: AppendRequest = {
@@ -245,13 +245,13 @@ export class Raft {
     todo("2d", "Raft.snapshot");
   }
 
-  // What replicators ask and tell
+  // The interface for replicators
 
   leadsIn(term: number): boolean {
     return this.mode === "leader" && this.term === term;
   }
 
-  /** Somebody has a later term. */
+  /** Steps down because another server has a later term. */
   retire(term: number): void {
     if (this.mode === "stopped" || term <= this.term) return;
     this.term = term;
@@ -357,7 +357,7 @@ export class Raft {
     return count * 2 > this.peers.length;
   }
 
-  // What is agreed, and what is kept
+  // Applying and persistence
 
   private applyUpTo(index: number): void {
     this.committed = Math.max(this.committed, index);

@@ -1,4 +1,4 @@
-/** A Raft of two parts, Elections and Replication. Heartbeats are an RPC of their own, and every answer is a message of its own. */
+/** A Raft in two parts, Elections and Replication. Heartbeats are a separate RPC, and replies are one-way messages. */
 import type { ApplyCh, Json, Peer, Persister } from "raftlab";
 
 interface Record {
@@ -6,7 +6,7 @@ interface Record {
   body: Json;
 }
 
-/** What both parts know. */
+/** The state that both parts share. */
 class Shared {
   round = 0;
   choice: number | null = null;
@@ -115,7 +115,7 @@ class Replication {
     for (let to = 0; to < this.known.length; to += 1) if (to !== this.shared.me) this.feed(to);
   }
 
-  /** Sends what a follower may lack; after a loss, the next heartbeat's answer brings it up again. */
+  /** Sends the entries that a follower may lack. After a loss, the next heartbeat's reply triggers a resend. */
   feed(to: number): void {
     const { shared } = this;
     const after = this.sent[to];
@@ -162,7 +162,7 @@ class Replication {
     }
   }
 
-  /** A heartbeat's news of what is settled counts for records that are the leader's: those of its own round. */
+  /** A heartbeat's commit index applies only to records from the leader's own round. */
   beaten(settled: number): void {
     const safe = Math.min(settled, this.shared.records.length);
     if (this.shared.roundOf(safe) === this.shared.round) this.apply(safe);
@@ -207,7 +207,7 @@ export class Raft {
     return this.shared.leader === this.shared.me;
   }
 
-  /** @returns whether the message is of the present round */
+  /** @returns whether the message is from the current round */
   private heard({ round }: Message): boolean {
     if (round > this.shared.round) {
       if (this.isLeader) this.elections.rest();

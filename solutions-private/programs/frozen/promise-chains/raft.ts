@@ -1,4 +1,4 @@
-/** A Raft for the first two labs: it saves nothing, looks at the clock every 15 ms, and chains promises. */
+/** A Raft for Labs 2A and 2B. It saves nothing, polls the clock every 15 ms, and chains promises. */
 import type { ApplyCh, Json, Peer, Persister } from "raftlab";
 
 var FOLLOWER = 0,

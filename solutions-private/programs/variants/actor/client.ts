@@ -28,7 +28,7 @@ export class Clerk {
     await this.request("KVServer.write", { op, key, value, clerk: this.id, seq: ++this.seq });
   }
 
-  /** Goes round the servers until one says yes, with a pause after each round. */
+  /** Tries the servers in turn until one succeeds, with a pause after each round. */
   private async request(method: string, args: object): Promise<Reply> {
     for (let tries = 1; ; tries++) {
       const reply = await this.ask(method, args);

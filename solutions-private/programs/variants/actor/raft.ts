@@ -1,10 +1,10 @@
-/** Raft as an actor: one loop empties a mailbox, an engine decides, and a slow disk works off a queue of writes. */
+/** Raft as an actor: one loop drains a mailbox, an engine decides, and a slow disk processes a queue of writes. */
 import { sleep, type ApplyCh, type Json, type Peer, type Persister, type RaftState, type StartResult } from "raftlab";
 
 const ELECTION_MS = 150;
 const HEARTBEAT_MS = 50;
 const QUORUM_CHECK_MS = 600;
-/** A leader gathers what it has to say for this long, and then says it in one message to each follower. */
+/** A leader batches updates for this long, and then sends one message to each follower. */
 const LINGER_MS = 2;
 const DISK_MS = 2;
 const MAX_IN_FLIGHT = 8;
@@ -59,7 +59,7 @@ class Log {
     this.entries.length = index - this.baseIndex;
   }
 
-  /** Lets the log begin after a snapshot. Later entries stay if they fit it. */
+  /** Makes the log start after a snapshot. Later entries stay if they match it. */
   rebase({ index, term }: Snapshot): void {
     this.entries = this.termAt(index) === term ? this.entries.slice(index - this.baseIndex) : [];
     this.baseIndex = index;
@@ -128,7 +128,7 @@ class Disk {
   }
 }
 
-/** What a leader knows about one follower. */
+/** The leader's state for one follower. */
 class Progress {
   /** The leader searches for the end of the common log, and sends no entries until it has found it. */
   probing = true;
@@ -221,7 +221,7 @@ export class Raft {
     return { term: this.term, isLeader: this.role === "leader" };
   }
 
-  /** Must answer at once, so it goes past the mailbox. It runs between two messages, never during one. */
+  /** Must return immediately, so it bypasses the mailbox. It runs between two messages, never during one. */
   start(command: Json): StartResult {
     if (this.killed || this.role !== "leader") return { index: 0, term: this.term, isLeader: false };
     this.append([{ term: this.term, command: structuredClone(command) }]);
@@ -272,7 +272,7 @@ export class Raft {
     }
   }
 
-  /** Posts a message later, in place of the one that was planned under this name. */
+  /** Schedules a message, replacing any that was scheduled under the same name. */
   private setTimer(name: string, ms: number, message: () => void): void {
     const earlier = this.timers.get(name);
     if (earlier !== undefined) clearTimeout(earlier);
@@ -461,7 +461,7 @@ export class Raft {
     return prevLogIndex < this.log.baseIndex || this.log.termAt(prevLogIndex) === prevLogTerm;
   }
 
-  /** Where the leader should try next: at the end of this log, or before the term that doesn't fit. */
+  /** Returns where the leader should retry: at the end of this log, or before the conflicting term. */
   private hint(refused: number): number {
     if (refused > this.log.lastIndex) return this.log.lastIndex;
     let index = refused - 1;
@@ -599,7 +599,7 @@ export class Raft {
     follower.due = true;
   }
 
-  /** Sends a request of the leader, and looks at the reply only if this server still leads in the same term. */
+  /** Sends a request as leader, and handles the reply only if this server still leads the same term. */
   private ask<Reply extends { term: number }>(
     follower: Progress,
     method: string,

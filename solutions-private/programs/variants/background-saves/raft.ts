@@ -5,7 +5,7 @@ interface Entry {
   c: Json;
 }
 
-/** All that servers say to each other. Nobody waits for a reply: an answer is a message of its own. */
+/** All messages between servers. There are no RPC replies: a response is a separate message. */
 type Message = { from: number; term: number } & (
   | { kind: "elect"; last: number; lastTerm: number }
   | { kind: "elected"; yes: boolean }
@@ -15,18 +15,18 @@ type Message = { from: number; term: number } & (
   | { kind: "image"; index: number; indexTerm: number; image: string }
 );
 
-/** What a leader knows of a follower. */
+/** The leader's state for one follower. */
 interface Progress {
-  /** Entries up to here are on its disk. */
+  /** The follower has saved the entries up to this index. */
   match: number;
   next: number;
-  /** One message at a time, until it is known where the logs part; then entries stream. */
+  /** The leader sends one message at a time until it knows where the logs diverge. Then it streams. */
   isProbing: boolean;
-  /** The last entries of messages on their way. */
+  /** The last index of each message in flight. */
   flying: number[];
 }
 
-/** A save that is under way: what will be on the disk when it ends. */
+/** A save in progress, and the state that will be on disk when it finishes. */
 interface Saving {
   state: string;
   last: number;
@@ -39,18 +39,18 @@ const BATCH_MS = 1;
 const ENTRIES_A_MESSAGE = 16;
 const MESSAGES_ON_THE_WAY = 8;
 
-/** Entries are saved in the background while the leader sends them, and sends more. */
+/** A Raft that saves entries in the background while the leader keeps sending. */
 export class Raft {
   private role: "follower" | "candidate" | "leader" = "follower";
   private isKilled = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
   private batch: ReturnType<typeof setTimeout> | undefined;
 
-  // What is saved.
+  // Persistent state.
   private term = 0;
   private vote = -1;
   private entries: Entry[] = [];
-  /** The entry before the first. */
+  /** The index of the entry just before the log. */
   private base = 0;
   private baseTerm = 0;
 
@@ -135,7 +135,7 @@ export class Raft {
     }
   }
 
-  /** Tells one that is behind which term it is; an answer to an old question needs none. */
+  /** Sends the current term to a stale sender, unless its message was only a response. */
   private correct({ kind, from }: Message): void {
     if (kind === "elect" || kind === "append" || kind === "image") this.tell(from, { kind: "elected", yes: false });
   }
@@ -204,14 +204,14 @@ export class Raft {
   private heartbeat(): void {
     clearTimeout(this.timer);
     for (const peer of this.others) {
-      // Whatever became of the messages before, this one finds out.
+      // This message reveals whether the earlier ones arrived.
       this.progress[peer]!.flying = [];
       this.send(peer);
     }
     this.timer = setTimeout(() => this.heartbeat(), HEARTBEAT_MS);
   }
 
-  /** Sends what is new to all who keep up. */
+  /** Sends new entries to all followers that are keeping up. */
   private stream(): void {
     if (this.role !== "leader" || this.isKilled) return;
     for (const peer of this.others) {
@@ -233,7 +233,7 @@ export class Raft {
 
   private sendImage(peer: number): void {
     const to = this.progress[peer]!;
-    // The image stands for all entries up to the base.
+    // The image replaces all entries up to the base.
     const { base: index, baseTerm: indexTerm } = this;
     const image = this.persister.readSnapshot()!;
     this.tell(peer, { kind: "image", index, indexTerm, image });
@@ -256,7 +256,7 @@ export class Raft {
   private onGap({ from, after, retry }: Message & { kind: "gap" }): void {
     if (this.role !== "leader") return;
     const of = this.progress[from]!;
-    // An old refusal: by now the follower has these entries, or another try is on its way.
+    // A stale rejection: the follower already has these entries, or a retry is in flight.
     if (after <= of.match || after >= of.next) return;
     of.next = Math.max(of.match + 1, Math.min(retry, after));
     of.isProbing = true;
@@ -270,7 +270,7 @@ export class Raft {
     if (index > this.committed && this.termAt(index) === this.term) this.commit(index);
   }
 
-  // ---- the follower's ----
+  // ---- the follower's side of the log ----
 
   private follow(leader: number): void {
     this.role = "follower";
@@ -302,14 +302,14 @@ export class Raft {
       if (index <= this.base || (index <= this.last && this.termAt(index) === entry.t)) continue;
       this.entries.length = index - 1 - this.base;
       this.entries.push(...entries.slice(i));
-      // What the disk has from here on isn't this log's any more, nor what is being written.
+      // From this index on, neither the disk nor the save in progress matches the log.
       this.durable = Math.min(this.durable, index - 1);
       if (this.saving !== undefined) this.saving.last = Math.min(this.saving.last, index - 1);
       return this.saveSoon();
     }
   }
 
-  /** Tells the leader what this disk has of its log. */
+  /** Tells the leader how much of its log is on this server's disk. */
   private acknowledge(): void {
     this.tell(this.leader, { kind: "stored", upTo: Math.min(this.shared, this.durable) });
   }
@@ -342,14 +342,14 @@ export class Raft {
     return JSON.stringify([this.term, this.vote, this.base, this.baseTerm, this.entries]);
   }
 
-  /** Saves before anything else happens. A save that is under way is void: it has an older state. */
+  /** Saves immediately. This cancels any save in progress, which has older state. */
   private saveNow(snapshot?: string): void {
     this.persister.save(this.state, snapshot);
     this.saving = undefined;
     this.durable = this.last;
   }
 
-  /** Saves in the background what the log is now; what changes meanwhile comes with the next save. */
+  /** Saves the current log in the background. Later changes go into the next save. */
   private saveSoon(): void {
     if (this.saving !== undefined) return;
     const saving = { state: this.state, last: this.last };
@@ -371,7 +371,7 @@ export class Raft {
     else if (this.leader >= 0) this.acknowledge();
   }
 
-  // ---- small things ----
+  // ---- helpers ----
 
   private get others(): number[] {
     return this.peers.map((_, peer) => peer).filter((peer) => peer !== this.me);

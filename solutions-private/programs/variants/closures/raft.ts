@@ -56,7 +56,7 @@ export interface Raft {
   installSnapshot(args: InstallSnapshotArgs): InstallSnapshotReply;
 }
 
-/** What a leader does for the time that it leads. */
+/** A leader's operations during one term. */
 interface Reign {
   started(): void;
   end(): void;
@@ -66,7 +66,7 @@ const HEARTBEAT_MS = 110;
 const TIMEOUT_MIN_MS = 350;
 const TIMEOUT_MAX_MS = 700;
 
-/** The entries that no snapshot covers, and the last one that it does. */
+/** Creates a log: the entries after the snapshot, and the snapshot's last index and term. */
 function newLog(saved?: [number, number, LogEntry[]]) {
   let [base, baseTerm, entries]: [number, number, LogEntry[]] = saved ?? [0, 0, []];
   const last = (): number => base + entries.length;
@@ -78,9 +78,9 @@ function newLog(saved?: [number, number, LogEntry[]]) {
     at: (index: number): LogEntry => entries[index - base - 1],
     after: (index: number): LogEntry[] => entries.slice(index - base),
     push: (entry: LogEntry): number => entries.push(entry),
-    /** Whether an entry stands there, or at the end of the snapshot. */
+    /** Whether the log or the end of the snapshot has an entry with this index and term. */
     has: (index: number, term: number): boolean => index >= base && index <= last() && termAt(index) === term,
-    /** Nothing after `index` stays. */
+    /** Removes all entries after `index`. */
     cutAfter: (index: number): void => void (entries = entries.slice(0, index - base)),
     rebase: (index: number, term: number, keepsRest: boolean): void => {
       entries = keepsRest ? entries.slice(index - base) : [];
@@ -90,7 +90,7 @@ function newLog(saved?: [number, number, LogEntry[]]) {
   };
 }
 
-/** A timer that can be wound up again and again. */
+/** Creates a timer that can be reset. */
 function newAlarm(ring: () => void): { set(ms: number): void; off(): void } {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const off = (): void => clearTimeout(timer);
@@ -101,7 +101,7 @@ function newAlarm(ring: () => void): { set(ms: number): void; off(): void } {
   return { set, off };
 }
 
-/** Raft without classes: what a server knows lives in closures, and what a leader knows in those of its reign. */
+/** Raft without classes. A server's state lives in closures, and a leader's state in closures for its term. */
 function newRaft(peers: readonly Peer[], me: number, persister: Persister, applyCh: ApplyCh): Raft {
   const others = peers.map((peer, id) => ({ peer, id })).filter(({ id }) => id !== me);
   const majority = Math.floor(peers.length / 2) + 1;
@@ -132,7 +132,7 @@ function newRaft(peers: readonly Peer[], me: number, persister: Persister, apply
     windUp();
   }
 
-  /** Follows into a higher term; whether it was one. */
+  /** Steps down if the term is higher, and returns whether it was. */
   function moveTo(term: number): boolean {
     if (term <= currentTerm) return false;
     currentTerm = term;
@@ -182,7 +182,7 @@ function newRaft(peers: readonly Peer[], me: number, persister: Persister, apply
       const held = [log.last(), ...followers.map(({ match }) => match)].sort((a, b) => b - a)[majority - 1];
       if (held > commitIndex && log.termAt(held) === term) commitUpTo(held);
     };
-    /** Whether a reply is there, and of this reign. */
+    /** Whether a reply has arrived and belongs to this term. */
     const counts = (reply?: { term: number }): boolean =>
       reply !== undefined && !killed && !moveTo(reply.term) && !isOver;
     const matched = (follower: Follower, index: number): void => {
@@ -197,7 +197,7 @@ function newRaft(peers: readonly Peer[], me: number, persister: Persister, apply
     ): void => {
       if (follower.next !== prevLogIndex + 1 || follower.match >= prevLogIndex) return;
       let next = conflictIndex;
-      // The last entry of that term in this log, if it has the term, may be common.
+      // If this log has the conflicting term, the logs may agree up to its last entry.
       for (let index = prevLogIndex; conflictTerm !== undefined && index > log.base(); index--) {
         if (log.termAt(index) < conflictTerm) break;
         if (log.termAt(index) === conflictTerm) {
@@ -247,7 +247,7 @@ function newRaft(peers: readonly Peer[], me: number, persister: Persister, apply
     };
   }
 
-  /** One who leads has spoken. */
+  /** Handles a message from a leader. */
   function heed(term: number): boolean {
     moveTo(term);
     if (term < currentTerm) return false;
@@ -335,7 +335,7 @@ function newRaft(peers: readonly Peer[], me: number, persister: Persister, apply
   return { start, getState, snapshot, kill, requestVote, appendEntries, installSnapshot };
 }
 
-/** `new Raft(…)` gives what the function returns. */
+/** `new Raft(…)` evaluates to this function's return value. */
 export const Raft = function (...args: Parameters<typeof newRaft>): Raft {
   return newRaft(...args);
 } as unknown as new (...args: Parameters<typeof newRaft>) => Raft;

@@ -61,7 +61,7 @@ const ESPERA_MINIMA_MS = 400;
 const ESPERA_VARIABLE_MS = 400;
 const NADIE = -1;
 
-/** The log, with the place and the term of what a snapshot has replaced. */
+/** The log, with the index and term of the snapshot's last entry. */
 class Bitacora {
   constructor(
     public baseIndice = 0,
@@ -112,8 +112,8 @@ class Bitacora {
 }
 
 /**
- * Raft in Spanish, with a loop for each peer. One deadline says when an election is due, and it stands still while a server
- * leads. So whoever is deposed after a long reign stands for election at once.
+ * Raft in Spanish, with a loop for each peer. The election deadline doesn't advance while a server leads, so a leader that is
+ * deposed after a long time starts an election immediately.
  */
 export class Raft {
   private papel = Papel.SEGUIDOR;
@@ -142,7 +142,7 @@ export class Raft {
     void this.vigilarEleccion();
   }
 
-  // ---- what the service calls ----
+  // ---- the service's interface ----
 
   start(command: Json): StartResult {
     if (this.muerto || this.papel !== Papel.LIDER) return { index: -1, term: this.mandatoActual, isLeader: false };
@@ -339,7 +339,7 @@ export class Raft {
     return true;
   }
 
-  /** Where the logs may agree, from the conflict that the follower told. */
+  /** Returns where the logs may agree, based on the conflict that the follower reported. */
   private retroceder({ conflictoMandato, conflictoIndice }: RespuestaReplica): number {
     if (conflictoMandato === NADIE) return conflictoIndice;
     for (let indice = this.bitacora.ultimoIndice(); indice > this.bitacora.baseIndice; indice--) {

@@ -5,7 +5,7 @@
 import { sleep, type ApplyCh, type Json, type Peer, type Persister, type RaftState, type StartResult } from "raftlab";
 
 const HEARTBEAT_MS = 100;
-/** The shortest election timeout. For so long after a leader's message, a server helps nobody else to lead. */
+/** The shortest election timeout. For this long after a leader's message, a server supports no candidate. */
 const ELECTION_MS = 350;
 const LEASE_MS = 300;
 const CHECK_QUORUM_MS = 1000;
@@ -22,14 +22,14 @@ type Chunk = { lastIncludedIndex: number; lastIncludedTerm: number; offset: numb
 type ChunkReply = { term: number; installed: boolean; nextOffset: number };
 type Transfer = { index: number; term: number; data: string; offset: number };
 
-/** What a leader knows about one follower. */
+/** The leader's state for one follower. */
 class Progress {
   matchIndex = 0;
   /** Grows when nextIndex goes back, so that the refusals of a whole pipeline count once. */
   epoch = 0;
   /** When the latest answer came. */
   heardAt = Date.now();
-  /** When the newest request that was answered had been sent, and in which round of reads. */
+  /** The send time and the read round of the newest answered request. */
   confirmedAt = 0;
   confirmedRound = 0;
   transfer?: Transfer | undefined;
@@ -121,7 +121,7 @@ export class Raft {
     this.commitIndex = this.lastApplied = this.snapshotIndex;
   }
 
-  /** Resolves when all that is in the log now has been saved, or has been removed. */
+  /** Resolves when all current entries have been saved or removed. */
   private flushSoon(): Promise<void> {
     return (this.flushing ??= sleep(10 + Math.random() * 8).then(() => this.flush()));
   }
@@ -365,7 +365,7 @@ export class Raft {
     return { term: this.currentTerm, success: this.currentTerm === args.term };
   }
 
-  /** Where the leader should go on: at the end of a short log, or at the first entry of the term that conflicts. */
+  /** Returns where the leader should retry: at the end of a short log, or at the start of the conflicting term. */
   private conflictIndex(prevLogIndex: number): number {
     if (prevLogIndex > this.lastIndex()) return this.lastIndex() + 1;
     let index = prevLogIndex;
@@ -386,7 +386,7 @@ export class Raft {
     if (index > this.snapshotIndex) this.compact(index, this.termAt(index)!, snapshot);
   }
 
-  /** Puts a snapshot in the place of the entries that it covers. Later entries stay if they fit it. */
+  /** Replaces entries with the snapshot that covers them. Later entries stay if they match it. */
   private compact(index: number, term: number, snapshot: string): void {
     const rest = this.termAt(index) === term ? this.log.slice(index - this.snapshotIndex + 1) : [];
     this.log = [{ term, command: null }, ...rest];

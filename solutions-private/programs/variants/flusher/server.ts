@@ -51,7 +51,7 @@ export class KVServer {
     this.raft.kill();
   }
 
-  /** Resolves to true when the condition holds, and to false if leadership or patience ends first. */
+  /** Resolves to true when the condition holds, or to false on a timeout or a loss of leadership. */
   private waitUntil(condition: () => boolean): Promise<boolean> {
     const { term } = this.raft.getState();
     const deadline = Date.now() + PATIENCE_MS;
@@ -67,7 +67,7 @@ export class KVServer {
     });
   }
 
-  /** Gives each new leader an entry of its own term, and wakes handlers that wait in vain. */
+  /** Gives each new leader an entry of its own term, and wakes handlers that can no longer succeed. */
   private async ticker(): Promise<void> {
     while (!this.killed) {
       const { term, isLeader } = this.raft.getState();

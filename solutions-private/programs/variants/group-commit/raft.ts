@@ -41,7 +41,7 @@ interface SnapshotArgs {
   data: string;
 }
 
-/** What outlives a crash. */
+/** The persistent state. */
 interface Durable {
   term: number;
   votedFor: number | null;
@@ -56,15 +56,15 @@ const ELECTION_MIN_MS = 300;
 const ELECTION_SPREAD_MS = 300;
 
 /**
- * Raft that saves rarely: what changes within 2 ms is saved at one go, and whatever rests on it is said after that. Only
- * a leader's entries travel before it has saved them; it doesn't count itself until then (Ongaro's thesis §10.2.1).
+ * A Raft with group commit: changes within 2 ms share one save, and messages that depend on them wait for it. Only a leader's
+ * entries are sent before they are saved, and it doesn't count itself until then (Ongaro's thesis §10.2.1).
  */
 export class Raft {
   private isKilled = false;
   private isLeader = false;
   private isCandidate = false;
   private d: Durable = { term: 0, votedFor: null, entries: [], lastIncludedIndex: 0, lastIncludedTerm: 0 };
-  /** The save that is due, while one is. */
+  /** The pending save, if any. */
   private saving: Promise<void> | undefined;
   private commitIndex: number;
   private lastApplied: number;
@@ -123,7 +123,7 @@ export class Raft {
     });
   }
 
-  /** Resolves once all that has changed up to now is saved. */
+  /** Resolves once all changes so far are saved. */
   private async saved(): Promise<void> {
     await this.saving;
   }
@@ -132,7 +132,7 @@ export class Raft {
     this.persister.save(JSON.stringify(this.d), snapshot);
   }
 
-  /** State and snapshot belong together: they are saved at once. */
+  /** The state and the snapshot must match, so they are saved together, immediately. */
   private compact(lastIncludedIndex: number, lastIncludedTerm: number, entries: Entry[], snapshot: string): void {
     this.d = { ...this.d, lastIncludedIndex, lastIncludedTerm, entries };
     this.save(snapshot);
@@ -223,7 +223,7 @@ export class Raft {
       return { term: this.d.term, success: false, from: this.lastIndex() + 1 };
     }
     if (!isCovered && this.termAt(prevLogIndex) !== prevLogTerm) {
-      // All that isn't committed may differ.
+      // Any uncommitted entry may differ.
       return { term: this.d.term, success: false, from: Math.min(this.commitIndex + 1, prevLogIndex) };
     }
     entries.forEach((entry, i) => this.put(prevLogIndex + 1 + i, entry));
@@ -282,7 +282,7 @@ export class Raft {
     if (this.counts(term, reply)) this.matched(peer, lastIncludedIndex);
   }
 
-  /** Whether a reply to a message of that term is still of use. */
+  /** Whether a reply to a request from that term is still valid. */
   private counts(term: number, reply: { term: number } | undefined): boolean {
     if (reply === undefined || this.isKilled) return false;
     this.adopt(reply.term);
@@ -297,7 +297,7 @@ export class Raft {
     if (held > this.d.lastIncludedIndex && this.termAt(held) === this.d.term) this.commitUpTo(held);
   }
 
-  /** A leader is one of the majority once it has saved. */
+  /** A leader counts toward the majority only after it has saved. */
   private async countOwn(): Promise<void> {
     const { term } = this.d;
     const index = this.lastIndex();

@@ -31,7 +31,7 @@ interface AppendArgs {
 interface AppendReply {
   term: number;
   success: boolean;
-  /** On success the last entry that is known to match; else the last one that may. */
+  /** On success, the last entry that is known to match. Otherwise, the last one that may match. */
   upTo: number;
 }
 
@@ -43,22 +43,22 @@ interface SnapshotArgs {
   data: string;
 }
 
-/** A read that waits until it is sure that this server still leads. */
+/** A read that waits for confirmation that this server still leads. */
 interface Read {
   askedAtMs: number;
-  /** The state that has applied this entry is new enough; unknown until the leader has committed in its term. */
+  /** The index that must be applied before the read. Unknown until the leader has committed in its term. */
   index: number | undefined;
   done: (index: number | undefined) => void;
 }
 
 const TICK_MS = 10;
 const HEARTBEAT_MS = 60;
-/** Who heard a leader so recently helps nobody to replace it. */
+/** For this long after a leader's message, a server supports no candidate. */
 const LOYALTY_MS = 250;
-/** So long after a majority was asked, and answered, nobody else can lead: less than the loyalty of its members. */
+/** No other server can lead for this long after a round that a majority answered. It is less than LOYALTY_MS. */
 const LEASE_MS = 200;
 const ELECTION_MS = [300, 600] as const;
-/** A leader that hears from no majority for so long gives up. */
+/** A leader steps down if it doesn't hear from a majority for this long. */
 const LONELY_MS = 600;
 
 /** Raft with pre-votes, leader leases and reads without log entries (Ongaro's thesis §6.4, §9.6). */
@@ -70,24 +70,24 @@ export class Raft {
 
   private term = 0;
   private votedFor: number | undefined;
-  /** The first stands for the last entry that the snapshot covers, and has no command. */
+  /** The first entry is a sentinel for the snapshot's last entry, and has no command. */
   private log: Entry[] = [{ term: 0, command: null }];
   private firstIndex = 0;
 
   private committed = 0;
   private applied = 0;
 
-  /** Since the boot: what was promised to a leader before a crash still holds. */
+  /** Starts at boot, because a promise made to a leader before a crash still holds. */
   private heardAtMs = performance.now();
   private electionAtMs = 0;
   private heartbeatAtMs = 0;
-  /** Polls and elections of this server, to know which an answer belongs to. */
+  /** Counts this server's polls and elections, to match replies to them. */
   private round = 0;
   private ayes = new Set<number>();
 
   private next: number[] = [];
   private match: number[] = [];
-  /** When each peer was sent the latest message of this term that it has answered. */
+  /** For each peer, the send time of the latest message in this term that it has answered. */
   private confirmedAtMs: number[] = [];
   private reads: Read[] = [];
 
@@ -143,7 +143,7 @@ export class Raft {
 
   // ---- reads ----
 
-  /** Whom to ask for a read index, as far as this server knows. */
+  /** The server to ask for a read index, if one is known. */
   get leader(): number | undefined {
     return this.role === "leader" ? this.me : this.leaderId;
   }
@@ -153,7 +153,7 @@ export class Raft {
     return this.termAt(this.committed) === this.term;
   }
 
-  /** The entry up to which a read must wait; `undefined` where this server doesn't lead. */
+  /** Returns the index that a read must wait for, or `undefined` if this server isn't the leader. */
   readIndex(): Promise<number | undefined> {
     if (this.role !== "leader" || this.isKilled) return Promise.resolve(undefined);
     return new Promise((done) => {
@@ -179,7 +179,7 @@ export class Raft {
     this.reads = [];
   }
 
-  /** A majority followed this leader at this time, or later. */
+  /** Returns the latest time at which a majority is known to have followed this leader. */
   private confirmedByMajorityAtMs(): number {
     const times = this.peers.map((_, peer) => (peer === this.me ? performance.now() : this.confirmedAtMs[peer]!));
     return times.sort((a, b) => b - a)[Math.floor(this.peers.length / 2)]!;
@@ -257,7 +257,7 @@ export class Raft {
     return { term: this.term, granted: true };
   }
 
-  /** Whether this log has nothing that the candidate's may lack. */
+  /** Whether the candidate's log is at least as up to date as this one. */
   private isBehind({ lastLogIndex, lastLogTerm }: BallotArgs): boolean {
     const own = this.endOfLog();
     return lastLogTerm > own.lastLogTerm || (lastLogTerm === own.lastLogTerm && lastLogIndex >= own.lastLogIndex);
@@ -267,12 +267,12 @@ export class Raft {
     this.role = "leader";
     this.next = this.peers.map(() => this.lastIndex + 1);
     this.match = this.peers.map((_, peer) => (peer === this.me ? this.lastIndex : 0));
-    // It has just been elected: time to hear from the others, and no lease.
+    // A new leader gets time to hear from the others, but no lease.
     this.confirmedAtMs = this.peers.map(() => performance.now() - LEASE_MS);
     this.sendToAll();
   }
 
-  /** Stays in its term, and keeps its vote. */
+  /** Becomes a follower, keeping the current term and vote. */
   private follow(leaderId: number | undefined): void {
     if (this.role !== "follower") this.round++;
     this.role = "follower";

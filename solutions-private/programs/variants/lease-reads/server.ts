@@ -1,7 +1,7 @@
 import { ApplyChannel, sleep, type ApplyMsg, type Json, type Peer, type Persister } from "raftlab";
 import { Raft } from "./raft";
 
-/** What stands in the log: only writes, and what a new leader starts to learn how far the log is committed. */
+/** A command in the log: a write, or the no-op with which a new leader learns the commit index. */
 export interface Write {
   op: "put" | "append" | "nothing";
   key: string;
@@ -10,7 +10,7 @@ export interface Write {
   number: number;
 }
 
-/** Every answer; without a value the clerk must ask again. */
+/** A server's reply. If it has no value, the clerk must retry. */
 export interface Answer {
   value?: string;
 }
@@ -67,7 +67,7 @@ export class KVServer {
     return this.isKilled ? {} : { value: this.values.get(key) ?? "" };
   }
 
-  /** RPC handler: how far a state must have come to be read from now; `null` at a server that doesn't lead. */
+  /** RPC handler: returns the index that a read must wait for, or `null` if this server isn't the leader. */
   async readIndex(): Promise<number | null> {
     const { term, isLeader } = this.raft.getState();
     if (isLeader && !this.raft.hasCommittedInItsTerm && this.openedTerm < term) {
@@ -87,7 +87,7 @@ export class KVServer {
     return new Promise((answer) => this.waiters.set(index, { write, term, answer }));
   }
 
-  /** Wakes those who wait for an entry that this server, no longer leader, may never apply. */
+  /** Wakes handlers whose entries may never be applied, because this server is no longer the leader. */
   private async look(): Promise<void> {
     while (!this.isKilled) {
       await sleep(LOOK_MS);

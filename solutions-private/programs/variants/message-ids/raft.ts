@@ -28,7 +28,7 @@ type Result = { term: number; from: number; messageId: number };
 type AppendResult = Result & { success: boolean; lastIndex: number; refused?: number };
 type ChunkResult = Result & { snapshotIndex: number; received: number };
 
-/** What a leader knows about one follower. */
+/** The leader's state for one follower. */
 interface Progress {
   peer: number;
   state: "probe" | "pipeline" | "snapshot";
@@ -78,7 +78,7 @@ export class Raft {
     return { term: this.currentTerm, isLeader: this.role === "leader" };
   }
 
-  /** The server that this one takes for the leader, if any. */
+  /** Returns the server that this one believes to be the leader, if any. */
   knownLeader(): number | null {
     return this.leaderId;
   }
@@ -360,7 +360,7 @@ export class Raft {
     this.answer(message, "appendResult", { success: true, lastIndex });
   }
 
-  /** Where the leader should try next: at the end of this log, or before the term that didn't fit. */
+  /** Returns where the leader should retry: at the end of this log, or before the conflicting term. */
   private guessMatch(refused: number): number {
     if (refused > this.lastIndex) return this.lastIndex;
     let index = refused - 1;

@@ -79,7 +79,7 @@ export class KVServer {
     await this.untilApplied(this.noOp.index);
   }
 
-  /** Resolves when the index is applied, or when patience runs out. */
+  /** Resolves when the index is applied, or on a timeout. */
   private untilApplied(index: number): Promise<void> {
     if (this.applied >= index) return Promise.resolve();
     return new Promise((resolve) => {

@@ -20,7 +20,7 @@ type Message = { from: number; term: number } & (
   | { kind: "have"; upTo: number }
   | { kind: "lack"; prevIndex: number; end: number }
   | { kind: "restore"; snapshot: Snapshot }
-  /** To one who speaks in a term that is over. */
+  /** The response to a message from a stale term. */
   | { kind: "stale" }
 );
 
@@ -39,7 +39,7 @@ type Role =
   | { is: "candidate"; votes: readonly number[] }
   | { is: "leader"; next: readonly number[]; match: readonly number[] };
 
-/** All that a server knows. It is never changed: each step makes another. */
+/** A server's whole state. It is immutable: each step creates a new one. */
 interface State {
   readonly me: number;
   readonly size: number;
@@ -53,7 +53,7 @@ interface State {
   readonly dueMs: number;
 }
 
-/** What a step may look at beside its state. */
+/** A step's inputs other than the state and the event. */
 interface Now {
   ms: number;
   /** In [0, 1). */
@@ -68,7 +68,7 @@ const ELECTION_SPREAD_MS = 400;
 
 // ---- steps ----
 
-/** What becomes of a state by an event, and what is to be done about it, in order. */
+/** Returns the state after an event, and the effects to carry out, in order. */
 function step(state: State, event: Event, now: Now): Step {
   switch (event.kind) {
     case "time":
@@ -144,7 +144,7 @@ function propose(before: State, command: Json): Step {
 function append(state: State, message: Message & { kind: "append" }): Step {
   const { from, prevIndex, prevTerm, entries, commit } = message;
   const own = termAt(state, prevIndex);
-  // Below the snapshot all agree: what it covers is committed.
+  // All logs agree up to the snapshot, because its entries are committed.
   if (prevIndex >= state.snapshot.index && own !== prevTerm) {
     return [state, send(state, from, { kind: "lack", prevIndex, end: Math.min(endOf(state), prevIndex - 1) })];
   }
@@ -201,7 +201,7 @@ function compact(state: State, index: number, text: string): Step {
 
 // ---- parts of steps ----
 
-/** One step after the other. */
+/** Chains two steps. */
 function then([state, effects]: Step, go: (state: State) => Step): Step {
   const [next, more] = go(state);
   return [next, [...effects, ...more]];
@@ -229,7 +229,7 @@ function electionDue({ ms, dice }: Now): number {
   return ms + ELECTION_MIN_MS + dice * ELECTION_SPREAD_MS;
 }
 
-/** What a leader has to tell a server, from the first entry on of which it doesn't know that the server has it. */
+/** Returns the leader's message for a server, starting at the first entry that the server may lack. */
 function news(state: State, to: number): Body {
   if (state.role.is !== "leader") throw new Error("only a leader has news");
   const prevIndex = state.role.next[to] - 1;
@@ -252,7 +252,7 @@ function endOf({ log, snapshot }: State): number {
   return log.at(-1)?.index ?? snapshot.index;
 }
 
-/** Of an entry that the log or the end of the snapshot has; `undefined` of others. */
+/** Returns the term of an entry in the log or at the end of the snapshot, and otherwise `undefined`. */
 function termAt({ log, snapshot }: State, index: number): number | undefined {
   return index === snapshot.index ? snapshot.term : log[index - 1 - snapshot.index]?.term;
 }
@@ -260,8 +260,8 @@ function termAt({ log, snapshot }: State, index: number): number | undefined {
 // ---- the shell ----
 
 /**
- * Raft as a state machine: a pure function makes of a state and an event the next state and an outbox, and this class
- * does what the outbox says, after it has saved. Servers answer each other with messages of their own, not with replies.
+ * Raft as a state machine. A pure function maps a state and an event to the next state and an outbox. This class saves the state
+ * and then processes the outbox. Servers respond with separate messages instead of RPC replies.
  */
 export class Raft {
   private state: State;

@@ -1,8 +1,8 @@
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 
-/** Who asks, its term, the term of its last entry, how many entries it has. */
+/** The candidate, its term, the term of its last entry, and its log length. */
 type Ballot = [candidate: number, term: number, lastTerm: number, length: number];
-/** The terms and the commands of a piece of the log, and up to where they may be executed. */
+/** The terms and commands of a range of the log, and the commit index. */
 type Dictation = [
   teacher: number,
   term: number,
@@ -12,9 +12,9 @@ type Dictation = [
   commands: Json[],
   settled: number,
 ];
-/** In pieces of text: a snapshot is joined from them. */
+/** A snapshot, sent as a list of strings that the receiver joins. */
 type Bequest = [teacher: number, term: number, upTo: number, upToTerm: number, pieces: string[]];
-/** Its term; whether it agrees; how much of the log it could do without. */
+/** A reply: the sender's term, whether it agrees, and how much of the log needn't be resent. */
 type Nod = [term: number, agrees: 0 | 1, length: number];
 
 const DICTATE_EVERY_MS = 70;
@@ -23,8 +23,8 @@ const PATIENCE_MAX_MS = 560;
 const PIECE_CHARS = 10;
 
 /**
- * Raft in other words: other methods and shapes than Figure 2's, arrays instead of objects, the log in two columns. The
- * methods of the interface's names are there, and nobody calls them.
+ * Raft with different method names and message shapes than Figure 2's: arrays instead of objects, and the log in two columns. The
+ * interface's RPC handlers exist, but are never called.
  */
 export class Raft {
   private standing: "pupil" | "applicant" | "teacher" = "pupil";
@@ -38,7 +38,7 @@ export class Raft {
   private floorTerm = 0;
   private settled = 0;
   private executed = 0;
-  /** Of each peer: what it has for sure, and what it has been sent. */
+  /** For each peer, the entries that it has confirmed and those that it has been sent. */
   private sure: number[] = [];
   private sent: number[] = [];
   private patience: ReturnType<typeof setTimeout> | undefined;
@@ -130,7 +130,7 @@ export class Raft {
     this.lesson = setInterval(() => this.dictateToAll(), DICTATE_EVERY_MS);
   }
 
-  /** Whether the term was a later one. */
+  /** Adopts a higher term, and returns whether it was higher. */
   private catchUp(term: number): boolean {
     if (term <= this.epoch) return false;
     this.epoch = term;
@@ -239,7 +239,7 @@ export class Raft {
     this.settle();
   }
 
-  /** What a majority has, and was learnt in this term at the end of it. */
+  /** Commits the entries that a majority has, if the last of them is from this term. */
   private settle(): void {
     const lengths = this.sure.map((length, peer) => (peer === this.me ? this.length() : length));
     const common = lengths.sort((a, b) => b - a)[Math.floor(lengths.length / 2)];

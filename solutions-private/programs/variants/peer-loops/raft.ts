@@ -33,18 +33,18 @@ interface SnapshotArgs {
 interface AppendReply {
   term: number;
   success: boolean;
-  /** How far the follower's log reaches, on a refusal. */
+  /** On a rejection: the end of the follower's log. */
   logEnd: number;
 }
 
-/** How long a loop waits for a peer's reply before it goes on, and how long it is silent when nothing is to be said. */
+/** How long a loop waits for a peer's reply, and how long it pauses when there is nothing to send. */
 const HEARTBEAT_MS = 80;
 const NAP_MIN_MS = 200;
 const NAP_MAX_MS = 400;
-/** The applying loop rests after so many entries. */
+/** The apply loop yields after this many entries. */
 const APPLY_AT_ONCE = 8;
 
-/** Loops sleep on it until it rings. */
+/** A signal that loops wait for. */
 class Bell {
   private waiting: (() => void)[] = [];
 
@@ -58,20 +58,20 @@ class Bell {
 }
 
 /**
- * Raft of loops: one looks after elections, one after each peer, one applies. They share the state and ring each other's
- * bells; no handler calls another server or the service itself.
+ * A Raft made of loops: one for elections, one for each peer, and one for applying. They share state and signal each other. No
+ * handler calls another server or the service directly.
  */
 export class Raft {
   private killed = false;
   private role: "follower" | "candidate" | "leader" = "follower";
   private term = 0;
   private votedFor = -1;
-  /** The first stands for the snapshot's last entry, or for the nothing before index 1. */
+  /** The first entry is a sentinel for the snapshot's last entry, or for index 0. */
   private log: Entry[] = [{ term: 0, command: null }];
   private base = 0;
   private commitIndex = 0;
   private lastApplied = 0;
-  /** A snapshot that the applying loop has still to hand up. */
+  /** A snapshot that the apply loop hasn't delivered yet. */
   private restoring: { snapshot: string; snapshotIndex: number; snapshotTerm: number } | undefined;
   private nextIndex: number[] = [];
   private matchIndex: number[] = [];
@@ -141,7 +141,7 @@ export class Raft {
 
   appendEntries(args: AppendArgs): AppendReply {
     if (!this.follow(args.term)) return this.reply(false);
-    // What this snapshot covers is committed: it is the leader's too.
+    // The entries in the snapshot are committed, so they match the leader's.
     const known = Math.max(args.prevLogIndex, this.base);
     const isMissing = known === args.prevLogIndex && (known > this.end() || this.termAt(known) !== args.prevLogTerm);
     if (isMissing) return this.reply(false);
@@ -196,9 +196,9 @@ export class Raft {
     return true;
   }
 
-  // ---- the loop of elections ----
+  // ---- the election loop ----
 
-  /** Sleeps, and stands for election when it was told nothing in its sleep. */
+  /** Sleeps, and starts an election if no message arrived in the meantime. */
   private async lookAfterElections(): Promise<void> {
     while (!this.killed) {
       const sleptAtMs = performance.now();
@@ -237,9 +237,9 @@ export class Raft {
     this.ringAll();
   }
 
-  // ---- the loop of a peer ----
+  // ---- the replication loop ----
 
-  /** Tells a peer what it lacks, one message after the other, for as long as this server leads. */
+  /** Sends a peer its missing entries, one message at a time, for as long as this server leads. */
   private async lookAfter(peer: number): Promise<void> {
     let toldAtMs = -Infinity;
     let toldTerm = 0;
@@ -258,7 +258,7 @@ export class Raft {
     }
   }
 
-  /** One message and its reply, however late it comes; whether there was one. */
+  /** Sends one message and waits for its reply, however late. Returns whether a reply arrived. */
   private tell(peer: number): Promise<boolean> {
     return this.nextIndex[peer] <= this.base ? this.tellSnapshot(peer) : this.tellEntries(peer);
   }
@@ -272,7 +272,7 @@ export class Raft {
     if (reply === undefined || !this.isStillLeaderOf(term, reply.term)) return reply !== undefined;
     if (reply.success) this.matched(peer, prevLogIndex + entries.length);
     else if (prevLogIndex === this.nextIndex[peer] - 1) {
-      // At least one back, and never beyond the follower's end.
+      // Back up by at least one entry, and at least to the end of the follower's log.
       this.nextIndex[peer] = Math.max(this.matchIndex[peer] + 1, Math.min(prevLogIndex, reply.logEnd + 1));
     }
     return true;
@@ -309,7 +309,7 @@ export class Raft {
     }
   }
 
-  // ---- the loop that applies ----
+  // ---- the apply loop ----
 
   private async applyForEver(): Promise<void> {
     while (!this.killed) {
@@ -330,7 +330,7 @@ export class Raft {
     this.applyCh.send(msg);
   }
 
-  // ---- small things ----
+  // ---- helpers ----
 
   private save(snapshot?: string): void {
     this.persister.save(JSON.stringify([this.term, this.votedFor, this.base, this.log]), snapshot);

@@ -9,7 +9,7 @@ const DISK_MS = 3;
 const HEARTBEAT_TICKS = 3;
 const ELECTION_TICKS = 16;
 const QUORUM_TICKS = 40;
-/** Appends on their way to one peer, and entries in each. */
+/** The maximum number of appends in flight to one peer, and of entries in each. */
 const WINDOW = 8;
 const BATCH = 64;
 /** A snapshot travels in about this many chunks. */
@@ -116,7 +116,7 @@ class Log {
   }
 }
 
-/** What a leader knows about one follower. */
+/** The leader's state for one follower. */
 class Progress {
   state: "probe" | "replicate" | "snapshot" = "probe";
   match = 0;
@@ -247,7 +247,7 @@ export class Raft {
     this.log.stableTo(last);
   }
 
-  /** Passes up what is both committed and on disk. */
+  /** Applies the entries that are both committed and on disk. */
   private advance(): void {
     if (this.role === "leader") this.maybeCommit();
     const { base, snapshot } = this.log;
@@ -348,7 +348,7 @@ export class Raft {
     void this.canvass();
   }
 
-  /** Asks all who haven't answered yet, once the own vote is on disk. */
+  /** Once this server's own vote is on disk, asks all peers that haven't answered yet. */
   private async canvass(): Promise<void> {
     const { role, ballots } = this;
     await this.synced();

@@ -29,7 +29,7 @@ export function within<T>(ms: number, promise: Promise<T>): Promise<T | undefine
   });
 }
 
-/** What the leader of one term knows about one follower. */
+/** A leader's state for one follower during one term. */
 class Follower {
   match = 0;
   inFlight = 0;
@@ -350,7 +350,7 @@ export class Raft {
     return reply !== undefined;
   }
 
-  /** The index from which on a read is safe; undefined if this server can't tell. */
+  /** Returns the index at which a read is safe, or undefined if this server can't tell. */
   async readIndex(): Promise<number | undefined> {
     const { term, commitIndex } = this;
     if (!this.isLeader || this.termAt(commitIndex) !== term) return undefined;

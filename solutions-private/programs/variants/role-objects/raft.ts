@@ -76,7 +76,7 @@ class Log {
   }
 }
 
-/** Passes up what is committed, in events of its own. */
+/** Applies committed entries, in separate events. */
 class Applier {
   private lastApplied: number;
   private snapshotDue = false;
@@ -121,7 +121,7 @@ class Node {
   votedFor: number | null = null;
   log = new Log();
   commitIndex: number;
-  /** Until then a leader's lease may rest on this server, so it helps nobody to get elected. */
+  /** Until this time a leader's lease may depend on this server, so it supports no candidate. */
   loyalUntil = 0;
   killed = false;
   role: Role = new Follower(this);
@@ -226,7 +226,7 @@ class Follower extends Role {
 
   append({ term, prevLogIndex, prevLogTerm, entries, leaderCommit }: AppendArgs): AppendReply {
     const { log } = this.node;
-    // What the snapshot covers is committed, so it matches.
+    // The entries in the snapshot are committed, so they match.
     if (prevLogIndex >= log.snapshot.index && log.termAt(prevLogIndex) !== prevLogTerm) {
       return { term, success: false, conflictIndex: this.conflictIndex(prevLogIndex) };
     }

@@ -64,7 +64,7 @@ export class KVServer {
     return session?.seq === seq ? { ok: true, length: session.length } : { ok: false };
   }
 
-  /** Waits until the index is applied, the term is over, or patience runs out. */
+  /** Waits until the index is applied, the term ends, or the wait times out. */
   private async waitFor(index: number): Promise<void> {
     if (this.applied >= index) return;
     const { term } = this.raft.getState();

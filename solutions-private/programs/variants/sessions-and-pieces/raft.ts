@@ -1,6 +1,6 @@
 import { sleep, type ApplyCh, type Json, type Peer, type Persister, type RaftState, type StartResult } from "raftlab";
 
-/** An entry knows its place. */
+/** A log entry, which includes its own index. */
 interface Entry {
   index: number;
   term: number;
@@ -35,11 +35,11 @@ interface Piece {
 
 interface PieceReply {
   term: number;
-  /** How much of this snapshot is there; −1 once nothing more is needed. */
+  /** How much of this snapshot has arrived; −1 once nothing more is needed. */
   length: number;
 }
 
-/** What a server knows as leader of one term. */
+/** A leader's state for one term. */
 interface Reign {
   term: number;
   next: number[];
@@ -50,10 +50,10 @@ interface Reign {
 
 const BEAT_MS = 90;
 const ELECTION_MS = [270, 540] as const;
-/** So long a loop waits for an answer before it tries again. */
+/** How long a loop waits for a reply before it retries. */
 const PATIENCE_MS = 120;
 const PIECE_CHARS = 700;
-/** A snapshot leaves so many entries before it for those who are nearly up to date. */
+/** The number of entries kept before a snapshot, for followers that are almost up to date. */
 const KEPT_ENTRIES = 4;
 
 /** Raft with a loop for each follower, heartbeats beside it, and snapshots that go in pieces (Raft §7, Figure 13). */
@@ -66,14 +66,14 @@ export class Raft {
   private term = 0;
   private votedFor: number | null = null;
   private log: Entry[] = [];
-  /** The entry before the first of the log. */
+  /** The entry just before the log. */
   private before: Place = { index: 0, term: 0 };
   /** The last entry that the snapshot covers. */
   private covered: Place = { index: 0, term: 0 };
 
   private commitIndex = 0;
   private lastApplied = 0;
-  /** What has come of a snapshot so far. */
+  /** The part of a snapshot that has arrived so far. */
   private incoming: { leaderTerm: number; covers: Place; text: string } | undefined;
 
   constructor(
@@ -165,7 +165,7 @@ export class Raft {
     return { term: this.term, granted: true };
   }
 
-  /** Enters a higher term as a follower; whether it was higher. */
+  /** Steps down if the term is higher, and returns whether it was. */
   private stepsDownFor(term: number): boolean {
     if (term <= this.term) return false;
     if (this.role === "leader") this.postpone();
@@ -195,7 +195,7 @@ export class Raft {
     }
   }
 
-  // ---- heartbeats: nothing but the word that there is a leader ----
+  // ---- heartbeats, which only announce the leader ----
 
   private async beat(peer: number, reign: Reign): Promise<void> {
     while (this.reign === reign) {
@@ -230,7 +230,7 @@ export class Raft {
     }
   }
 
-  /** Until something is started, or it is time to say again how far the log is committed. */
+  /** Waits until a command is started, or until it is time to resend the commit index. */
   private bell(peer: number, reign: Reign): Promise<void> {
     return new Promise((resolve) => {
       const timer = setTimeout(() => ring(), BEAT_MS);
@@ -272,7 +272,7 @@ export class Raft {
     if (index > this.commitIndex && this.termAt(index) === reign.term) this.commit(index);
   }
 
-  /** All pieces of the snapshot that there is now, one after the other. */
+  /** Sends all pieces of the current snapshot in order. */
   private async sendSnapshot(peer: number, reign: Reign): Promise<boolean> {
     const covers = this.covered;
     const whole = this.persister.readSnapshot()!;
@@ -363,7 +363,7 @@ export class Raft {
     return this.log.at(-1) ?? this.before;
   }
 
-  /** `undefined` where this log has no entry. */
+  /** Returns `undefined` if the log has no entry at that index. */
   private termAt(index: number): number | undefined {
     return index === this.before.index ? this.before.term : this.log[index - this.before.index - 1]?.term;
   }

@@ -7,17 +7,17 @@ export type Request =
 export interface Response {
   isDone: boolean;
   value: string;
-  /** Of an `open`. */
+  /** The session id, in the reply to an `open`. */
   session: number;
 }
 
-/** A request in the log; the ticket tells the server that took it that this is the one. */
+/** A request in the log. The ticket lets the server that accepted it recognize it. */
 interface Command {
   ticket: string;
   request: Request;
 }
 
-/** A client's last request, and what came of it: a repetition gets the same answer. */
+/** A client's last request and its result. A retry gets the same result. */
 interface Session {
   number: number;
   value: string;

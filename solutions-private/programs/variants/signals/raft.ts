@@ -40,7 +40,7 @@ export class Signal {
   }
 }
 
-/** What a leader knows about one follower, in one term. */
+/** A leader's state for one follower during one term. */
 class Link {
   match = 0;
   /** The number and the sending time of the newest heartbeat that was answered. */
@@ -79,7 +79,7 @@ export class Raft {
   private base: Snapshot = { index: 0, term: 0, data: "" };
   private role: "follower" | "candidate" | "leader" | "dead" = "follower";
   private commitIndex = 0;
-  /** What the disk holds. Up to `index` it agrees with the log in memory. */
+  /** The state on disk. Up to `index`, it agrees with the log in memory. */
   private disk = { term: 0, votedFor: null as number | null, index: 0, baseIndex: 0 };
   private writing?: Promise<void> | undefined;
   private timer?: ReturnType<typeof setTimeout> | undefined;

@@ -1,4 +1,4 @@
-/** A controller that claims each number under a key of its own, and takes all shards through one step before the next. */
+/** A controller that claims each number under a separate key, and finishes each step for all shards before the next. */
 import { sleep, type Connect, type Peer } from "raftlab";
 import { StoreClerk } from "./clerk";
 import type {} from "./shard-server";

@@ -1,4 +1,4 @@
-/** A lock that begins with a put for the version that it expects, and reads only if that isn't accepted. */
+/** A lock that first tries a put with the expected version, and reads only if the put is rejected. */
 import { sleep } from "raftlab";
 import type { VersionedClerk } from "./protocol";
 

@@ -1,4 +1,4 @@
-/** A clerk that begins each operation at a random server, and waits for each call to end. */
+/** A clerk that starts each operation at a random server, and waits for each call to return. */
 import { sleep, type Peer } from "raftlab";
 import type { GetResult, PutResult } from "./protocol";
 import type {} from "./replicated-store";

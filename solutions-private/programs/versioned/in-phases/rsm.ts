@@ -1,4 +1,4 @@
-/** A layer that collects the requests of a millisecond in one entry. */
+/** A layer that batches one millisecond's requests into one entry. */
 import { ApplyChannel, sleep, type Json, type Peer, type Persister } from "raftlab";
 import { Raft } from "../raft";
 import type { WrongLeader } from "./protocol";
@@ -16,7 +16,7 @@ interface Batch<Request, Result> {
   requests: Request[];
   /** Undefined until the entry is applied. */
   results?: Result[];
-  /** Resolves when it is applied, or when the server has lost the lead. */
+  /** Resolves when the entry is applied or the server loses its leadership. */
   done?: Promise<void>;
   wake?: () => void;
 }

@@ -1,4 +1,4 @@
-/** A clerk that keeps its configuration until a group refuses it, or has been silent for two rounds. It is impatient. */
+/** A clerk with short timeouts. It keeps its configuration until a group rejects it or is silent for two rounds. */
 import { sleep, type Connect, type Peer } from "raftlab";
 import { Controller } from "./controller";
 import type { GetResult, PutReply, PutResult } from "./protocol";

@@ -1,4 +1,4 @@
-/** A controller whose whole memory is one record. It moves all shards at once. */
+/** A controller that stores all its state in one record. It moves all shards at once. */
 import { sleep, type Connect, type Peer } from "raftlab";
 import { StoreClerk } from "./clerk";
 import type {} from "./shard-server";

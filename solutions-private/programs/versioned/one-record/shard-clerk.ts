@@ -1,4 +1,4 @@
-/** A clerk that sends each request to all servers of a group. So every refusal leaves a doubt. */
+/** A clerk that sends each request to all servers of a group, so a rejection never proves that nothing happened. */
 import { sleep, type Connect, type Peer } from "raftlab";
 import { anyOf, Controller } from "./controller";
 import type { GetResult, PutReply, PutResult } from "./protocol";

@@ -1,4 +1,4 @@
-/** A server with one map for all keys. A leader answers from its applied state what can't change any more. */
+/** A server with one map for all keys. If a reply can no longer change, the leader answers from its applied state. */
 import type { Peer, Persister } from "raftlab";
 import type { Raft } from "../raft";
 import type { GetArgs, GetResult, PutArgs, PutReply, WrongLeader } from "./protocol";
@@ -8,7 +8,7 @@ import type { FreezeReply, InstallArgs, MoveArgs, MoveReply, WrongGroup } from "
 
 type Request = ["get", GetArgs] | ["put", PutArgs] | ["freeze" | "delete", MoveArgs] | ["install", InstallArgs];
 
-/** The steps of one number count 3·num + 1 (freeze), + 2 (delete) and + 0 (install). */
+/** The steps for a configuration rank as 3·num (install), 3·num + 1 (freeze) and 3·num + 2 (delete). */
 const RANK = { install: 0, freeze: 1, delete: 2 };
 
 export class ShardServer {

@@ -1,4 +1,4 @@
-/** A clerk that tries again at once, by recursion. */
+/** A clerk that retries immediately, by recursion. */
 import type { Peer } from "raftlab";
 import type { GetResult, PutResult } from "./protocol";
 import type {} from "./store";

@@ -64,7 +64,7 @@ export class Controller {
     await this.clerk.put("plan", JSON.stringify({ ...plan, isDone: true }), version);
   }
 
-  /** Returns undefined once the plan of that version is history. */
+  /** Returns undefined once the plan with that version has been superseded. */
   private async ask<Reply>(
     config: Config,
     shard: number,

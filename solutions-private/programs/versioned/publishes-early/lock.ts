@@ -1,4 +1,4 @@
-/** A lock that is taken while its version is odd. A waiting client pauses longer and longer, up to a second. */
+/** A lock that is held while its version is odd. A waiting client backs off for up to a second. */
 import { sleep } from "raftlab";
 import type { VersionedClerk } from "./protocol";
 

@@ -1,4 +1,4 @@
-/** A layer whose submits poll for their results, and give up after a fixed time without a look at the term. */
+/** A layer whose submits poll for their results, and time out without checking the term. */
 import { ApplyChannel, sleep, type Json, type Peer, type Persister } from "raftlab";
 import { Raft } from "../raft";
 import type { WrongLeader } from "./protocol";

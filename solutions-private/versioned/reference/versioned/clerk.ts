@@ -3,7 +3,7 @@ import { sleep, type Peer } from "raftlab";
 import type { GetResult, PutResult, VersionedClerk } from "./protocol";
 import type {} from "./store";
 
-/** The pause after a call without an answer. */
+/** The pause after a call that got no reply. */
 const RETRY_MS = 50;
 
 export class StoreClerk implements VersionedClerk {

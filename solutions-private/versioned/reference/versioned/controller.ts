@@ -38,7 +38,7 @@ export class Controller {
     await this.finish((await this.read(NEXT_KEY)).config);
   }
 
-  /** Returns whether this configuration has got its number. */
+  /** Returns whether this configuration has won its number. */
   private async claim(config: Config): Promise<boolean> {
     const claimed = await this.read(NEXT_KEY);
     if (claimed.config.num >= config.num) return false;
@@ -71,7 +71,7 @@ export class Controller {
     await this.insist<MoveReply>(from, num, (server) => server.call("ShardServer.deleteShard", { shard, num }));
   }
 
-  /** Asks a group until it answers, or until another controller has published the change: then the group may be gone. */
+  /** Retries until the group replies, or until another controller publishes the change: the group may be gone by then. */
   private async insist<Reply extends { status: string }>(
     group: LeaderFinder,
     num: number,

@@ -1,4 +1,4 @@
-/** The groups as a clerk or a controller reaches them. */
+/** The connections from a clerk or a controller to the groups. */
 import type { Connect } from "raftlab";
 import { LeaderFinder } from "./leader-finder";
 import type { Config } from "./shards";

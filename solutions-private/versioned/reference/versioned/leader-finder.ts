@@ -2,10 +2,10 @@
 import { sleep, type Peer } from "raftlab";
 import type { WrongLeader } from "./protocol";
 
-/** After so long without an answer the next server is asked: this one may be a leader that is cut off. */
+/** The timeout after which the next server is tried, since this one may be an isolated leader. */
 const PATIENCE_MS = 1_000;
 
-/** The pause after all servers have been asked in vain: an election takes a while. */
+/** The pause after all servers have failed, since an election takes a while. */
 const ROUND_PAUSE_MS = 50;
 
 /** One attempt at one server. */

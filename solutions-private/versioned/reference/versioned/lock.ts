@@ -4,7 +4,7 @@ import type { VersionedClerk } from "./protocol";
 
 const FREE = "";
 
-/** The pause between two looks at a lock that another client holds. */
+/** The polling interval for a lock that another client holds. */
 const LOOK_MS = 50;
 
 export class Lock {
@@ -17,7 +17,7 @@ export class Lock {
     private readonly name: string,
   ) {}
 
-  /** Only a read decides who holds the lock, so the result of the put doesn't matter, and ErrMaybe needs no care. */
+  /** Only a read decides who holds the lock, so the put's result doesn't matter, even if it is ErrMaybe. */
   async acquire(): Promise<void> {
     for (;;) {
       const { value, version } = await this.read();

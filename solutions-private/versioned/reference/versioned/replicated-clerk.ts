@@ -16,7 +16,7 @@ export class ReplicatedClerk implements VersionedClerk {
   }
 
   async put(key: string, value: string, version: number): Promise<PutResult> {
-    // Every attempt may have done the write, also one that ended with "wrong leader".
+    // Any attempt may have done the write, even one that ended with "wrong leader".
     let attempts = 0;
     const { status } = await this.askLeader<PutReply>((server) => {
       attempts++;

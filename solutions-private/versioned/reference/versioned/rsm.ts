@@ -12,7 +12,7 @@ export interface StateMachine<Request, Result> {
 
 export type Submitted<Result> = { status: "OK"; result: Result } | WrongLeader;
 
-/** What stands in the log. The id is random, so that no server and no boot uses it again. */
+/** A command in the log. The id is random, so it is unique across servers and restarts. */
 interface Entry<Request> {
   id: string;
   request: Request;
@@ -27,13 +27,13 @@ interface Waiter<Result> {
 
 const WRONG_LEADER: WrongLeader = { status: "ErrWrongLeader" };
 
-/** How often the layer looks whether it still leads, while a submit waits. */
+/** How often a waiting submit checks that this server is still the leader. */
 const LEADERSHIP_CHECK_MS = 50;
 
 export class Rsm<Request, Result> {
   readonly raft: Raft;
   private readonly applyCh = new ApplyChannel();
-  /** By the index that Raft promised. */
+  /** The waiting submits, by the index that Raft promised. */
   private readonly waiters = new Map<number, Waiter<Result>>();
   private isWatching = false;
   private isKilled = false;
@@ -86,7 +86,7 @@ export class Rsm<Request, Result> {
     }
   }
 
-  /** A new leader may never fill a waiter's index, or may cover it with a snapshot. Only the term tells that. */
+  /** A new leader may never fill a waiter's index, or may cover it with a snapshot. Only the term reveals that. */
   private async watchLeadership(): Promise<void> {
     this.isWatching = true;
     while (this.waiters.size > 0) {

@@ -24,7 +24,7 @@ export class ShardClerk implements VersionedClerk {
   }
 
   async put(key: string, value: string, version: number): Promise<PutResult> {
-    // The attempts that may have done the write, at any group. Only "wrong group" says that one hasn't.
+    // The attempts, at any group, that may have done the write. Only "wrong group" rules that out.
     let attempts = 0;
     const { status } = await this.askOwner<PutReply>(key, async (server) => {
       attempts++;
@@ -35,7 +35,7 @@ export class ShardClerk implements VersionedClerk {
     return status === "ErrVersion" && attempts > 1 ? "ErrMaybe" : status;
   }
 
-  /** Reads the configuration again after each round in vain, because a silent group may have left for good. */
+  /** Rereads the configuration after each failed round, because a silent group may have left permanently. */
   private async askOwner<Reply extends { status: string }>(
     key: string,
     attempt: Attempt<Reply | WrongGroup>,

@@ -1,4 +1,4 @@
-/** The replicated state of a group: its shards, and how far each has come on its way. */
+/** The replicated state of a group: its shards and the progress of their moves. */
 import type { GetArgs, PutArgs } from "./protocol";
 import type { StateMachine } from "./rsm";
 import { FIRST_GROUP, shardOf, SHARDS } from "./shards";
@@ -14,7 +14,7 @@ export type Request =
 /** A shard goes from absent to serving to frozen, and back to absent. */
 interface Shard {
   state: "absent" | "serving" | "frozen";
-  /** The highest number of a configuration that a request for this shard has named. It outlives the data. */
+  /** The highest configuration number in any request for this shard. It is kept after the data is deleted. */
   num: number;
   table: Table;
 }
@@ -60,7 +60,7 @@ export class ShardMachine implements StateMachine<Request, unknown> {
     return state === "serving" ? table : undefined;
   }
 
-  /** A repeated freeze gets the same data, until the delete has come. */
+  /** A repeated freeze gets the same data until the shard is deleted. */
   private freeze({ shard, num }: MoveArgs): FreezeReply {
     const held = this.shards[shard];
     if (num < held.num || held.state === "absent") return STALE;

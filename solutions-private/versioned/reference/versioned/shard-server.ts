@@ -1,4 +1,4 @@
-/** One replica of a group. Every request goes through the log, so all replicas decide alike. */
+/** One replica of a group. Every request goes through the log, so all replicas make the same decisions. */
 import type { Peer, Persister } from "raftlab";
 import type { Raft } from "../raft";
 import type { GetArgs, GetResult, PutArgs, PutReply, WrongLeader } from "./protocol";

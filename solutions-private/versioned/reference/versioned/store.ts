@@ -2,7 +2,7 @@
 import type { GetArgs, GetResult, PutArgs, PutReply } from "./protocol";
 import { Table } from "./table";
 
-/** It remembers nothing about clerks: a put happens at most once because its version matches only once. */
+/** The store keeps no state per clerk. A put happens at most once, because its version matches only once. */
 export class Store {
   private readonly table = new Table();
 

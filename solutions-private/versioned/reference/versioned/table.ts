@@ -23,7 +23,7 @@ export class Table {
     const row = this.byKey.get(key);
     if (row === undefined && version !== 0) return { status: "ErrNoKey" };
     if (row !== undefined && version !== row.version) return { status: "ErrVersion" };
-    // A new row, because the old one may be part of an entry in Raft's log.
+    // Create a new row, because the old one may be part of an entry in Raft's log.
     this.byKey.set(key, { key, value, version: version + 1 });
     return { status: "OK" };
   }

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// patience ends the wait for one server, which may be a leader that is cut off.
+	// patience is the timeout for one server, which may be an isolated leader.
 	patience = time.Second
 	// roundPause follows a round in which no server has answered as the leader: an election takes a while.
 	roundPause = 50 * time.Millisecond
@@ -37,7 +37,7 @@ type Answer[Reply any] struct {
 	Reply Reply
 	// The reply's error, or ErrWrongLeader if no leader has answered.
 	Err rpc.Err
-	// The number of calls in the round. Each of them may take effect, also one that ended with ErrWrongLeader.
+	// The number of calls in the round. Any of them may take effect, even one that ended with ErrWrongLeader.
 	Attempts int
 }
 
@@ -54,7 +54,7 @@ func Ask[Reply any](f *Finder, method string, args any, errOf func(Reply) rpc.Er
 	return Answer[Reply]{Err: rpc.ErrWrongLeader, Attempts: len(f.servers)}
 }
 
-// call gives each attempt a reply of its own, because a call that it has given up on may still fill one.
+// call gives each attempt its own reply, because a call that has timed out may still write to one.
 func call[Reply any](clnt *tester.Clnt, server, method string, args any) (Reply, bool) {
 	var reply, none Reply
 	done := make(chan bool, 1)

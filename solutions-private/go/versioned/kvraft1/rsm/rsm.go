@@ -13,13 +13,13 @@ import (
 	tester "6.5840/tester1"
 )
 
-// leadershipCheck is how often a waiting Submit looks whether its server still leads.
+// leadershipCheck is how often a waiting Submit checks that its server still leads.
 const leadershipCheck = 50 * time.Millisecond
 
 // useRaftStateMachine lets the course's staff put in another Raft.
 var useRaftStateMachine bool
 
-// Op is a command in the log. Its Id is random, so that no server and no boot uses it again.
+// Op is a command in the log. Its Id is random, so it is unique across servers and restarts.
 type Op struct {
 	Id  int64
 	Req any
@@ -75,7 +75,7 @@ func (rsm *RSM) Raft() raftapi.Raft {
 // if the server doesn't lead or has lost the lead.
 func (rsm *RSM) Submit(req any) (rpc.Err, any) {
 	op := Op{Id: rand.Int63(), Req: req}
-	// The waiter comes first, because the entry may be applied before Start returns.
+	// Register the waiter first, because the entry may be applied before Start returns.
 	done := rsm.addWaiter(op.Id)
 	defer rsm.removeWaiter(op.Id)
 	_, term, isLeader := rsm.rf.Start(op)
@@ -102,7 +102,7 @@ func (rsm *RSM) Submit(req any) (rpc.Err, any) {
 func (rsm *RSM) addWaiter(id int64) <-chan any {
 	rsm.mu.Lock()
 	defer rsm.mu.Unlock()
-	// The buffer lets apply go on if the Submit has just given up.
+	// The buffer keeps apply from blocking if the Submit has just given up.
 	rsm.waiters[id] = make(chan any, 1)
 	return rsm.waiters[id]
 }

@@ -11,7 +11,7 @@ import (
 const (
 	// free is also the value that a clerk returns for a missing key.
 	free = ""
-	// lookPause lies between two looks at a lock that another client holds.
+	// lookPause is the polling interval for a lock that another client holds.
 	lookPause = 50 * time.Millisecond
 )
 
@@ -24,12 +24,12 @@ type Lock struct {
 	heldVersion rpc.Tversion
 }
 
-// MakeLock returns a handle with an id of its own.
+// MakeLock returns a handle with a unique id.
 func MakeLock(ck kvtest.IKVClerk, name string) *Lock {
 	return &Lock{ck: ck, name: name, id: kvtest.RandValue(16)}
 }
 
-// Acquire returns when this client holds the lock. Only a read decides that, so ErrMaybe needs no care.
+// Acquire returns when this client holds the lock. Only a read decides that, so ErrMaybe needs no handling.
 func (lk *Lock) Acquire() {
 	for {
 		holder, version, _ := lk.ck.Get(lk.name)

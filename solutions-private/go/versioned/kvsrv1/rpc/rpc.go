@@ -25,7 +25,7 @@ type GetArgs struct {
 	Key string
 }
 
-// GetReply has a value and a version only with OK.
+// GetReply has a value and a version only if Err is OK.
 type GetReply struct {
 	Value   string
 	Version Tversion

@@ -19,7 +19,7 @@ const (
 	nextKey = "next"
 )
 
-// ShardCtrler has no memory but the single server's store.
+// ShardCtrler keeps all its state in the single server's store.
 type ShardCtrler struct {
 	clnt *tester.Clnt
 	kvtest.IKVClerk
@@ -55,7 +55,7 @@ func (sck *ShardCtrler) ChangeConfigTo(next *shardcfg.ShardConfig) {
 	}
 }
 
-// claim reports whether this configuration has got its number.
+// claim reports whether this configuration has won its number.
 func (sck *ShardCtrler) claim(next *shardcfg.ShardConfig) bool {
 	claimed, version := sck.read(nextKey)
 	if claimed.Num >= next.Num {
@@ -82,7 +82,7 @@ func (sck *ShardCtrler) finish(next *shardcfg.ShardConfig) {
 	sck.write(configKey, next, version)
 }
 
-// move stops at a step that comes too late, because another controller has finished the move then.
+// move stops if a step is stale, which means that another controller has finished the move.
 func (sck *ShardCtrler) move(shard shardcfg.Tshid, old, next *shardcfg.ShardConfig) {
 	from, to := sck.ownerOf(shard, old), sck.ownerOf(shard, next)
 	var state []byte

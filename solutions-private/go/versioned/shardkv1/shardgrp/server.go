@@ -92,7 +92,7 @@ func (kv *KVServer) DoOp(req any) any {
 	panic(fmt.Sprintf("unknown request %T", req))
 }
 
-// Snapshot returns the state of all shards, also of those that are absent.
+// Snapshot returns the state of all shards, including absent ones.
 func (kv *KVServer) Snapshot() []byte {
 	return table.Encode(kv.shards)
 }

@@ -19,7 +19,7 @@ const (
 // shard is a group's replicated state for one shard. A snapshot holds all of its fields.
 type shard struct {
 	Phase phase
-	// The highest number of a configuration that a step has named. It outlives the keys.
+	// The highest configuration number in any step. It is kept after the keys are deleted.
 	Num  shardcfg.Tnum
 	Keys table.Table
 }
@@ -38,7 +38,7 @@ func (s *shard) put(args rpc.PutArgs) rpc.PutReply {
 	return s.Keys.Put(args)
 }
 
-// freeze returns the same keys when it is repeated, until the delete has come.
+// freeze returns the same keys when it is repeated, until the shard is deleted.
 func (s *shard) freeze(args shardrpc.FreezeShardArgs) shardrpc.FreezeShardReply {
 	if args.Num < s.Num || s.Phase == absent {
 		return shardrpc.FreezeShardReply{Num: s.Num, Err: rpc.ErrVersion}

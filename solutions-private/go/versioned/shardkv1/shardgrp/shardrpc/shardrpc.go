@@ -13,7 +13,7 @@ type FreezeShardArgs struct {
 	Num   shardcfg.Tnum
 }
 
-// FreezeShardReply has the shard's keys with OK. Its Num is the highest number that the group has seen for the shard.
+// FreezeShardReply has the shard's keys if Err is OK. Its Num is the highest number that the group has seen for the shard.
 type FreezeShardReply struct {
 	State []byte
 	Num   shardcfg.Tnum
