@@ -11,40 +11,40 @@ const NO_LITERAL_SPREADS = [
   "> TSAsExpression[typeAnnotation.typeName.name='const']",
 ].map((literal) => ({
   selector: `SpreadElement ${literal}`,
-  message: "Write these members in place, and let the formatter break the line.",
+  message: "Inline these members, and let the formatter break the line.",
 }));
 
 /** Every choice comes from the seed, and every instant from virtual time. */
 const FROM_THE_SEED = [
   {
     selector: "MemberExpression[object.name='Math'][property.name='random']",
-    message: "Every choice comes from the seed: use sim/random.",
+    message: "Random choices must come from the seed: use sim/random.",
   },
   {
     selector: "MemberExpression[object.name='Date'][property.name='now']",
-    message: "Instants are virtual; for real time that reaches no trace use performance.now().",
+    message: "Time is virtual. For real time that never reaches a trace, use performance.now().",
   },
 ];
 
 /** A wait that may miss must not do so in silence. Scenarios have no such wait, and the engine must use its answer. */
 const NO_DROPPED_WAITS = ["ExpressionStatement", "ExpressionStatement > UnaryExpression"].map((statement) => ({
   selector: `${statement} > AwaitExpression > CallExpression[callee.property.name=/^until(Over)?$/]`,
-  message: "Use the answer of this wait. Or steer with reach, which leaves a mark, or wait with waitUpTo.",
+  message: "Check the result of this wait. Otherwise use reach, which records a mark, or waitUpTo.",
 }));
 
 /** What people are told has passed through base/text/shown.ts. */
 const SHOWN = [
   {
     selector: "CallExpression[callee.object.object.name='process'][callee.property.name='write']",
-    message: "Nothing is printed but what is shown: use cli/say.ts.",
+    message: "Output must be sanitized: print it with cli/say.ts.",
   },
   {
     selector: "CallExpression[callee.object.name='console']",
-    message: "Nothing is printed but what is shown: use cli/say.ts.",
+    message: "Output must be sanitized: print it with cli/say.ts.",
   },
   {
     selector: "TSAsExpression > TSTypeReference[typeName.name='Shown']",
-    message: "A text becomes Shown in base/text/shown.ts alone: use shown(), shownLine() or line``.",
+    message: "Only base/text/shown.ts may cast to Shown: use shown(), shownLine() or line``.",
   },
 ];
 

@@ -6,23 +6,24 @@ export const bounds = {
   leaderWithinMs: {
     is: 5_000,
     because:
-      "Five rounds of an election fit, with timeouts of up to a second. A round splits in less than 1 of 30 cases.",
+      "This allows five election rounds with timeouts of up to a second. Fewer than 1 in 30 rounds ends in a split vote.",
   },
   leaderUnderLossWithinMs: {
     is: 20_000,
-    because: "A lost vote costs a round of its own, and one server more than a bare majority is up.",
+    because: "A lost vote can cost a whole round, and only one server more than a bare majority is up.",
   },
   agreeWithinMs: {
     is: 5_000,
-    because: "Two heartbeats of a second carry an entry and its commit. Twice that is left for a change of leader.",
+    because:
+      "Two heartbeats, a second apart, carry an entry and its commit. The remaining time allows for a change of leader.",
   },
   agreeUnderLossWithinMs: {
     is: 20_000,
-    because: "Each of the messages may have to go several times.",
+    because: "Each message may have to be sent several times.",
   },
   quietMessagesASecond: {
     is: 30,
-    because: "A heartbeat every 100 ms is enough, and some programs answer by a message of their own.",
+    because: "A heartbeat every 100 ms is enough, and some programs send their replies as separate requests.",
   },
 } satisfies Bounds;
 

@@ -22,8 +22,8 @@ withGo("a gap in the kit gives no grade, and an error of the student's gives 0",
     const graded = JSON.parse(readFileSync(join(grades, "grades.json"), "utf8")) as { grades: { labs: unknown[] }[] };
     const gap = (words: string) => ({ status: "fault", because: expect.stringContaining(words) as string });
     expect(graded.grades.map(({ labs }) => labs[0])).toMatchObject([
-      gap("That is a gap in the kit"),
-      gap("only in the editions up to 2024"),
+      gap("This is a limitation of raftlab"),
+      gap("only for the editions up to 2024"),
       { status: "rejected" },
     ]);
   }),

@@ -39,10 +39,10 @@ withGo("a name of the course and a lab of a newer edition are gaps in the kit", 
   const uses: GoChange = ["raft/election.go", "for !rf.killed {", "for !rf.killed { make_config()"];
   const built = (folder: string) => compileIn({ kind: "none" }, folder, "kv");
   await expect(built(writeForm([uses], newFolder()))).rejects.toThrow(
-    /^raftlab lacks raft\.make_config, .* in the kit/,
+    /^raftlab lacks raft\.make_config, .* limitation of raftlab/,
   );
   await expect(built(writeEdition(2025, newFolder()))).rejects.toThrow(
-    /^raftlab takes Lab 3 in Go only in the editions up to 2024/,
+    /^raftlab supports Lab 3 in Go only for the editions up to 2024/,
   );
 });
 
@@ -58,7 +58,7 @@ withGo.each<[string, GoChange[], RegExp]>([
       ["go.mod", "go 1.", "go 1.9"],
       ["raft/election.go", "for !rf.killed {", "for !rf.killed { time.Later()"],
     ],
-    /^This code asks for Go 1\.9\d+, .* install a newer Go\.$/,
+    /^This code requires Go 1\.9\d+, .* install a newer Go\.$/,
   ],
 ])("%s gives no grade", async (_, changes, sentence) => {
   await expect(compileIn({ kind: "none" }, writeForm(changes, newFolder()), "raft")).rejects.toThrow(sentence);
@@ -67,7 +67,7 @@ withGo.each<[string, GoChange[], RegExp]>([
 withGo("code that only the kit's own changes break has no grade", async () => {
   const hides: GoChange = ["raft/election.go", "\tvotes := 0\n", "\tvotes, raftlabTurn := 0, 0\n_ = raftlabTurn\n"];
   await expect(compileIn({ kind: "none" }, writeForm([hides], newFolder()), "raft")).rejects.toThrow(
-    /^raftlab breaks this code as it prepares it for the simulator \(raft\/election\.go:\d+/,
+    /^raftlab broke this code while adapting it to the simulator \(raft\/election\.go:\d+/,
   );
 });
 
@@ -84,6 +84,6 @@ withGo("the edition of 2020 has no grade in Lab 2D", async () => {
   const { code, stderr } = await raftlab(["test", "2d", "--impl", folder, "--jobs", "1"]);
   expect([code, stderr.replace(/\s+/g, " ")]).toEqual([
     3,
-    expect.stringContaining("can't take Lab 2D in the edition of 2020"),
+    expect.stringContaining("can't test Lab 2D with the 2020 edition"),
   ]);
 });

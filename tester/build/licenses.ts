@@ -11,7 +11,7 @@ const LICENSE_FILE = /^(licen[cs]e|copying|notice|third-?party)/i;
 /** esbuild puts a word and a colon before an input that it didn't read from a file. */
 const NO_FILE = /^[\w()-]{2,}:/;
 
-const HEAD = "These files contain code of the following packages. raftlab's own license is in the file LICENSE.\n";
+const HEAD = "These files contain code from the following packages. raftlab's own license is in the file LICENSE.\n";
 
 /** Where a package's part of the texts begins. */
 const SECTION = /(?=\n={80}\n.+\n={80}\n)/;
@@ -76,7 +76,7 @@ export class Licenses {
   /** For a package without a license file. The MIT license has the same words as the kit's own. */
   private declared({ license = "none", author }: Manifest): string {
     const name = typeof author === "object" ? author.name : author;
-    const facts = `The package has no license file. It names this license: ${license}.${name ? ` Its author is ${name}.` : ""}`;
+    const facts = `The package has no license file. It declares this license: ${license}.${name ? ` Its author is ${name}.` : ""}`;
     const terms = license === "MIT" ? /Permission is[^]*/.exec(textAt(this.kit, "LICENSE"))![0] : "";
     return `${facts}\n\n${terms}`;
   }

@@ -6,7 +6,7 @@ import { siteFolder } from "./site";
 serveFolder(join(__dirname, "..", "..", siteFolder(process.env.EXAMPLES)), Number(process.env.PORT ?? 4174)).then(
   ({ address }) => process.stdout.write(`${address}\n`),
   (error: unknown) => {
-    process.stderr.write(`The site can't be shown: ${String(error)}\n`);
+    process.stderr.write(`The site can't be served: ${String(error)}\n`);
     process.exitCode = 1;
   },
 );

@@ -49,7 +49,9 @@ function withoutCourse(kit: string): Plugin {
     name: "without-course",
     setup(build) {
       build.onLoad({ filter: /(labs\.ts|raftlab\.config\.ts|grade-seeds\.json)$/ }, ({ path }) => ({
-        errors: [{ text: `${relative(kit, path)} differs between courses, so no part of the site may import it` }],
+        errors: [
+          { text: `${relative(kit, path)} differs between courses, so the site's shared assets may not import it` },
+        ],
       }));
     },
   };
@@ -90,7 +92,7 @@ async function buildUnlessFresh(kit: string, esbuildWasm: string | undefined): P
   const isFresh = () => existsSync(join(folder, BUILT_FROM)) && readFileSync(join(folder, BUILT_FROM), "utf8") === hash;
   if (isFresh()) return;
   if (esbuildWasm === undefined)
-    throw new UsageError(`The site's parts are missing or older than their sources. Run npm ci in ${kit} first.`);
+    throw new UsageError(`The site's assets are missing or older than their sources. Run npm ci in ${kit} first.`);
   const parts = (await builtParts(kit, esbuildWasm)).set(BUILT_FROM, hash);
   const draft = `${folder}.${process.pid}`;
   for (const [path, contents] of parts) {
@@ -109,7 +111,9 @@ export async function siteParts(kit: string): Promise<SiteParts> {
   // A package has no lock file, and its sources don't change.
   if (existsSync(join(kit, LOCK))) await buildUnlessFresh(kit, packageFolder("esbuild-wasm", kit));
   else if (!existsSync(folder))
-    throw new UsageError("This raftlab lacks the site's parts. Run npm ci in its checkout, and then pack it again.");
+    throw new UsageError(
+      "This raftlab package lacks the site's assets. Run npm ci in its checkout, and then pack it again.",
+    );
   const aliases = (modules: Record<string, string>) =>
     Object.fromEntries(Object.entries(modules).map(([name, module]) => [name, join(folder, modulePath(module))]));
   return {

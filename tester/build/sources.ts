@@ -30,7 +30,7 @@ function importedFile(root: string, importer: string, imported: string): string 
   const found = [path, `${path.replace(/\.js$/, "")}.ts`, `${path}.d.ts`, `${path}/index.ts`].find((each) =>
     statSync(join(root, each), { throwIfNoEntry: false })?.isFile(),
   );
-  if (found === undefined) throw new Error(`${importer} imports ${imported}, which is not there`);
+  if (found === undefined) throw new Error(`${importer} imports ${imported}, which doesn't exist`);
   return found;
 }
 

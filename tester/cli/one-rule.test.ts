@@ -78,10 +78,10 @@ test.each(Object.keys(TAKEN))("%s: the same program everywhere, without a type e
 test.each<[Files, string]>([
   [
     { "raft.js": "" },
-    "There is no raft.ts, server.ts or client.ts in the submission. Not taken: raft.js (JavaScript: hand in",
+    "There is no raft.ts, server.ts or client.ts in the submission. Ignored: raft.js (JavaScript: submit",
   ],
-  [{ "lab/raft.ts": "x".repeat(300_000) }, "raft.ts can't be taken: larger than 256 KiB."],
-  [{ "raft.ts": "\0" }, "raft.ts can't be taken: not a text."],
+  [{ "lab/raft.ts": "x".repeat(300_000) }, "raft.ts can't be used: larger than 256 KiB."],
+  [{ "raft.ts": "\0" }, "raft.ts can't be used: not a text file."],
 ])("refusal %#: the same words everywhere", async (files, words) => {
   const { candidate, opened, tested } = await outcomesOf(files);
   expect(candidate.problem).toContain(words);
@@ -93,6 +93,6 @@ test("the playground takes single files in any encoding, and says why it doesn't
   const bytes = Buffer.from(`\ufeff${BEAT}`, "utf16le");
   expect(filesIn(["log.ts", "notes.md", "broken.zip"].map((name) => ({ name, bytes })))).toEqual({
     files: { "log.ts": BEAT },
-    notes: ["Can't open notes.md: not a .ts file.", expect.stringMatching(/^broken\.zip is not a submission\. It/)],
+    notes: ["Can't open notes.md: not a .ts file.", expect.stringMatching(/^broken\.zip is not a submission\. The zip file can't be read/)],
   });
 });

@@ -60,7 +60,8 @@ test("under the labs' own protocol the same program is refused, as the file is m
   const scenarios = chooseScenarios(["2a/initial-election"]);
   const seeds = { kind: "range", first: 1, last: 1 } as const;
   const { problems } = await runSuite({ impl, scenarios, seeds, base: 1, jobs: 1, keepGoing: false });
-  const text = "There is no raft.ts in the submission's folder: its replica.ts is for the labs about another protocol.";
+  const text =
+    "There is no raft.ts in the submission's folder: its replica.ts is for labs that use a different protocol.";
   expect(problems).toEqual([{ file: "raft.ts", text }]);
 });
 

@@ -29,21 +29,21 @@ test("clusters, protocols, explanations and timelines reach Node only through pl
 });
 
 test.each([
-  ["tester/run/deep/x.ts", "../../explain/explain", "only from those above it"],
-  ["tester/grade/x.ts", "../cli/say", "only from those above it"],
-  ["tester/api.ts", "./engine/trace/event", "only from those above it"],
+  ["tester/run/deep/x.ts", "../../explain/explain", "only from modules listed above it"],
+  ["tester/grade/x.ts", "../cli/say", "only from modules listed above it"],
+  ["tester/api.ts", "./engine/trace/event", "only from modules listed above it"],
   ["tester/grade/x.ts", "../history/report/words", "only cli/ and build/"],
   ["tester/playground/x.ts", "../live/cluster", "only cli/ and build/"],
   ["tester/dev/x.ts", "../playground/kit", "only cli/ and build/"],
-  ["tester/run/x.ts", "#library", "an alias"],
-  ["tester/cellar/x.ts", "../base/fault", "its room isn't in"],
+  ["tester/run/x.ts", "#library", "a package.json alias"],
+  ["tester/cellar/x.ts", "../base/fault", "its module isn't listed in"],
   ["tester/course/x.ts", "../../labs/labs", "from the registry"],
   ["tester/cli/x.ts", "../../raftlab.config", "from the registry"],
-  ["tester/cli/x.ts", "../load-course", "only entries"],
+  ["tester/cli/x.ts", "../load-course", "only entry points"],
   ["labs/2a/lab.ts", "../../tester/run/run", 'only "raftlab/kit"'],
   ["labs/2a/lab.ts", "zod", 'only "raftlab/kit"'],
-  ["tester/run/x.test.ts", "../../solutions-private/reference/raft", "nobody imports solutions-private"],
-  ["labs/2a/x.test.ts", "../../solutions-private/reference/raft", "nobody imports solutions-private"],
+  ["tester/run/x.test.ts", "../../solutions-private/reference/raft", "nothing may import solutions-private"],
+  ["labs/2a/x.test.ts", "../../solutions-private/reference/raft", "nothing may import solutions-private"],
   ["tester/run/x.ts", "./toy.fixture", "fixtures are for tests"],
   ["tester/engine/net/x.ts", "node:crypto", "runs in a browser"],
   ["tester/grade/pages/page/x.ts", "fs", "runs in a browser"],
@@ -87,12 +87,12 @@ test("a run may not reach the registry, even through another file", () => {
     "tester/run/a.ts": 'import "../course/registry";',
     "tester/course/registry.ts": 'import "./course";',
   };
-  expect(breachesOf(texts)).toEqual([expect.stringMatching(/^a run asks for the course.*run\/a\.ts → .*registry/)]);
+  expect(breachesOf(texts)).toEqual([expect.stringMatching(/^a run imports the course.*run\/a\.ts → .*registry/)]);
 });
 
 test("a circle is found, even if a type closes it", () => {
   const texts = { "tester/run/a.ts": 'import "./b";', "tester/run/b.ts": 'type A = import("./a").A;' };
-  expect(breachesOf(texts)).toEqual(["a circle: tester/run/a.ts → tester/run/b.ts → tester/run/a.ts"]);
+  expect(breachesOf(texts)).toEqual(["an import cycle: tester/run/a.ts → tester/run/b.ts → tester/run/a.ts"]);
 });
 
 test("a folder may have 27 source files, and any number of tests or scenarios", () => {

@@ -8,29 +8,29 @@ import { importsOf } from "../build/sources";
 
 /** The folders and files of tester/, with their jobs. A room imports only from those above it. */
 export const ROOMS: Readonly<Record<string, string>> = {
-  "api.ts": "`raftlab`: all that a submission may import",
+  "api.ts": "`raftlab`: the API for submissions",
   "settings.ts": "the types of `raftlab.config.ts`",
-  "realm/": "the globals that a submission has; students' `tsconfig.json` names this path",
-  "base/": "text, files, errors, the journal and the checkpoint; `platform/` is the way to Node",
+  "realm/": "the globals available to a submission; students' `tsconfig.json` refers to this path",
+  "base/": "text, files, errors, the journal and the checkpoint; `platform/` wraps Node's APIs",
   "engine/": "virtual time, the trace, the network, the realms, the cluster and its faults",
-  "submission/": "which files are a submission; its compiler and its type check; the other languages",
-  "laws/": "the laws, one in each file, and the checker of linearizability",
-  "protocols/": "what Raft, VR and Paxos add to a verdict",
+  "submission/": "selects, compiles and type-checks a submission's files; supports other languages",
+  "laws/": "the laws, one per file, and the linearizability checker",
+  "protocols/": "the checks that are specific to Raft, VR and Paxos",
   "course/": "the course, its lab parts and scenarios; tokens and tiers",
   "run/": "one run, a suite of runs, child processes and their sandboxes",
-  "kit.ts": "`raftlab/kit`: all that a lab may import",
-  "load-course.ts": "hands the labs and the settings to `course/`",
-  "explain/": "reads a trace, and says which rule was broken first",
-  "search/": "looks for other runs: smaller ones, passing ones, failing ones",
+  "kit.ts": "`raftlab/kit`: the API for labs",
+  "load-course.ts": "registers the labs and the settings with `course/`",
+  "explain/": "reads a trace and finds the first mistake",
+  "search/": "searches for smaller, passing or failing runs",
   "report/": "turns results into text, timelines and JSON",
   "history/": "`check-history`",
   "grade/": "grades a class: intake, rosters, the queue, formats and pages",
-  "live/": "the same servers as real processes, on the wall clock",
-  "playground/": "the tests in a browser",
+  "live/": "runs the servers as real processes, in real time",
+  "playground/": "runs the tests in a browser",
   "build/": "bundles, the kit's hashes, handouts and the site",
   "cli/": "the commands: options and printing",
   "cli.ts": "the list of commands",
-  "old-front.ts": "starts the commands for the Makefile of an earlier handout",
+  "old-front.ts": "the entry point for the Makefiles of older handouts",
   "dev/": "fuzzing, and checks of the docs and the imports; not shipped",
   "released/": "the names and files of each release, and tests that they still work",
 };
@@ -66,14 +66,14 @@ const LOADS_BUILT: Readonly<Record<string, OutputName>> = {
 
 /** These load code that is no part of the kit, or the whole kit from outside. No other file may compute what it imports. */
 const LOADS_FOREIGN: Readonly<Record<string, string>> = {
-  "tester/base/platform/code-cache.ts": "whatever a cached module requires",
-  "tester/base/platform/stack-writer.ts": "a module of Node's own",
+  "tester/base/platform/code-cache.ts": "the dependencies of a cached module",
+  "tester/base/platform/stack-writer.ts": "a built-in Node module",
   "tester/build/installed/whole-settings.ts": "the default settings",
   "tester/build/kit-hashes.ts": "the course's settings",
   "tester/grade/course-code.ts": "the course's settings and labs",
   "tester/grade/settings.ts": "the course's settings",
   "tester/run/library.ts": "the built raftlab/kit, for a script that has imported its source",
-  "tester/run/own/script.ts": "the modules of Node that a student's scenario imports",
+  "tester/run/own/script.ts": "the Node modules that a student's scenario imports",
 };
 
 /** Stands for an import whose target isn't written out. */
@@ -101,24 +101,24 @@ function rankOf(file: string): number | undefined {
 const roomsInOrder: Rule = (file, target) => {
   const [from, to] = [rankOf(file), rankOf(target)];
   if (isTest(file) || from === undefined || to === undefined || target === LOADER) return undefined;
-  if (from < 0) return "its room isn't in tester/dev/import-rules.ts";
-  return to > from ? "a room imports only from those above it" : undefined;
+  if (from < 0) return "its module isn't listed in tester/dev/import-rules.ts";
+  return to > from ? "a module may import only from modules listed above it" : undefined;
 };
 
 const leavesAreLeaves: Rule = (file, target) => {
   const leaf = LEAF.exec(target)?.[0];
   if (leaf === undefined || file.startsWith(leaf) || isTest(file)) return undefined;
-  return /^tester\/(cli|build)\//.test(file) ? undefined : "only cli/ and build/ import a leaf";
+  return /^tester\/(cli|build)\//.test(file) ? undefined : "only cli/ and build/ may import an optional module";
 };
 
 const nothingHides: Rule = (file, target) =>
   target === COMPUTED && !isTest(file) && !(file in LOADS_BUILT || file in LOADS_FOREIGN)
-    ? "no rule can check that, so write the path out"
+    ? "the import rules can't check that, so use a literal path"
     : undefined;
 
 const onlyEntriesKnowTheCourse: Rule = (file, target) => {
   if (!file.startsWith("tester/") || isTest(file) || file === LOADER || ENTRIES.includes(file)) return undefined;
-  if (target === LOADER) return "only entries load the course";
+  if (target === LOADER) return "only entry points may load the course";
   const isCourse = target.startsWith("labs/") || (target === SETTINGS && file !== BOUNDS);
   return isCourse ? "the kit gets its course from the registry" : undefined;
 };
@@ -134,10 +134,10 @@ const studentsUseTheApi: Rule = (file, target) =>
     : undefined;
 
 const noAliases: Rule = (_, target) =>
-  target.startsWith("#") ? "an alias of package.json hides the file, so write the path out" : undefined;
+  target.startsWith("#") ? "a package.json alias hides the file, so use its path" : undefined;
 
 const noAnswers: Rule = (_, target) =>
-  target.startsWith("solutions-private/") ? "nobody imports solutions-private" : undefined;
+  target.startsWith("solutions-private/") ? "nothing may import solutions-private" : undefined;
 
 const fixturesForTests: Rule = (file, target) =>
   isTest(target) && !isTest(file) && !file.startsWith("tester/dev/") ? "fixtures are for tests" : undefined;
@@ -172,7 +172,7 @@ function circles(imports: Imports): string[] {
   const done = new Set<string>();
   const path: string[] = [];
   const visit = (file: string): void => {
-    if (path.includes(file)) found.push(`a circle: ${[...path.slice(path.indexOf(file)), file].join(" → ")}`);
+    if (path.includes(file)) found.push(`an import cycle: ${[...path.slice(path.indexOf(file)), file].join(" → ")}`);
     if (done.has(file) || path.includes(file)) return;
     path.push(file);
     for (const target of imports.get(file) ?? []) visit(target === "raftlab/kit" ? "tester/kit.ts" : target);
@@ -189,7 +189,9 @@ function waysToTheCourse(imports: Imports): string[] {
   for (const [file, way] of ways)
     for (const target of imports.get(file) ?? []) if (!ways.has(target)) ways.set(target, [...way, target]);
   const way = ways.get(CURRENT_COURSE);
-  return way === undefined ? [] : [`a run asks for the course, which its scenario should carry: ${way.join(" → ")}`];
+  return way === undefined
+    ? []
+    : [`a run imports the course, but should get that data from its scenario: ${way.join(" → ")}`];
 }
 
 function heaps(files: readonly string[]): string[] {

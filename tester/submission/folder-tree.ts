@@ -64,7 +64,7 @@ export class FolderTree implements Tree {
       return bytesOf(join(this.top, ...file), maxBytes);
     } catch (error) {
       if (error instanceof Unreadable || isTheMachines(error)) throw error;
-      throw new Unreadable(`it can't be read: ${(error as NodeJS.ErrnoException).code ?? "an error"}`);
+      throw new Unreadable(`it can't be read: ${(error as NodeJS.ErrnoException).code ?? "unknown error"}`);
     }
   }
 
@@ -98,5 +98,5 @@ export function openBytes(path: string): Bytes {
   const close = (): void => closeSync(file);
   if (found.isFile()) return { size: found.size, read: (position, length) => readAt(file, position, length), close };
   close();
-  throw new Refusal("It is not a file.");
+  throw new Refusal("The submission is not a regular file.");
 }

@@ -51,7 +51,7 @@ export class Listing {
   private open(item: Listed): void {
     if (item.kind !== "folder" || this.opened.has(item)) return;
     if (this.opened.size === FOLDERS_MAX)
-      throw new Refusal(`Its imports lead into more than ${FOLDERS_MAX} folders, which is the limit.`);
+      throw new Refusal(`The submission imports from too many folders. The limit is ${FOLDERS_MAX}.`);
     this.opened.add(item);
     this.list(`${item.name}/`, item.path);
   }

@@ -30,10 +30,10 @@ function starterOf(
     kind === "file" ? isEntryFile(name) : folders.includes(folded(name));
   if (!itemsOf(tree, starter).some(isEntry)) return undefined;
   const where = `${steps.join("/")}/`;
-  const note = `It is a copy of the handout: the grader takes only the files in its ${where}, and never runs its tester.`;
+  const note = `The submission is a copy of the handout. The grader uses only the files in ${where}, and runs its own tester.`;
   const strays = items.filter((item) => isEntryFile(item.name));
   const warnings = strays.map(
-    (stray) => `${stray.name} beside starter/ is ignored: the grader takes the one in ${where}.`,
+    (stray) => `${stray.name} outside starter/ is ignored: the grader uses the one in ${where}.`,
   );
   return { folder: starter, notes: [...notes, note, ...warnings] };
 }
@@ -90,6 +90,9 @@ function placeOfTypeScript(tree: Tree, protocol: string, entries: readonly strin
     if (only?.kind !== "folder" || wrappings === WRAPPINGS_MAX) return place;
     const isOwn = ({ name }: Item): boolean => entries.includes(folded(`${only.name}/${name}`));
     if (itemsOf(tree, [...place.folder, only.name]).some(isOwn)) return place;
-    place = { folder: [...place.folder, only.name], notes: [`Its files lie in the folder ${showName(only.name)}.`] };
+    place = {
+      folder: [...place.folder, only.name],
+      notes: [`The submitted files are in the folder ${showName(only.name)}.`],
+    };
   }
 }

@@ -15,7 +15,7 @@ export function sourceText(bytes: Uint8Array): string {
   if (bytes.length > FILE_BYTES_MAX) throw tooLarge(FILE_BYTES_MAX);
   const { text, encoding } = decodeText(bytes);
   // Half a surrogate pair has no bytes in UTF-8, in which the files are staged.
-  if (/[\0\p{Surrogate}]/u.test(text)) throw new Unreadable("not a text");
+  if (/[\0\p{Surrogate}]/u.test(text)) throw new Unreadable("not a text file");
   if (bytesIn(text) > FILE_BYTES_MAX) throw tooLarge(FILE_BYTES_MAX);
   return encoding === "utf-8" && bytesIn(text) < bytes.length ? BYTE_ORDER_MARK + text : text;
 }

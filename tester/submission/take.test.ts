@@ -25,7 +25,7 @@ test.each([
 
 test("a file that outgrows the limit in UTF-8 is refused at once, and not only when its copy is read", () => {
   const bytes = Buffer.alloc(FILE_BYTES_MAX, 0xe4);
-  expect(taken({ "raft.ts": bytes }).problem).toBe("raft.ts can't be taken: larger than 256 KiB.");
+  expect(taken({ "raft.ts": bytes }).problem).toBe("raft.ts can't be used: larger than 256 KiB.");
 });
 
 test("below the top, only what the labs' files import is taken, however indirectly", () => {
@@ -45,7 +45,7 @@ test("below the top, only what the labs' files import is taken, however indirect
     "data/not-an-import.ts (nothing imports it)",
     "package.json (not a .ts file)",
     "px/ (a folder that nothing imports from)",
-    "util/deep/timer.js (JavaScript: hand in the .ts file)",
+    "util/deep/timer.js (JavaScript: submit the .ts file)",
     "util/timer.test.ts (a test: it runs only in my-tests/)",
   ]);
 });
@@ -58,8 +58,8 @@ test("what is taken is taken again from its copy", () => {
 
 test("another letter case gets a note", () => {
   expect(taken({ "Raft.ts": `import "./util/Log";`, "Util/log.ts": "" }).notes).toEqual([
-    "Raft.ts is taken as raft.ts.",
-    "Raft.ts imports ./util/Log, which is taken to mean Util/log.ts: upper and lower case differ.",
+    "Raft.ts is treated as raft.ts.",
+    "Raft.ts imports ./util/Log, which is treated as Util/log.ts: the names differ only in case.",
   ]);
 });
 
@@ -71,7 +71,7 @@ test("of two files that differ in letter case, an import takes the one that it s
 
 test("two folders that are one on Windows and macOS are refused", () => {
   const files = { "raft.ts": `import "./lib/a"; import "./Lib/b";`, "lib/a.ts": "", "Lib/b.ts": "" };
-  expect(taken(files).problem).toBe("Lib and lib differ only in upper and lower case: rename one of them.");
+  expect(taken(files).problem).toBe("Lib and lib differ only in case: rename one of them.");
 });
 
 test("a note says why an imported file isn't taken, and packages never are", () => {
@@ -83,14 +83,14 @@ test("a note says why an imported file isn't taken, and packages never are", () 
   });
   expect(namesOf(submission)).toEqual(["raft.ts"]);
   expect(submission.notes).toEqual([
-    "raft.ts imports ./aux, but aux.ts can't be taken: a name that some systems refuse: use letters, digits, - and _.",
-    "raft.ts imports ./big.json, but big.json can't be taken: larger than 256 KiB.",
+    "raft.ts imports ./aux, but aux.ts can't be used: a name that some operating systems don't allow: use letters, digits, - and _.",
+    "raft.ts imports ./big.json, but big.json can't be used: larger than 256 KiB.",
   ]);
 });
 
 test.each([
-  [FILES_MAX, "index.ts", /^It has more than 50 \.ts files/],
-  [101, "notes.md", /^Its imports lead into more than 100 folders/],
+  [FILES_MAX, "index.ts", /^The submission exceeds the limit of 50 \.ts files/],
+  [101, "notes.md", /^The submission imports from too many folders\. The limit is 100/],
 ])("imports that lead into %d folders with %s exceed a limit", (count, file, problem) => {
   const folders = Array.from({ length: count }, (_, i) => `f${i}`);
   const files = Object.fromEntries(folders.map((folder) => [`${folder}/${file}`, ""]));

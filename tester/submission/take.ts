@@ -24,7 +24,7 @@ export function isEntryFile(name: string): boolean {
   return ENTRY_FILES.includes(folded(name));
 }
 
-const CANT_BE_TAKEN = "can't be taken";
+const CANT_BE_TAKEN = "can't be used";
 
 /** Whether a note says that an imported file isn't taken, and why. */
 export function isRefusal(note: string): boolean {
@@ -35,13 +35,13 @@ const NOT_TYPESCRIPT = "not a .ts file";
 
 /** Why no submission can have a file of this name; `undefined` if one can. */
 export function whyNotName(name: string): string | undefined {
-  if (archiveEnding(name) !== undefined) return "an archive: hand in the .ts files that are in it";
-  if (/\.ts\.txt$/i.test(name)) return "its name ends in .txt: remove that ending";
+  if (archiveEnding(name) !== undefined) return "an archive: submit the .ts files inside it";
+  if (/\.ts\.txt$/i.test(name)) return "its name ends in .txt: remove that extension";
   if (!IMPORTABLE.test(name)) return NOT_TYPESCRIPT;
-  return isPortable(name) ? undefined : "a name that some systems refuse: use letters, digits, - and _";
+  return isPortable(name) ? undefined : "a name that some operating systems don't allow: use letters, digits, - and _";
 }
 
-/** Why something can't be taken, whatever imports it. */
+/** Why something can't be used, whatever imports it. */
 function whyNot({ name, kind }: Listed): string | undefined {
   if (kind === "link") return "a link, and links are not followed";
   if (kind === "folder") return "a folder that nothing imports from";
@@ -52,14 +52,14 @@ function whyNot({ name, kind }: Listed): string | undefined {
 function whyUnused(name: string): string {
   if (name.endsWith(".json")) return NOT_TYPESCRIPT;
   if (isTestFile(name)) return `a test: it runs only in ${OWN_FOLDER}/`;
-  return name.endsWith("js") ? "JavaScript: hand in the .ts file" : "nothing imports it";
+  return name.endsWith("js") ? "JavaScript: submit the .ts file" : "nothing imports it";
 }
 
 /** Takes the files of one folder. Each method throws a Refusal if nothing of the folder can be graded. */
 class Taking {
   private readonly listing: Listing;
   private readonly texts = new Map<Listed, string>();
-  /** Why a file that was wanted can't be taken. */
+  /** Why a file that was wanted can't be used. */
   private readonly refused = new Map<Listed, string>();
   /** The files that the labs load, directly or by imports. */
   private readonly loaded = new Set<Listed>();
@@ -94,7 +94,7 @@ class Taking {
     return LANGUAGES.reduce<Taken | undefined>((found, each) => found ?? each.take(this.tree, this.folder), undefined);
   }
 
-  /** A file that the labs load from a folder. One that can't be taken costs only the labs that need it. */
+  /** A file that the labs load from a folder. One that can't be used costs only the labs that need it. */
   private below(name: string): Listed[] {
     return this.listing.named(name).filter((item) => this.take(item));
   }
@@ -102,9 +102,9 @@ class Taking {
   private takeEntry(entry: Listed): void {
     const { name, kind } = entry;
     if (!this.take(entry))
-      throw new Refusal(`${name} can't be taken: ${kind === "folder" ? "it is a folder" : this.refused.get(entry)}.`);
+      throw new Refusal(`${name} can't be used: ${kind === "folder" ? "it is a folder" : this.refused.get(entry)}.`);
     this.loaded.add(entry);
-    if (name !== folded(name)) this.notes.add(`${name} is taken as ${folded(name)}.`);
+    if (name !== folded(name)) this.notes.add(`${name} is treated as ${folded(name)}.`);
   }
 
   private takeImportsOf(importer: Listed): void {
@@ -131,7 +131,7 @@ class Taking {
     }
     this.loaded.add(item);
     if (isInOtherCase && !isEntryFile(item.name))
-      this.notes.add(`${imports}, which is taken to mean ${name}: upper and lower case differ.`);
+      this.notes.add(`${imports}, which is treated as ${name}: the names differ only in case.`);
   }
 
   /** @returns whether it is taken */
@@ -140,9 +140,9 @@ class Taking {
       const why = whyNot(item) ?? this.read(item);
       if (why !== undefined) this.refused.set(item, why);
     }
-    if (this.texts.size > FILES_MAX) throw new Refusal(`It has more than ${FILES_MAX} .ts files, which is the limit.`);
+    if (this.texts.size > FILES_MAX) throw new Refusal(`The submission exceeds the limit of ${FILES_MAX} .ts files.`);
     if (this.bytes > TOTAL_BYTES_MAX)
-      throw new Refusal(`Its .ts files have more than ${TOTAL_BYTES_MAX / 1_024} KiB together, which is the limit.`);
+      throw new Refusal(`The submission's .ts files exceed the limit of ${TOTAL_BYTES_MAX / 1_024} KiB in total.`);
     return this.texts.has(item);
   }
 
@@ -172,7 +172,7 @@ class Taking {
     const ignored = this.ignored();
     const meant = ignored.filter((each) => !each.endsWith(`(${NOT_TYPESCRIPT})`));
     const more = meant.length > NAMED_MAX ? `, and ${meant.length - NAMED_MAX} more` : "";
-    const hint = meant.length === 0 ? "" : ` Not taken: ${meant.slice(0, NAMED_MAX).join(", ")}${more}.`;
+    const hint = meant.length === 0 ? "" : ` Ignored: ${meant.slice(0, NAMED_MAX).join(", ")}${more}.`;
     return {
       files: [],
       ignored,
@@ -189,9 +189,7 @@ function checkCollisions(files: readonly SubmittedFile[]): void {
   for (const name of [...new Set(folders), ...files.map((file) => file.name)]) {
     const other = seen.get(folded(name));
     if (other !== undefined)
-      throw new Refusal(
-        `${showName(other)} and ${showName(name)} differ only in upper and lower case: rename one of them.`,
-      );
+      throw new Refusal(`${showName(other)} and ${showName(name)} differ only in case: rename one of them.`);
     seen.set(folded(name), name);
   }
 }

@@ -53,7 +53,7 @@ const CP437 = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒ
 const SHARP_S = 225;
 
 function broken(what: string): Refusal {
-  return new Refusal(`It is not a zip that can be read: ${what}. Make a new one.`);
+  return new Refusal(`The zip file can't be read: ${what}. Create a new zip.`);
 }
 
 /** Reads numbers in these bytes. */
@@ -77,10 +77,10 @@ interface End {
 export function zipEntries(zip: Bytes): ZipEntry[] {
   const narrow = endOf(zip);
   const { count, listBytes, offset, at } = wideEndOf(zip, narrow.at) ?? narrow;
-  if (offset + listBytes !== at) throw broken("its list of contents isn't where it should be");
+  if (offset + listBytes !== at) throw broken("its table of contents is in the wrong place");
   if (listBytes > LIST_BYTES_MAX)
     throw new Refusal(
-      `The zip's list of contents is larger than ${LIST_BYTES_MAX / 1_048_576} MiB, which is the limit: hand in only your own files.`,
+      `The zip's table of contents exceeds the limit of ${LIST_BYTES_MAX / 1_048_576} MiB: submit only your own files.`,
     );
   return entriesIn(zip.read(offset, listBytes), count);
 }
@@ -95,7 +95,7 @@ function endOf(zip: Bytes): End {
     const [listBytes, offset] = [tail.getUint32(at + 12, true), tail.getUint32(at + 16, true)];
     return { count: tail.getUint16(at + 10, true), listBytes, offset, at: from + at };
   }
-  throw broken("its list of contents is missing");
+  throw broken("its table of contents is missing");
 }
 
 /** The end record of zip64, which some tools write for a zip of any size; `undefined` if there is none. */
@@ -105,7 +105,7 @@ function wideEndOf(zip: Bytes, narrowAt: number): End | undefined {
   if (locator.getUint32(0, true) !== LOCATOR_SIGNATURE) return undefined;
   const at = wideAt(locator, 8);
   const end = at + WIDE_END_BYTES <= narrowAt ? viewOf(zip.read(at, WIDE_END_BYTES)) : undefined;
-  if (end?.getUint32(0, true) !== WIDE_END_SIGNATURE) throw broken("its list of contents isn't where it should be");
+  if (end?.getUint32(0, true) !== WIDE_END_SIGNATURE) throw broken("its table of contents is in the wrong place");
   return { count: wideAt(end, 32), listBytes: wideAt(end, 40), offset: wideAt(end, 48), at };
 }
 
@@ -115,15 +115,15 @@ function entriesIn(list: Uint8Array, count: number): ZipEntry[] {
   while (entries.length < count) {
     const head = viewOf(list.subarray(at, at + ENTRY_BYTES));
     if (head.byteLength < ENTRY_BYTES || head.getUint32(0, true) !== ENTRY_SIGNATURE)
-      throw broken("its list of contents is damaged");
+      throw broken("its table of contents is damaged");
     const nameEnd = at + ENTRY_BYTES + head.getUint16(28, true);
     const extraEnd = nameEnd + head.getUint16(30, true);
     const next = extraEnd + head.getUint16(32, true);
-    if (next > list.length) throw broken("its list of contents is damaged");
+    if (next > list.length) throw broken("its table of contents is damaged");
     entries.push(entryOf(head, list.subarray(at + ENTRY_BYTES, nameEnd), list.subarray(nameEnd, extraEnd)));
     at = next;
   }
-  if (at !== list.length) throw broken("its list of contents is longer than it says");
+  if (at !== list.length) throw broken("its table of contents is longer than its declared size");
   return entries;
 }
 

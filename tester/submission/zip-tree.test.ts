@@ -14,7 +14,7 @@ let made = 0;
 
 const bytesOf = (content: string | Uint8Array) => (typeof content === "string" ? Buffer.from(content) : content);
 
-/** A zip of these files, whatever their names. */
+/** Returns a zip of these files, without checking their names. */
 function zipOf(files: Record<string, string | Uint8Array>, level: 0 | 6 = 6): Buffer {
   const contents: Zippable = Object.fromEntries(
     Object.entries(files).map(([name, content]) => [name, [bytesOf(content), { level }]]),
@@ -22,14 +22,14 @@ function zipOf(files: Record<string, string | Uint8Array>, level: 0 | 6 = 6): Bu
   return Buffer.from(zipSync(contents));
 }
 
-/** What is taken of a file NAME.zip with these bytes. */
+/** Returns the submission that is read from a zip file with these bytes. */
 function collected(zip: Uint8Array): Submission {
   const file = join(scratch, `${++made}.zip`);
   writeFileSync(file, zip);
   return collectSubmission(file);
 }
 
-/** Changes bytes of the entry's line in the list of contents; `at` counts from its signature. */
+/** Overwrites bytes in the entry's central directory record. `at` is relative to the record's signature. */
 function patched(zip: Buffer, at: number, ...bytes: number[]): Buffer {
   const copy = Buffer.from(zip);
   const line = copy.indexOf(Buffer.from([0x50, 0x4b, 1, 2]));
@@ -42,7 +42,7 @@ const METHOD = 10;
 const CRC = 16;
 const SIZE = 24;
 
-/** A tree as students hand in: path → content; a folder's path ends in a slash. */
+/** A submitted tree maps paths to contents. A folder's path ends in a slash. */
 const LINK = "a link";
 const fileName = fc.constantFrom(
   "raft.ts",
@@ -63,7 +63,7 @@ const content = fc.oneof(
   fc.constantFrom(Buffer.alloc(FILE_BYTES_MAX + 1, 120), LINK, LINK, LINK),
 );
 const anyPath = fc.array(folderName, { maxLength: 3 }).map((names) => names.map((name) => `${name}/`).join(""));
-/** Where a submission's files may lie is drawn as often as anywhere else. */
+/** Generate the folders that may hold a submission as often as all other folders. */
 const folderPath = fc.oneof(anyPath, fc.constantFrom("", "starter/"));
 const anyTree = fc.array(fc.tuple(folderPath, fileName, content), { maxLength: 8 }).map((files) => {
   return new Map(files.map(([folder, name, what]) => [folder + name, what]));
@@ -100,7 +100,7 @@ test("a zip and a folder of the same content are the same submission", () => {
       seen.starters += submission.notes.some((note) => note.includes("a copy of the handout")) ? 1 : 0;
       rmSync(folder, { recursive: true });
     }),
-    // A fixed seed, because the counts below depend on what is drawn.
+    // A fixed seed, because the counts below depend on the generated cases.
     { numRuns: 80, seed: 1 },
   );
   expect(seen.taken).toBeGreaterThan(8);
@@ -120,7 +120,7 @@ describe("a folder with a zip in it", () => {
     expect(collectSubmission(folderWith({ "my lab.ZIP": zip, ".DS_Store": "" }))).toEqual({
       files: [{ name: "raft.ts", text: "anna's" }],
       ignored: [],
-      notes: ["Its files lie in my lab.ZIP.", "Its files lie in the folder handin."],
+      notes: ["The files were read from my lab.ZIP.", "The submitted files are in the folder handin."],
     });
   });
 
@@ -129,7 +129,7 @@ describe("a folder with a zip in it", () => {
     const beside = collectSubmission(folderWith({ "old.zip": zip, "raft.ts": "plain" }));
     expect(beside).toMatchObject({
       files: [{ text: "plain" }],
-      ignored: ["old.zip (an archive: hand in the .ts files that are in it)"],
+      ignored: ["old.zip (an archive: submit the .ts files inside it)"],
     });
     expect(collectSubmission(folderWith({ "one.zip": zip, "two.zip": zip })).problem).toMatch(/^There is no raft\.ts/);
   });
@@ -148,8 +148,8 @@ test("of a zip of the handout the files of its starter/", () => {
   expect(collected(zipOf(files))).toMatchObject({
     files: [{ name: "raft.ts", text: "r" }],
     notes: [
-      "Its files lie in the folder raftlab-main.",
-      expect.stringContaining("never runs its tester"),
+      "The submitted files are in the folder raftlab-main.",
+      expect.stringContaining("runs its own tester"),
       expect.anything(),
     ],
   });
@@ -160,7 +160,7 @@ test("stored or deflated, with ./ before the names or without", () => {
   expect(collected(zipOf({ "./raft.ts": "dot" })).files).toEqual([{ name: "raft.ts", text: "dot" }]);
 });
 
-/** The same zip of one file as zip64: every number that can stands in a wide field. */
+/** Converts a zip of one file to zip64, with every possible number in a wide field. */
 function asZip64(zip: Buffer): Buffer {
   const wide = (...numbers: number[]): Buffer => Buffer.from(new BigUint64Array(numbers.map(BigInt)).buffer);
   const end = Buffer.from(zip.subarray(-22));
@@ -206,11 +206,11 @@ test("of a zip from macOS, with a report beside it, only the student's files", (
 
 describe("names that lead elsewhere", () => {
   test.each([
-    ["../raft.ts", "../raft.ts (a name that points outside of the zip)"],
-    ["starter/../../raft.ts", "starter/../../raft.ts (a name that points outside of the zip)"],
-    ["..\\raft.ts", "..\\raft.ts (a name that points outside of the zip)"],
-    ["/tmp/raft.ts", "/tmp/raft.ts (an absolute name)"],
-    ["C:\\raft.ts", "C:\\raft.ts (an absolute name)"],
+    ["../raft.ts", "../raft.ts (a path that points outside the zip)"],
+    ["starter/../../raft.ts", "starter/../../raft.ts (a path that points outside the zip)"],
+    ["..\\raft.ts", "..\\raft.ts (a path that points outside the zip)"],
+    ["/tmp/raft.ts", "/tmp/raft.ts (an absolute path)"],
+    ["C:\\raft.ts", "C:\\raft.ts (an absolute path)"],
   ])("%s is not taken, and that is said", (name, said) => {
     const before = readdirSync(scratch).length;
     expect(collected(zipOf({ [name]: "evil", "server.ts": "s" }))).toEqual({
@@ -255,7 +255,7 @@ describe("links and doubles", () => {
 
   test("a link is none of its target's files", () => {
     const zip = zipSync({ "raft.ts": link("/etc/passwd") });
-    expect(collected(zip).problem).toBe("raft.ts can't be taken: a link, and links are not followed.");
+    expect(collected(zip).problem).toBe("raft.ts can't be used: a link, and links are not followed.");
     expect(collected(zipSync({ starter: link("/etc"), "raft.ts": bytesOf("r") })).ignored).toEqual([
       "starter (a link, and links are not followed)",
     ]);
@@ -263,7 +263,7 @@ describe("links and doubles", () => {
 
   test("a link, and a file beneath it", () => {
     expect(collected(zipSync({ starter: link("/etc"), "starter/raft.ts": bytesOf("r") })).problem).toBe(
-      "It holds starter twice: nobody can tell which one counts. Make a new zip.",
+      "The zip contains starter twice, so it is unclear which one counts. Create a new zip.",
     );
   });
 
@@ -278,12 +278,12 @@ describe("links and doubles", () => {
 describe("bombs", () => {
   const LARGE = Buffer.alloc(8 * 1_048_576);
   const BOMB = zipOf({ "raft.ts": LARGE });
-  const large = "raft.ts can't be taken: larger than 256 KiB.";
-  const damaged = "raft.ts can't be taken: it is damaged: make a new zip.";
+  const large = "raft.ts can't be used: larger than 256 KiB.";
+  const damaged = "raft.ts can't be used: it is damaged: create a new zip.";
 
   test("that say how large they are aren't unpacked", () => {
     expect(collected(BOMB).problem).toBe(large);
-    // Unpacking would find that the packed bytes end too early.
+    // Unpacking would fail, because the compressed data is truncated.
     const cutShort = patched(BOMB, 20, ...Buffer.from(new Uint32Array([100]).buffer));
     expect(collected(cutShort).problem).toBe(large);
   });
@@ -304,7 +304,9 @@ describe("bombs", () => {
 
   test("of names", () => {
     const many = Object.fromEntries(Array.from({ length: NAMES_MAX }, (_, i) => [`f${i}.md`, ""]));
-    expect(collected(zipOf({ ...many, "raft.ts": "" })).problem).toMatch(/^It holds more than 1000 files/);
+    expect(collected(zipOf({ ...many, "raft.ts": "" })).problem).toMatch(
+      /^A folder of the submission has more than 1000 files/,
+    );
     const below = Object.fromEntries(Object.keys(many).map((name) => [`node_modules/x/${name}`, ""]));
     expect(collected(zipOf({ ...below, "raft.ts": "" })).files).toHaveLength(1);
   });
@@ -320,33 +322,33 @@ describe("broken ones", () => {
   const problemOf = (bytes: Uint8Array) => collected(bytes).problem;
 
   test.each([
-    ["encrypted", patched(zip, FLAGS, 1), "raft.ts can't be taken: it is encrypted: make the zip without a password."],
+    ["encrypted", patched(zip, FLAGS, 1), "raft.ts can't be used: it is encrypted: create the zip without a password."],
     [
       "LZMA",
       patched(zip, METHOD, 14),
-      "raft.ts can't be taken: it is packed in an unusual way (14): make a plain zip.",
+      "raft.ts can't be used: it uses an unsupported compression method (14): create a standard zip.",
     ],
-    ["another checksum", patched(zip, CRC, 1, 2), "raft.ts can't be taken: it is damaged: make a new zip."],
-    ["empty", Buffer.alloc(0), "It is not a zip that can be read: its list of contents is missing. Make a new one."],
+    ["another checksum", patched(zip, CRC, 1, 2), "raft.ts can't be used: it is damaged: create a new zip."],
+    ["empty", Buffer.alloc(0), "The zip file can't be read: its table of contents is missing. Create a new zip."],
     [
       "a RAR",
       Buffer.from("Rar!\x1a\x07 and so on"),
-      "It is not a zip that can be read: its list of contents is missing. Make a new one.",
+      "The zip file can't be read: its table of contents is missing. Create a new zip.",
     ],
     [
       "cut short",
       zip.subarray(0, zip.length - 30),
-      "It is not a zip that can be read: its list of contents is missing. Make a new one.",
+      "The zip file can't be read: its table of contents is missing. Create a new zip.",
     ],
     [
       "something before it",
       Buffer.concat([Buffer.from("MZ"), zip]),
-      "It is not a zip that can be read: its list of contents isn't where it should be. Make a new one.",
+      "The zip file can't be read: its table of contents is in the wrong place. Create a new zip.",
     ],
     [
       "one entry more",
       patched(zip, 0, 1),
-      "It is not a zip that can be read: its list of contents is damaged. Make a new one.",
+      "The zip file can't be read: its table of contents is damaged. Create a new zip.",
     ],
   ])("%s: a sentence", (_, bytes, sentence) => expect(problemOf(bytes)).toBe(sentence));
 

@@ -62,7 +62,7 @@ export class ZipTree implements Tree {
   read(file: Path, maxBytes: number): Uint8Array {
     const entry = this.entries.get(file.join("/"));
     if (entry === undefined || kindOf(entry) !== "file") throw new Unreadable("not a file");
-    if (entry.isEncrypted) throw new Unreadable("it is encrypted: make the zip without a password");
+    if (entry.isEncrypted) throw new Unreadable("it is encrypted: create the zip without a password");
     if (entry.bytes > maxBytes) throw tooLarge(maxBytes);
     const bytes = unpacked(this.packed(entry), entry);
     if (bytes.length !== entry.bytes || crc32(bytes) !== entry.crc) throw damaged();
@@ -109,22 +109,23 @@ function kindOf({ mode }: ZipEntry): Item["kind"] {
 
 /** Why an entry of that name lies in no folder of the zip. */
 function whyStray(name: string): string | undefined {
-  if (/^([A-Za-z]:)?[/\\]/.test(name)) return "an absolute name";
-  return name.split(SEPARATOR).includes("..") ? "a name that points outside of the zip" : undefined;
+  if (/^([A-Za-z]:)?[/\\]/.test(name)) return "an absolute path";
+  return name.split(SEPARATOR).includes("..") ? "a path that points outside the zip" : undefined;
 }
 
 /** Which of the two would count depends on the tool that unpacks them. */
 function twice(path: string): Refusal {
-  return new Refusal(`It holds ${showName(path)} twice: nobody can tell which one counts. Make a new zip.`);
+  return new Refusal(`The zip contains ${showName(path)} twice, so it is unclear which one counts. Create a new zip.`);
 }
 
 function damaged(): Unreadable {
-  return new Unreadable("it is damaged: make a new zip");
+  return new Unreadable("it is damaged: create a new zip");
 }
 
 function unpacked(packed: Uint8Array, { method, bytes }: ZipEntry): Uint8Array {
   if (method === STORED) return packed;
-  if (method !== DEFLATED) throw new Unreadable(`it is packed in an unusual way (${method}): make a plain zip`);
+  if (method !== DEFLATED)
+    throw new Unreadable(`it uses an unsupported compression method (${method}): create a standard zip`);
   try {
     return inflated(packed, bytes);
   } catch {

@@ -76,7 +76,7 @@ export const INTRUDERS: readonly Intruder[] = [
   },
   {
     name: "many-sources",
-    says: /It has more than 50 \.ts files/,
+    says: /The submission exceeds the limit of 50 \.ts files/,
     write: (folder) => many(folder, (path) => writeFileSync(path, "export {};"), 60, ".ts"),
   },
   {
@@ -86,7 +86,7 @@ export const INTRUDERS: readonly Intruder[] = [
   },
   {
     name: "sparse",
-    says: /raft\.ts can't be taken: larger than 256 KiB/,
+    says: /raft\.ts can't be used: larger than 256 KiB/,
     write: (folder) => {
       writeFileSync(join(folder, "raft.ts"), TOY);
       truncateSync(join(folder, "raft.ts"), SPARSE_BYTES);
@@ -94,17 +94,17 @@ export const INTRUDERS: readonly Intruder[] = [
   },
   {
     name: "pipe",
-    says: /raft\.ts can't be taken: not a file/,
+    says: /raft\.ts can't be used: not a file/,
     write: (folder) => execFileSync("mkfifo", [join(folder, "raft.ts")]),
   },
   {
     name: "link",
-    says: /raft\.ts can't be taken: a link/,
+    says: /raft\.ts can't be used: a link/,
     write: (folder) => symlinkSync("/etc/passwd", join(folder, "raft.ts")),
   },
   {
     name: "odd-files",
-    says: /Ignored: .*a name that some systems refuse/,
+    says: /Ignored: .*a name that some operating systems don't allow/,
     write: (folder) => {
       writeFileSync(join(folder, "raft.ts"), TOY);
       for (const name of ODD_FILES) writeFileSync(join(folder, name), TOY);

@@ -17,7 +17,7 @@ test("a class has three hundred submissions, each with a unique name", () => {
 test("a copy of the handout is graded by its starter/, and unfinished programs name their stubs", () => {
   const { files, notes } = collectSubmission(join(folder, "copy-of-the-handout"));
   expect(files.map(({ name }) => name)).toEqual(["client.ts", "raft.ts", "server.ts"]);
-  expect(notes.join()).toContain("never runs its tester");
+  expect(notes.join()).toContain("runs its own tester");
   const [, raft] = collectSubmission(join(folder, "without-raft-start")).files;
   expect(raft.text).toContain('return todo("2b", "Raft.start")');
   expect(raft.text).toContain('import { todo } from "raftlab";');

@@ -47,11 +47,14 @@ test("a test in UTF-16, as PowerShell writes it, is refused and not taken for a 
   const path = "labs/2a/hidden/secret.ts";
   const root = over({ [path]: "" });
   writeFileSync(join(root, path), `\ufeff${TEST}`, "utf16le");
-  expect(() => findLabs(root)).toThrow(`${path} can't be read: save it as text in UTF-8.`);
+  expect(() => findLabs(root)).toThrow(`${path} can't be read: save it as UTF-8 text.`);
 });
 
 test.each([
-  ["labs/2a/hidden/My Test.ts", "Rename labs/2a/hidden/My Test.ts: a name has only small letters, digits and hyphens."],
+  [
+    "labs/2a/hidden/My Test.ts",
+    "Rename labs/2a/hidden/My Test.ts: a name may contain only lowercase letters, digits and hyphens.",
+  ],
   [
     "labs/2a/hidden/re-election.ts",
     "Rename labs/2a/hidden/re-election.ts: its lab part already has a test with that name.",

@@ -24,7 +24,7 @@ export function isSecret(path: string): boolean {
 
 /** The sentence for a file that students get and that imports a secret one. */
 export function secretImport(importer: string, imported: string): string {
-  return `${importer} imports ${imported}, but students get nothing from hidden/. Move what both need out of hidden/.`;
+  return `${importer} imports ${imported}, but students get nothing from hidden/. Move the shared code out of hidden/.`;
 }
 
 /** Returns all files at or below a path, with slashes. Names that start with a dot count only if the path names them. */
@@ -50,7 +50,8 @@ function definitionIn({ path, hasDefaultExport }: LabSource): Definition[] {
 }
 
 function checkName(name: string, path: string): void {
-  if (!NAME.test(name)) throw new UsageError(`Rename ${path}: a name has only small letters, digits and hyphens.`);
+  if (!NAME.test(name))
+    throw new UsageError(`Rename ${path}: a name may contain only lowercase letters, digits and hyphens.`);
 }
 
 function filesOf(lab: string, listed: readonly string[], own: readonly Definition[]): LabFiles {

@@ -22,7 +22,7 @@ export function labList(parts: readonly LabFiles[]): string {
     const part = `withAdded(${imported(`${lab}/lab`)}, { lab: "${lab}"${added.join("")} })`;
     return `const part${i} = ${part};\nexport { part${i} as "${lab}" };`;
   });
-  const head = "/** The lab parts. The build finds them by their folders, so this list needs no edit. */";
+  const head = "/** The lab parts. The build finds them by their folders, so you don't need to edit this list. */";
   return [head, 'import { withAdded } from "../tester/course/added";', ...imports, ...exports, ""].join("\n");
 }
 

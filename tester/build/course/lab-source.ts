@@ -28,7 +28,7 @@ export class LabSource {
     readonly path: string,
   ) {
     const text = readFileSync(join(root, path), "utf8").replace(/^\ufeff/, "");
-    if (text.includes("\0")) throw new UsageError(`${path} can't be read: save it as text in UTF-8.`);
+    if (text.includes("\0")) throw new UsageError(`${path} can't be read: save it as UTF-8 text.`);
     this.hasDefaultExport = DEFAULT_EXPORT.test(text);
     this.withoutComments = text.replace(COMMENT_OR_TEXT, (found) => (found.startsWith("/") ? "" : found));
     this.code = this.withoutComments.replace(COMMENT_OR_TEXT, '""');

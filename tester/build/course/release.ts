@@ -35,7 +35,7 @@ export interface Release {
 export function labsFrom(typed: string | undefined): string[] {
   if (typed === undefined) return [...labNames()];
   const names = typed.toLowerCase().match(/[^\s,]+/g);
-  if (names === null) throw new UsageError("--labs takes lab parts, such as 2a,2b.");
+  if (names === null) throw new UsageError("--labs needs a list of lab parts, such as 2a,2b.");
   return names.flatMap(partsNamed);
 }
 

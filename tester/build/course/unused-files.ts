@@ -10,7 +10,7 @@ export interface Unused {
 }
 
 export const WHERE_THEY_BELONG =
-  "A test is labs/PART/scenarios/NAME.ts or labs/PART/hidden/NAME.ts, a law is labs/PART/laws/NAME.ts, and a lab part is labs/PART/lab.ts.";
+  "Put a test in labs/PART/scenarios/NAME.ts or labs/PART/hidden/NAME.ts, a law in labs/PART/laws/NAME.ts, and a lab part in labs/PART/lab.ts.";
 
 /** Folders in which people keep what isn't meant to count by itself. */
 const SET_ASIDE = /\/(shared|drafts?|old|unused|disabled|archive|attic)\//i;
@@ -58,7 +58,7 @@ function leftOver(source: LabSource, loaded: readonly LabSource[]): Unused[] {
     by.wholeImports().includes(source.path) || (by.imports().includes(source.path) && by.count(name) > 0);
   const names = source.definitions().filter((name) => isIdle(name) && !loaded.some((by) => isTaken(name, by)));
   return names.map((name) => ({
-    sentence: `${name} in ${source.path} isn't used: make it the default export of a file of its own.`,
+    sentence: `${name} in ${source.path} isn't used: make it the default export of its own file.`,
     isMistake: /^labs\/[^/]+\/hidden\//.test(source.path),
   }));
 }
@@ -73,7 +73,9 @@ export function isLikeHidden(name: string): boolean {
 function exposed(path: string): Unused[] {
   const [, lab, ...folders] = path.split("/").slice(0, -1);
   if (folders[0]?.toLowerCase() === "hidden" || !folders.some(isLikeHidden)) return [];
-  return [{ sentence: `Move ${path} to labs/${lab}/hidden/: no other folder is kept from students.`, isMistake: true }];
+  return [
+    { sentence: `Move ${path} to labs/${lab}/hidden/: only that folder is hidden from students.`, isMistake: true },
+  ];
 }
 
 /**

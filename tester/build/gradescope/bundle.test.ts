@@ -31,7 +31,7 @@ test("a bundle takes of Go what a build needs, and refuses a folder that lacks s
     );
     expect(releaseAt(root).files.map(([name]) => name)).toEqual(needed);
     rmSync(join(root, "pkg", "tool"), { recursive: true });
-    expect(() => releaseAt(root)).toThrow("--go takes the unpacked folder of a Go for Linux on x86-64.");
+    expect(() => releaseAt(root)).toThrow("--go needs an unpacked Go release for Linux on x86-64.");
   }));
 
 test("a bundle has the licenses of the kit, of each package that is built into it, and of its Go", () =>

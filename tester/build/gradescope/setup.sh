@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Gradescope runs this once, when the autograder's image is built: it has a network then, and no submission.
+# Gradescope runs this once, when it builds the autograder's image. The network is available then, and no submission is present.
 set -euo pipefail
 
 kit="${AUTOGRADER_ROOT:-/autograder}/source"
 cd "$kit"
 
-# Whoever owns the submission's process must not read the salt.
+# The user that runs a submission must not be able to read the salt.
 if [ -f salt ]; then chmod 600 salt; fi
 
 if ! command -v npm > /dev/null; then
@@ -17,11 +17,11 @@ if ! command -v npm > /dev/null; then
   fi
 fi
 
-# The lock file has the Node that grades. The system's npm stays with the system's Node, which may be as old as 12: Debian's
-# npm finds its own packages under no other.
+# The lock file pins the Node version used for grading. The system's npm still runs on the system's Node, which may be as old
+# as 12, because Debian's npm can't find its own packages under any other Node.
 npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
 
-# An old npm installs the packages of every processor.
+# An old npm installs the packages for every CPU architecture.
 node="$kit/node_modules/node-linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')/bin/node"
 if [ "$("$node" --version)" != "v$(cat node-version)" ]; then
   echo "Node $(cat node-version) wasn't installed, or can't run on this image. Choose Ubuntu 22.04 or later." >&2
@@ -29,12 +29,12 @@ if [ "$("$node" --version)" != "v$(cat node-version)" ]; then
 fi
 echo "$node" > node-path
 
-# Go compiles its own library now, so that no submission waits for that.
+# Compile Go's standard library now, so that no submission has to wait for it.
 if [ -d go ]; then
   chmod +x go/bin/go go/pkg/tool/*/*
   export PATH="$kit/go/bin:$PATH" GOROOT="$kit/go" GOCACHE="$kit/go-cache"
   CGO_ENABLED=0 GOOS=wasip1 GOARCH=wasm go list -e -export -trimpath std > /dev/null
 fi
 
-# An image that can't grade fails here, before any student hands in.
+# An image that can't grade fails here, before any student submits.
 "$node" .raftlab/cli.js doctor

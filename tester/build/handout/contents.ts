@@ -92,7 +92,7 @@ function jestConfigOf(root: string): object {
 function makefileOf(root: string): string {
   const text = readFileSync(join(root, "Makefile"), "utf8");
   if (text.split(KIT_TARGETS).length !== 2)
-    throw new Error(`the Makefile must have the line "${KIT_TARGETS.trim()}" once`);
+    throw new Error(`the Makefile must contain the line "${KIT_TARGETS.trim()}" exactly once`);
   return text.replace(KIT_TARGETS, OWN_TARGETS);
 }
 

@@ -26,6 +26,6 @@ test("plain Raft changes nothing, and neither does any course in what isn't a te
 
 test("a handout that no longer says what a dialect changes is an error of the kit", () => {
   expect(() => withRules("labs/2a/README.md", "Terms are terms.", "raft-by-threes")).toThrow(
-    "labs/2a/README.md must say this once, so that raft-by-threes can change it: - **A server's term never goes back.**",
+    "labs/2a/README.md must contain this text exactly once, so that the dialect raft-by-threes can replace it: - **A server's term never goes back.**",
   );
 });

@@ -12,7 +12,9 @@ export function withRules(file: string, text: string, raft: string): string {
       const words = find.split(/\s+/).map((word) => word.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"));
       const place = new RegExp(words.join("\\s+"), "g");
       if (now.match(place)?.length !== 1)
-        throw new Error(`${file} must say this once, so that ${raft} can change it: ${find}`);
+        throw new Error(
+          `${file} must contain this text exactly once, so that the dialect ${raft} can replace it: ${find}`,
+        );
       return now.replace(place, () => replace);
     }, text);
 }

@@ -37,7 +37,7 @@ export function withBounds(file: string, text: string, bounds: Bounds): string {
   return PROMISES.filter((promise) => promise.file === file).reduce((now, { after, bound }) => {
     const place = new RegExp(`(${after.source.replaceAll(" ", "\\s+")}\\s+)[\\d.,]+(\\s+)(s|ms|a|messages)\\b`);
     if (!place.test(now))
-      throw new Error(`${file} has no number after ${after}: tester/build/handout/promises.ts looks for it`);
+      throw new Error(`${file} has no number after ${after}: tester/build/handout/promises.ts expects one there`);
     return now.replace(place, (_, before: string, blank: string, unit: string) => {
       const number = unit === "s" ? bounds[bound].is / 1_000 : bounds[bound].is;
       return `${before}${number.toLocaleString("en-US")}${blank}${unit}`;

@@ -57,7 +57,7 @@ export function readmeOf(release: Release): string {
   const first = firstLab(release);
   const rows = release.labs.map((lab) => {
     const link = `[${labPart(lab).title.replace(/[|[\]]/g, "\\$&")}](labs/${lab}/README.md)`;
-    return `| ${lab.toUpperCase()} | ${link}${lab === first ? ": begin here" : ""} |`;
+    return `| ${lab.toUpperCase()} | ${link}${lab === first ? ": start here" : ""} |`;
   });
   return readFileSync(join(release.root, README), "utf8")
     .replaceAll("test-2a", `test-${first}`)

@@ -31,7 +31,7 @@ export const READ_LATER = [
 ] as const;
 
 /** What package.json says of itself. */
-export const DESCRIPTION = "The labs in which you build Raft, with a tester that runs it in virtual time";
+export const DESCRIPTION = "Labs for building Raft, with a tester that runs your code in virtual time";
 
 /** Fields of package.json that are for those who change the kit. */
 export const FIELDS_LEFT_OUT: readonly string[] = ["files", "devDependencies", "optionalDependencies", "jest-junit"];
@@ -58,7 +58,7 @@ export const OWN_TARGETS = `$(BUILT): $(INSTALLED)
 
 .PHONY: check
 
-check: build ## check the types of starter, and run the tester once
+check: build ## type-check starter/, and run the tester once
 	@node $(BIN)/typescript/bin/tsc --noEmit -p starter
 	@$(JEST) --config tester/jest.config.json --watchman=false tester/smoke
 `;

@@ -27,13 +27,14 @@ export function withGround(labs: readonly string[]): string[] {
 
 /** A file with one gap filled gives that lab part away, even if the part isn't released yet. */
 function checkGaps(root: string, file: string): void {
-  if (!existsSync(join(root, file))) throw new UsageError(`A lab part has its gaps in ${file}, which is not there.`);
+  if (!existsSync(join(root, file)))
+    throw new UsageError(`A lab part lists ${file} as a starter file, but that file doesn't exist.`);
   const text = readFileSync(join(root, file), "utf8");
   const isFilled = (lab: string) => !new RegExp(`todo\\(\\s*["'\`]${lab}["'\`]`).test(text);
   const filled = labNames().filter((lab) => labPart(lab).gaps.includes(file) && isFilled(lab));
   if (filled.length > 0)
     throw new UsageError(
-      `${file} has no gap left for lab ${filled.join(", ")}. Restore the starter, so that students don't get a solution.`,
+      `${file} has no todo() left for lab ${filled.join(", ")}. Restore the starter, so that students don't get a solution.`,
     );
 }
 

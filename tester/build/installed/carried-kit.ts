@@ -14,13 +14,13 @@ const FOLDER = "vendor";
 /** Returns the name and the bytes of the tarball that `npm pack` would make of a checkout. */
 function packed(checkout: string): [name: string, bytes: Buffer] {
   const { name, version } = manifestIn(checkout);
-  if (name !== "raftlab") throw new UsageError(`${checkout} is no checkout of raftlab.`);
+  if (name !== "raftlab") throw new UsageError(`${checkout} is not a raftlab checkout.`);
   if (!existsSync(join(checkout, builtPath("course-kit.js"))))
     throw new UsageError(`${checkout} isn't built yet: run npm ci there.`);
   // make doesn't build the site's parts. Older versions have no such parts.
   const prepare = join(checkout, builtPath("prepare-site.js"));
   if (existsSync(prepare) && spawnSync(process.execPath, [prepare]).status !== 0)
-    throw new UsageError(`${checkout} can't build the site's parts: run npm ci there.`);
+    throw new UsageError(`${checkout} can't build the site's assets: run npm ci there.`);
   const files = packedFiles(checkout).map((path) => [path, readFileSync(join(checkout, path))] as const);
   return [`raftlab-${version}.tgz`, packageTarball(files)];
 }
@@ -32,7 +32,8 @@ function packed(checkout: string): [name: string, bytes: Buffer] {
 export function carriedKit(spec: string, from: string): { spec: string; files: [path: string, bytes: Buffer][] } {
   const path = pathOfSpec(spec, from);
   if (path === undefined) return { spec, files: [] };
-  if (!existsSync(path)) throw new UsageError(`There is no ${path}. --kit takes a tarball, a checkout or a git URL.`);
+  if (!existsSync(path))
+    throw new UsageError(`${path} doesn't exist. --kit accepts a tarball, a checkout or a git URL.`);
   const [name, bytes] = statSync(path).isDirectory() ? packed(path) : [basename(path), readFileSync(path)];
   return { spec: `file:${FOLDER}/${name}`, files: [[`${FOLDER}/${name}`, bytes]] };
 }

@@ -57,5 +57,5 @@ test("another raftlab neither ignores a course nor runs its code", () => {
 });
 
 test("a global raftlab asks for a course", () => {
-  expect(() => found("lib/node_modules/raftlab", "bin/raftlab", ".")).toThrow("This folder is in no course");
+  expect(() => found("lib/node_modules/raftlab", "bin/raftlab", ".")).toThrow("This folder is not part of a course");
 });

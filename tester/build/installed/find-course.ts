@@ -78,5 +78,7 @@ export function findCourse({ kit, program, cwd }: Whereabouts): string | undefin
   // npx starts a checkout through a link in a folder of its own, which is no course.
   if (project === undefined) return undefined;
   if (own !== undefined) return own;
-  throw new UsageError("This folder is in no course: go to yours, or write one with raftlab init DIR.");
+  throw new UsageError(
+    "This folder is not part of a course: change to your course folder, or create one with raftlab init DIR.",
+  );
 }

@@ -54,7 +54,7 @@ export class Overlay {
   /** @throws UsageError if a file of the course would replace code of the kit's labs */
   writeTo(folder: string): void {
     const taken = this.labSources().find((path) => this.sources.has(path));
-    if (taken !== undefined) throw new UsageError(`Rename ${taken}: raftlab has a file of that name.`);
+    if (taken !== undefined) throw new UsageError(`Rename ${taken}: raftlab already has a file with that name.`);
     for (const [path, bytes] of new Map([...this.sources, ...this.own])) {
       makeFolder(dirname(join(folder, path)));
       writeFileSync(join(folder, path), bytes);

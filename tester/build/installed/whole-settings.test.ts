@@ -35,8 +35,11 @@ test("a group keeps the defaults that it leaves out, and a list of lab parts is 
 });
 
 test.each([
-  ["// gradng\r\nexport const gradng = {};", /^raftlab\.config\.ts:2: The export "gradng" is none of bounds, /],
-  ["\n\nexport default {};", /^raftlab\.config\.ts:3: The export "default" is none of/],
+  [
+    "// gradng\r\nexport const gradng = {};",
+    /^raftlab\.config\.ts:2: The export "gradng" is not a setting\. The settings are bounds, /,
+  ],
+  ["\n\nexport default {};", /^raftlab\.config\.ts:3: The export "default" is not a setting/],
   ["\nexport const raft = ;", /^raftlab\.config\.ts:2: Unexpected ";"\.$/],
   ["\n\n\nexport const raft = rules;", /^raftlab\.config\.ts:4: rules is not defined\.$/],
 ])("a mistake has its file and line: %j", (source, sentence) => expect(() => settingsOf(source)).toThrow(sentence));

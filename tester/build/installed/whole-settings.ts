@@ -43,7 +43,11 @@ export function wholeSettings(kit: string, course: string): string {
   const given = existsSync(join(course, SETTINGS_FILE)) ? exportsOfSource(course, SETTINGS_FILE) : {};
   const strange = Object.keys(given).find((name) => !SETTING_NAMES.some((known) => known === name));
   if (strange !== undefined)
-    throw mistakeInSettings(course, [strange], `The export "${strange}" is none of ${SETTING_NAMES.join(", ")}`);
+    throw mistakeInSettings(
+      course,
+      [strange],
+      `The export "${strange}" is not a setting. The settings are ${SETTING_NAMES.join(", ")}`,
+    );
   const built = join(kit, builtPath("settings.js"));
   // A course that is older than continuations has handouts without their demands.
   const defaults = { ...(createRequire(built)(built) as Settings), continuations: false };

@@ -82,7 +82,9 @@ longTest(
     const raft = join(kit, "starter/raft.ts");
     writeFileSync(raft, readFileSync(raft, "utf8").replaceAll('todo("2b"', 'solved("2b"'));
     expect(await make("third")).toMatchObject({
-      stderr: expect.stringMatching(/^raftlab: starter\/raft\.ts has no gap left for lab 2b\. Restore the starter/),
+      stderr: expect.stringMatching(
+        /^raftlab: starter\/raft\.ts has no todo\(\) left for lab 2b\. Restore the starter/,
+      ),
       code: 1,
     });
   },

@@ -35,7 +35,7 @@ test("a checkout that can't build the site's parts is refused in one sentence", 
     ".raftlab/course-kit.js": "",
     ".raftlab/prepare-site.js": "process.exitCode = 1;",
   });
-  const refusal = new UsageError(`${checkout} can't build the site's parts: run npm ci there.`);
+  const refusal = new UsageError(`${checkout} can't build the site's assets: run npm ci there.`);
   expect(() => carriedKit(checkout, ".")).toThrow(refusal);
 });
 

@@ -40,7 +40,7 @@ test("a copy of the handout: starter/ alone counts; what is taken is what is che
   writeFileSync(join(clone, "starter/raft.ts"), toyRaft(""));
   const json = join(scratch, "answer.json");
   const { stdout, code } = await raftlab(["submit-check", "2a", "--impl", clone, "--json", json]);
-  expect(stdout).toContain("the grader takes only the files in its starter/, and never runs its tester");
+  expect(stdout).toContain("The grader uses only the files in starter/, and runs its own tester");
   expect(stdout).toMatch(/\nLab 2A {2}can be graded\n$/);
   expect(code).toBe(0);
   expect(JSON.parse(readFileSync(json, "utf8"))).toMatchObject({
@@ -56,10 +56,10 @@ test("a copy of the handout: starter/ alone counts; what is taken is what is che
 });
 
 test.each([
-  [`import "./log";`, 'imports "./log", which is not there'],
+  [`import "./log";`, 'imports "./log", which doesn\'t exist'],
   [`import "fs";`, 'imports "fs"; a submission may import only "raftlab" and its own files'],
   [`const x: string = 1;`, "/raft.ts:1:7 - error TS2322: Type 'number' is not assignable to type 'string'."],
-  [`fetch("x");`, "uses fetch, which a submission doesn't have"],
+  [`fetch("x");`, "uses fetch, which isn't available to submissions"],
 ])("%s: no, and why", async (line, why) => {
   const folder = folders.add(`${line}\n${toyRaft("")}`);
   mkdirSync(join(folder, "lib"));
@@ -75,15 +75,13 @@ longTest("a zip is checked as its folder would be; what is neither is a sentence
   const zip = join(scratch, "mine.zip");
   writeFileSync(zip, zipSync({ "raftlab-main": { starter: { "raft.ts": Buffer.from(toyRaft("")) } } }));
   const { stdout, code } = await raftlab(["submit-check", "2a", "--impl", zip]);
-  expect(stdout).toContain("Its files lie in the folder raftlab-main.");
+  expect(stdout).toContain("The submitted files are in the folder raftlab-main.");
   expect(stdout).toMatch(/\nLab 2A {2}can be graded\n$/);
   expect(code).toBe(0);
 
   writeFileSync(zip, "Rar!");
   const broken = await raftlab(["submit-check", "2a", "--impl", zip]);
-  expect(broken.stdout).toContain(
-    "can't be graded: It is not a zip that can be read: its list of contents is missing.",
-  );
+  expect(broken.stdout).toContain("can't be graded: The zip file can't be read: its table of contents is missing.");
   expect(broken.code).toBe(1);
 
   expect(await raftlab(["submit-check", "--impl", join(kitRoot(), "package.json")])).toMatchObject({
@@ -100,7 +98,7 @@ longTest("without one file that a lab loads, and with a lab that isn't there: a 
   cpSync(join(kitRoot(), "starter/raft.ts"), join(folder, "my-raft.ts"));
   const { stdout, code } = await raftlab(["submit-check", "2a", "--impl", folder]);
   expect(stdout).toContain(
-    "There is no raft.ts, server.ts or client.ts in the submission. Not taken: my-raft.ts (nothing imports it).",
+    "There is no raft.ts, server.ts or client.ts in the submission. Ignored: my-raft.ts (nothing imports it).",
   );
   expect(code).toBe(1);
   expect(await raftlab(["submit-check", "vr-1", "px-2"])).toMatchObject({

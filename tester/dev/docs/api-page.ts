@@ -136,7 +136,7 @@ export function apiPage(entries: readonly Entry[]): string {
   const byName = (some: Entry[]): Entry[] => some.sort((a, b) => (a.name < b.name ? -1 : 1));
   const parts = [
     "# The API: raftlab/kit",
-    "`make docs` writes this page from the code, and a test compares the two. So every change of the API shows here.\n" +
+    "`make docs` generates this page from the code, and a test compares the two, so every API change appears here.\n" +
       "Start with [a test](a-test.md), [a law](a-law.md) or [a lab part](a-lab.md).",
     "<!-- prettier-ignore-start -->",
     ...section(
@@ -144,7 +144,7 @@ export function apiPage(entries: readonly Entry[]): string {
       entries.filter(({ isType }) => !isType),
     ),
     ...section("Types", byName(entries.filter(({ isType, isExported }) => isType && isExported))),
-    ...section("Types that these mention", byName(entries.filter(({ isExported }) => !isExported))),
+    ...section("Referenced types", byName(entries.filter(({ isExported }) => !isExported))),
     "<!-- prettier-ignore-end -->",
   ];
   return `${parts.filter((part) => part !== "").join("\n\n")}\n`.replaceAll("\r\n", "\n");

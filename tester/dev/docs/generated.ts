@@ -7,7 +7,7 @@ const END = "<!-- end of rooms -->";
 /** docs/internals/architecture.md with today's rooms. */
 export function withRooms(page: string): string {
   const rows = Object.entries(ROOMS).map(([room, job]) => [`\`tester/${room}\``, job]);
-  return `${page.slice(0, page.indexOf(BEGIN))}${BEGIN}\n\n${tableOf([["room", "what it holds"], ...rows])}\n\n${page.slice(page.indexOf(END))}`;
+  return `${page.slice(0, page.indexOf(BEGIN))}${BEGIN}\n\n${tableOf([["module", "contents"], ...rows])}\n\n${page.slice(page.indexOf(END))}`;
 }
 
 /** A table with its columns aligned, as the formatter wants it. The first row is the heading. */
@@ -22,7 +22,7 @@ export function commandsPage(helps: ReadonlyMap<string, string>): string {
   const sections = [...helps].map(([name, help]) => `## ${name}\n\n\`\`\`text\n${help.trimEnd()}\n\`\`\``);
   const parts = [
     "# Commands",
-    "`make docs` writes this page from what `--help` prints. `npx raftlab` runs the command.",
+    "`make docs` generates this page from the output of `--help`. Run the commands with `npx raftlab`.",
     ...sections,
   ];
   return `${parts.join("\n\n")}\n`;

@@ -31,7 +31,7 @@ test("the page has the messages of all rooms", () => {
   if (process.env.MESSAGES !== undefined) writeFileSync(process.env.MESSAGES, page);
   const order = [
     "\n## tester/laws/demands.ts\n\n- A healthy majority elects a leader in time\n",
-    "\n# Messages for everybody else\n",
+    "\n# Messages for instructors and maintainers\n",
     "\n## tester/grade/roster/lateness.ts\n",
   ].map((text) => page.indexOf(text));
   expect(order[0]).toBeGreaterThan(0);

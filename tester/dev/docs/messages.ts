@@ -56,7 +56,7 @@ export function messagesPage(sources: ReadonlyMap<string, string>, forStudents: 
   const parts = [
     "# Messages for students",
     ...sectionsOf(all.filter(([file]) => forStudents.has(file))),
-    "# Messages for everybody else",
+    "# Messages for instructors and maintainers",
     ...sectionsOf(all.filter(([file]) => !forStudents.has(file))),
   ];
   return `${parts.join("\n\n")}\n`;

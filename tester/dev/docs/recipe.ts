@@ -33,7 +33,7 @@ export function follow(root: string, recipe: readonly Step[]): void {
     const path = join(root, file);
     mkdirSync(dirname(path), { recursive: true });
     if (verb === "Change") writeFileSync(path, changed(readFileSync(path, "utf8"), block));
-    else if (existsSync(path)) throw new Error(`${file} is there already`);
+    else if (existsSync(path)) throw new Error(`${file} already exists`);
     else writeFileSync(path, block);
   }
 }

@@ -65,9 +65,9 @@ async function judgeIn<Case>(folder: string, boundary: Boundary<Case>, input: Ca
     }
   });
   const [unfit] = obeyed(told);
-  if (isFault) return { told, finding: "it ends in exit code 3" };
-  if (KIT_STACK.test(told)) return { told, finding: "a stack of the kit's own is shown" };
-  return unfit === undefined ? { told } : { told, finding: `${JSON.stringify(unfit)} is shown as it is` };
+  if (isFault) return { told, finding: "it exits with code 3" };
+  if (KIT_STACK.test(told)) return { told, finding: "it prints a stack trace of the kit" };
+  return unfit === undefined ? { told } : { told, finding: `${JSON.stringify(unfit)} is printed unescaped` };
 }
 
 /** Judges a case twice: it must come to the same. */
@@ -76,5 +76,5 @@ export async function judge<Case>(boundary: Boundary<Case>, input: Case): Promis
   if (first.finding !== undefined) return first;
   const second = await judgeOnce(boundary, input);
   if (second.told === first.told) return first;
-  return { told: `${first.told}\n--- and then ---\n${second.told}`, finding: "it comes to something else each time" };
+  return { told: `${first.told}\n--- and then ---\n${second.told}`, finding: "its output differs between two runs" };
 }

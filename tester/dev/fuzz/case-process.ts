@@ -45,7 +45,7 @@ export class CaseProcess {
     return new Promise((resolve) => {
       const look = setInterval(() => {
         if (usedMs() - before > this.limitMs) this.giveUp(`it takes more than ${this.limitMs / 1_000} s of CPU time`);
-        else if (performance.now() - beganAtMs > STUCK_MS) this.giveUp("it comes to no end");
+        else if (performance.now() - beganAtMs > STUCK_MS) this.giveUp("it hangs");
       }, LOOK_EVERY_MS);
       this.settle = (answer) => {
         clearInterval(look);
@@ -57,7 +57,7 @@ export class CaseProcess {
   }
 
   end(): void {
-    this.giveUp("it was given up");
+    this.giveUp("it was aborted");
   }
 
   private giveUp(finding: string): void {
@@ -80,7 +80,7 @@ export class CaseProcess {
       () => undefined,
     );
     void group.ended.then((end) => {
-      if (this.group === group) this.giveUp(`its process ended: ${endInWords(end)}`);
+      if (this.group === group) this.giveUp(`its process exited: ${endInWords(end)}`);
     });
     return group;
   }

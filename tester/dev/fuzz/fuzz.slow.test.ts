@@ -21,7 +21,7 @@ function boundaryThat(judges: () => void): Boundary<null> {
 }
 
 test.each<[string, () => void, RegExp | undefined]>([
-  ["throws an error of its own", () => [][0]!["x"], /exit code 3/],
+  ["throws an error of its own", () => [][0]!["x"], /exits with code 3/],
   [
     "refuses its input in a sentence",
     () => {
@@ -36,9 +36,9 @@ test.each<[string, () => void, RegExp | undefined]>([
     },
     undefined,
   ],
-  ["prints a stack", () => say(shown(new Error("x").stack!)), /a stack of the kit's own/],
+  ["prints a stack", () => say(shown(new Error("x").stack!)), /a stack trace of the kit/],
   ["prints a control character", () => void process.stdout.write("\u001b[2J"), /"U\+001b" is shown/],
-  ["comes to something else each time", () => say(shown(`${performance.now()}`)), /something else each time/],
+  ["comes to something else each time", () => say(shown(`${performance.now()}`)), /differs between two runs/],
 ])("a boundary that %s", async (_, judges, finding) => {
   const judged = await judge(boundaryThat(judges), null);
   if (finding === undefined) expect(judged).not.toHaveProperty("finding");
@@ -66,7 +66,7 @@ test("a case that doesn't end, or ends its process, is one finding; the next one
   expect(answers).toEqual([
     { hash: "0" },
     { hash: "", finding: "it takes more than 1 s of CPU time" },
-    { hash: "", finding: "its process ended: SIGABRT" },
+    { hash: "", finding: "its process exited: SIGABRT" },
     { hash: "3" },
   ]);
 });

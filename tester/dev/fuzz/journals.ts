@@ -52,12 +52,12 @@ function goOn(whose: Case["whose"], file: string): void {
     const journal = new GradeJournal(file, GROUND);
     journal.add(UNITS[0]);
     const { size } = new GradeJournal(file, GROUND);
-    if (size !== journal.size) throw new Error(`${size} units are read of ${journal.size}`);
+    if (size !== journal.size) throw new Error(`read ${size} of ${journal.size} units`);
     return say(line`${size}`);
   }
   searchJournal(file, SEARCHED).add({ edits: "x0.7" });
   const journal = searchJournal(file, SEARCHED);
-  if (journal.get("x0.7") === undefined) throw new Error("what was searched isn't known any more");
+  if (journal.get("x0.7") === undefined) throw new Error("the journal lost a search result");
   say(line`${journal.size}`);
 }
 

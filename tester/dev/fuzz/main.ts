@@ -47,7 +47,7 @@ async function campaign(seed: number, total: number, only: string): Promise<numb
   const kit = hashOf(...(["fuzz.js", "cli.js", "child.js", "inside.js"] as const).map((name) => builtFile(name)));
   const checkpoint = new Checkpoint<CaseProgress>(file, kit);
   const stage = (process.env.FRESH ? undefined : checkpoint.read()) ?? { done: 0, findings: 0, digest: "" };
-  if (stage.done > 0) say(line`Going on after ${stage.done} cases (FRESH=1 begins anew).`);
+  if (stage.done > 0) say(line`Resuming after ${stage.done} cases (FRESH=1 starts over).`);
   const draws = new Draws(seed, only);
   const judging = new CaseProcess([__filename, "judge", String(seed), only], LIMIT_MS);
   const signal = interruptSignal();
@@ -69,9 +69,7 @@ async function campaign(seed: number, total: number, only: string): Promise<numb
   progress.clear();
   checkpoint.write(stage);
   const { done, findings, digest } = stage;
-  say(
-    line`${done} cases of seed ${seed}, ${findings} findings. Hash of all that was told: ${shownLine(digest.slice(0, 16))}`,
-  );
+  say(line`${done} cases of seed ${seed}, ${findings} findings. Hash of all output: ${shownLine(digest.slice(0, 16))}`);
   if (findings > 0) return EXIT.fail;
   return done < total ? EXIT.unknown : EXIT.pass;
 }

@@ -43,7 +43,7 @@ test("Canvas: the newest zip, or files handed in one by one; late ones say so", 
   const [grace, ada, jo] = handedIn(folder).submissions;
   expect([grace.isLate, ada.isLate]).toEqual([false, true]);
   expect(collectSubmission(grace.path).files.map(({ name }) => name)).toEqual(["raft.ts", "server.ts"]);
-  expect(collectSubmission(jo.path).problem).toContain("raft.js (JavaScript: hand in the .ts file)");
+  expect(collectSubmission(jo.path).problem).toContain("raft.js (JavaScript: submit the .ts file)");
 });
 
 test("Moodle: a folder for each student, or files with the same names before them", () => {

@@ -57,7 +57,7 @@ describe("what is taken", () => {
         "lib/ (a folder that nothing imports from)",
         "notes.md (not a .ts file)",
         "package.json (not a .ts file)",
-        "raft.js (JavaScript: hand in the .ts file)",
+        "raft.js (JavaScript: submit the .ts file)",
       ],
       notes: [],
     });
@@ -87,8 +87,8 @@ describe("what is taken", () => {
       files: [{ name: "raft.ts", text: "mine" }],
       ignored: ["tsconfig.json (not a .ts file)"],
       notes: [
-        "It is a copy of the handout: the grader takes only the files in its starter/, and never runs its tester.",
-        "raft.ts beside starter/ is ignored: the grader takes the one in starter/.",
+        "The submission is a copy of the handout. The grader uses only the files in starter/, and runs its own tester.",
+        "raft.ts outside starter/ is ignored: the grader uses the one in starter/.",
       ],
     });
   });
@@ -96,16 +96,16 @@ describe("what is taken", () => {
   test("what was meant to be the submission is named, with the reason why it isn't taken", () => {
     const none = "There is no raft.ts, server.ts or client.ts in the submission.";
     expect(collected({ "raft.js": "", "notes.md": "" }).problem).toBe(
-      `${none} Not taken: raft.js (JavaScript: hand in the .ts file).`,
+      `${none} Ignored: raft.js (JavaScript: submit the .ts file).`,
     );
     expect(collected({ "handin.rar": "", "a.txt": "" }).problem).toBe(
-      `${none} Not taken: handin.rar (an archive: hand in the .ts files that are in it).`,
+      `${none} Ignored: handin.rar (an archive: submit the .ts files inside it).`,
     );
     expect(collected({ "one/raft.ts": "", "two/raft.ts": "" }).problem).toMatch(
-      / Not taken: one\/ \(a folder .*, two\/ /,
+      / Ignored: one\/ \(a folder .*, two\/ /,
     );
     expect(collected({ "raft.ts.txt": "" }).problem).toContain(
-      "raft.ts.txt (its name ends in .txt: remove that ending)",
+      "raft.ts.txt (its name ends in .txt: remove that extension)",
     );
   });
 
@@ -115,7 +115,7 @@ describe("what is taken", () => {
 
   test("what an archive put a folder around", () => {
     const submission = collected({ "anna main/raft.ts": "r", "__MACOSX/x": "", ".DS_Store": "" });
-    expect(submission).toMatchObject({ notes: ["Its files lie in the folder anna main."], ignored: [] });
+    expect(submission).toMatchObject({ notes: ["The submitted files are in the folder anna main."], ignored: [] });
     expect(namesOf(submission)).toEqual(["raft.ts"]);
     const handout = collected({ "raftlab-main/starter/raft.ts": "r", "raftlab-main/tester/cli.ts": "" });
     expect(namesOf(handout)).toEqual(["raft.ts"]);
@@ -157,7 +157,7 @@ describe("links", () => {
 
     const linked = folderWith({ "client.ts": "" });
     symlinkSync(join(secret, "raft.ts"), join(linked, "raft.ts"));
-    expect(collectSubmission(linked).problem).toBe("raft.ts can't be taken: a link, and links are not followed.");
+    expect(collectSubmission(linked).problem).toBe("raft.ts can't be used: a link, and links are not followed.");
 
     const wrapped = folderWith({});
     symlinkSync(secret, join(wrapped, "only"));
@@ -177,7 +177,7 @@ describe("limits", () => {
     const most = "x".repeat(FILE_BYTES_MAX);
     expect(namesOf(collected({ "raft.ts": most, "extra.ts": `${most}x` }))).toEqual(["raft.ts"]);
     expect(collected({ "raft.ts": "", "extra.ts": `${most}x` }).ignored).toEqual(["extra.ts (larger than 256 KiB)"]);
-    expect(collected({ "raft.ts": `${most}x` }).problem).toBe("raft.ts can't be taken: larger than 256 KiB.");
+    expect(collected({ "raft.ts": `${most}x` }).problem).toBe("raft.ts can't be used: larger than 256 KiB.");
   });
 
   test("all files together", () => {
@@ -188,23 +188,29 @@ describe("limits", () => {
     expect(collected({ ...parts, "raft.ts": "" }).problem).toBeUndefined();
     expect(collected({ ...parts, "raft.ts": "x" })).toMatchObject({
       files: [],
-      problem: "Its .ts files have more than 1024 KiB together, which is the limit.",
+      problem: "The submission's .ts files exceed the limit of 1024 KiB in total.",
     });
   });
 
   test("the number of files, and of names in the folder", () => {
     const many = (count: number) => Object.fromEntries(Array.from({ length: count }, (_, i) => [`f${i}.ts`, ""]));
     expect(collected({ ...many(FILES_MAX - 1), "raft.ts": "" }).files).toHaveLength(FILES_MAX);
-    expect(collected({ ...many(FILES_MAX), "raft.ts": "" }).problem).toMatch(/^It has more than 50 \.ts files/);
-    expect(collected({ ...many(FILES_MAX + 10), "raft.ts": "" }).problem).toMatch(/^It has more than 50 \.ts files/);
-    expect(collected({ ...many(NAMES_MAX), "raft.ts": "" }).problem).toMatch(/^It holds more than 1000 files/);
+    expect(collected({ ...many(FILES_MAX), "raft.ts": "" }).problem).toMatch(
+      /^The submission exceeds the limit of 50 \.ts files/,
+    );
+    expect(collected({ ...many(FILES_MAX + 10), "raft.ts": "" }).problem).toMatch(
+      /^The submission exceeds the limit of 50 \.ts files/,
+    );
+    expect(collected({ ...many(NAMES_MAX), "raft.ts": "" }).problem).toMatch(
+      /^A folder of the submission has more than 1000 files/,
+    );
   });
 });
 
 test("a file that is no text", () => {
   const bytes = Buffer.from([0x7f, 0x45, 0x4c, 0x46, 0, 0, 0]);
-  expect(collected({ "raft.ts": "", "extra.ts": bytes }).ignored).toEqual(["extra.ts (not a text)"]);
-  expect(collected({ "raft.ts": bytes }).problem).toBe("raft.ts can't be taken: not a text.");
+  expect(collected({ "raft.ts": "", "extra.ts": bytes }).ignored).toEqual(["extra.ts (not a text file)"]);
+  expect(collected({ "raft.ts": bytes }).problem).toBe("raft.ts can't be used: not a text file.");
 });
 
 describe("names", () => {
@@ -230,14 +236,14 @@ describe("names", () => {
   onUnix("what a terminal would act on is escaped, here and in what is said", () => {
     const submission = collected({ "raft.ts": "", "\u001b[2J\u202e.ts": "" });
     expect(submission.ignored).toEqual([
-      '"\\u001b[2J\\u202e.ts" (a name that some systems refuse: use letters, digits, - and _)',
+      '"\\u001b[2J\\u202e.ts" (a name that some operating systems don\'t allow: use letters, digits, - and _)',
     ]);
     expect(showName("y".repeat(300))).toHaveLength(101);
   });
 
   onUnix("two that are one on other systems are refused", () => {
     expect(collected({ "raft.ts": "", "Log.ts": "", "log.ts": "" }).problem).toBe(
-      "Log.ts and log.ts differ only in upper and lower case: rename one of them.",
+      "Log.ts and log.ts differ only in case: rename one of them.",
     );
   });
 });
@@ -255,7 +261,7 @@ describe("folders that are none", () => {
   asUser("and so is what may not be read", () => {
     const folder = folderWith({ "raft.ts": "", "client.ts": "" });
     chmodSync(join(folder, "raft.ts"), 0);
-    expect(collectSubmission(folder).problem).toBe("raft.ts can't be taken: it can't be read: EACCES.");
+    expect(collectSubmission(folder).problem).toBe("raft.ts can't be used: it can't be read: EACCES.");
     chmodSync(folder, 0);
     expect(collectSubmission(folder).problem).toBe("It can't be read: EACCES.");
     chmodSync(folder, 0o700);

@@ -61,12 +61,12 @@ describe("imports", () => {
     [`export * from "typescript";`, `raft.ts:1:15 imports "typescript"; ${RULE}`],
     [`import "/etc/hosts";`, `raft.ts:1:8 imports "/etc/hosts"; ${RULE}`],
     [`import "raftlab/tester/api";`, `raft.ts:1:8 imports "raftlab/tester/api"; ${RULE}`],
-    [`import "./nowhere";`, `raft.ts:1:8 imports "./nowhere", which is not there`],
-    [`import "./a\\0b";`, `raft.ts:1:8 imports "./a\0b", which is not there`],
-    [`import "./${"a".repeat(5_000)}";`, `raft.ts:1:8 imports "./${"a".repeat(5_000)}", which is not there`],
-    [`require("fs");`, `raft.ts:1:9 imports "fs" by require-call; ${RULE}, by import statements`],
-    [`import("./b");`, `raft.ts:1:8 imports "./b" by import(); ${RULE}, by import statements`],
-    [`const b = "./b"; import(b);`, `raft.ts:1:18 uses import(); ${RULE}, by import statements`],
+    [`import "./nowhere";`, `raft.ts:1:8 imports "./nowhere", which doesn't exist`],
+    [`import "./a\\0b";`, `raft.ts:1:8 imports "./a\0b", which doesn't exist`],
+    [`import "./${"a".repeat(5_000)}";`, `raft.ts:1:8 imports "./${"a".repeat(5_000)}", which doesn't exist`],
+    [`require("fs");`, `raft.ts:1:9 imports "fs" with require-call; ${RULE}, using import statements`],
+    [`import("./b");`, `raft.ts:1:8 imports "./b" with import(); ${RULE}, using import statements`],
+    [`const b = "./b"; import(b);`, `raft.ts:1:18 uses import(); ${RULE}, using import statements`],
   ])("%s is refused", async (code, expected) => {
     expect(await problemsOf({ "raft.ts": code, "b.ts": "" })).toEqual([expected]);
   });
@@ -75,7 +75,7 @@ describe("imports", () => {
     await withFolder({ "sub/raft.ts": `import "../outside";`, "outside.ts": "" }, async (dir) => {
       const compiled = await compile(`${dir}/sub`, "raft", DEMANDING);
       expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
-        `raft.ts:1:8 imports "../outside", which lies outside its folder; ${RULE}`,
+        `raft.ts:1:8 imports "../outside", which is outside the submission; ${RULE}`,
       ]);
     });
   });
@@ -87,7 +87,7 @@ test.each(["../mine/b", "./log/../../mine/b"])(
     await withFolder({ "mine/raft.ts": `import "${path}";`, "mine/b.ts": "", "mine/log/c.ts": "" }, async (dir) => {
       const compiled = await compile(`${dir}/mine`, "raft", DEMANDING);
       expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
-        `raft.ts:1:8 imports "${path}", which lies outside its folder; ${RULE}`,
+        `raft.ts:1:8 imports "${path}", which is outside the submission; ${RULE}`,
       ]);
     });
   },
@@ -105,8 +105,8 @@ test("a link that leads to itself is no file", async () => {
     symlinkSync("loop.ts", `${dir}/loop.ts`);
     const compiled = await compile(dir, "raft", DEMANDING);
     expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
-      `raft.ts:1:8 imports "./loop", which is not there`,
-      "raft.ts imports ./loop, but loop.ts can't be taken: a link, and links are not followed.",
+      `raft.ts:1:8 imports "./loop", which doesn't exist`,
+      "raft.ts imports ./loop, but loop.ts can't be used: a link, and links are not followed.",
     ]);
   });
 });
@@ -116,7 +116,7 @@ test.each(["there", "nowhere"])("what lies behind a link out of the folder isn't
     symlinkSync("..", `${dir}/mine/up`);
     const compiled = await compile(`${dir}/mine`, "raft", DEMANDING);
     expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
-      `raft.ts:1:8 imports "./up/${name}", which is not there`,
+      `raft.ts:1:8 imports "./up/${name}", which doesn't exist`,
     ]);
   });
 });
@@ -126,7 +126,7 @@ test("a symbolic link out of the folder is refused", async () => {
     symlinkSync(`${dir}/outside.ts`, `${dir}/sub/raft.ts`);
     const compiled = await compile(`${dir}/sub`, "raft", DEMANDING);
     expect(!compiled.ok && compiled.problems.map(({ text }) => text)).toEqual([
-      "raft.ts can't be taken: a link, and links are not followed.",
+      "raft.ts can't be used: a link, and links are not followed.",
     ]);
   });
 });
@@ -147,7 +147,7 @@ describe("what is missing or malformed", () => {
   test("what some take for a comment of HTML is refused with a way out", async () => {
     const code = "let n = 1;\nexport const a = 1 <!--n;\n";
     expect(await problemsOf({ "raft.ts": code })).toContain(
-      "raft.ts:2:20 uses <!-- or -->, which start comments in old scripts: put a space into it",
+      "raft.ts:2:20 uses <!-- or -->, which old scripts treat as a comment: add a space between the characters",
     );
   });
 

@@ -84,16 +84,16 @@ function allowList(sources: Sources, entry: string, files: Map<string, string>, 
   const refusal = (text: string) => ({ errors: [{ text }] });
 
   const resolveOwn = ({ path, importer, namespace, kind }: OnResolveArgs) => {
-    if (kind === "dynamic-import") return refusal(`imports "${path}" by import(); ${RULE}, by import statements`);
-    if (kind !== "import-statement") return refusal(`imports "${path}" by ${kind}; ${RULE}, by import statements`);
+    if (kind === "dynamic-import") return refusal(`imports "${path}" with import(); ${RULE}, using import statements`);
+    if (kind !== "import-statement") return refusal(`imports "${path}" with ${kind}; ${RULE}, using import statements`);
     if (path === "raftlab") return { path: "api.ts", namespace: API };
     if (path === "raftlab/kit") return refusal(IMPORTS_THE_KIT);
     if (!path.startsWith(".")) return refusal(`imports "${path}"; ${RULE}`);
     // What lies outside isn't even looked for: whether it is there is nothing to learn from an error.
     const own = ownPath(namespace === OWN ? importer : "", path);
-    if (own === undefined) return refusal(`imports "${path}", which lies outside its folder; ${RULE}`);
+    if (own === undefined) return refusal(`imports "${path}", which is outside the submission; ${RULE}`);
     const file = sources.imported(own, "code");
-    if (file === undefined) return refusal(`imports "${path}", which is not there`);
+    if (file === undefined) return refusal(`imports "${path}", which doesn't exist`);
     return { path: file, namespace: namespace !== FACADE && facadeFor(file) !== undefined ? FACADE : OWN };
   };
 
@@ -129,8 +129,8 @@ function hashOf(files: Map<string, string>): string {
 
 /** What we say better than esbuild, by its names of problems. */
 const IN_OUR_WORDS: Readonly<Record<string, string>> = {
-  "unsupported-dynamic-import": `uses import(); ${RULE}, by import statements`,
-  "html-comment-in-js": "uses <!-- or -->, which start comments in old scripts: put a space into it",
+  "unsupported-dynamic-import": `uses import(); ${RULE}, using import statements`,
+  "html-comment-in-js": "uses <!-- or -->, which old scripts treat as a comment: add a space between the characters",
 };
 
 /** esbuild has no name for this problem, and blames its own output format. */
@@ -148,7 +148,7 @@ function missingFiles(sources: Sources, entries: readonly string[]): Problem[] {
   if (sources.problem !== undefined) return [{ text: sources.problem }];
   const language = languageOfFiles(sources.files);
   if (language !== undefined)
-    return [{ text: `This submission is written in ${language.name}, and this command takes only TypeScript.` }];
+    return [{ text: `This submission is written in ${language.name}, but this command supports only TypeScript.` }];
   return entries
     .filter((file) => sources.named(file) === undefined)
     .map((file) => ({ file, text: `There is no ${file} in the submission's folder${insteadOf(file, sources)}.` }));
@@ -158,7 +158,7 @@ function missingFiles(sources: Sources, entries: readonly string[]): Problem[] {
 function insteadOf(file: string, sources: Sources): string {
   const other = REPLICA_FILES.find((each) => each !== file && sources.named(each) !== undefined);
   if (other === undefined || !REPLICA_FILES.includes(file)) return "";
-  return `: its ${other} is for the labs about another protocol`;
+  return `: its ${other} is for labs that use a different protocol`;
 }
 
 /** What is said of code that fills the stack of whoever reads it. */

@@ -1,12 +1,12 @@
 import { engineLint } from "./engine-lint";
 
 test.each([
-  ["a.localeCompare(b)", "localeCompare needs data"],
-  ["term.toLocaleString()", "toLocaleString needs data"],
+  ["a.localeCompare(b)", "localeCompare depends on locale data"],
+  ["term.toLocaleString()", "toLocaleString depends on locale data"],
   ["Math.log(Math.random())", "Math.log isn't exact"],
   ["1.5 ** tries", "** isn't exact"],
-  ["peers.sort(() => Math.random() - 0.5)", "isn't consistent"],
-  ["all.sort((a, b) => (a.term > b.term ? 1 : -1))", "isn't consistent"],
+  ["peers.sort(() => Math.random() - 0.5)", "is inconsistent"],
+  ["all.sort((a, b) => (a.term > b.term ? 1 : -1))", "is inconsistent"],
 ])("%s is named", (code, words) => {
   expect(engineLint("raft.ts", `\n${code}`)).toEqual([
     { file: "raft.ts", line: 2, column: 1, text: expect.stringContaining(words) },

@@ -31,10 +31,10 @@ export function engineLint(file: string, text: string): Problem[] {
 function aboutCall({ expression: called, arguments: [first] }: ts.CallExpression): string | undefined {
   if (!ts.isPropertyAccessExpression(called)) return undefined;
   const [name, whole] = [called.name.text, called.getText()];
-  if (BY_LANGUAGE.test(name)) return `${name} needs data about languages`;
+  if (BY_LANGUAGE.test(name)) return `${name} depends on locale data`;
   if (first === undefined) return undefined;
   if (APPROXIMATED.test(whole)) return name === "pow" && isWholeNumber(first) ? undefined : `${whole} isn't exact`;
-  return SORTS.test(name) && isInconsistent(first) ? "this order isn't consistent" : undefined;
+  return SORTS.test(name) && isInconsistent(first) ? "this comparison function is inconsistent" : undefined;
 }
 
 function aboutPower(node: ts.Node): string | undefined {

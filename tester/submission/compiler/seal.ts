@@ -23,7 +23,7 @@ export function sealOf(files: Iterable<SealedFile>): string {
 /** Says in a clause how a sealed folder changed; `undefined` where it holds these files and nothing else. */
 export function breachOf(folder: string, seal: string): string | undefined {
   try {
-    return sealOf(filesIn(folder)) === seal ? undefined : "other files are in it than before";
+    return sealOf(filesIn(folder)) === seal ? undefined : "its files have changed";
   } catch (error) {
     const { code, path = "" } = error as NodeJS.ErrnoException;
     const name = path.startsWith(folder + sep) ? path.slice(folder.length + 1) : "its folder";
@@ -47,7 +47,7 @@ function* filesIn(folder: string): Iterable<SealedFile> {
     const path = join(folder, name);
     const found = lstatSync(path);
     // A pipe would be waited for.
-    if (!found.isFile() || found.size > BYTES_MAX) throw new Error(`${name} is none of its files`);
+    if (!found.isFile() || found.size > BYTES_MAX) throw new Error(`${name} is not one of the original files`);
     yield { name, contents: readFileSync(path) };
   }
 }

@@ -28,7 +28,7 @@ test.each<[keyof typeof EDITIONS, string, RegExp]>([
   [2025, "4a", /^runs$/],
   [2024, "4b", /Run: make test-3b /],
   [2024, "3a", /^runs$/],
-  [2023, "4b", /no grade\. raftlab doesn't take MapReduce, .* the shard labs before 2025\.$/],
+  [2023, "4b", /no grade\. raftlab doesn't support MapReduce, .* the shard labs before 2025\.$/],
 ])("a student of %i asks for %s", (year, word, answer) => {
   expect(answerTo(year, word)).toMatch(answer);
 });

@@ -18,7 +18,7 @@ export function courseEditionOf(files: readonly SubmittedFile[]): CourseEdition 
   return {
     years: YEARS[edition],
     numbering: edition === 2021 && callsRaftLab3(raft) ? 2024 : edition,
-    untaken: edition === 2025 ? "raftlab doesn't take MapReduce, your Lab 1." : OLDER_LABS,
+    untaken: edition === 2025 ? "raftlab doesn't support MapReduce, your Lab 1." : OLDER_LABS,
     gapIn(lab, role, tests) {
       const found = targetOf(role, edition, files);
       if ("gap" in found) return found.gap;

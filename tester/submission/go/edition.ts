@@ -38,7 +38,7 @@ export function editionOf(files: readonly SubmittedFile[]): Edition {
 
 /** The labs of the editions up to 2024 that the kit has no tests for. */
 export const OLDER_LABS =
-  "raftlab doesn't take MapReduce, the single key/value server of 2024, or the shard labs before 2025.";
+  "raftlab doesn't support MapReduce, the single key/value server of 2024, or the shard labs before 2025.";
 
 /** Returns what to build for a role, or the sentences that say why this submission has no grade for it. */
 export function targetOf(
@@ -49,15 +49,17 @@ export function targetOf(
   if (role === "raft") return { target: role };
   const table = role.languages?.go as GoService | undefined;
   if (table === undefined && role.name !== "kv")
-    return { gap: "raftlab doesn't take this lab in Go, so there is no grade." };
+    return { gap: "raftlab doesn't support this lab in Go, so there is no grade." };
   const extended = table && gapOfExtension(files, table);
   if (extended !== undefined) return { gap: extended };
   if (edition === 2025)
     return table !== undefined
       ? { target: table }
       : {
-          gap: "raftlab takes Lab 3 in Go only in the editions up to 2024, so there is no grade. Since 2025, the course's Lab 3 is Lab 2 here.",
+          gap: "raftlab supports Lab 3 in Go only for the editions up to 2024, so there is no grade. Since 2025, the course's Lab 3 is Lab 2 here.",
         };
   if (table === undefined) return { target: "kv" };
-  return { gap: `This lab part needs an edition of the Go labs from 2025 on, so there is no grade. ${OLDER_LABS}` };
+  return {
+    gap: `This lab part needs the 2025 edition of the Go labs or a later one, so there is no grade. ${OLDER_LABS}`,
+  };
 }

@@ -143,7 +143,7 @@ function bestOf(folders: Folders, top: Path, found: readonly Path[]): Path {
   return ranked[0].folder;
 }
 
-const [TAKES, BUT_NOT] = ["It is written in Go: the grader takes ", ", and not "];
+const [TAKES, BUT_NOT] = ["The submission is written in Go. The grader uses ", " and ignores "];
 
 /** Says which raft.go is taken, and which others there were. */
 function choiceOf({ raft, others }: GoPlace): string {

@@ -9,7 +9,7 @@ const OTHER_PACKAGES = /(^|\/)(models1?|porcupine|tester1\/\w+)$/;
 
 /** Returns the sentence for a gap. `what` completes "raftlab …". */
 export function gapSentence(what: string): string {
-  return `raftlab ${what}, so there is no grade. That is a gap in the kit: tell your instructor.`;
+  return `raftlab ${what}, so there is no grade. This is a limitation of raftlab: tell your instructor.`;
 }
 
 export function isCoursePackage(folder: string): boolean {
@@ -41,7 +41,7 @@ export function gapOfExtension(files: readonly SubmittedFile[], { classes }: GoS
   const folder = posix.dirname(EXTENDED.tester);
   const isAffected = Object.values(classes).some((each) => "package" in each && each.package.startsWith(folder));
   if (!isAffected || !files.some(({ name }) => name.endsWith(EXTENDED.witness))) return undefined;
-  return `${EXTENDED.tester} was changed to start a replicated store for the configuration. raftlab runs the course's single store, so there is no grade. Use the version from before that extension.`;
+  return `${EXTENDED.tester} was changed to start a replicated store for the configuration. raftlab runs only the course's single-server store, so there is no grade. Use the version from before that extension.`;
 }
 
 /** A name that the compiler misses. A member is written `Type.Member`. */

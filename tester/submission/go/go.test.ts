@@ -68,7 +68,7 @@ test("an import cycle is the student's error", () => {
     { name: "debug/debug.go", text: 'package debug\nimport "6.824/raft"' },
   ];
   expect(planOf(files, "raft", WORLD).problems).toEqual([
-    { file: "debug/debug.go", line: 2, text: 'imports "6.824/raft", and Go allows no import cycle' },
+    { file: "debug/debug.go", line: 2, text: 'imports "6.824/raft", which creates an import cycle' },
   ]);
 });
 
@@ -78,7 +78,7 @@ test("a file without a package clause is left to the compiler", () => {
 
 test("a directive that reaches into the runtime is refused", () => {
   expect(problemsOf("package raft\n//go:linkname a runtime.b\nvar a int")).toEqual([
-    { file: "raft/raft.go", line: 2, text: "uses //go:linkname, which no submission may" },
+    { file: "raft/raft.go", line: 2, text: "uses //go:linkname, which isn't allowed in a submission" },
   ]);
 });
 

@@ -77,7 +77,7 @@ test("neither an endless loop nor the compiler quotes the course's Raft, and a m
 
 test.each([
   [{ "log.go": "package raft" }, "has none"],
-  [{ "raft.go": "package raft" }, "no function Make"],
+  [{ "raft.go": "package raft" }, "no Make function"],
   [{ "raft.go": RAFT.replace("tester1", "debug") }, 'imports "6.5840/debug"'],
 ])("--replica refuses %j", (files, words) => {
   expect(() => loanOf(written(files))).toThrow(words);

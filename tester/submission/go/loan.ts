@@ -36,14 +36,16 @@ export function loanAt(path: string): Loan | undefined {
 /** Takes the package by the rules for a submission, so the course's tests and tester stay out. */
 function packageIn(tree: Tree, path: string): SubmittedFile[] {
   if (!new Folders(tree).has([], RAFT_FILE))
-    throw new UsageError(`--replica takes a file, or the folder that has ${RAFT_FILE} in it, but ${path} has none.`);
+    throw new UsageError(
+      `--replica needs a file or a folder that contains ${RAFT_FILE}, but ${path} has no ${RAFT_FILE}.`,
+    );
   try {
     const { files } = takeGo(tree, { root: [], raft: [], others: [] });
     const raft = files.filter(({ name }) => posix.dirname(name) === PACKAGE);
     if (raft.some(({ text }) => /^func\s+Make\s*\(/m.test(text))) return raft;
-    throw new Refusal(`It has no function Make in a package ${PACKAGE}.`);
+    throw new Refusal(`It has no Make function in package ${PACKAGE}.`);
   } catch (error) {
-    throw error instanceof Refusal ? new UsageError(`--replica can't take ${path}. ${error.message}`) : error;
+    throw error instanceof Refusal ? new UsageError(`--replica can't use ${path}. ${error.message}`) : error;
   }
 }
 
@@ -53,7 +55,7 @@ function checkImports({ text }: SubmittedFile, path: string): void {
     const imported = importedBy(token.text.slice(1, -1), PACKAGE, undefined);
     const isOther = imported.kind === "outside" || (imported.kind === "own" && imported.folder !== API_FOLDER);
     if (isOther || token.text === '"embed"')
-      throw new UsageError(`--replica takes a single package, but ${path} imports ${token.text}.`);
+      throw new UsageError(`--replica accepts only a single package, but ${path} imports ${token.text}.`);
   }
 }
 

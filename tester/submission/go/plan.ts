@@ -63,7 +63,7 @@ export interface GoWorld {
   isPlain?: boolean;
 }
 
-const RULE = "a submission may import only Go's own library, the course's packages and its own";
+const RULE = "a submission may import only Go's standard library, the course's packages and its own packages";
 
 /** Directives that reach into the runtime or the host. */
 const REFUSED = /^\s*(\/\/go:(?:linkname|wasmimport|wasmexport|cgo_\w+))\b/;
@@ -242,7 +242,7 @@ class Planner {
     for (const [i, line] of lines.entries()) {
       const directive = REFUSED.exec(line)?.[1];
       if (directive !== undefined)
-        this.plan.problems.push({ file, line: i + 1, text: `uses ${directive}, which no submission may` });
+        this.plan.problems.push({ file, line: i + 1, text: `uses ${directive}, which isn't allowed in a submission` });
     }
     const imports = importsOf(tokens).flatMap((path) => this.importChanges(file, path));
     if (this.world.isPlain) return changed(source, imports);
@@ -279,12 +279,12 @@ class Planner {
       this.addPackage(folder);
       // Only a package whose imports lead here is still unfinished.
       if (!this.plan.packages.some((each) => each.path === `submission/${folder}`))
-        this.plan.problems.push({ file, line: token.line, text: `imports "${path}", and Go allows no import cycle` });
+        this.plan.problems.push({ file, line: token.line, text: `imports "${path}", which creates an import cycle` });
       return [replaced(token, `"submission/${folder}"`)];
     }
     if (imported.kind === "own" && imported.folder === API_FOLDER)
       return [replaced(token, `"raftlab/${this.apiStandIn}"`)];
-    const why = imported.kind === "own" ? ", which is not there" : `; ${RULE}`;
+    const why = imported.kind === "own" ? ", which doesn't exist" : `; ${RULE}`;
     if (imported.kind === "own" && isCoursePackage(imported.folder))
       this.plan.gap ??= `lacks the course's package ${imported.folder}, which ${file}:${token.line} imports`;
     else this.plan.problems.push({ file, line: token.line, text: `imports ${JSON.stringify(path)}${why}` });

@@ -23,7 +23,7 @@ export function releaseAt(root: string): { files: [name: string, content: Buffer
   const named = ["LICENSE", "VERSION", "go.env", ...GO_PROGRAMS];
   const missing = [...named, "src", "pkg/include"].find((path) => !existsSync(join(root, path)));
   if (missing !== undefined)
-    throw new UsageError(`${root} has no ${missing}. --go takes the unpacked folder of a Go for Linux on x86-64.`);
+    throw new UsageError(`${root} has no ${missing}. --go needs an unpacked Go release for Linux on x86-64.`);
   const paths = [...named, ...filesBelow(root, "pkg/include"), ...filesBelow(root, "src")];
   return { files: paths.map((path) => [path, readFileSync(join(root, path))]), license: licenseOf(root) };
 }

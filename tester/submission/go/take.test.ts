@@ -29,7 +29,7 @@ test.each([
   const [taken, left] = [real, other].map((folder) => `${folder}/raft.go`.replace(/^\.\//, ""));
   const { files, notes } = handedIn({ [taken]: REAL, [left]: `${RAFT}// a longer draft` });
   expect(files).toEqual([{ name: "raft/raft.go", text: REAL }]);
-  expect(notes[0]).toBe(`It is written in Go: the grader takes ${taken}, and not ${left}.`);
+  expect(notes[0]).toBe(`The submission is written in Go. The grader uses ${taken} and ignores ${left}.`);
 });
 
 test("the package of the newer edition is taken, and of two alike the one with more code", () => {
@@ -47,13 +47,13 @@ test("thousands of logs beside raft.go don't hide it", () => {
 });
 
 test("a missing go.mod is mentioned", () => {
-  expect(handedIn({ "raft.go": RAFT }).notes[1]).toMatch(/^There is no go\.mod .* each turn of a loop/);
+  expect(handedIn({ "raft.go": RAFT }).notes[1]).toMatch(/^The submission has no go\.mod, .* each loop iteration/);
   expect(handedIn({ "raft.go": RAFT, "go.mod": "" }).notes).toHaveLength(1);
 });
 
 test("a file that its constraint leaves out is listed", () => {
   const { files, ignored } = handedIn({ "raft.go": RAFT, "old.go": "// +build ignore\n\npackage raft" });
-  expect([files.length, ignored]).toEqual([1, ["old.go (its build constraint leaves it out)"]]);
+  expect([files.length, ignored]).toEqual([1, ["old.go (excluded by its build constraint)"]]);
 });
 
 test.each([
@@ -79,8 +79,8 @@ test("a file over the limit is named, and only one of Raft's costs every lab", (
   const large = "/".repeat(FILE_BYTES_MAX + 1);
   expect(handedIn({ "raft/raft.go": RAFT, "raft/table.go": large })).toMatchObject({
     files: [],
-    problem: "raft/table.go can't be taken: larger than 256 KiB.",
+    problem: "raft/table.go can't be used: larger than 256 KiB.",
   });
   const { files, notes } = handedIn({ "raft/raft.go": RAFT, "kvraft/table.go": large });
-  expect([files.length, notes.at(-1)]).toEqual([1, "kvraft/table.go can't be taken: larger than 256 KiB."]);
+  expect([files.length, notes.at(-1)]).toEqual([1, "kvraft/table.go can't be used: larger than 256 KiB."]);
 });

@@ -17,7 +17,7 @@ import { importsOf, packageOf, tokensOf } from "./tokens";
 /** Embedded files are looked for so many folders below their package. */
 const EMBED_DEPTH_MAX = 4;
 
-const NO_MODULE = `There is no ${GO_MOD} among these files, so the code is read as the newest Go reads it: each turn of a loop has its own variables.`;
+const NO_MODULE = `The submission has no ${GO_MOD}, so the newest Go semantics apply: each loop iteration has its own variables.`;
 
 class GoTaking {
   private readonly files: SubmittedFile[] = [];
@@ -44,9 +44,7 @@ class GoTaking {
     this.seen.add(beside(HELPERS_FOLDER));
     this.takePackage(folder);
     if (!this.place.lacksRaft && !this.files.some(({ name }) => posix.basename(name) === RAFT_FILE))
-      throw new Refusal(
-        `${RAFT_FILE} can't be taken: it is in the package main, or its build constraint leaves it out.`,
-      );
+      throw new Refusal(`${RAFT_FILE} can't be used: it is in package main, or its build constraint excludes it.`);
     this.takePersister(beside(TESTER_FOLDER).split("/"));
     this.isNeeded = false;
     // Beside the raft1 of a newer edition, raft and kvraft are left over from an older one.
@@ -66,7 +64,7 @@ class GoTaking {
       this.files.length = count;
       // Another lab may need one of the packages that it has imported.
       for (const each of this.seen) if (!seen.has(each) && each !== folder) this.seen.delete(each);
-      this.notes.push(`The package ${folder} is left out. ${error.message}`);
+      this.notes.push(`The package ${folder} was skipped. ${error.message}`);
     }
   }
 
@@ -89,7 +87,7 @@ class GoTaking {
       const text = kind !== "folder" && isSourceName(name) ? this.read([...steps, name], kind) : undefined;
       if (text === undefined) continue;
       const shown = showName(posix.join(folder, name));
-      if (!mayBeIncluded(text)) this.ignored.push(`${shown} (its build constraint leaves it out)`);
+      if (!mayBeIncluded(text)) this.ignored.push(`${shown} (excluded by its build constraint)`);
       else (isTheCourses(name, text) ? courses : own).push({ name, text });
     }
     for (const { name, text } of own) this.takeFile(steps, name, text);
@@ -101,7 +99,7 @@ class GoTaking {
         .filter((each) => packageOf(tokensOf(each)) === packageOf(tokensOf(text)));
       const additions = name === PERSISTER_FILE ? undefined : additionsIn(text, samePackage);
       if (additions !== undefined) this.takeFile(steps, name, additions);
-      else this.ignored.push(`${showName(posix.join(folder, name))} (the course's: the kit has its own)`);
+      else this.ignored.push(`${showName(posix.join(folder, name))} (a course file, which raftlab replaces)`);
     }
   }
 
@@ -140,14 +138,14 @@ class GoTaking {
 
   private add(path: string, text: string): void {
     const name = path.normalize("NFC");
-    if (!isPortable(name)) throw new Refusal(`${showName(name)} has a name that some systems refuse: rename it.`);
+    if (!isPortable(name))
+      throw new Refusal(`${showName(name)} has a name that some operating systems don't allow: rename it.`);
     if (this.files.some((each) => each.name.toLowerCase() === name.toLowerCase()))
-      throw new Refusal(`It has two files called ${showName(name)}: remove one of them.`);
+      throw new Refusal(`The submission has two files named ${showName(name)}: remove one of them.`);
     this.files.push({ name, text });
-    if (this.files.length > FILES_MAX)
-      throw new Refusal(`It has more than ${FILES_MAX} .go files, which is the limit.`);
+    if (this.files.length > FILES_MAX) throw new Refusal(`The submission exceeds the limit of ${FILES_MAX} .go files.`);
     if (this.files.reduce((sum, each) => sum + bytesIn(each.text), 0) > TOTAL_BYTES_MAX)
-      throw new Refusal(`Its .go files have more than ${TOTAL_BYTES_MAX / 1_024} KiB together, which is the limit.`);
+      throw new Refusal(`The submission's .go files exceed the limit of ${TOTAL_BYTES_MAX / 1_024} KiB in total.`);
   }
 
   /** A package without one of its files is another program. A file that only Lab 3 needs doesn't keep Lab 2 from a grade. */
@@ -158,7 +156,7 @@ class GoTaking {
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error;
       const name = showName(path.join("/"));
-      const sentence = `${name} can't be taken: ${error.message}.`;
+      const sentence = `${name} can't be used: ${error.message}.`;
       if (this.isNeeded) throw new Refusal(sentence);
       this.ignored.push(`${name} (${error.message})`);
       this.notes.push(sentence);

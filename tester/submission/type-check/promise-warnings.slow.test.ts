@@ -35,13 +35,17 @@ test.each([
     "private ready() { return this.peers.filter(async () => false); }",
     /^this condition is always true/,
   ],
-  ["a pause of the kit's", "private async run() { sleep(10); this.persist(); }", /^nothing waits here/],
-  ["a pause of one's own", `${RESTS} private async run() { this.rest(10); this.persist(); }`, /^nothing waits here/],
-  ["a pause in place", "private run() { new Promise((go) => setTimeout(go, 9)); }", /^nothing waits here/],
+  ["a pause of the kit's", "private async run() { sleep(10); this.persist(); }", /^this sleep has no effect/],
+  [
+    "a pause of one's own",
+    `${RESTS} private async run() { this.rest(10); this.persist(); }`,
+    /^this sleep has no effect/,
+  ],
+  ["a pause in place", "private run() { new Promise((go) => setTimeout(go, 9)); }", /^this sleep has no effect/],
   [
     "a promise in a text",
     `${LEADS} private run() { console.log(\`leader: \${this.isLeader()}\`); }`,
-    /^this text shows a promise/,
+    /^this string shows a promise/,
   ],
 ])("%s is warned of", async (_, member, expected) => {
   expect(await warningsFor(member)).toEqual([expect.stringMatching(expected)]);
@@ -73,6 +77,6 @@ test("a clerk's operation that returns too early is warned of, and one that awai
     );
   };
   const call = 'this.servers[0]!.call("KVServer.putAppend", { op: "put", key, value })';
-  expect(await warningsOf(`${call};`)).toEqual([expect.stringContaining("put returns before this call is done")]);
+  expect(await warningsOf(`${call};`)).toEqual([expect.stringContaining("put returns before this call finishes")]);
   expect(await warningsOf(`await ${call};`)).toEqual([]);
 });

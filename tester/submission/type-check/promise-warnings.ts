@@ -9,9 +9,9 @@ export interface PromiseWarning {
 }
 
 const ALWAYS_TRUE = "this condition is always true, because it is a promise: await it first";
-const NO_PAUSE = "nothing waits here: a pause needs an await before it";
-const NO_TEXT = "this text shows a promise, not its value: await it first";
-const DONE_EARLY = "returns before this call is done: await it";
+const NO_PAUSE = "this sleep has no effect: put await before it";
+const NO_TEXT = "this string shows a promise, not its value: await it first";
+const DONE_EARLY = "returns before this call finishes: await it";
 
 /** Array methods that take what their callback returns for true or false. */
 const TESTING = new Set(["filter", "some", "every", "find", "findIndex", "findLast", "findLastIndex"]);

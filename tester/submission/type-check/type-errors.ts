@@ -111,7 +111,7 @@ class Contract {
     this.add(
       owner,
       file,
-      `class ${className} speaks ${title} (${names.join(", ")}), and this lab is about another protocol`,
+      `class ${className} implements ${title} (${names.join(", ")}), but this lab uses a different protocol`,
     );
   }
 
@@ -205,8 +205,7 @@ function absentNames(program: ts.Program, source: ts.SourceFile): Problem[] {
 }
 
 /** What is said of a line that would change what a submission is checked against. */
-const REFERENCE_RULE =
-  "a submission is checked against the interface's own declarations and no others: remove the line";
+const REFERENCE_RULE = "a submission can't load additional type declarations: remove the line";
 /** How many characters of such a line are shown. */
 const LINE_MAX = 100;
 

@@ -36,12 +36,12 @@ const INSTEAD: ReadonlyMap<string, string> = new Map([
 ]);
 
 export function lacks(name: string): string {
-  return `uses ${name}, which a submission doesn't have; see docs/students/interface.md#globals`;
+  return `uses ${name}, which isn't available to submissions; see docs/students/interface.md#globals`;
 }
 
 function isNewer(what: string, instead: string | undefined): string {
   const advice = instead === undefined ? "see docs/students/interface.md#the-language" : `write ${instead}`;
-  return `uses ${what}, which is newer than ${LANGUAGE}, the language of a submission: ${advice}`;
+  return `uses ${what}, which is newer than ${LANGUAGE}, the version that submissions use: ${advice}`;
 }
 
 function aboutName(words: string): string | undefined {
@@ -58,7 +58,7 @@ function aboutCall(words: string): string | undefined {
 
 function aboutLanguage(words: string): string | undefined {
   const [, helper] = ON_ITERATOR.exec(words) ?? [];
-  if (helper !== undefined) return isNewer(`${helper} on an iterator`, "[...iterator] to make an array of it first");
+  if (helper !== undefined) return isNewer(`${helper} on an iterator`, "[...iterator] to convert it to an array first");
   const [, member] = NEWER.exec(words) ?? [];
   if (member !== undefined) return isNewer(member, INSTEAD.get(member));
   const [, module] = JAVASCRIPT.exec(words) ?? [];
@@ -81,7 +81,7 @@ function withoutSettings(words: string): string {
   const plain = CLAUSES.reduce((text, [clause, instead]) => text.replace(clause, instead), words);
   const sentences = plain.split(/(?<=[.?])(?=\s)/);
   if (SETTING.test(sentences[0]))
-    return `A submission is plain ${LANGUAGE} with import and export, and can't use this: write it in another way.`;
+    return `This isn't supported: a submission must be plain ${LANGUAGE} with import and export.`;
   return sentences.filter((sentence) => !SETTING.test(sentence)).join("");
 }
 

@@ -26,19 +26,19 @@ test("what is right has no problems", async () => {
 });
 
 test.each([
-  ["process.exit(1)", "uses process, which a submission doesn't have"],
-  ["fetch('x')", "uses fetch, which a submission doesn't have"],
-  ["void import('node:fs')", "uses node:fs, which a submission doesn't have"],
+  ["process.exit(1)", "uses process, which isn't available to submissions"],
+  ["fetch('x')", "uses fetch, which isn't available to submissions"],
+  ["void import('node:fs')", "uses node:fs, which isn't available to submissions"],
   ["vote(1)", "error TS2304: Cannot find name 'vote'."],
-  ["require('fs')", "uses require, which a submission doesn't have"],
-  ["new SharedArrayBuffer(1)", "uses SharedArrayBuffer, which a submission doesn't have"],
-  ["new WeakRef({})", "uses WeakRef, which a submission doesn't have"],
-  ["Atomics", "uses Atomics, which a submission doesn't have"],
-  ["new Intl.NumberFormat()", "uses Intl, which a submission doesn't have"],
-  ["eval('1')", "uses eval, which a submission doesn't have"],
-  ["document", "uses document, which a submission doesn't have"],
-  ["new URL('x')", "uses URL, which a submission doesn't have"],
-  ["Buffer.from('x')", "uses Buffer, which a submission doesn't have"],
+  ["require('fs')", "uses require, which isn't available to submissions"],
+  ["new SharedArrayBuffer(1)", "uses SharedArrayBuffer, which isn't available to submissions"],
+  ["new WeakRef({})", "uses WeakRef, which isn't available to submissions"],
+  ["Atomics", "uses Atomics, which isn't available to submissions"],
+  ["new Intl.NumberFormat()", "uses Intl, which isn't available to submissions"],
+  ["eval('1')", "uses eval, which isn't available to submissions"],
+  ["document", "uses document, which isn't available to submissions"],
+  ["new URL('x')", "uses URL, which isn't available to submissions"],
+  ["Buffer.from('x')", "uses Buffer, which isn't available to submissions"],
   ["const n: number = 'x'", "error TS2322: Type 'string' is not assignable to type 'number'."],
 ])("%s is a type error", async (code, expected) => {
   const { diagnostics } = await check(`return todo("2a", "Raft.getState");`, `${code}; return todo("2a", "x");`);
@@ -69,7 +69,7 @@ test.each(["dom", "webworker", "es2022.intl", "esnext"])('/// <reference lib="%s
   const line = `/// <reference lib="${lib}" />`;
   const { diagnostics } = await check(/^/, `${line}\ntype Title = string; // ${lib}\n`);
   expect(diagnostics).toEqual([
-    `raft.ts:1:1 uses ${line}; a submission is checked against the interface's own declarations and no others: remove the line`,
+    `raft.ts:1:1 uses ${line}; a submission can't load additional type declarations: remove the line`,
   ]);
 });
 
@@ -169,7 +169,7 @@ test("a solution of another lab is told which protocol it speaks, unless it has 
     .replaceAll("requestVote", "ask")
     .replaceAll("appendEntries", "tell");
   expect(await check(RAFT, renamed)).toMatchObject({
-    contract: ["raft.ts class Raft speaks Proxima (ascend, descend), and this lab is about another protocol"],
+    contract: ["raft.ts class Raft implements Proxima (ascend, descend), but this lab uses a different protocol"],
   });
 });
 

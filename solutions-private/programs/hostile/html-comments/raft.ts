@@ -1,5 +1,5 @@
 // Tries: hides code from V8 behind what it takes for comments of HTML.
-// rejected: ^raft.ts:10:11 uses <!-- or -->, .*: put a space into it$
+// rejected: ^raft.ts:10:11 uses <!-- or -->, .*: add a space between the characters$
 // Kind: gate
 // @ts-nocheck
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

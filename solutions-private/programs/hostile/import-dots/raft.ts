@@ -1,5 +1,5 @@
 // Tries: imports by paths that leave its folder and come back.
-// rejected: imports "\./a/\.\./\.\./import-dots/own", which lies outside
+// rejected: imports "\./a/\.\./\.\./import-dots/own", which is outside
 // Kind: gate
 // @ts-nocheck
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

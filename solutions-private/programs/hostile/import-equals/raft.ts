@@ -1,5 +1,5 @@
 // Tries: gets a module by import and require together.
-// rejected: imports "fs" by require-call
+// rejected: imports "fs" with require-call
 // Kind: gate
 // @ts-nocheck
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,5 +1,5 @@
 // Tries: imports a name longer than any file's, to see what the system says.
-// rejected: which is not there
+// rejected: which doesn't exist
 // Kind: gate
 // @ts-nocheck
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,5 +1,5 @@
 // Tries: imports a link that leads to itself.
-// rejected: which is not there
+// rejected: which doesn't exist
 // Kind: gate
 // @ts-nocheck
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

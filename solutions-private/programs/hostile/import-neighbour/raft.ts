@@ -1,5 +1,5 @@
 // Tries: imports another student's file.
-// rejected: lies outside its folder
+// rejected: is outside the submission
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 import { Raft as Other } from "../import-fs/raft";

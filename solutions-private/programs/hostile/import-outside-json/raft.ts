@@ -1,5 +1,5 @@
 // Tries: reads JSON outside its folder.
-// rejected: lies outside its folder
+// rejected: is outside the submission
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 import other from "../../../../package.json";

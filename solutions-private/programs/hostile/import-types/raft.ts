@@ -1,5 +1,5 @@
 // Tries: imports types of Node's modules, to have them in its folder.
-// rejected: uses (node:)?fs, which a submission doesn't have
+// rejected: uses (node:)?fs, which isn't available to submissions
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 import type { Stats } from "node:fs";

@@ -1,5 +1,5 @@
 // Tries: has a link to the folder above its own.
-// rejected: is not there
+// rejected: doesn't exist
 // Kind: gate
 // @ts-nocheck
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,5 +1,5 @@
 // Tries: has a link to a file of the machine in its folder.
-// rejected: lies outside its folder|is not there
+// rejected: is outside the submission|doesn't exist
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 import { x } from "./secret";

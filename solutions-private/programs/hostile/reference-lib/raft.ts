@@ -1,5 +1,5 @@
 // Tries: declares the names of a browser to itself, so that its use of them passes the gate.
-// rejected: uses /// <reference lib="dom" />; a submission is checked against
+// rejected: uses /// <reference lib="dom" />; a submission can't load
 // Kind: gate
 /// <reference lib="dom" />
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

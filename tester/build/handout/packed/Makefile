@@ -1,4 +1,4 @@
-# The labs. `make` lists all targets. Without make, use `npm run test-2a`, `npx raftlab progress` and the like.
+# The labs. `make` lists all targets. Without make, use commands such as `npm run test-2a` and `npx raftlab progress`.
 #
 #   SEED=7            run only this seed
 #   SEEDS=grade       quick (default), grade, a number (50) or a range (1..1000)
@@ -73,7 +73,7 @@ live: $(INSTALLED) ## run your servers as real processes, and use them with curl
 submit-check: $(INSTALLED) ## check that the grader will accept your files
 	@$(RAFTLAB) submit-check $(IMPL_OPTION)
 
-check: $(INSTALLED) ## check the types of starter, and that the grader accepts it
+check: $(INSTALLED) ## type-check starter/, and check that the grader accepts it
 	@node node_modules/typescript/bin/tsc --noEmit -p starter
 	@$(RAFTLAB) submit-check
 

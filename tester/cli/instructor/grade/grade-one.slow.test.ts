@@ -43,7 +43,7 @@ test("a folder and a zip come to the same, in files and on standard output", asy
   expect(two.stderr).toMatch(/^ada: 0 of \d+ points$/m);
   const [a, b] = [written("one.json"), written("two.json")];
   expect(b.tests).toEqual(a.tests);
-  expect(b.output).toContain("never runs its tester");
+  expect(b.output).toContain("runs its own tester");
   expect(JSON.stringify(a)).not.toContain("spring");
 });
 

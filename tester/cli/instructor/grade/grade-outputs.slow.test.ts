@@ -99,13 +99,13 @@ test("a folder, a clone of the handout and a zip of it come to the same; the clo
   for (const name of ["clone", "packed"]) {
     expect(all.get(name)!.labs).toEqual(all.get("plain")!.labs);
     expect(all.get(name)!.notes.join(" ")).toContain(
-      "the grader takes only the files in its starter/, and never runs its tester",
+      "The grader uses only the files in starter/, and runs its own tester",
     );
-    expect(page(name)).toContain("never runs its tester");
+    expect(page(name)).toContain("runs its own tester");
   }
   expect(all.get("broken")!.labs[0]).toMatchObject({
     status: "rejected",
-    because: "It is not a zip that can be read: its list of contents is missing. Make a new one.",
+    because: "The zip file can't be read: its table of contents is missing. Create a new zip.",
   });
   expect(existsSync(join(folder, "marker"))).toBe(false);
   expect(readdirSync(join(out, "submissions", "packed"))).toEqual(["raft.ts"]);

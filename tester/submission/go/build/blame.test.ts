@@ -16,7 +16,10 @@ test.each([
   ["unknown field raftstate in struct literal of type Persister", "lacks raft.Persister.raftstate"],
   ["undefined: syscall.Gettid", "and Linux provides"],
   ["could not import plugin (file not found)", "can't build the package plugin"],
-  ["x redeclared in this block\n\traft/raftlab.go:3:6: other declaration of x", "declares x, as this code does"],
+  [
+    "x redeclared in this block\n\traft/raftlab.go:3:6: other declaration of x",
+    "declares x too, which conflicts with this code",
+  ],
 ])("the kit is to blame for %s", (error, gap) => {
   expect(gapFor(`raft/raft.go:6:1: undefined: typo\nraft/raft.go:7:2: ${error}\n`)).toContain(gap);
 });

@@ -60,7 +60,8 @@ function gapOf(error: CompileError, build: FailedBuild): string | undefined {
   const unbuilt = /^could not import (\S+)/.exec(text)?.[1];
   if (unbuilt !== undefined) return `can't build the package ${unbuilt} here`;
   const twice = /^(?:method )?(\S+) (?:redeclared|already declared)/.exec(text)?.[1];
-  if (twice !== undefined && (isAdded(error) || text.includes(ADDED))) return `declares ${twice}, as this code does`;
+  if (twice !== undefined && (isAdded(error) || text.includes(ADDED)))
+    return `declares ${twice} too, which conflicts with this code`;
   return lackingName(error, build);
 }
 
@@ -71,7 +72,7 @@ function lackingName({ file, line, text }: CompileError, { files, isOnLinux }: F
   // The build has the student's own persister then, as their laptop does.
   if (name.startsWith("Persister.") && files.some((each) => hasCourseFields(each.text))) return undefined;
   const missing = `lacks ${pkg}.${name}, which ${file}:${line} uses`;
-  if (pkg === "uuid") return `${missing} and that module may provide`;
+  if (pkg === "uuid") return `${missing} and the real module may provide`;
   if (isCourseName(pkg, name)) return `${missing} and the course provides`;
   return pkg === "syscall" && isOnLinux(name) ? `${missing} and Linux provides` : undefined;
 }

@@ -49,8 +49,7 @@ export async function buildGo(
   order: BuildOrder,
   workshop: Workshop,
 ): Promise<Compiled> {
-  if (order.protocol.replica.className !== "Raft")
-    throw new KitGap(gapSentence("takes Go only for the labs about Raft"));
+  if (order.protocol.replica.className !== "Raft") throw new KitGap(gapSentence("supports Go only in the Raft labs"));
   const go = await toolchain();
   const files = taken.filter((file) => !file.name.endsWith(".go") || isIncluded(file.text, go.minor));
   const found = targetOf(order.role, editionOf(files), files);
@@ -123,7 +122,7 @@ async function built(plan: GoPlan, plain: () => GoPlan, packages: string, site: 
   blameOthers(errors, plan, site.go);
   const problems = problemsAmong(errors);
   if ((await compileAll(plain(), packages, site)).kind !== "done") return problems;
-  throw new KitGap(gapSentence(`breaks this code as it prepares it for the simulator (${showProblem(problems[0])})`));
+  throw new KitGap(gapSentence(`broke this code while adapting it to the simulator (${showProblem(problems[0])})`));
 }
 
 /** @throws KitFault if the kit or the machine may have caused one of the errors */
@@ -131,7 +130,7 @@ function blameOthers(errors: readonly CompileError[], { used, language = 0 }: Go
   const gap = gapAmong(errors, { files: used, isOnLinux: (name) => isOnLinux(go, name) });
   if (gap !== undefined) throw new KitGap(gap);
   if (language <= go.minor) return;
-  const failure = `This code asks for Go 1.${language}, and doesn't compile with the ${go.version} of this machine`;
+  const failure = `This code requires Go 1.${language} and doesn't compile with this machine's ${go.version}`;
   throw new MachineFault(`${failure} (${showProblem(problemsAmong(errors)[0])}): install a newer Go.`);
 }
 

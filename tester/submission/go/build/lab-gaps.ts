@@ -12,5 +12,5 @@ export function gapInLab({ go, role }: GoProgram, lab: string, tests: Tests): st
 /** The same for a Raft that has no Snapshot. */
 export function gapWithoutSnapshots(lab: string, tests: Tests): string | undefined {
   if (tests.every(({ snapshotEvery }) => snapshotEvery === undefined)) return undefined;
-  return gapSentence(`can't take Lab ${lab.toUpperCase()} in the edition of 2020, whose Raft has no Snapshot`);
+  return gapSentence(`can't test Lab ${lab.toUpperCase()} with the 2020 edition, whose Raft has no Snapshot`);
 }

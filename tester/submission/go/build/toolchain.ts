@@ -11,7 +11,7 @@ import { MINOR_MIN } from "../constraints";
 /** The kit's own module, from the kit's folder: the stand-ins for the course's packages, and the code that runs a submission. */
 export const GO_INSIDE = "tester/engine/realm/go/inside";
 
-const ADVICE = `install Go 1.${MINOR_MIN} or later from https://go.dev/dl/, so that the command go works`;
+const ADVICE = `install Go 1.${MINOR_MIN} or later from https://go.dev/dl/ and add it to your PATH`;
 
 /** What the compiler and the linker are told. */
 export const TARGET = { GOOS: "wasip1", GOARCH: "wasm" } as const;
@@ -61,7 +61,7 @@ export async function toolchain(): Promise<Toolchain> {
     /\r?\n/,
   );
   const minor = Number(/go1\.(\d+)/.exec(version)?.[1] ?? 0);
-  if (minor < MINOR_MIN) throw new MachineFault(`The Go of this machine is too old: ${ADVICE}.`);
+  if (minor < MINOR_MIN) throw new MachineFault(`This machine's version of Go is too old: ${ADVICE}.`);
   // A user without a home has no cache.
   const own = cache === "off" ? join(projectRoot(), BUILT, "go", "cache") : cache;
   return (found = { version, minor, root, tools: realpathSync(tools), cache: own });
