@@ -1,10 +1,10 @@
 // The rules that need types are in .oxlintrc.json.
 import tseslint from "typescript-eslint";
 
-/** Names of our own files that say nothing. */
+/** Matches imports of local files with meaningless names. */
 const EMPTY_NAMES = "^\\.{1,2}/(.*/)?(utils|common|types|helpers)$";
 
-/** A literal that is spread into another one does nothing but keep the formatter from breaking a line. */
+/** Spreading a literal into another literal only keeps the formatter from breaking a line. */
 const NO_LITERAL_SPREADS = [
   "> ObjectExpression",
   "> ArrayExpression",
@@ -14,7 +14,7 @@ const NO_LITERAL_SPREADS = [
   message: "Inline these members, and let the formatter break the line.",
 }));
 
-/** Every choice comes from the seed, and every instant from virtual time. */
+/** All randomness must come from the seed, and all timestamps from virtual time. */
 const FROM_THE_SEED = [
   {
     selector: "MemberExpression[object.name='Math'][property.name='random']",
@@ -26,13 +26,13 @@ const FROM_THE_SEED = [
   },
 ];
 
-/** A wait that may miss must not do so in silence. Scenarios have no such wait, and the engine must use its answer. */
+/** A wait that can time out must not do so silently, so the caller has to check its result. */
 const NO_DROPPED_WAITS = ["ExpressionStatement", "ExpressionStatement > UnaryExpression"].map((statement) => ({
   selector: `${statement} > AwaitExpression > CallExpression[callee.property.name=/^until(Over)?$/]`,
   message: "Check the result of this wait. Otherwise use reach, which records a mark, or waitUpTo.",
 }));
 
-/** What people are told has passed through base/text/shown.ts. */
+/** All output for users must be sanitized by base/text/shown.ts. */
 const SHOWN = [
   {
     selector: "CallExpression[callee.object.object.name='process'][callee.property.name='write']",
@@ -54,7 +54,7 @@ export default tseslint.config(
       "node_modules/",
       ".raftlab/",
       "**/*.d.ts",
-      // These programs are not in our style, and that is their point.
+      // These programs deliberately break our style rules.
       "solutions-private/programs/hostile/*/",
       "solutions-private/programs/frozen/*/raft.ts",
     ],
@@ -81,7 +81,7 @@ export default tseslint.config(
     rules: { "no-restricted-syntax": ["error", ...NO_LITERAL_SPREADS, ...FROM_THE_SEED, ...NO_DROPPED_WAITS] },
   },
   {
-    // A function fits on a screen. A switch counts as one decision: a case for each kind of event is what we want.
+    // A function must fit on a screen. A switch counts as one decision, so that each kind of event can have its own case.
     files: ["tester/**/*.ts", "labs/**/*.ts", "solutions-private/tools/{bank,trust,classroom,leaks,reading}/**/*.ts"],
     ignores: ["**/*.test.ts"],
     rules: {
@@ -90,7 +90,7 @@ export default tseslint.config(
     },
   },
   {
-    // Compute first, print later: a report is handed the account of a failure, and a command writes the files.
+    // Compute first, print later: a report receives a finished explanation, and only commands write files.
     files: ["tester/report/**/*.ts"],
     ignores: ["**/*.test.ts"],
     rules: {
@@ -101,7 +101,7 @@ export default tseslint.config(
     },
   },
   {
-    // Rooms that run without Node, too; tester/dev/import-rules.ts holds their imports.
+    // These modules also run without Node. tester/dev/import-rules.ts checks their imports.
     files: [
       "tester/engine/{sim,trace,net,cluster,faults}/**",
       "tester/{base/text,laws,protocols,explain,report/timeline}/**",
@@ -112,7 +112,7 @@ export default tseslint.config(
   },
   { files: ["**/*.cjs"], rules: { "@typescript-eslint/no-require-imports": "off" } },
   {
-    // Submissions run where time and dice are the simulator's; the realm's own code makes them so.
+    // Submissions may use Date.now and Math.random, which the simulator controls. So may the code that sets them up.
     files: [
       "starter/**",
       "solutions-private/**",

@@ -1,7 +1,7 @@
 /** The settings of your course. docs/instructors/settings.md explains them. Run `make build` after a change. */
 import type { Bounds, Grading, RaftRules, Scope, TestSettings } from "./tester/settings";
 
-/** Limits for every submission. Write a new handout after a change: it says these numbers. */
+/** Limits for every submission. Regenerate the handout after a change, because it quotes these numbers. */
 export const bounds = {
   leaderWithinMs: {
     is: 5_000,
@@ -27,22 +27,24 @@ export const bounds = {
   },
 } satisfies Bounds;
 
-/** Your rules of Raft: the paper's ("raft"), or a dialect from docs/instructors/dialects-and-hunts.md. */
+/** The rules of Raft in your labs: the paper's ("raft"), or a dialect from docs/instructors/dialects-and-hunts.md. */
 export const raft: RaftRules = "raft";
 
 /**
- * How much the tests demand: "all" that the kit has, or only what MIT's "go-labs" do. With "auto", grades and handouts take
- * all, and `make test-2a` takes "go-labs" for a submission in Go.
+ * Which requirements are tested: all of them ("all"), or only those of MIT's Go labs ("go-labs"). With "auto", grades and
+ * handouts use "all", and `make test-2a` uses "go-labs" for a submission in Go.
  */
 export const scope: Scope = "auto";
 
-/** With false, an audit only cuts the power or cuts servers off. It plays no second reign, no old messages and no silence. */
+/**
+ * If false, an audit only crashes or disconnects servers. It doesn't try a re-elected leader, old messages or an idle cluster.
+ */
 export const continuations: boolean = true;
 
-/** Points and seeds of single tests: `"2a/re-election": { points: 7, grade: 100 }`. The points of a lab part add up to 100. */
+/** Points and seed counts for individual tests: `"2a/re-election": { points: 7, grade: 100 }`. Each lab part has 100 points. */
 export const tests: Readonly<Record<string, TestSettings>> = {};
 
-/** What `raftlab grade` does where its options say nothing. */
+/** The defaults for `raftlab grade`. Command-line options override them. */
 export const grading = {
   labs: { "2a": 100, "2b": 100, "2c": 100, "2d": 100, "3a": 100, "3b": 100 },
   credit: "all",
@@ -52,7 +54,7 @@ export const grading = {
 } satisfies Grading;
 
 /**
- * The address of your course's playground, such as https://raft.example.edu/. `make site` writes its pages. Failures then name
- * the command that makes a link to them. Empty: there is none.
+ * The URL of your course's playground, such as https://raft.example.edu/, or "" if you have none. `make site` generates its
+ * pages. If it is set, failure reports show the command that creates a link to the playground.
  */
 export const playground: string = "";

@@ -1,4 +1,4 @@
-/** Builds files of the table with esbuild, whose options stand here and nowhere else. */
+/** Builds the outputs listed in base/outputs.ts with esbuild. All their esbuild options are in this file. */
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type BuildOptions, type OutputFile, type Plugin } from "esbuild";
@@ -10,7 +10,7 @@ import { LICENSES, Licenses } from "./licenses";
 import { jsonFile } from "../base/text/json";
 import { withOldPaths } from "./course/old-paths";
 
-/** How a file is bundled for what runs it. */
+/** The esbuild options for each runtime. */
 const BUNDLING = {
   node: { bundle: true, platform: "node", format: "cjs", target: "node20", external: Object.keys(EXTERNALS) },
   realm: { bundle: true, platform: "browser", format: "iife", target: "es2022" },
@@ -23,7 +23,7 @@ const BUNDLING = {
   },
 } as const satisfies Record<Runner, BuildOptions>;
 
-/** Replaces a built file at once: a test that runs meanwhile may start or read it at any moment. */
+/** Replaces a built file atomically, because a running test may read or execute it at any time. */
 function replace({ path, contents }: OutputFile): void {
   const isProgram = Buffer.from(contents.subarray(0, 2)).toString() === "#!";
   const draft = `${path}.${process.pid}`;
@@ -33,10 +33,10 @@ function replace({ path, contents }: OutputFile): void {
 }
 
 /**
- * Returns these files as they are built, and writes nothing. esbuild prints what is wrong with a source.
- * @param more options that only these files need; its plugins come before the one that finds the labs
- * @param parts the lab parts that the built kit has
- * @throws Error if one can't be built
+ * Builds these outputs in memory, without writing them. esbuild prints any errors in the sources.
+ * @param more extra options for these outputs; their plugins run before the one that finds the labs
+ * @param parts the lab parts to include
+ * @throws Error if an output can't be built
  * @throws UsageError if a file in labs/ can't be added to its lab part
  */
 export async function bundled(
@@ -56,7 +56,7 @@ export async function bundled(
     return (await build({ ...options, write: false })).outputFiles;
   });
   const hashes = hashesFile(kit, names, parts);
-  // A broken source fails both, and the bundler's error is the one that was printed.
+  // A broken source fails both the hashing and the bundling. Throw the bundler's error, which has already been printed.
   hashes.catch(() => undefined);
   const files = [...(await Promise.all(built)).flat(), ...(await hashes)];
   return licenses === undefined ? files : [...files, dataFile(kit, LICENSES, licenses.text())];
@@ -66,7 +66,7 @@ function dataFile(kit: string, name: OutputName, text: string): OutputFile {
   return { path: join(kit, builtPath(name)), contents: Buffer.from(text), text, hash: "" };
 }
 
-/** Returns the file with the kit's hashes, if it is asked for. */
+/** Returns the file with the kit's hashes, if `names` includes it. */
 async function hashesFile(
   kit: string,
   names: readonly OutputName[],
@@ -76,17 +76,17 @@ async function hashesFile(
   return [dataFile(kit, "hashes.json", jsonFile(await hashKit(kit, parts)))];
 }
 
-/** Returns where a built file lies in a package or a bundle. People look for the licenses at its top. */
+/** Returns a built file's path in a package or a bundle. The licenses go at the top, where users look for them. */
 export function shippedPath(name: string): string {
   return name === LICENSES ? name : `${BUILT}/${name}`;
 }
 
-/** Builds these files into the kit's folder of built files. It throws as {@link bundled} does. */
+/** Builds these outputs and writes them to the kit's build folder. Throws the same errors as {@link bundled}. */
 export async function buildOutputs(kit: string, names: readonly OutputName[], more: BuildOptions = {}): Promise<void> {
   (await bundled(kit, names, more)).forEach(replace);
 }
 
-/** Returns a module of a package as one CommonJS file that needs no other package. */
+/** Bundles a module of a package into one self-contained CommonJS file. */
 export async function bundledPackage(kit: string, module: string, plugins: Plugin[]): Promise<Uint8Array> {
   const options = { ...BUNDLING.node, external: [], entryPoints: [module], absWorkingDir: kit, plugins };
   return (await build({ ...options, write: false })).outputFiles[0].contents;

@@ -1,4 +1,4 @@
-/** Hashes code by what it does. Comments, layout, line ends, types and the paths of files don't count. */
+/** Hashes code while ignoring comments, formatting, line endings, types and file paths. */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { isBuiltin } from "node:module";
@@ -7,45 +7,45 @@ import { tokenizer } from "acorn";
 import { transform, type Loader } from "esbuild";
 import { packagePath } from "../base/packages";
 
-/** One file, without all that doesn't count. */
+/** The hashed form of one file. */
 interface Module {
-  /** SHA-256 of its code without the paths of its imports, hex. */
+  /** The SHA-256, in hex, of the code without its import paths. */
   hash: string;
-  /** The files that it imports, in their order. */
+  /** The imported files, in source order. */
   imports: string[];
-  /** The texts that were taken out of the code, because they only advise. */
+  /** The hint texts that were removed before hashing, because they don't affect verdicts. */
   hints: string[];
 }
 
-/** An import, as esbuild writes it without white space. */
+/** Matches an import in esbuild's minified output. */
 const IMPORT = /\b(from|import|import\(|require\()"([^"]+)"/g;
 
-/** The sentence of a law that says what often breaks it. */
+/** Matches a law's `often` text, which names the usual cause of a violation. */
 const HINT = /(?<=\boften[:=])(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`(?:[^`\\$]|\\.)*`)/g;
 
 const LOADERS: Readonly<Record<string, Loader>> = { ".css": "css", ".json": "json" };
 
-/** SHA-256 of plain data, hex. */
+/** Returns the SHA-256, in hex, of plain data. */
 export function hashOf(...parts: readonly unknown[]): string {
   return createHash("sha256").update(JSON.stringify(parts)).digest("hex");
 }
 
-/** Returns the tokens of a file whose types count. */
+/** Returns a file's tokens, for files whose types must affect the hash. */
 export function tokensOf(file: string): string[] {
   const text = readFileSync(file, "utf8").replaceAll("\r\n", "\n");
   return [...tokenizer(text, { ecmaVersion: "latest" })].map(({ start, end }) => text.slice(start, end));
 }
 
-/** Reads each file once. All paths are absolute. */
+/** Hashes files with their imports, and reads each file only once. All paths are absolute. */
 export class CodeHasher {
   private readonly modules = new Map<string, Promise<Module>>();
 
-  /** @param aliases the files that names such as `raftlab/kit` mean */
+  /** @param aliases maps names such as `raftlab/kit` to files */
   constructor(private readonly aliases: ReadonlyMap<string, string>) {}
 
   /**
-   * Hashes `roots` and all that they import, directly or not. A package counts by its version.
-   * @param counts whether an imported file counts; what it imports is skipped with it
+   * Hashes `roots` and all their direct and indirect imports. A package is represented by its version.
+   * @param counts whether to include an imported file; the imports of an excluded file aren't followed
    */
   async hash(roots: readonly string[], counts: (file: string) => boolean): Promise<{ code: string; hints: string[] }> {
     const reached = new Map<string, Module>();
@@ -56,7 +56,7 @@ export class CodeHasher {
         (file) => counts(file) && !reached.has(file),
       );
     }
-    // An import counts by the code that it finds.
+    // An import is represented by the hash of the imported code, not by its path.
     const hashesOf = (files: readonly string[]) => files.flatMap((file) => reached.get(file)?.hash ?? []);
     const linked = [...reached.values()].map(({ hash, imports }) => hashOf(hash, hashesOf(imports)));
     const hints = [...reached.values()].flatMap(({ hints }) => (hints.length === 0 ? [] : [hashOf(hints)]));
@@ -91,7 +91,7 @@ function fileNamed(name: string, importer: string): string | undefined {
   );
 }
 
-/** Returns the installed version of the package that an import names, or "" if it names none. */
+/** Returns the installed version of the package that an import refers to, or "" if it isn't a package. */
 function versionOf(name: string, importer: string): string {
   const own = /^(@[\w.-]+\/)?\w[\w.-]*(?=\/|$)/.exec(name)?.[0];
   if (own === undefined || isBuiltin(name)) return "";

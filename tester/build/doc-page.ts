@@ -1,11 +1,11 @@
-/** A page for people: its headings, its links, and the pages that sources cite. */
+/** Parses documentation pages for their headings and links, and finds the pages that source files cite. */
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** Folders and files with pages in them. */
+/** The files and folders that contain documentation. */
 const PLACES = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", "docs", "labs"];
 
-/** All pages for people, relative to `root`. */
+/** Returns all documentation pages, relative to `root`. */
 export function pagesOf(root: string): string[] {
   return PLACES.flatMap((place) =>
     place.endsWith(".md")
@@ -14,7 +14,7 @@ export function pagesOf(root: string): string[] {
   ).filter((page) => page.endsWith(".md"));
 }
 
-/** What `#…` names a heading by, as GitHub derives it. */
+/** Returns the anchor that GitHub generates for a heading. */
 export function anchorOf(heading: string): string {
   return heading
     .toLowerCase()
@@ -22,19 +22,19 @@ export function anchorOf(heading: string): string {
     .replaceAll(" ", "-");
 }
 
-/** What `#…` may name on a page. */
+/** Returns the anchors of all headings on a page. */
 function anchorsOf(text: string): string[] {
   const prose = text.replace(/^```[\s\S]*?^```/gm, "");
   return [...prose.matchAll(/^#+ (.+)$/gm)].map(([, heading]) => anchorOf(heading));
 }
 
-/** A page that a text names, and perhaps a section of it. */
+/** A reference to a page, and optionally to one of its sections. */
 export interface Citation {
   page: string;
   anchor?: string;
 }
 
-/** The links of a page to others, and within itself. */
+/** Returns a page's links to other pages and to its own sections. */
 export function linksOf(page: string, text: string): Citation[] {
   return [...text.matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]+))?\)/g)].map(([, link, anchor]) => ({
     page: link === "" ? page : join(dirname(page), link),
@@ -42,13 +42,15 @@ export function linksOf(page: string, text: string): Citation[] {
   }));
 }
 
-/** The pages that a source names by their path, as `docs/students/limits.md#time-limits`, or by a name in capitals, as `SECURITY.md`. */
+/**
+ * Returns the pages that a source cites by path (`docs/students/limits.md#time-limits`) or by an uppercase name (`SECURITY.md`).
+ */
 export function citationsIn(text: string): Citation[] {
   const cited = /(?<![\w./-])((?:docs|labs)\/[\w./-]+\.md|[A-Z]{3,}\.md)(?:#([\w-]+))?/g;
   return [...text.matchAll(cited)].map(([, page, anchor]) => ({ page, anchor }));
 }
 
-/** Citations that lead nowhere: there is no such file, or no such section on its page. */
+/** Returns the citations whose file or section doesn't exist. */
 export function deadEnds(root: string, citations: readonly Citation[]): string[] {
   return citations.flatMap(({ page, anchor }) => {
     const text = textOf(join(root, page));
@@ -57,7 +59,7 @@ export function deadEnds(root: string, citations: readonly Citation[]): string[]
   });
 }
 
-/** `""` for a folder; `undefined` where there is nothing. */
+/** Returns a file's text, `""` for a folder, or undefined if the path doesn't exist. */
 function textOf(path: string): string | undefined {
   try {
     return readFileSync(path, "utf8");

@@ -1,4 +1,4 @@
-/** A web server for one folder, on this machine alone. */
+/** A web server that serves one folder on the loopback interface. */
 import { readFile } from "node:fs/promises";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -12,10 +12,10 @@ const TYPES: Readonly<Record<string, string>> = {
   ".png": "image/png",
 };
 
-/** Serves the files of a folder. `port` 0 is any free one. @returns the server, and the site's address */
+/** Serves the files of a folder. Port 0 selects any free port. @returns the server and its URL */
 export async function serveFolder(folder: string, port: number): Promise<{ server: Server; address: string }> {
   const server = createServer((request, response) => {
-    // An address has resolved all its dots by now: it can't lead out of the folder.
+    // URL parsing resolves all `..` segments, so the path can't leave the folder.
     const { pathname } = new URL(request.url ?? "/", "http://localhost");
     const name = pathname.endsWith("/") ? `${pathname}index.html` : pathname;
     readFile(join(folder, name)).then(

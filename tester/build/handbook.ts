@@ -1,6 +1,6 @@
 /**
- * The pages for students as HTML, at the paths that they have in the kit: `labs/2a/README.md` becomes `labs/2a/README.html`,
- * so their links and pictures lead where they did.
+ * Renders the students' pages as HTML. They keep their paths (`labs/2a/README.md` becomes `labs/2a/README.html`), so their
+ * relative links and images still work.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
@@ -11,11 +11,11 @@ import { anchorOf } from "./doc-page";
 import type { FoundSection } from "../playground/handbook/section";
 import { escape } from "../report/markup";
 
-/** Scripts and styles of these pages, in the site's own folder. */
+/** The script with the search index, at the top of the site. */
 const SEARCH_DATA = "handbook-search.js";
 
 const markdown = new MarkdownIt({
-  // Comments say which commands a test runs.
+  // The pages have HTML comments that say which commands a test runs.
   html: true,
   highlight: (code, language) =>
     hljs.getLanguage(language) === undefined ? "" : hljs.highlight(code, { language }).value,
@@ -25,7 +25,7 @@ markdown.core.ruler.push("anchors", ({ tokens }) => {
     if (token.type === "heading_open") token.attrSet("id", anchorOf(tokens[i + 1].content));
 });
 
-/** A page for students: its path in the kit, its title, and its text as markup without a frame. */
+/** A page for students: its path in the kit, its title, and the HTML of its body. */
 export interface HandbookPage {
   path: string;
   title: string;
@@ -33,8 +33,8 @@ export interface HandbookPage {
 }
 
 /**
- * Returns the pages among these files; labs come first.
- * @param readings all that students read, by path
+ * Renders the Markdown pages among these files. Lab pages come first.
+ * @param readings all documentation files for students, keyed by path
  */
 export function handbookPages(readings: Contents): HandbookPage[] {
   return [...readings.keys()]
@@ -45,13 +45,13 @@ export function handbookPages(readings: Contents): HandbookPage[] {
       const markup = markdown
         .render(text)
         .replace(/(<a href="(?!\w+:)[^"#]*)\.md(?=["#])/g, "$1.html")
-        // What is wider than a phone can be scrolled with the keyboard, too.
+        // Let keyboard users scroll blocks that are wider than the screen.
         .replace(/<(pre|table)>/g, '<$1 tabindex="0">');
       return { path, title: /^# (.+)$/m.exec(text)?.[1] ?? path, markup };
     });
 }
 
-/** A page's markup for another place of the site, which has its pictures in itself and opens links beside it. */
+/** Returns a page's HTML for embedding elsewhere in the site. SVG images are inlined, and links open in a new tab. */
 export function standalone(readings: Contents, { path, markup }: HandbookPage): string {
   const folder = posix.dirname(path);
   return markup
@@ -66,7 +66,7 @@ export function standalone(readings: Contents, { path, markup }: HandbookPage): 
     );
 }
 
-/** The text under each heading, for the search. */
+/** Returns the text under each heading, for the search index. */
 function sectionsOf({ path, title, markup }: HandbookPage): FoundSection[] {
   const [, ...parts] = markup.split(/<h[1-6] id="/);
   return parts.map((part) => {
@@ -112,7 +112,7 @@ function frame(pages: readonly HandbookPage[], page: HandbookPage): string {
 `;
 }
 
-/** Writes all pages into the site, with their pictures and what their search knows. */
+/** Writes all pages to the site, with their images and the search index. */
 export function writeHandbook(readings: Contents, site: string, pages: readonly HandbookPage[]): void {
   const files = [
     ...[...readings].filter(([path]) => !path.endsWith(".md")),
@@ -122,7 +122,7 @@ export function writeHandbook(readings: Contents, site: string, pages: readonly 
     mkdirSync(dirname(join(site, path)), { recursive: true });
     writeFileSync(join(site, path), contents);
   }
-  // A script, and not JSON: pages that are opened as files may load no other data.
+  // A script rather than JSON, because a page opened from a file: URL can't fetch data.
   const sections = JSON.stringify(pages.flatMap(sectionsOf));
   writeFileSync(join(site, SEARCH_DATA), `var raftlabSections=${sections};`);
 }

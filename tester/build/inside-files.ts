@@ -1,13 +1,15 @@
-/** The kit's sources in other languages than TypeScript, which are built into a submission. */
+/** Lists the kit's non-TypeScript sources, which are compiled together with a submission. */
 import { readdirSync } from "node:fs";
 import { join, sep } from "node:path";
 
 const REALMS = "tester/engine/realm";
 
-/** Each language has them in `inside/` of its realm's folder. So no build has to load the languages to find them. */
+/**
+ * Each language keeps these sources in `inside/` in its realm folder, so the build can find them without loading the language.
+ */
 const INSIDE = /^[^/]+\/inside\/(.+\/)?[\w-]+(?<!_test)\.\w+$/;
 
-/** Returns their paths from the kit's folder, sorted. */
+/** Returns the sorted paths of the non-TypeScript sources, relative to the kit. */
 export function insideFiles(kit: string): string[] {
   const names = readdirSync(join(kit, REALMS), { recursive: true, encoding: "utf8" });
   const paths = names.map((name) => name.split(sep).join("/")).filter((name) => INSIDE.test(name));

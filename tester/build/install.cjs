@@ -1,6 +1,7 @@
 /**
- * Installs a checkout's packages in two steps: `node install.cjs first` what the labs and the demo need, and `rest` all others.
- * It runs before any package is there, so it is plain JavaScript. Every version and checksum comes from package-lock.json.
+ * Installs a checkout's packages in two steps. `node install.cjs first` installs those that the labs and the demo need, and
+ * `rest` installs all others. This file is plain JavaScript because it runs before any package is installed. Every version and
+ * checksum comes from package-lock.json.
  */
 const { spawnSync } = require("node:child_process");
 const { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } = require("node:fs");
@@ -9,15 +10,15 @@ const { lockFor, NEVER_LOADED, only } = require("./lock-part.cjs");
 
 const KIT = join(__dirname, "..", "..");
 
-/** The Makefile reads these two marks. */
+/** The Makefile checks for these two marker files. */
 const FIRST_MARK = join(KIT, "node_modules", ".raftlab-first");
 const WHOLE_MARK = join(KIT, "node_modules", ".raftlab-installed");
 
-/** The dependencies that the labs and the demo don't load. Optional and development packages wait too, except those below. */
+/** Dependencies that the labs and the demo don't load. Optional and development packages are deferred too, except for TOOLS. */
 const LATER = /^(@types\/.*|node-xlsx)$/;
 const TOOLS = ["jest", "ts-jest", "ts-node", "@types/jest"];
 
-/** What jest never loads for the labs: the same as in a handout, and the schemas of its settings. */
+/** Packages that jest never loads for the labs: those that a handout omits, and the schemas of jest's configuration. */
 const LEFT_OUT = new RegExp(`${NEVER_LOADED.source}|^@sinclair/typebox$`);
 
 /** Returns the part of a lock file that the first step installs. Its entry `""` is the manifest. */
@@ -32,7 +33,7 @@ function firstLock(lock) {
   return { requires: true, ...lockFor(top, lock, LEFT_OUT) };
 }
 
-/** What npm remembers of earlier installations is enough, and much quicker. If it is too old, npm asks the registry. */
+/** Runs npm from its cache first, which is much faster. If the cache is stale, retries with the registry. */
 function npm(verb, cwd) {
   const command = `npm ${verb} --include=dev --ignore-scripts --no-audit --no-fund`;
   // On Windows, npm is a script for the shell.
@@ -41,7 +42,7 @@ function npm(verb, cwd) {
   return tries.some((options) => spawnSync(`${command} ${options}`, how).status === 0);
 }
 
-/** npm refuses a lock that isn't its manifest's, so it works in another folder. */
+/** Installs in a temporary folder, because npm rejects a lock file that doesn't match the package.json next to it. */
 function installFirst() {
   process.stderr.write("Installing the packages that the labs need ...\n");
   const read = (name) => JSON.parse(readFileSync(join(KIT, name), "utf8"));
@@ -55,7 +56,7 @@ function installFirst() {
   writeFileSync(join(folder, "package-lock.json"), JSON.stringify(lock));
   if (existsSync(join(KIT, ".npmrc"))) copyFileSync(join(KIT, ".npmrc"), join(folder, ".npmrc"));
   if (!npm("ci", folder)) return false;
-  // With its note of the smaller lock, a later `npm install` would miss what was left out.
+  // Delete npm's record of the smaller lock file, or a later `npm install` would miss the omitted packages.
   rmSync(join(folder, "node_modules", ".package-lock.json"), { force: true });
   writeFileSync(join(folder, "node_modules", ".raftlab-first"), "");
   rmSync(join(KIT, "node_modules"), { recursive: true, force: true });
@@ -64,11 +65,11 @@ function installFirst() {
   return true;
 }
 
-/** Does nothing unless the first step is all that was installed. */
+/** Does nothing unless only the first step has run. */
 function installRest() {
   if (!existsSync(FIRST_MARK)) return true;
   process.stderr.write("Installing the other packages in package-lock.json ...\n");
-  // `npm ci` would first delete what is there, and without a network leave nothing.
+  // `npm ci` would first delete the installed packages, which leaves none if the network is down.
   if (!npm("install --no-save", KIT)) return false;
   rmSync(FIRST_MARK, { force: true });
   writeFileSync(WHOLE_MARK, "");

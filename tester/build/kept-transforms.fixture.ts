@@ -1,4 +1,4 @@
-/** For tests that hash one kit many times: esbuild transforms each text only once. A test imports this before the hasher. */
+/** Caches esbuild's transforms for tests that hash one kit many times. Import this file before the hasher. */
 import type * as esbuild from "esbuild";
 
 jest.mock("esbuild", () => {

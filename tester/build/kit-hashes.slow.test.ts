@@ -6,7 +6,7 @@ import { kitRoot } from "../base/kit-root";
 import { builtFile, kitHashes, type KitHashes } from "../run/kit-identity";
 import { hashKit } from "./kit-hashes";
 
-// A copy of the kit in another place, with two of its lab parts.
+// A temporary copy of the kit, with two of its lab parts.
 const kit = mkdtempSync(join(tmpdir(), "kit-hashes-"));
 const LABS = ["2a", "2b"];
 const isNeeded = (path: string) => !/\.(test|fixture)\.ts$|[\\/]tester[\\/](dev|released|playground|live)$/.test(path);
@@ -29,7 +29,7 @@ function edit(path: string, from: string | RegExp, to: string): void {
   write(path, text.replace(from, to));
 }
 
-/** Names the hashes that have changed since the last call. */
+/** Returns the names of the hashes that have changed since the last call. */
 async function changed(): Promise<string[]> {
   const named = ({ kit, explanations, labs }: KitHashes): [string, unknown][] => [
     ["kit", kit],

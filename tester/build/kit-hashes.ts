@@ -1,4 +1,4 @@
-/** Works out the kit's hashes, once in each build. docs/internals/architecture.md says what they cover. */
+/** Computes the kit's hashes, once per build. docs/internals/architecture.md explains what they cover. */
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, relative, sep } from "node:path";
@@ -12,18 +12,18 @@ import { DECLARATIONS } from "../submission/type-check/declarations";
 import { CodeHasher, hashOf, tokensOf } from "./code-hash";
 import { findLabs, type LabFiles } from "./course/lab-files";
 
-/** The rooms that decide a verdict. */
+/** Matches the modules that determine a verdict. */
 const JUDGING = /^tester\/((api|kit|load-course)\.ts$|(base|engine|submission|laws|protocols|course|run)\/)/;
 
 const GRADE_SEEDS = "tester/course/grade-seeds.json";
 
-/** The first two only say where files lie. A handout has only a part of the last, so it counts test by test. */
+/** The first two files only locate other files. A handout has only part of the last one, so it is hashed per test. */
 const LEFT_OUT = ["tester/base/outputs.ts", "tester/base/kit-root.ts", GRADE_SEEDS];
 
-/** Stories that no test of a grade tells: those of `explore`, of the playground, and of students. */
+/** Scenarios that no graded test uses: those for `explore`, the playground and students' own tests. */
 const STORIES = ["tester/course/explored.ts", "tester/course/by-hand.ts", "tester/course/own-scenario.ts"];
 
-/** Code in the judging rooms that decides no grade. What only this code imports is left out with it. */
+/** Files that match JUDGING but don't affect grades. Anything that only they import is excluded too. */
 const DECIDING_NOTHING = [
   ...STORIES,
   "tester/run/coverage.ts",
@@ -38,7 +38,7 @@ function isJudging(path: string): boolean {
 
 const RUN_PROGRAMS = ["child.js", "watcher.js", "inside.js", "compile-child.js", "typecheck-child.js"] as const;
 
-/** Where judging starts. A handout has all of these. */
+/** The entry points of the code that determines a verdict. A handout has all of them. */
 const JUDGES = [
   ...RUN_PROGRAMS.map((name) => OUTPUTS[name].entry),
   "tester/run/suite-in-children.ts",
@@ -46,7 +46,7 @@ const JUDGES = [
   "tester/kit.ts",
 ];
 
-/** Where the messages and timelines of a grading start. A handout has no grader. */
+/** The entry points of the code that produces a grading's messages and timelines. A handout has no grader, so it lacks some. */
 const EXPLAINERS = [
   "tester/grade/execute/failure.ts",
   "tester/grade/pages/timelines.ts",
@@ -54,7 +54,7 @@ const EXPLAINERS = [
   OUTPUTS["timeline-page.css"].entry,
 ];
 
-/** The settings that a verdict depends on. They aren't checked yet. */
+/** The settings that a verdict depends on, not yet validated. */
 interface Judged {
   bounds?: Partial<Bounds>;
   raft?: unknown;
@@ -74,7 +74,7 @@ async function settingsOf(kit: string): Promise<Judged> {
 
 /** Hashes the files of one kit. */
 class KitHasher {
-  /** The hints of all that was hashed so far. */
+  /** The hint texts of all code hashed so far. */
   private readonly hints = new Set<string>();
   private readonly hasher: CodeHasher;
 
@@ -83,7 +83,7 @@ class KitHasher {
     this.hasher = new CodeHasher(new Map(Object.entries(aliases).map(([name, path]) => [name, join(kit, path)])));
   }
 
-  /** The judging rooms, the declarations that the type check holds a submission to, and the kit's sources in other languages. */
+  /** Hashes the code that determines a verdict, the declarations for the type check, and the kit's non-TypeScript sources. */
   async engine(): Promise<string> {
     const roots = JUDGES.map((path) => join(this.kit, path));
     const code = await this.hash(roots, isJudging);
@@ -94,9 +94,9 @@ class KitHasher {
     );
   }
 
-  /** A lab part as students get it, and its hidden tests. */
+  /** Hashes a lab part as students get it, and separately its hidden tests. */
   async lab({ lab, scenarios, laws, hidden }: LabFiles): Promise<[open: string, hidden: string]> {
-    // The name of an added file is the name of its test or law, so these paths count.
+    // An added test or law is named after its file, so these paths are part of the hash.
     const hashed = async (paths: readonly string[]): Promise<string> => {
       const roots = paths.map((path) => join(this.kit, "labs", lab, `${path}.ts`));
       return hashOf(paths, await this.hash(roots, (path) => !path.startsWith("tester/")));
@@ -105,13 +105,15 @@ class KitHasher {
     return Promise.all([hashed(open), hashed(hidden.map((name) => `hidden/${name}`))]);
   }
 
-  /** The stories that are in no lab part. */
+  /** Hashes the scenarios that belong to no lab part. */
   stories(): Promise<string> {
     const roots = STORIES.map((path) => join(this.kit, path));
     return this.hash(roots, () => false);
   }
 
-  /** To be called last: it includes the hints of the engine and the labs. */
+  /**
+   * Hashes the code that explains failures. Call this last, because it includes the hints collected from the engine and the labs.
+   */
   async explanations(): Promise<string | undefined> {
     const roots = EXPLAINERS.map((path) => join(this.kit, path));
     if (!roots.every((file) => existsSync(file))) return undefined;
@@ -128,7 +130,7 @@ class KitHasher {
   }
 }
 
-/** Lists the numbers of seeds of the open tests. A grading has those of all its tests in its plan. */
+/** Lists the seed counts of the open tests. A grading records the counts of all its tests in its plan. */
 function seedsOf(kit: string, parts: readonly LabFiles[], tests: Judged["tests"] = {}): string[] {
   const measured = JSON.parse(readFileSync(join(kit, GRADE_SEEDS), "utf8")) as Record<string, number>;
   const hidden = findLabs(kit).flatMap(({ lab, hidden }) => hidden.map((name) => `${lab}/${name}`));
@@ -153,7 +155,7 @@ export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs
     Promise.all(parts.map((part) => hasher.lab(part))),
   ]);
   const limits = Object.entries(bounds).map(([name, bound]) => `${name} ${bound?.is}`);
-  // A grade takes "auto" for "all", and so does a handout.
+  // Grades and handouts both treat "auto" as "all".
   const engine = hashOf(code, limits.sort(), raft, scope === "auto" ? "all" : scope, continuations);
   const labs = Object.fromEntries(
     parts.map(({ lab }, i) => [

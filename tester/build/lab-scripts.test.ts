@@ -3,7 +3,7 @@ import { TestPathPatterns } from "@jest/pattern";
 import { kitRoot } from "../base/kit-root";
 import { labParts, withLabScripts } from "./lab-scripts";
 
-/** The lab parts that jest chooses by a pattern, in a kit that lies below a folder with a lab part's name. */
+/** Returns the lab parts that a jest pattern selects, in a kit whose parent folder is named like a lab part. */
 function partsChosenBy(pattern: string): string[] {
   const rootDir = resolve("/course/labs/2a/raft-labs");
   const patterns = new TestPathPatterns([pattern]).toExecutor({ rootDir });

@@ -1,4 +1,4 @@
-/** The npm scripts of the labs, which package.json must list one by one. `npm run lab-scripts` writes them anew. */
+/** Generates the labs' npm scripts, which package.json must list one by one. `npm run lab-scripts` regenerates them. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonFile } from "../base/text/json";
@@ -6,7 +6,7 @@ import { findLabs } from "./course/lab-files";
 
 type Scripts = Readonly<Record<string, string>>;
 
-/** The names of those scripts: `test-2a`, `test-2`, `watch-2a`, `test-vr-1`. */
+/** Matches the names of the lab scripts: `test-2a`, `test-2`, `watch-2a`, `test-vr-1`. */
 const LAB_SCRIPT = /^(pretest|test|watch)-/;
 
 /** The lab parts of the kit in `root`. */
@@ -20,8 +20,8 @@ export function withWholeLabs(parts: readonly string[]): string[] {
 }
 
 /**
- * Tests for each part and for each whole lab, then the tests that are repeated after each change, then the own tests. Without `./`, jest would
- * also look for the pattern in the folders above the kit.
+ * Returns the test scripts for each part and each whole lab, then the watch scripts, then the scripts for the student's own
+ * tests. Without `./`, jest would also match the pattern against the folders above the kit.
  */
 function scriptsOf(parts: readonly string[]): Scripts {
   const tests = withWholeLabs(parts).flatMap((name) => [
@@ -37,7 +37,7 @@ function scriptsOf(parts: readonly string[]): Scripts {
   return Object.fromEntries([...tests, ...watches, ...mine]) as Scripts;
 }
 
-/** `scripts` with those of these lab parts, which come last. */
+/** Returns `scripts` with its lab scripts replaced by those for these lab parts, which come last. */
 export function withLabScripts(parts: readonly string[], scripts: Scripts): Scripts {
   const others = Object.entries(scripts).filter(([name]) => !LAB_SCRIPT.test(name));
   return { ...Object.fromEntries(others), ...scriptsOf(parts) };

@@ -1,19 +1,19 @@
-/** Collects the license texts of the packages that are built into files. */
+/** Collects the license texts of the packages that are bundled into the built files. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Plugin } from "esbuild";
 
-/** The name of the collected texts in a bundle, a packed tester and a site. */
+/** The name of the collected license file in a bundle, a packed tester or a site. */
 export const LICENSES = "THIRD-PARTY-LICENSES.txt";
 
 const LICENSE_FILE = /^(licen[cs]e|copying|notice|third-?party)/i;
 
-/** esbuild puts a word and a colon before an input that it didn't read from a file. */
+/** Matches esbuild's namespace prefix, which marks an input that isn't a real file. */
 const NO_FILE = /^[\w()-]{2,}:/;
 
 const HEAD = "These files contain code from the following packages. raftlab's own license is in the file LICENSE.\n";
 
-/** Where a package's part of the texts begins. */
+/** Matches the start of a package's section in the license file. */
 const SECTION = /(?=\n={80}\n.+\n={80}\n)/;
 
 interface Manifest {
@@ -29,17 +29,17 @@ function textAt(...path: string[]): string {
     .trim();
 }
 
-/** Returns one part of the collected texts. */
+/** Formats one section of the license file. */
 export function licenseSection(title: string, text: string): string {
   const rule = "=".repeat(80);
   return `\n${rule}\n${title}\n${rule}\n\n${text.trim()}\n`;
 }
 
-/** The packages of one or several builds. */
+/** Collects the packages used by one or more builds. */
 export class Licenses {
   private readonly folders = new Set<string>();
 
-  /** Notes the packages of each build that has it. */
+  /** Records the packages of every build that uses this plugin. */
   readonly plugin: Plugin = {
     name: "licenses",
     setup: (build) => {
@@ -53,13 +53,16 @@ export class Licenses {
 
   constructor(private readonly kit: string) {}
 
-  /** Notes the package that has this file. The kit's own files have none, even if the kit lies in a node_modules. */
+  /** Records the package that contains this file. Ignores the kit's own files, even if the kit is installed in a node_modules. */
   add(file: string): void {
     const [, folder] = /^(.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+)[\\/]/.exec(file) ?? [];
     if (folder !== undefined && !resolve(this.kit).startsWith(folder)) this.folders.add(folder);
   }
 
-  /** @param earlier the text for files that were built before, and that are shipped with these */
+  /**
+   * Returns the license file.
+   * @param earlier the license file of previously built files that ship together with these
+   */
   text(earlier = HEAD): string {
     const own = [...this.folders].map((folder) => this.sectionOf(folder));
     return HEAD + [...new Set([...earlier.split(SECTION).slice(1), ...own])].sort().join("");
@@ -73,7 +76,7 @@ export class Licenses {
     return licenseSection(`${manifest.name} ${manifest.version}`, texts.join("\n\n") || this.declared(manifest));
   }
 
-  /** For a package without a license file. The MIT license has the same words as the kit's own. */
+  /** Returns the text for a package without a license file. For MIT, it copies the terms from the kit's own license. */
   private declared({ license = "none", author }: Manifest): string {
     const name = typeof author === "object" ? author.name : author;
     const facts = `The package has no license file. It declares this license: ${license}.${name ? ` Its author is ${name}.` : ""}`;

@@ -1,8 +1,10 @@
-/** Cuts a lock file down to some packages. It is plain JavaScript, because install.cjs needs it before any package is there. */
+/**
+ * Reduces a lock file to some of its packages. Plain JavaScript, because install.cjs needs it before any package is installed.
+ */
 
 /**
- * Dependencies of jest and ts-jest that the labs never load, a third of all packages: Babel, as ts-jest compiles the tests,
- * the measuring of coverage, as submissions run in processes of their own, and ts-jest's writer of settings.
+ * Dependencies of jest and ts-jest that the labs never load, about a third of all packages: Babel (ts-jest compiles the tests),
+ * the coverage tools (submissions run in separate processes), and ts-jest's configuration generator.
  */
 const NEVER_LOADED = /^(@babel\/(core|generator|types|plugin-.*)|babel-.*|istanbul-.*|v8-to-istanbul|handlebars)$/;
 
@@ -10,7 +12,7 @@ function only(record, isKept) {
   return record && Object.fromEntries(Object.entries(record).filter(([name]) => isKept(name)));
 }
 
-/** Returns where a package lies, as Node looks for it: in the node_modules of the one at `from`, then in those above. */
+/** Resolves a package as Node does: first in the node_modules of the package at `from`, then in those above it. */
 function pathOf(name, from, packages) {
   const path = `${from && `${from}/`}node_modules/${name}`;
   if (path in packages) return path;
@@ -18,7 +20,10 @@ function pathOf(name, from, packages) {
   return pathOf(name, from.slice(0, Math.max(0, from.lastIndexOf("/node_modules/"))), packages);
 }
 
-/** Returns a package without the dependencies that are left out. It is needed here, even if the kit only develops with it. */
+/**
+ * Returns a lock entry without the omitted dependencies. Clears its development flags, since the new manifest needs it at run
+ * time.
+ */
 function without(leftOut, { dev: _, devOptional: __, ...entry }) {
   for (const field of ["dependencies", "peerDependencies"])
     if (field in entry) entry[field] = only(entry[field], (name) => !leftOut.test(name));
@@ -27,7 +32,7 @@ function without(leftOut, { dev: _, devOptional: __, ...entry }) {
 
 function lockFor(top, { lockfileVersion, packages }, leftOut = /^$/) {
   const kept = new Map([["", top]]);
-  // The map grows while this goes through it.
+  // The map grows during the loop.
   for (const [from, own] of kept) {
     const peers = only(own.peerDependencies, (name) => !own.peerDependenciesMeta?.[name]?.optional);
     for (const name of Object.keys({ ...own.dependencies, ...own.optionalDependencies, ...peers })) {

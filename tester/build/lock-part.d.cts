@@ -5,7 +5,7 @@ export interface LockFile {
 }
 
 interface LockedPackage {
-  /** Only for a package that is installed under another name. */
+  /** The real name of a package that is installed under an alias. */
   name?: string;
   version?: string;
   dependencies?: Readonly<Record<string, string>>;
@@ -14,13 +14,13 @@ interface LockedPackage {
 
 export const NEVER_LOADED: RegExp;
 
-/** Returns the members of a record whose names are kept. */
+/** Returns the members of a record for which `isKept` is true. */
 export function only<T>(record: Readonly<Record<string, T>>, isKept: (name: string) => boolean): Record<string, T>;
 
 /**
- * Returns the part of a lock that belongs to a manifest with other dependencies, with the same versions and hashes.
- * @param top what the lock says of the manifest itself
- * @param leftOut names of packages that nobody gets, though others name them as dependencies
+ * Returns the part of a lock file that a manifest with fewer dependencies needs, with the same versions and hashes.
+ * @param top the lock file's entry for the manifest itself
+ * @param leftOut matches the packages to omit, even if others depend on them
  * @throws Error if the lock doesn't have one of the dependencies
  */
 export function lockFor(top: LockedPackage, lock: LockFile, leftOut?: RegExp): LockFile;

@@ -1,4 +1,4 @@
-/** Reads the kit's package.json and lock file, and makes those of a grader or a tester that needs only some packages. */
+/** Reads the kit's package.json and lock file, and derives smaller ones for a grader or tester that needs only some packages. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonFile } from "../base/text/json";
@@ -45,7 +45,10 @@ export function versionsOf(names: readonly string[], { packages }: LockFile): Te
   return Object.fromEntries(names.map((name) => [name, versionOf(name)]));
 }
 
-/** Returns the manifest of a package that has these dependencies, and their part of the lock. It throws as {@link versionsOf} does. */
+/**
+ * Returns a manifest with these dependencies, and the matching part of the lock file. Throws the same errors as {@link
+ * versionsOf}.
+ */
 export function runtimeManifests(
   name: string,
   version: string,
@@ -56,7 +59,7 @@ export function runtimeManifests(
   return { manifest: { name, version, private: true, dependencies }, lock: lockFor({ version, dependencies }, lock) };
 }
 
-/** Returns both as texts, by the names of their files. */
+/** Returns the manifest and the lock file as text, keyed by file name. */
 export function manifestFiles({ manifest, lock }: RuntimeManifests): Record<string, string> {
   return {
     "package.json": jsonFile(manifest),

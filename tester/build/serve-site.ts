@@ -1,4 +1,4 @@
-/** `make site-serve`: shows the site on this machine alone. PORT=8080 for another port. */
+/** `make site-serve` serves the site on the loopback interface. Set PORT to use another port. */
 import { join } from "node:path";
 import { serveFolder } from "./folder-server";
 import { siteFolder } from "./site";

@@ -1,6 +1,6 @@
 /**
- * The parts of the site that are the same for every course. The package has them built, so a course installs no editor, no
- * Markdown and no second esbuild. A checkout builds them again when their sources have changed.
+ * Builds the site's assets that are the same for every course. The package ships them prebuilt, so a course doesn't install the
+ * editor, the Markdown renderer or a second esbuild. A checkout rebuilds them when their sources change.
  */
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
@@ -16,7 +16,7 @@ import { packedFiles } from "./installed/packed-files";
 import { LICENSES, Licenses } from "./licenses";
 import { withoutNode } from "./without-node";
 
-/** Modules for code that depends on the course, by the names under which it imports them. */
+/** Prebuilt modules for the course-specific code, keyed by the name under which that code imports them. */
 const FOR_HANDBOOK = { "markdown-it": "markdown-it", "highlight.js/lib/common": "highlight.js/lib/common" };
 const FOR_WORKER = { esbuild: "esbuild-wasm/lib/browser.js" };
 
@@ -24,26 +24,29 @@ const LANGUAGE_WORKER = "playground-language.js";
 
 const LOCK = "package-lock.json";
 
-/** The file with the hash of the sources that the parts were built from. */
+/** The file that stores the hash of the sources from which the assets were built. */
 const BUILT_FROM = "built-from";
 
 export interface SiteParts {
   /** The folder of the files that every site has. */
   files: string;
-  /** The licenses of the packages in all parts. */
+  /** The license texts of all packages in the assets. */
   licenses: string;
   /** esbuild's `alias` for the program that writes the site. */
   forHandbook: Record<string, string>;
-  /** The same for the worker that runs tests. */
+  /** esbuild's `alias` for the worker that runs the tests. */
   forWorker: Record<string, string>;
 }
 
-/** Returns the name and the bytes of a file that the page unpacks itself, because many web servers compress no WebAssembly. */
+/** Compresses a file for the page to decompress itself, because many web servers don't compress WebAssembly. */
 export function packedFile(name: string, contents: string | Uint8Array): [name: string, bytes: Buffer] {
   return [`${name}.packed`, gzipSync(contents)];
 }
 
-/** A part that knew the course would give every course the labs and settings of the checkout that was packed. */
+/**
+ * Rejects imports of course-specific files. Otherwise every course would get the labs and settings of the checkout that was
+ * packed.
+ */
 function withoutCourse(kit: string): Plugin {
   return {
     name: "without-course",
@@ -61,14 +64,14 @@ function modulePath(module: string): string {
   return `modules/${module.split("/")[0]}.cjs`;
 }
 
-/** Returns the contents of all parts by their paths. */
+/** Builds all assets, and returns their contents by path. */
 async function builtParts(kit: string, esbuildWasm: string): Promise<Map<string, string | Uint8Array>> {
   const licenses = new Licenses(kit);
   const parts = new Map<string, string | Uint8Array>();
   const add = (name: string, contents: Uint8Array) => parts.set(`files/${name}`, contents);
   const plugins = [licenses.plugin, withoutCourse(kit)];
   const pages = outputsOf("site").filter((name) => name !== LANGUAGE_WORKER);
-  // The page takes files by the grader's own rule, which works with paths.
+  // The page selects files with the grader's own code, which needs Node's path module.
   for (const { path, contents } of await bundled(kit, pages, { plugins: [...plugins, ...withoutNode(kit).plugins] }))
     add(basename(path), contents);
   const options = withoutNode(kit, "with TypeScript");
@@ -80,7 +83,7 @@ async function builtParts(kit: string, esbuildWasm: string): Promise<Map<string,
   return parts.set(LICENSES, licenses.text());
 }
 
-/** The lock file stands for the packages. */
+/** Hashes the assets' sources. The lock file represents the packages. */
 function hashOfSources(kit: string): string {
   const sources = [LOCK, ...packedFiles(kit).filter((path) => path.startsWith("tester/"))];
   return sha256(sources.flatMap((path) => [path, "\0", readFileSync(join(kit, path), "utf8"), "\0"]));
@@ -99,13 +102,13 @@ async function buildUnlessFresh(kit: string, esbuildWasm: string | undefined): P
     makeFolder(dirname(join(draft, path)));
     writeFileSync(join(draft, path), contents);
   }
-  // Another command may have built them meanwhile, and may be reading them.
+  // Another command may have built the assets in the meantime, and may be reading them.
   if (isFresh()) return rmSync(draft, { recursive: true });
   rmSync(folder, { recursive: true, force: true });
   renameSync(draft, folder);
 }
 
-/** Returns the parts of the kit in this folder. @throws UsageError if they are missing or stale, and it can't build them */
+/** Returns the site's assets for the kit in this folder. @throws UsageError if they are missing or stale and can't be built */
 export async function siteParts(kit: string): Promise<SiteParts> {
   const folder = join(kit, SITE_PARTS);
   // A package has no lock file, and its sources don't change.

@@ -21,20 +21,20 @@ import { longTest } from "../dev/sample.fixture";
 
 jest.setTimeout(300_000);
 
-/** What the page may load, with TypeScript and all else that it ever asks for. */
+/** The maximum total download of the page, including TypeScript and everything else that it loads on demand. */
 const LOAD_MAX = 6_200_000;
 
 const examples = mkdtempSync(join(tmpdir(), "examples-"));
 afterAll(() => rmSync(examples, { recursive: true }));
 
-/** As it travels: whatever isn't packed yet is packed by the web server. */
+/** Returns a file's transfer size, assuming that the web server compresses anything that isn't compressed already. */
 function sentBytes(url: string): number {
   const { pathname } = new URL(url);
   const contents = readFileSync(join(kitRoot(), siteFolder(examples), pathname === "/" ? "index.html" : pathname));
   return pathname.endsWith(".packed") ? contents.length : gzipSync(contents).length;
 }
 
-/** No Raft, but it calls, waits, draws and saves. */
+/** Not a real Raft, but it sends requests, sleeps, uses random numbers and saves state. */
 const TALKATIVE = toyRaft(`const tick = async () => {
       console.log(new Date(), Math.random());
       persister.save(String(await peers[0].call("Raft.requestVote", { me })));
@@ -47,7 +47,7 @@ const LATE_ERROR = toyRaft(`setTimeout(async () => {
       throw new Error("too late");
     }, 200);`);
 
-/** The five pictures of Figure 8 in the paper. Its S1 is S0 here, and its S5 is S4. */
+/** The five panels of Figure 8 in the paper. The paper's S1 is S0 here, and its S5 is S4. */
 const FIGURE_8 = [
   ["S0 Fire its timer", "+100 ms", "S2 Disconnect", "S3 Disconnect", "S4 Disconnect", "S0 Give a command", "+100 ms"],
   ["S0 Crash", "Heal all links", "S4 Fire its timer", "+100 ms", "S4 Disconnect", "S4 Give a command", "S4 Crash"],
@@ -93,7 +93,7 @@ else
       await isReady();
     }
 
-    /** Opens a raft.ts from the disk. This keeps the compilers, which a new page would have to start again. */
+    /** Opens a raft.ts from disk. This reuses the running compilers, which a new page would have to restart. */
     async function upload(text: string): Promise<void> {
       page.once("dialog", (dialog) => void dialog.accept());
       await page.setInputFiles("#upload", { name: "raft.ts", mimeType: "text/plain", buffer: Buffer.from(text) });
@@ -114,7 +114,7 @@ else
       await isReady();
       expect(await page.innerText(".cm-activeLine")).toContain(`todo("2a", "`);
       await page.locator("#picture title", { hasText: /^S\d, leader/ }).waitFor({ state: "attached" });
-      // Without a GPU, a picture that moves keeps a core busy.
+      // Without a GPU, an animation keeps a core busy.
       await page.emulateMedia({ reducedMotion: "reduce" });
       await page.getByRole("button", { name: /^Pause/ }).click();
       expect(await graveFaults(page)).toEqual([]);
@@ -273,7 +273,7 @@ else
       await other.close();
     });
 
-    /** A page without motion in which somebody drives a program. */
+    /** Opens a page, with animations off, on which the user drives a program by hand. */
     async function driving(lab: string, group: string, files: Record<string, string>): Promise<Page> {
       const own = await (await browser.newContext({ reducedMotion: "reduce" })).newPage();
       own.setDefaultTimeout(120_000);
@@ -392,7 +392,7 @@ else
         await page.selectOption("#lab", lab);
         const driver = new KeyboardDriver(page);
         await driver.press("Drive your own code");
-        // The starter of Lab 1 has no gap in a constructor, so only an operation reaches one.
+        // The starter of Lab 1 has no `todo` in a constructor, so it takes an operation to reach one.
         if (lab === "1a" || lab === "1b") await driver.make("Send request", "+1 s");
         expect([lab, await page.innerText("#verdict")]).toEqual([
           lab,

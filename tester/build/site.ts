@@ -1,4 +1,4 @@
-/** `make site`: the playground and the handbook as a folder that any web server can show, under any path. */
+/** `make site` builds the playground and the handbook as a static folder that any web server can serve, under any path. */
 import "../load-course";
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
@@ -24,18 +24,18 @@ import { packedFile, siteParts } from "./site-parts";
 import { withoutNode } from "./without-node";
 import { serviceFiles, services } from "../course/roles";
 
-/** A site with examples has a folder of its own: a Raft with one mistake is nearly a solution, and students must not get it. */
+/** A site with examples goes into a separate folder. A Raft with one bug is nearly a solution, so students must not get it. */
 const LECTURE_SITE = `${BUILT}/lecture-site`;
 
-/** Where the site is, from the kit's folder. */
+/** Returns the site's folder, relative to the kit. */
 export function siteFolder(examples: string | undefined): string {
   return examples ? LECTURE_SITE : SITE;
 }
 
-/** An example is a Raft. */
+/** Every example is a Raft implementation, so it has this file. */
 const EXAMPLE_FILE = "raft.ts";
 
-/** What the tester reads while it runs. */
+/** The files that the tester reads at run time. */
 const READ = [
   "package.json",
   "tester/api.ts",
@@ -47,12 +47,14 @@ const DECLARED = ["tester/api.ts", "tester/realm/globals.d.ts", "tester/submissi
 
 const WORKER = "playground-worker.js";
 
-/** The starter of another protocol than the labs' own is a folder of `starter/`, and a submission by itself. */
+/**
+ * Returns a lab part's subfolder of `starter/`. Each protocol other than Raft has one, which is a complete submission by itself.
+ */
 function starterFolderOf(root: string, lab: string): string {
   return existsSync(join(root, "starter", protocolOfLab(lab))) ? protocolOfLab(lab) : "";
 }
 
-/** Returns the names of the sources that these lab parts need in one starter, in the order of their tabs. */
+/** Returns the source files that these lab parts need from one starter, in the order of the editor's tabs. */
 function sourcesIn(release: Release, folder: string, labs: readonly string[]): string[] {
   const others = labNames().map((lab) => posix.join("starter", starterFolderOf(release.root, lab), "/"));
   const own = posix.join("starter", folder, "/");
@@ -63,10 +65,7 @@ function sourcesIn(release: Release, folder: string, labs: readonly string[]): s
   return [...new Set([...gaps.filter((path) => paths.includes(path)), ...paths])].map((path) => path.slice(own.length));
 }
 
-/**
- * Returns all texts that the site gets besides its scripts.
- * @throws UsageError if the starter holds a solution
- */
+/** Returns all data that the site needs besides its scripts. @throws UsageError if the starter contains a solution */
 export function kitOf(release: Release, readings: Contents): Kit {
   const { root } = release;
   const names = [...new Set([...defaultLabs(), ...labNames()])].filter((lab) => release.labs.includes(lab));
@@ -102,7 +101,7 @@ export function kitOf(release: Release, readings: Contents): Kit {
   };
 }
 
-/** The programs in the subfolders of a folder. @throws Error if there are none */
+/** Returns the example programs, one per subfolder. @throws UsageError if there are none */
 function examplesIn(folder: string): Kit["examples"] {
   const names = existsSync(folder)
     ? readdirSync(folder).filter((name) => existsSync(join(folder, name, EXAMPLE_FILE)))
@@ -112,13 +111,13 @@ function examplesIn(folder: string): Kit["examples"] {
   const filesOf = (name: string): Record<string, string> => {
     const { files, problem } = new Sources(join(folder, name), undefined, serviceFiles());
     if (problem !== undefined) throw new UsageError(`The example ${name} is not a submission. ${problem}`);
-    // The first tab is that of the Raft.
+    // Put raft.ts first, so that it gets the first tab.
     return { [EXAMPLE_FILE]: "", ...Object.fromEntries(files.map((file) => [file.name, file.text])) };
   };
   return Object.fromEntries(names.map((name) => [name, filesOf(name)]));
 }
 
-/** These files of TypeScript's language, and all that they refer to. */
+/** Reads these files of TypeScript's standard library, and all the files that they reference. */
 function languageFiles(names: readonly string[]): Map<string, string> {
   const folder = dirname(require.resolve("typescript"));
   const found = new Map<string, string>();
@@ -132,7 +131,7 @@ function languageFiles(names: readonly string[]): Map<string, string> {
   return found;
 }
 
-/** What a submission is checked against. */
+/** Returns the declarations that a submission is type-checked against. */
 function declarationsOf(root: string): Declarations {
   const language = [...languageFiles(LIB_FILES)].map(([name, text]) => [`${LANGUAGE}/${name}`, text]);
   const own = DECLARED.map((file) => [`/${file}`, readFileSync(join(root, file), "utf8")]);
@@ -148,9 +147,9 @@ function declarationsOf(root: string): Declarations {
 }
 
 /**
- * Writes the site anew, with the examples in a folder if one is named.
- * @param labs the lab parts as typed; all of them if it is absent
- * @returns its folder
+ * Rebuilds the site, including the examples in `examplesFolder` if it is given.
+ * @param labs the lab parts as the user typed them; all lab parts by default
+ * @returns the site's folder
  */
 export async function buildSite(root: string, examplesFolder?: string, labs?: string): Promise<string> {
   const examples = examplesFolder ? examplesIn(examplesFolder) : {};

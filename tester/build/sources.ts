@@ -1,4 +1,4 @@
-/** What sources import, file by file, down to packages. */
+/** Finds the files and packages that source files import. */
 import { readFileSync, statSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join, posix } from "node:path";
@@ -6,10 +6,10 @@ import ts from "typescript";
 import { UsageError } from "../base/usage-error";
 import { isSecret, secretImport } from "./course/lab-files";
 
-/** The imports of each text that was scanned. A handout asks about most files twice. */
+/** Caches the imports of each scanned source, because building a handout scans most files twice. */
 const scanned = new Map<string, readonly string[]>();
 
-/** What a text imports: import and export statements, import(), require(), `import("x")` types. */
+/** Returns a source's imports, from import and export statements, import(), require() and `import("x")` types. */
 export function importsOf(text: string): string[] {
   const found = scanned.get(text) ?? ts.preProcessFile(text, true, true).importedFiles.map(({ fileName }) => fileName);
   scanned.set(text, found);
@@ -23,7 +23,7 @@ function isOwn(imported: string): boolean {
   return imported.startsWith(".") || imported === KIT;
 }
 
-/** The file of the kit that an import of its own means. */
+/** Resolves a relative import, or `raftlab/kit`, to a file of the kit. */
 function importedFile(root: string, importer: string, imported: string): string {
   if (imported === KIT) return "tester/kit.ts";
   const path = posix.join(posix.dirname(importer), imported);
@@ -41,9 +41,9 @@ function importsIn(root: string, file: string, texts?: Texts): string[] {
 }
 
 /**
- * Returns `files`, and all files of the kit that these import, directly or not.
- * @param texts stand in place of the files at their paths
- * @throws UsageError if a file outside `hidden/` imports from there, even if it is only a type
+ * Returns `files`, and all files of the kit that they import directly or indirectly.
+ * @param texts replacement contents, keyed by path
+ * @throws UsageError if a file outside `hidden/` imports from there, even if it imports only a type
  */
 export function closureOf(root: string, files: readonly string[], texts?: Texts): Set<string> {
   const reached = new Set<string>();
@@ -60,7 +60,7 @@ export function closureOf(root: string, files: readonly string[], texts?: Texts)
   return reached;
 }
 
-/** The packages that these files import, by name: `@noble/hashes` for `@noble/hashes/blake3`. */
+/** Returns the names of the packages that these files import, such as `@noble/hashes` for `@noble/hashes/blake3`. */
 export function packagesIn(root: string, files: Iterable<string>): Set<string> {
   const imports = [...files].flatMap((file) => importsIn(root, file));
   const paths = imports.filter((each) => !isOwn(each) && !isBuiltin(each));

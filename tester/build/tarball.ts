@@ -1,12 +1,12 @@
-/** Writes what `npm install` takes. */
+/** Creates a tarball for `npm install`. */
 import { gzipSync } from "fflate";
 import { createTar } from "nanotar";
 import { UsageError } from "../base/usage-error";
 
-/** The room for a name in a tar's header. nanotar cuts off the rest. */
+/** The maximum length of a name in a tar header. nanotar silently truncates longer names. */
 const NAME_BYTES_MAX = 100;
 
-/** Returns a package with these files. They have no date, so the same files give the same bytes. */
+/** Returns a package with these files. They have no timestamps, so the same files always give the same bytes. */
 export function packageTarball(files: readonly (readonly [path: string, data: string | Uint8Array])[]): Buffer {
   const entries = files.map(([path, data]) => ({ name: `package/${path}`, data }));
   const long = entries.find(({ name }) => Buffer.byteLength(name) > NAME_BYTES_MAX);

@@ -1,6 +1,6 @@
 /**
- * jest's transformer of the kit's own suites. It only takes the types away, as ts-jest does here, in a tenth of the time.
- * It doesn't move `jest.mock` before the imports: that call goes into a module that is imported first.
+ * The jest transformer for the kit's own suites. It only strips types, as ts-jest would, but ten times faster. It doesn't hoist
+ * `jest.mock` above the imports, so put that call in a module that is imported first.
  */
 import { dirname, join } from "node:path";
 import type { SyncTransformer, TransformedSource } from "@jest/transform";
@@ -14,11 +14,11 @@ const OPTIONS = {
   format: "cjs",
   target: "node20",
   sourcemap: "external",
-  // Modules are strict, also once they are CommonJS.
+  // Keep modules strict after their conversion to CommonJS.
   tsconfigRaw: { compilerOptions: { strict: true, target: "ES2022" } },
 } satisfies TransformOptions;
 
-/** The list of lab parts is written anew, as in a build. */
+/** Returns the source to transform. The list of lab parts is regenerated, as in a build. */
 function textAt(path: string, source: string): string {
   const kit = dirname(dirname(path));
   return path === join(kit, LAB_LIST) ? labList(findLabs(kit)) : source;

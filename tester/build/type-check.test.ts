@@ -1,4 +1,4 @@
-/** The projects that `make types` checks. */
+/** Tests the TypeScript projects that `make types` checks. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";

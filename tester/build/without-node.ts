@@ -1,4 +1,4 @@
-/** Lets the kit's sources run in a browser's worker: what they import of Node comes from tester/playground/node/. */
+/** Lets the kit's sources run in a web worker, by replacing Node's modules with those in tester/playground/node/. */
 import { existsSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join } from "node:path";
@@ -7,16 +7,16 @@ import { packageFolder } from "../base/packages";
 
 const NODES = "node";
 
-/** Returns how a script of the playground's workers is bundled. */
+/** Returns the esbuild options for a script that runs in one of the playground's workers. */
 export function withoutNode(kit: string, typescript?: "with TypeScript") {
   const playground = join(kit, "tester", "playground");
-  // No run in a worker gets to these.
+  // A worker never uses these packages.
   const absent = ["cli-progress", ...(typescript === undefined ? ["typescript"] : [])];
   const plugin: Plugin = {
     name: "without-node",
     setup(build) {
       build.onResolve({ filter: /^[^.]/ }, ({ path, kind }) => {
-        // Its build for browsers has no colours.
+        // The browser build of picocolors has no colors.
         if (path === "picocolors") return { path: join(packageFolder(path, kit)!, "picocolors.js") };
         if (kind === "entry-point" || (!isBuiltin(path) && !absent.includes(path))) return undefined;
         return { path: path.replace("node:", ""), namespace: NODES };
@@ -25,7 +25,7 @@ export function withoutNode(kit: string, typescript?: "with TypeScript") {
       build.onLoad({ filter: /submission[\\/]language-list\.ts$/ }, () => ({
         contents: "export const LANGUAGE_LIST = [];",
       }));
-      // As a module of the old kind, it may lack what is imported but never used.
+      // Use CommonJS, so that the stub needn't export names that are imported but never used.
       build.onLoad({ filter: /.*/, namespace: NODES }, ({ path }) => {
         const exports = existsSync(join(playground, "node", `${path}.ts`)) ? `require("./node/${path}")` : "{}";
         return { contents: `module.exports = ${exports};`, resolveDir: playground };
@@ -35,7 +35,7 @@ export function withoutNode(kit: string, typescript?: "with TypeScript") {
   return {
     plugins: [plugin],
     inject: [join(playground, "node", "globals.ts")],
-    // The kit finds its own folder from here.
+    // The kit derives its root folder from __dirname.
     define: { __dirname: '"/"' },
   } satisfies BuildOptions;
 }

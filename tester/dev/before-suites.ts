@@ -1,10 +1,12 @@
-/** jest's global setup: makes the folder in which the suites of this one run share the gate's answers (shared-gate.cjs). */
+/**
+ * jest's global setup. Creates the folder in which the suites of this run share compile and type-check results (shared-gate.cjs).
+ */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 export default function beforeSuites(): void {
-  // A kept answer is printed by this program, which Windows lacks.
+  // A cached result is replayed with /bin/cat, which Windows lacks.
   if (!existsSync("/bin/cat")) return;
   const folder = mkdtempSync(join(tmpdir(), "shared-gate-"));
   process.env.SHARED_GATE_FOLDER = folder;

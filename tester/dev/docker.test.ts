@@ -1,4 +1,7 @@
-/** What the images get. No Docker runs here, so the test applies the documented rules of .dockerignore itself. */
+/**
+ * Tests which files reach the Docker images. Docker doesn't run here, so the test applies the documented .dockerignore rules
+ * itself.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
@@ -12,7 +15,7 @@ const rules = textOf(".dockerignore")
   .split(/\r?\n/)
   .filter((rule) => rule !== "" && !rule.startsWith("#"));
 
-/** The last rule that matches a path or a folder above it decides. */
+/** The last rule that matches the path or one of its parent folders wins. */
 function isSent(path: string): boolean {
   const last = rules.filter((rule) => ["*", path.split("/")[0]].includes(rule.replace(/^!/, ""))).at(-1);
   return last === undefined || last.startsWith("!");

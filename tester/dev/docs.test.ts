@@ -1,4 +1,4 @@
-/** Holds pages to the kit: the targets that they name, the dependencies, the decisions, the version. */
+/** Checks the docs against the kit: the make targets they mention, the dependencies, the decision records and the version. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pagesOf } from "../build/doc-page";
@@ -9,7 +9,7 @@ const scripts = Object.keys(
   (JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { scripts: object }).scripts,
 );
 const makefiles = ["Makefile", "tester/kit.mk"].map((file) => readFileSync(join(root, file), "utf8")).join("\n");
-/** Patterns in the Makefile stand for these. */
+/** The Makefile defines the targets for these lab parts through patterns. */
 const parts = readdirSync(join(root, "labs")).filter((name) => !name.includes("."));
 const ofParts = [...parts, ...parts.map((part) => part.replace(/-?.$/, ""))].flatMap((part) => [
   `test-${part}`,

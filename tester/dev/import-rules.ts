@@ -1,4 +1,4 @@
-/** Which file may import which. A test holds the sources to these rules, and docs/internals/architecture.md shows the rooms. */
+/** The rules for which file may import which. A test enforces them, and docs/internals/architecture.md lists the modules. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join, posix, sep } from "node:path";
@@ -6,7 +6,7 @@ import ts from "typescript";
 import { OUTPUTS, type OutputName } from "../base/outputs";
 import { importsOf } from "../build/sources";
 
-/** The folders and files of tester/, with their jobs. A room imports only from those above it. */
+/** The top-level modules of tester/, with their jobs. A module may import only from those listed above it. */
 export const ROOMS: Readonly<Record<string, string>> = {
   "api.ts": "`raftlab`: the API for submissions",
   "settings.ts": "the types of `raftlab.config.ts`",
@@ -42,20 +42,20 @@ const SETTINGS = "raftlab.config.ts";
 const BOUNDS = "tester/engine/cluster/bounds.ts";
 const CURRENT_COURSE = "tester/course/course.ts";
 
-/** One run, and the runs that follow it. */
+/** The files that execute a run and its follow-up runs. */
 export const RUNS = ["tester/run/run.ts", "tester/run/follow-up.ts"];
 
-/** The files with which a program starts: those of the build's table, and one that is built in another way. */
+/** The entry points: those in the table of outputs, and one that is built separately. */
 const ENTRIES = [...Object.values(OUTPUTS).map(({ entry }) => entry), "tester/build/site.ts"];
 
-/** These also run in a browser. They get what they need of Node from base/platform/. */
+/** Matches files that also run in a browser. They use Node only through base/platform/. */
 const IN_BROWSER =
   /^(labs\/|tester\/(api\.ts|base\/text\/|engine\/(sim|trace|net|cluster|faults|realm\/inside)\/|(laws|protocols|explain|report\/(timeline|cluster-view))\/|(.*\/)?page\/))/;
 
-/** The kit builds and grades without these rooms. */
+/** Matches the optional modules. The kit builds and grades without them. */
 const LEAF = /^tester\/(history|live|playground)\//;
 
-/** These load one of the kit's built files by its path. The rules count that as an import of the file's entry. */
+/** Files that load one of the kit's built files by path. The rules treat that as an import of the built file's entry point. */
 const LOADS_BUILT: Readonly<Record<string, OutputName>> = {
   "tester/cli.ts": "instructors.js",
   "tester/old-front.ts": "cli.js",
@@ -64,7 +64,7 @@ const LOADS_BUILT: Readonly<Record<string, OutputName>> = {
   "tester/build/installed/hand-over.ts": "course-kit.js",
 };
 
-/** These load code that is no part of the kit, or the whole kit from outside. No other file may compute what it imports. */
+/** Files that load code from outside the kit, or load the whole kit from outside. No other file may use a computed import. */
 const LOADS_FOREIGN: Readonly<Record<string, string>> = {
   "tester/base/platform/code-cache.ts": "the dependencies of a cached module",
   "tester/base/platform/stack-writer.ts": "a built-in Node module",
@@ -76,13 +76,13 @@ const LOADS_FOREIGN: Readonly<Record<string, string>> = {
   "tester/run/own/script.ts": "the Node modules that a student's scenario imports",
 };
 
-/** Stands for an import whose target isn't written out. */
+/** The placeholder for an import whose target isn't a string literal. */
 const COMPUTED = "a computed name";
 
-/** A folder has about 25 source files at most. */
+/** The maximum number of source files in a folder. */
 const FILES_MAX = 27;
 
-/** The imports of each source, by its path from the kit's folder. A file of the kit is named in the same way. */
+/** The imports of each source file. All of the kit's files are identified by their paths relative to the kit. */
 export type Imports = ReadonlyMap<string, readonly string[]>;
 
 /** Returns why `file` may not import `target`, or undefined if this rule allows it. */
@@ -92,7 +92,7 @@ function isTest(file: string): boolean {
   return /\.(test|fixture)\.ts$/.test(file);
 }
 
-/** Returns the place of a file's room in the order: -1 for an unknown room, and undefined outside tester/. */
+/** Returns the index of a file's module in the order: -1 for an unknown module, and undefined outside tester/. */
 function rankOf(file: string): number | undefined {
   const room = /^tester\/([^/]+\/?)/.exec(file)?.[1];
   return room === undefined ? undefined : ORDER.indexOf(room);
@@ -183,7 +183,7 @@ function circles(imports: Imports): string[] {
   return found;
 }
 
-/** A run is a function of its scenario, so nothing that it imports, directly or not, may look the course up. */
+/** A run depends only on its scenario, so nothing that it imports, directly or indirectly, may look up the course. */
 function waysToTheCourse(imports: Imports): string[] {
   const ways = new Map(RUNS.map((file) => [file, [file]]));
   for (const [file, way] of ways)
@@ -203,7 +203,7 @@ function heaps(files: readonly string[]): string[] {
   });
 }
 
-/** Returns a sentence for each breach. Imports of types count like all others. */
+/** Returns a message for each violation. Type imports count like any other import. */
 export function breachesIn(imports: Imports): string[] {
   return [
     ...forbiddenImports(imports),
@@ -213,7 +213,7 @@ export function breachesIn(imports: Imports): string[] {
   ];
 }
 
-/** Returns all sources under a folder, relative to `root`, with slashes. */
+/** Returns all source files under a folder, relative to `root`, with forward slashes. */
 export function sourcesUnder(root: string, folder: string): string[] {
   if (!existsSync(join(root, folder))) return [];
   return readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
@@ -222,7 +222,7 @@ export function sourcesUnder(root: string, folder: string): string[] {
     .sort();
 }
 
-/** Whether a node loads something whose name isn't written out, or makes a function that can. */
+/** Whether a node contains a computed import, or creates a `require` function that could make one. */
 function computesImport(node: ts.Node): boolean {
   if (!ts.isCallExpression(node)) return ts.forEachChild(node, computesImport) ?? false;
   const callee = node.expression.getText();
@@ -230,7 +230,7 @@ function computesImport(node: ts.Node): boolean {
   return isComputed || /\bcreateRequire$/.test(callee) || (ts.forEachChild(node, computesImport) ?? false);
 }
 
-/** Returns what the text of `file` imports. */
+/** Returns the imports of `file`, given its text. */
 export function targetsOf(file: string, text: string): string[] {
   // Few files have such a call, and parsing them all would take seconds.
   const mayCompute = /\b(import|require|createRequire)\(/.test(text);

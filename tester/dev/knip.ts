@@ -1,4 +1,4 @@
-/** What `make lint` calls dead: files that no entry reaches, exports that no other file imports, packages that nothing uses. */
+/** Tells knip what `make lint` reports as dead code: unreachable files, unused exports and unused packages. */
 import { OUTPUTS } from "../base/outputs";
 
 export default {
@@ -6,13 +6,13 @@ export default {
     ...Object.values(OUTPUTS).map(({ entry }) => entry),
     "tester/build/{build,lab-scripts,serve-site}.ts",
     "tester/dev/{before-suites,suite-environment}.ts",
-    // What without-node.ts puts in the place of other files.
+    // without-node.ts substitutes these for Node's modules.
     "tester/playground/node/*.ts",
     // The build finds these by their folders.
     "labs/*/{lab.ts,{scenarios,hidden,laws}/*.ts}",
     "{labs,tester,solutions-private}/**/*.test.ts",
   ],
-  // Submissions are read as text, and so are files that test the realm's types.
+  // Exclude files that are only read as text: submissions, and the files that test the realm's types.
   project: [
     "{labs,tester,solutions-private}/**/*.ts",
     "!**/{raft,server,client,replica}.ts",
@@ -21,8 +21,8 @@ export default {
     "!tester/submission/type-check/required-classes.ts",
   ],
   include: ["files", "dependencies", "exports", "types"],
-  // cli.ts loads a command by `require`, so that others cost it nothing.
+  // cli.ts loads each command lazily with `require`, so their exports look unused.
   ignoreIssues: { "tester/cli/**/*.ts": ["exports"] },
-  // The first two are run by name, site-parts.ts puts the third in esbuild's place, and tests load the others with `loadEsm`.
+  // The first two are run by name, site-parts.ts substitutes the third for esbuild, and tests load the others with `loadEsm`.
   ignoreDependencies: ["typescript-native", "jest-junit", "esbuild-wasm", "@actions/workflow-parser", "syllable"],
 };

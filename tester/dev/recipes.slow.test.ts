@@ -1,4 +1,4 @@
-/** The recipes of docs/instructors/recipes: read by those who define what they are written in, and run on a class of two. */
+/** Validates the recipes in docs/instructors/recipes against the syntax of their formats, and runs them on a class of two. */
 import { execFile, execFileSync } from "node:child_process";
 import {
   existsSync,
@@ -29,7 +29,7 @@ let folder: string;
 beforeAll(() => (folder = mkdtempSync(join(tmpdir(), "recipes-"))));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** What bash says of a script that it only reads; nothing where all is well. */
+/** Returns the errors from bash's syntax check of a script, or "" if there are none. */
 function scriptErrors(script: string): string {
   try {
     execFileSync("bash", ["-n"], { input: script, stdio: "pipe" });
@@ -39,7 +39,7 @@ function scriptErrors(script: string): string {
   }
 }
 
-/** GitHub's own parser of workflows. */
+/** GitHub's official workflow parser. */
 interface WorkflowParser {
   parseWorkflow(
     file: { name: string; content: string },
@@ -51,7 +51,7 @@ interface WorkflowParser {
 let parser: WorkflowParser;
 beforeAll(() => (parser = loadEsm("@actions/workflow-parser")));
 
-/** What GitHub has against a workflow. */
+/** Returns the errors that GitHub's parser finds in a workflow. */
 function errorsOf(content: string): string[] {
   const { context } = parser.parseWorkflow({ name: "grade.yml", content }, new parser.NoOperationTraceWriter());
   return context.errors.getErrors().map(({ message }) => message);
@@ -111,7 +111,10 @@ describe("github-matrix.yml", () => {
   });
 });
 
-/** Of a Job what the recipe uses of it, after the API's reference (batch/v1 Job, core/v1 PodSpec): closed, so that a misspelt field shows. */
+/**
+ * The fields of a Kubernetes Job that the recipe uses (batch/v1 Job, core/v1 PodSpec). The schema is strict, to catch misspelled
+ * fields.
+ */
 const name = z.string().regex(/^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/);
 const quantity = z.string().regex(/^\d+(\.\d+)?(m|[kMGT]i?)?$/);
 const resources = z.strictObject({ cpu: quantity, memory: quantity }).partial();
@@ -189,7 +192,7 @@ describe.each(["slurm-array.sh", "slurm-merge.sh"])("%s", (file) => {
   });
 });
 
-/** The command of one shard, counted from 1, as its system would run it. */
+/** For each system, the command that it would run for a shard. Shards are numbered from 1. */
 const SYSTEMS: readonly [string, (shard: number) => { script: string; env: object; out: string }][] = [
   [
     "GitHub",
@@ -200,7 +203,7 @@ const SYSTEMS: readonly [string, (shard: number) => { script: string; env: objec
       const script = run!
         .replace("${{ matrix.shard }}", String(shard))
         .replace("${{ strategy.job-total }}", "8")
-        // Not every machine that runs this test has it, and without it the answers of type checks are kept.
+        // Not every test machine has the strict sandbox. Without a sandbox, type-check results are also cached.
         .replace("--sandbox strict", "--sandbox none")
         .replace("--out grades", `--out github/shard-${shard}`);
       return { script, env: {}, out: "github" };
@@ -226,7 +229,7 @@ const SYSTEMS: readonly [string, (shard: number) => { script: string; env: objec
 
 describe("run on a class of two", () => {
   const run = async (script: string, env: object): Promise<void> => {
-    // One lab part shows that the scripts split and merge.
+    // One lab part is enough to show that the scripts split and merge.
     const short = script.replace(/ grade \S+/, "$& --labs 2a");
     await promisify(execFile)("bash", ["-c", short], { cwd: folder, env: { ...process.env, ...env } });
   };
@@ -243,7 +246,7 @@ describe("run on a class of two", () => {
     "%s: its shards, merged, are the class graded as a whole",
     async (_system, shardOf) => {
       const { out } = shardOf(1);
-      // The last has nobody to grade, and says so.
+      // The last shard has no students to grade, and reports that.
       for (const shard of [1, 2, 8]) await run(shardOf(shard).script, shardOf(shard).env);
       expect(readdirSync(join(folder, out))).toHaveLength(3);
       await run(textOf("slurm-merge.sh"), { SHARDS_DIR: out, GRADES: `merged-${out}` });
@@ -251,7 +254,7 @@ describe("run on a class of two", () => {
       expect(csvOf(`merged-${out}`)).toBe(csvOf("whole"));
       expect(csvOf("whole").split("\n")).toHaveLength(4);
 
-      // A runner that was lost leaves nothing behind.
+      // Simulate a lost runner, which leaves no output behind.
       rmSync(join(folder, out, readdirSync(join(folder, out)).sort()[1]), { recursive: true });
       const lost = run(textOf("slurm-merge.sh"), { SHARDS_DIR: out, GRADES: `lost-${out}` });
       await expect(lost).rejects.toMatchObject({
@@ -265,11 +268,11 @@ describe("run on a class of two", () => {
 
 describe("on platforms that grade one submission", () => {
   const kit = kitRoot();
-  /** A right answer to the one test that is run here. */
+  /** A submission that passes the only test that runs here. */
   const raft = readFileSync(join(badSubmission("todo-in-2b"), "raft.ts"));
   const runIn = (cwd: string, file: string, args: readonly string[], env: object) =>
     promisify(execFile)(file, [...args], { cwd, env: { ...process.env, KIT: kit, ...env } });
-  /** A script as a course would have it, with one test in place of a lab part. */
+  /** Returns a script as a course would use it, but with one test in place of a whole lab part. */
   const script = (file: string): string => {
     const text = textOf(file);
     expect(text).toMatch(/"?--labs"?,? "?2a"?/);

@@ -1,17 +1,17 @@
 /**
- * Lets the kit's own suites share the gate's work. They grade the same few programs again and again, and every grading begins with
- * the same control program. The first compilation or type check of some files in some sandbox really runs. Whoever starts the very
- * same command later gets what it printed. suite-environment.ts loads this file into every process that a suite starts.
+ * Lets the kit's own suites share compile and type-check results. The suites grade the same few programs repeatedly, and every
+ * grading starts with the same control program. The first command for a given set of files and sandbox really runs, and any
+ * identical command after it gets the cached output. suite-environment.ts loads this file into every process that a suite starts.
  */
 const childProcess = require("node:child_process");
 const { createHash } = require("node:crypto");
 const { existsSync, lstatSync, readdirSync, readFileSync, renameSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
 
-/** A copy of the kit isn't served: a test may have changed it. */
+/** The commands to cache. Copies of the kit are excluded, because a test may have changed them. */
 const STEPS = ["compile-child.js", "typecheck-child.js"].map((name) => join(__dirname, "..", "..", ".raftlab", name));
 
-/** Returns the submission's folder. A strict sandbox shows it as /submission. */
+/** Returns the submission's folder. A strict sandbox mounts it at /submission. */
 function folderIn(args) {
   const shown = args.indexOf("/submission");
   return shown === -1 ? args.at(-1) : args[shown - 1];
@@ -25,7 +25,7 @@ function contentsOf(path) {
   return [found.mode, readdirSync(path).map((name) => [name, contentsOf(join(path, name))])];
 }
 
-/** Returns the file for the answer of a command, or undefined if it isn't shared. */
+/** Returns the cache file for a command's output, or undefined if the command isn't cached. */
 function answerFile(command, args) {
   const store = process.env.SHARED_GATE;
   if (!store || !Array.isArray(args) || !STEPS.some((step) => args.includes(step))) return undefined;
@@ -43,9 +43,9 @@ function keepAnswer(child, command, args, file) {
   child.stdout?.on("data", (part) => parts.push(part));
   child.on("close", (code) => {
     const answer = Buffer.concat(parts);
-    // Some tests change the files meanwhile.
+    // Some tests change the files while the command runs.
     if (code !== 0 || answer.length === 0 || answerFile(command, args) !== file) return;
-    // It would be wrong for another folder, and hide that it gives the path away.
+    // Don't cache output that contains the folder's path. It would be wrong for other folders, and would mask the leak.
     if (answer.includes(folderIn(args))) return;
     try {
       writeFileSync(`${file}.${process.pid}`, answer);

@@ -1,4 +1,4 @@
-/** shared-gate.cjs hands on an answer only where the command itself would print the same. */
+/** Checks that shared-gate.cjs reuses output only when the command itself would print the same output. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -12,7 +12,7 @@ const STEP = join(kitRoot(), builtPath("compile-child.js"));
 const folders = new Folders();
 afterAll(() => folders.remove());
 
-/** Runs a shell script as a step of the gate. The script finds the submission's folder in `$1`. */
+/** Runs a shell script in place of a compile or type-check step. The script gets the submission's folder as `$1`. */
 async function printedBy(shell: string, script: string, folder = folders.add("")): Promise<string> {
   const child = spawn(shell, ["-c", script, STEP, folder]);
   let text = "";

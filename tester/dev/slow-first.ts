@@ -1,8 +1,8 @@
-/** The order of the kit's own suites in `make test`. Without times of earlier runs, jest would begin with the largest file. */
+/** Orders the kit's own suites in `make test`. Without timings from earlier runs, jest would start with the largest file. */
 import TestSequencer from "@jest/test-sequencer";
 import type { Test } from "@jest/test-result";
 
-/** Long and slow suites come first: one that begins last keeps a single worker busy while the other has nothing to do. */
+/** Runs long and slow suites first. One that started last would keep a single worker busy while the others sit idle. */
 export default class SlowFirst extends TestSequencer {
   override async sort(tests: Test[]): Promise<Test[]> {
     const sorted = await super.sort(tests);

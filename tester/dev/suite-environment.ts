@@ -1,7 +1,7 @@
 /**
- * jest's environment for the kit's own suites. Each suite gets new globals and new modules, as in jest's own environment, but
- * costs less: a worker compiles each module once, no proxy guards the globals, no hook follows promises, and suites share
- * the gate's work. jest has no options for these things, so this file wraps functions of Node.
+ * The jest environment for the kit's own suites. Each suite gets fresh globals and modules, as in jest's default environment, but
+ * at lower cost: a worker compiles each module once, the globals have no proxy, promises have no async hooks, and suites share
+ * compile and type-check results. jest has no options for any of this, so this file patches Node's functions.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { join } from "node:path";
@@ -12,7 +12,7 @@ import "./shared-gate.cjs";
 
 const { compileFunction, createContext } = vm;
 
-/** The contexts of suites. What a test compiles for a context of its own is left alone. */
+/** The suites' contexts. Code that a test compiles for its own context isn't cached. */
 const suiteContexts = new WeakSet<vm.Context>();
 
 /** The latest script of each file. V8 shares a script's bytecode between all contexts that run it. */
@@ -35,8 +35,8 @@ vm.compileFunction = (code, parameters = [], options = {}) => {
 };
 
 /**
- * jest keeps the running test in a storage, for which Node would call a hook at every promise of every simulated server. Our
- * tests run one after the other, so a variable does the same.
+ * jest stores the running test in an AsyncLocalStorage, which makes Node call a hook for every promise of every simulated server.
+ * Our tests run sequentially, so a plain variable is enough.
  */
 const { run, getStore } = AsyncLocalStorage.prototype;
 const runningTests = new WeakMap<object, unknown>();
@@ -58,7 +58,7 @@ process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ""} --require=${JSON.s
 
 export default class SuiteEnvironment extends TestEnvironment {
   constructor(config: JestEnvironmentConfig, context: EnvironmentContext) {
-    // A suite about the gate's own processes has @own-gate in its first comment.
+    // A suite that tests the compile and type-check processes opts out with @own-gate in its first comment.
     process.env.SHARED_GATE = "own-gate" in context.docblockPragmas ? "" : (process.env.SHARED_GATE_FOLDER ?? "");
     vm.createContext = () => createContext(vm.constants.DONT_CONTEXTIFY);
     try {

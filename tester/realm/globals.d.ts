@@ -1,27 +1,26 @@
 /**
- * What a submission finds on its global object besides the language itself: exactly this
- * (docs/students/interface.md#globals).
+ * The complete list of globals that a submission has beyond those of the language (docs/students/interface.md#globals).
  *
- * Declarations for students' code alone: starter/tsconfig.json and typecheck.ts take them instead of the DOM's or
- * Node's. The kit's own code must not see them (the top tsconfig.json leaves them out).
+ * These declarations are only for students' code. starter/tsconfig.json and the type check use them in place of the DOM's or
+ * Node's. The top-level tsconfig.json excludes them from the kit's own code.
  */
 
-/** Calls `callback` once, `delayMs` of virtual time later: at least 1 ms, up to 1 ms late. */
+/** Calls `callback` once, after `delayMs` of virtual time. The delay is at least 1 ms, and the call may be up to 1 ms late. */
 declare function setTimeout<A extends unknown[]>(callback: (...args: A) => void, delayMs?: number, ...args: A): number;
 /** For `new Promise((resolve) => setTimeout(resolve, 5))`, whose `resolve` may be called without its argument. */
 declare function setTimeout(callback: (nothing: void) => void, delayMs?: number): number;
 declare function clearTimeout(timer: number | undefined): void;
-/** Calls `callback` again and again, every `delayMs` of virtual time. */
+/** Calls `callback` repeatedly, every `delayMs` of virtual time. */
 declare function setInterval<A extends unknown[]>(callback: (...args: A) => void, delayMs?: number, ...args: A): number;
 declare function clearInterval(timer: number | undefined): void;
-/** A timer of 1 ms. */
+/** Calls `callback` once, like `setTimeout` with a delay of 1 ms. */
 declare function setImmediate<A extends unknown[]>(callback: (...args: A) => void, ...args: A): number;
 declare function setImmediate(callback: (nothing: void) => void): number;
 declare function clearImmediate(timer: number | undefined): void;
-/** Calls `callback` before this event is over. */
+/** Calls `callback` before the current event ends. */
 declare function queueMicrotask(callback: () => void): void;
 
-/** A deep copy. */
+/** Returns a deep copy of `value`. */
 declare function structuredClone<T>(value: T): T;
 
 declare const performance: {
@@ -30,9 +29,9 @@ declare const performance: {
 };
 
 declare const crypto: {
-  /** Of version 4, drawn from the run's seed. */
+  /** Returns a version 4 UUID, generated from the run's seed. */
   randomUUID(): `${string}-${string}-${string}-${string}-${string}`;
-  /** Fills an array of integers from the run's seed. */
+  /** Fills an integer array with random values, generated from the run's seed. */
   getRandomValues<
     T extends
       | Int8Array
@@ -49,7 +48,7 @@ declare const crypto: {
   ): T;
 };
 
-/** Prints into the run's log, with the server's name and the virtual time. */
+/** Prints to the run's log, with the server's name and the virtual time. */
 declare const console: {
   log(...args: unknown[]): void;
   info(...args: unknown[]): void;
@@ -59,7 +58,7 @@ declare const console: {
   dir(value: unknown): void;
   dirxml(...args: unknown[]): void;
   table(value: unknown): void;
-  /** Prints the stack. */
+  /** Prints a stack trace. */
   trace(...args: unknown[]): void;
   /** Prints unless `condition` holds; never throws. */
   assert(condition?: unknown, ...args: unknown[]): void;
@@ -74,14 +73,14 @@ declare const console: {
   clear(): void;
 };
 
-/** Text to UTF-8. */
+/** Encodes text as UTF-8. */
 declare class TextEncoder {
   readonly encoding: string;
   encode(text?: string): Uint8Array;
   encodeInto(text: string, into: Uint8Array): { read: number; written: number };
 }
 
-/** UTF-8 to text. */
+/** Decodes UTF-8 to text. */
 declare class TextDecoder {
   constructor(label?: string, options?: { fatal?: boolean; ignoreBOM?: boolean });
   readonly encoding: string;

@@ -1,4 +1,4 @@
-/** What released versions wrote opens with today's readers. */
+/** Checks that the current code can still read the files that released versions wrote. */
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -39,7 +39,7 @@ import { runOnce } from "../run/run";
 import { toyRaft } from "../run/toy.fixture";
 
 const scratch = mkdtempSync(join(tmpdir(), "released-"));
-// Some readers mend what they read.
+// Work on a copy, because some readers repair the files they read.
 cpSync(join(__dirname, "files"), scratch, { recursive: true });
 afterAll(() => rmSync(scratch, { recursive: true }));
 
@@ -52,7 +52,7 @@ afterEach(() => jest.restoreAllMocks());
 
 const at = (name: string): string => join(scratch, name);
 const textOf = (name: string): string => readFileSync(at(name), "utf8");
-/** Version 0.1 drew this seed for bob from the salt "a secret". */
+/** Version 0.1 derived this seed for bob from the salt "a secret". */
 const HIDDEN_SEED = 1516325670;
 
 test.each([

@@ -1,4 +1,4 @@
-/** Every name that a released version had is still taken. */
+/** Checks that every name from a released version is still supported. */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,7 +15,7 @@ type Names = Record<"targets" | "scripts" | "exports" | "tests", string[]> & {
   kit?: string[];
 };
 
-/** `live load`, `live load --clients`, and so on. */
+/** Lists a command with its subcommands and options: `live load`, `live load --clients`, and so on. */
 function usesOf(command: Command, words: string): string[] {
   const within = command.commands.flatMap((each) => usesOf(each, `${words} ${each.name()}`.trim()));
   return [words, ...command.options.map(({ long }) => `${words} ${long}`), ...within];

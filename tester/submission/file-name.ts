@@ -1,39 +1,39 @@
-/** The names of handed-in files: which of them every system can store, and how people see them. */
+/** Checks that submitted file names work on every operating system, and formats them for display. */
 import { shownLine, type Shown } from "../base/text/shown";
 
-/** Most characters of a file's name, with the folders before it. Windows ends a whole path at 260. */
+/** The maximum length of a file's relative path. Windows limits a full path to 260 characters. */
 const NAME_CHARS_MAX = 100;
 
-/** Names that Windows keeps for devices, with any ending. */
+/** Names that Windows reserves for devices, with any extension. */
 const DEVICE = /^(con|prn|aux|nul|com\d|lpt\d) *(\.|$)/i;
-/** What Windows refuses in a name, what a terminal would act on, and the stand-in for bytes that are no UTF-8. */
+/** Matches names that Windows forbids, terminal control characters, and the replacement character for invalid UTF-8. */
 const REFUSED = /[<>:"|?*\\\p{C}\p{Zl}\p{Zp}\ufffd]|[. ]$|^$/u;
 const SIMPLE = /^[A-Za-z0-9_][A-Za-z0-9_.-]*$/;
 
-/** Whether every system can store a file under this path, which has slashes. */
+/** Whether every operating system can store a file under this slash-separated path. */
 export function isPortable(path: string): boolean {
   return path.length <= NAME_CHARS_MAX && path.split("/").every((name) => !REFUSED.test(name) && !DEVICE.test(name));
 }
 
-/** Whether a name has only ASCII letters, digits, `_`, `-` and dots. The copies that systems make don't: `raft (1).ts`. */
+/** Whether a name has only ASCII letters, digits, `_`, `-` and dots. This excludes automatic copies such as `raft (1).ts`. */
 export function isSimple(name: string): boolean {
   return SIMPLE.test(name);
 }
 
-/** Two names are the same on Windows or macOS if this is: they ignore letter case, and macOS how an accent is encoded. */
+/** Normalizes a name for comparison. Windows and macOS ignore case, and macOS also ignores how accents are encoded. */
 export function folded(name: string): string {
   return name.normalize("NFC").toLowerCase();
 }
 
-/** Whether a system left it in a folder or an archive, without anybody asking for it. */
+/** Whether a name is a metadata file that an operating system adds to folders or archives. */
 export function isLitter(name: string): boolean {
   return /^(__MACOSX|\.DS_Store|\._.*|Thumbs\.db|desktop\.ini)$/i.test(name);
 }
 
-/** Letters, digits and signs of any script, with single blanks between them. */
+/** Letters, digits and symbols of any script, separated by single spaces. */
 const PLAIN = /^[\p{L}\p{M}\p{N}\p{P}\p{S}]+( [\p{L}\p{M}\p{N}\p{P}\p{S}]+)*$/u;
 
-/** A name for people: one that isn't plain stands in quotes, and one that is endless is cut. */
+/** Formats a name for display. Quotes a name with unusual characters, and truncates a very long one. */
 export function showName(name: string): Shown {
   const short = name.length > NAME_CHARS_MAX ? `${name.slice(0, NAME_CHARS_MAX)}…` : name;
   return shownLine(PLAIN.test(short) ? short : JSON.stringify(short));
@@ -41,20 +41,19 @@ export function showName(name: string): Shown {
 
 const ARCHIVE = /(\.tar)?\.(zip|tar|tgz|gz|bz2|xz|7z|rar)$/i;
 
-/** The ending of an archive's name, a zip's or another's: `.tar.gz`. */
+/** Returns the extension of an archive, such as `.zip` or `.tar.gz`, or undefined for any other name. */
 export function archiveEnding(name: string): string | undefined {
   return ARCHIVE.exec(name)?.[0];
 }
 
-/** Whether a name is that of a zip. */
 export function isZip(name: string): boolean {
   return /\.zip$/i.test(name);
 }
 
-/** The folder of a student's own tests, beside `starter/`. */
+/** The folder for a student's own tests, next to `starter/`. */
 export const OWN_FOLDER = "my-tests";
 
-/** Whether a file is a jest test, which is no part of a submission. */
+/** Whether a file is a jest test. Tests are not part of a submission. */
 export function isTestFile(name: string): boolean {
   return /\.(test|spec)\.ts$/i.test(name);
 }

@@ -1,16 +1,16 @@
-/** Reads what was handed in from the file system. */
+/** Reads a submission from the file system. */
 import { closeSync, constants, fstatSync, opendirSync, openSync, type Dirent } from "node:fs";
 import { join } from "node:path";
 import { systemCode, withFile } from "../base/platform/system-error";
 import { readAt } from "../base/read-part";
 import { Refusal, tooLarge, tooMany, Unreadable, type Bytes, type Item, type Path, type Tree } from "./tree";
 
-/** Opens for reading: no link is followed, no pipe waited for. */
+/** Flags that open a file for reading without following a link or blocking on a pipe. */
 const PLAIN = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0);
 
 /**
- * What the system may answer because of how something was handed in: permissions, links, names, kinds of files. Every other
- * error, of a disk or of a lack of means, is the machine's.
+ * Error codes that the submission itself can cause, through its permissions, links, names or file types. All other errors, such
+ * as disk failures or exhausted resources, are the machine's fault.
  */
 const OF_THE_SUBMISSION: ReadonlySet<string> = new Set([
   "EACCES",
@@ -28,17 +28,17 @@ const OF_THE_SUBMISSION: ReadonlySet<string> = new Set([
   "EFBIG",
   "ETXTBSY",
 ]);
-/** In place of what is no UTF-8 in a name: such a file isn't found again under the name that was read. */
+/** Replaces invalid UTF-8 in a file name. Such a file can't be opened under the name that the listing returned. */
 const UNREADABLE_NAME = "\ufffd";
 
-/** Whether the machine is to blame for an error that reading what was handed in came to. */
+/** Whether an error from reading a submission is the machine's fault. */
 export function isTheMachines(error: unknown): boolean {
   const code = systemCode(error);
   if (code === undefined || OF_THE_SUBMISSION.has(code)) return false;
   return code !== "ENOENT" || !String((error as NodeJS.ErrnoException).path).includes(UNREADABLE_NAME);
 }
 
-/** A folder of the file system. */
+/** A tree backed by a folder on disk. */
 export class FolderTree implements Tree {
   readonly strays = [];
 
@@ -69,7 +69,7 @@ export class FolderTree implements Tree {
   }
 
   close(): void {
-    // Each file was closed when it had been read.
+    // Each file is closed right after it is read.
   }
 }
 
@@ -91,7 +91,7 @@ function bytesOf(path: string, maxBytes: number): Buffer {
   }
 }
 
-/** Opens a file, to be read in parts. @throws Refusal if it is no plain file */
+/** Opens a file for random access. @throws Refusal if it isn't a regular file */
 export function openBytes(path: string): Bytes {
   const file = openSync(path, PLAIN);
   const found = fstatSync(file);

@@ -1,9 +1,12 @@
-/** Tells the code that the starter gave from the student's own. Students edit the starter in place, so its first form is gone. */
+/**
+ * Distinguishes starter code from the student's own. Students edit the starter in place, so the original isn't available to
+ * compare.
+ */
 
-/** The first comment of a starter's file says this if students needn't write anything in it. */
+/** Matches the first comment of a starter file that students don't need to edit. */
 const MARK = /^\s*\/\*(?:(?!\*\/)[^])*?\bThis file is given\./;
 
-/** The lines with a branch in the other files of the starter, unless they have a `todo`. */
+/** The lines of the other starter files that contain a branch but no `todo`. */
 const GIVEN_LINES: ReadonlySet<string> = new Set([
   "if (saved !== undefined) this.readPersist(saved);",
   "if (snapshot !== undefined) this.readSnapshot(snapshot);",

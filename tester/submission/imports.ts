@@ -1,26 +1,26 @@
-/** Which file an import means. The compiler, the type check and the choice of a submission's files all ask here. */
+/** Resolves imports to files. The compiler, the type check and the selection of a submission's files all use these rules. */
 import { folded } from "./file-name";
 
 /** Returns the files whose paths differ from this one at most in letter case. Paths are relative to the submission. */
 export type Lookup = (path: string) => readonly string[];
 
-/** Who asks: the compiler wants code, and the type check prefers a `.d.ts` file to the JavaScript beside it. */
+/** The purpose of a lookup. The compiler needs code, while the type check prefers a `.d.ts` file to the JavaScript next to it. */
 export type Wanted = "code" | "types";
 
-/** The endings of files that can be imported. */
+/** The extensions of files that can be imported. */
 export const IMPORTABLE = /\.(m?[jt]s|json)$/i;
 
-/** The endings that an import may leave out, in the order in which they are tried. */
+/** The extensions that an import may omit, in the order in which they are tried. */
 const ENDINGS: Readonly<Record<Wanted, readonly string[]>> = {
   code: [".ts", ".mts", ".js", ".mjs", ".json"],
   types: [".ts", ".mts", ".d.ts", ".js", ".mjs", ".json"],
 };
 
 /**
- * Where a relative import leads within a submission's folder: `log/a.ts` means `entry.ts` by `"../entry.ts"`. A path to a
- * folder ends in a slash, and the top is `""`. `undefined` for a path that leads out of the folder at any point, even if it
- * comes back: what the folder is called, and what lies beside it, differs from place to place.
- * @param importer relative to the folder, with slashes; `""` for the kit's own entry
+ * Resolves a relative import within a submission: `"../entry.ts"` in `log/a.ts` gives `entry.ts`. A folder's path ends in a
+ * slash, and the top folder is `""`. Returns undefined for a path that leaves the submission at any point, even if it comes back,
+ * because the folder's name and its siblings differ between machines.
+ * @param importer relative to the submission, with forward slashes; `""` for the kit's own entry point
  */
 export function ownPath(importer: string, specifier: string): string | undefined {
   const steps = specifier.split(/[/\\]/);
@@ -37,7 +37,7 @@ function isNameless(step: string): boolean {
   return step === "" || step === "." || step === "..";
 }
 
-/** The files that a path may mean, the likeliest first. As for TypeScript, `x.js` means `x.ts` if both are there. */
+/** Returns the files that a path may refer to, most likely first. As in TypeScript, `x.js` means `x.ts` if both exist. */
 function candidatesFor(path: string, wanted: Wanted): string[] {
   const withEndings = (stem: string): string[] => ENDINGS[wanted].map((ending) => stem + ending);
   if (path === "" || path.endsWith("/")) return withEndings(`${path}index`);
@@ -47,15 +47,17 @@ function candidatesFor(path: string, wanted: Wanted): string[] {
   return [...asWritten, ...withEndings(path), ...withEndings(`${path}/index`)];
 }
 
-/** What an import means. */
+/** The result of resolving an import. */
 export interface Meant {
-  /** One file; several if they differ only in letter case, and none has the import's own spelling. */
+  /** Usually one file. Several if they differ only in case and none matches the import exactly. */
   files: readonly string[];
-  /** The import spells the file's name in another letter case. */
+  /** Whether the import and the file name differ in case. */
   isInOtherCase: boolean;
 }
 
-/** Finds the file behind a path of {@link ownPath}: as it is spelled, or else in another letter case, as on Windows and macOS. */
+/**
+ * Finds the file for a path from {@link ownPath}. Prefers an exact match, and otherwise ignores case, as Windows and macOS do.
+ */
 export function meantBy(path: string, wanted: Wanted, lookup: Lookup): Meant {
   const found = candidatesFor(path.normalize("NFC"), wanted).map((name) => ({ name, files: lookup(name) }));
   const exact = found.find(({ name, files }) => files.includes(name));
@@ -64,19 +66,19 @@ export function meantBy(path: string, wanted: Wanted, lookup: Lookup): Meant {
   return { files, isInOtherCase: files.length > 0 };
 }
 
-/** Looks among files of which no two differ only in letter case. */
+/** Returns a lookup over these files. No two of their names may differ only in case. */
 export function lookupAmong(files: readonly { name: string }[]): Lookup {
   const names = new Map(files.map(({ name }) => [folded(name), [name]]));
   return (path) => names.get(folded(path)) ?? [];
 }
 
-/** A path in quotes that begins with `./` or `../`, or is one of `.` and `..`. */
+/** Matches a quoted path that starts with `./` or `../`, or is just `.` or `..`. */
 const RELATIVE = /(["'`])(\.\.?(?:[/\\](?:(?!\1).){0,200})?)\1/g;
 const REFERENCE = /^[ \t\ufeff]*\/\/\/\s*<reference\s+path\s*=\s*(["'])(.{1,200}?)\1/gm;
 
 /**
- * Everything in a source that may be a relative import. It doesn't parse the source, as no parser of TypeScript is quick to
- * load. So it also finds a path in a comment: that takes a file too many, which harms nobody.
+ * Returns every string in a source that may be a relative import. It doesn't parse the source, because TypeScript parsers are
+ * slow to load. So it also matches paths in comments, which at worst includes an extra file.
  */
 export function specifiersIn(text: string): string[] {
   const quoted = [...text.matchAll(RELATIVE)].map(([, , path]) => path);
@@ -84,7 +86,7 @@ export function specifiersIn(text: string): string[] {
   return [...new Set([...quoted, ...referred])];
 }
 
-/** A source in which each import names its file exactly, for a bundler that doesn't know our rules. */
+/** Rewrites each import to name its file exactly, for a bundler that doesn't know our resolution rules. */
 export function withExactImports({ name, text }: { name: string; text: string }, lookup: Lookup): string {
   const top = "../".repeat(name.split("/").length - 1) || "./";
   return text.replace(RELATIVE, (whole, _quote, specifier: string) => {
@@ -94,5 +96,8 @@ export function withExactImports({ name, text }: { name: string; text: string },
   });
 }
 
-/** What the compiler and the type check say of an import of the kit, which an editor may well have suggested. */
+/**
+ * The error for an import of `raftlab/kit`, which an editor may have added automatically. The compiler and the type check share
+ * it.
+ */
 export const IMPORTS_THE_KIT = `imports "raftlab/kit", which is for tests; a submission may import only "raftlab" and its own files`;

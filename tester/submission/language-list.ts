@@ -1,8 +1,8 @@
-/** The languages that the kit takes beside TypeScript. A browser's bundle gets an empty list. */
+/** The languages that the kit supports besides TypeScript. The browser bundle gets an empty list. */
 import { go } from "./go/language";
 import type { GoService } from "./go/service-table";
 
 export const LANGUAGE_LIST = [go];
 
-/** The table of a service's names in each of them. */
+/** A service's table of names for each of these languages. */
 export type ServiceTables = { readonly go?: GoService };

@@ -1,4 +1,7 @@
-/** All that the kit knows about a language beside TypeScript. Its own folders fill this in, and language-list.ts lists it. */
+/**
+ * The interface for a language other than TypeScript. Each language implements it in its own folder, and language-list.ts lists
+ * them.
+ */
 import type { ProtocolInterface, RoleInterface } from "../engine/realm/entries";
 import type { Bootable } from "../engine/realm/mailbox";
 import type { Branch, Program } from "../engine/realm/program";
@@ -9,32 +12,32 @@ import type { Loan } from "./lent";
 import type { Place, SubmittedFile, Taken } from "./taken";
 import type { Path, Tree } from "./tree";
 
-/** Finds a submission among files that hold none in TypeScript. */
+/** Finds a submission among files that contain no TypeScript submission. */
 interface Finding {
-  /** The ending of its sources, with the dot. */
+  /** The extension of source files, including the dot. */
   ending: string;
-  /** The file without which there is no submission. */
+  /** The file that identifies a submission. */
   entryFile: string;
   place(tree: Tree): Place | undefined;
   /** @throws Refusal if nothing can be graded */
   take(tree: Tree, folder: Path): Taken | undefined;
-  /** Returns the folder of the whole submission, if the given one is only its main part. */
+  /** Returns the folder of the whole submission, if the given folder is only its main package. */
   folderAround(folder: string): string | undefined;
-  /** Whether a note on the files tells their owner nothing new. */
+  /** Whether a note about the files tells the student nothing new. */
   isRoutine(note: string): boolean;
   /** Reads the file or folder of `--replica`. Returns undefined if it isn't in this language. @throws UsageError */
   loanAt(path: string): Loan | undefined;
 }
 
-/** The program that a lab part needs. */
+/** Describes the program to build for a lab part. */
 export interface BuildOrder {
   role: RoleInterface;
   protocol: ProtocolInterface;
-  /** Variables that the program finds in its environment, beside those of every run. */
+  /** Extra environment variables for the program, in addition to those of every run. */
   environment?: Readonly<Record<string, string>> | undefined;
 }
 
-/** A compiler or a linker. It may write only to `scratch`, and read only that, `reads` and the system's programs. */
+/** A compiler or linker command. It may write only to `scratch`, and read only `scratch`, `reads` and the system's programs. */
 export interface Tool {
   line: readonly string[];
   env: Readonly<Record<string, string>>;
@@ -44,56 +47,56 @@ export interface Tool {
 
 export type ToolEnd = { kind: "done" } | { kind: "refused"; printed: string } | { kind: "excess"; problem: string };
 
-/** The gate's part in one build. Every program that reads a submission runs here, in the sandbox and within the limits. */
+/** Runs the tools of one build. Every program that reads a submission runs through it, sandboxed and with resource limits. */
 export interface Workshop {
-  /** The code is one's own, so an earlier build of it may be used again. */
+  /** Whether the code is the user's own, in which case a cached build may be reused. */
   isOwn: boolean;
-  /** @throws KitFault if the tool was given up, or ended by somebody else */
+  /** @throws KitFault if the tool was aborted, or killed by another process */
   run(tool: Tool): Promise<ToolEnd>;
 }
 
 interface Building {
-  /** Returns the version of this machine's compiler. @throws MachineFault if it has none that works */
+  /** Returns the version of this machine's compiler. @throws MachineFault if there is no working compiler */
   version(): Promise<string>;
-  /** It checks the types too. @throws KitFault if the kit or the machine is in the way */
+  /** Compiles and type-checks a submission. @throws KitFault if the kit or the machine prevents the build */
   build(files: readonly SubmittedFile[], order: BuildOrder, workshop: Workshop): Promise<Compiled>;
-  /** Returns why a program can't take the lab part with these tests, although it builds. */
+  /** Returns why a program that builds still can't be graded with these tests, or undefined if it can. */
   gapIn(program: Program, lab: string, tests: readonly { snapshotEvery?: number | undefined }[]): string | undefined;
-  /** Returns all that a run gets of the language's own part of a program. */
+  /** Returns all language-specific data of a program that can affect a run. */
   identityOf(program: Program): unknown;
-  /** The files of its control program, by name. */
+  /** The files of the language's control program, which checks that a machine can grade. Keyed by name. */
   control: Readonly<Record<string, string>>;
-  /** Reads what a bundle needs of an unpacked compiler for Linux. Names start at `root`. @throws UsageError */
+  /** Reads the files that a bundle needs from an unpacked compiler for Linux. Names are relative to `root`. @throws UsageError */
   release(root: string): { files: [name: string, content: Buffer][]; license: string };
-  /** The executable files among these. */
+  /** The files of a release that must be executable. */
   releasePrograms: readonly string[];
 }
 
 interface Running {
-  /** @throws Error if the engine refuses the program */
+  /** @throws Error if the engine rejects the program */
   load(program: Program): Bootable;
-  /** A run gets so many times the usual CPU time. */
+  /** The factor by which a run's CPU time limit is multiplied. */
   cpuFactor: number;
-  /** An event takes so many times as much of a search's budget. */
+  /** The cost of one event in a search's budget, relative to TypeScript. */
   eventWeight: number;
-  /** Seeds of each test in the quick tier. */
+  /** The number of seeds per test in the quick tier. */
   quickSeeds: number;
-  /** Comparing a failure with other runs ends at this share of the CPU time that the lab part's own runs took. */
+  /** The time limit for comparing a failure with other runs, as a fraction of the CPU time that the lab part's own runs took. */
   comparingShare: number;
-  /** Characters of the longest trace that a failed run hands back in a suite. A replay always gets its trace. */
+  /** The maximum length, in characters, of the trace that a failed run returns in a suite. A replay always returns its trace. */
   traceMax: number;
-  /** Its programs usually poll, so only calls make a storm. */
+  /** Whether programs usually poll. If so, only RPCs count toward a storm of events. */
   polls: boolean;
-  /** A replica waits until its service has taken an entry, so a slow service matters even without snapshots. */
+  /** Whether a replica blocks until its service receives an entry. If so, a slow service matters even without snapshots. */
   waitsForService: boolean;
 }
 
 interface Inspecting {
-  /** Reading a server's fields costs far less than a second run, so each run of a suite does it. */
+  /** Whether every run in a suite reads the servers' fields, because that is much faster than a second run. */
   inspectsEachRun: boolean;
-  /** The functions that a program notes in place of branches, by their numbers. */
+  /** Returns the functions whose calls a program records in place of branches, indexed by number. */
   functionsOf(program: Program): Branch[] | undefined;
-  /** Adds what only this language has to say about a failure. */
+  /** Adds language-specific details to a violation. */
   reword<T extends { law: string; what: string; expected: string }>(violation: T, events: readonly TraceEvent[]): T;
   /** The usual cause of a run that takes too much time or memory. */
   oftenRunsAway: string;
@@ -101,21 +104,23 @@ interface Inspecting {
 
 /** The edition of the language's course for which a submission was written. */
 export interface CourseEdition {
-  /** `2025 and 2026` */
+  /** For example, `2025 and 2026`. */
   years: string;
-  /** The year since which the course numbers its labs as this edition does. A lab part's scope has the numbers. */
+  /** The first year in which the course numbered its labs as this edition does. A lab part's scope lists the numbers. */
   numbering: number;
-  /** Says which of the course's labs have no tests here. */
+  /** A message that lists the course's unsupported labs. */
   untaken: string;
-  /** Returns why it can't take a lab part with this role and these tests. It needs no build. */
+  /** Returns why a lab part with this role and these tests can't be graded in this edition, if so. Needs no build. */
   gapIn(lab: string, role: RoleInterface, tests: readonly { snapshotEvery?: number | undefined }[]): string | undefined;
 }
 
 export interface Language<Id extends string = string> extends Finding, Building, Running, Inspecting {
-  /** The stored name of its part of a program and of its version in grades. It also names its option and folder in a bundle. */
+  /**
+   * The key for this language's data in a program and its version in grades. It also names its option and its folder in a bundle.
+   */
   id: Id;
   name: string;
-  /** The course that its students usually take. Their commands have its scope, unless the settings name one. */
+  /** The course that students of this language usually take. Their commands use its scope, unless the settings specify one. */
   course: { scope: Scope; title: string };
   editionOf(files: readonly SubmittedFile[]): CourseEdition;
 }

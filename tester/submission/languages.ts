@@ -1,4 +1,4 @@
-/** Tells the language of a file, a submission or a program. Each function returns undefined for TypeScript. */
+/** Detects the language of a file, a submission or a program. Each function returns undefined for TypeScript. */
 import type { Language } from "./language";
 import { LANGUAGE_LIST } from "./language-list";
 
@@ -8,7 +8,7 @@ export const LANGUAGES: readonly Language<LanguageId>[] = LANGUAGE_LIST;
 
 export const LANGUAGE_NAMES = LANGUAGES.map(({ name }) => name).join(" or ");
 
-/** A value under the id of each language that has one. */
+/** An optional value for each language, keyed by its id. */
 export type ByLanguage<T> = { [id in LanguageId]?: T | undefined };
 
 export function languageOfFile(name: string): Language<LanguageId> | undefined {

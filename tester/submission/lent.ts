@@ -1,26 +1,28 @@
 /**
- * A file that the grader has put into a submission in place of the student's own. Nobody may see its text. It carries a mark,
- * so that every process and every machine that gets the files knows this.
+ * A lent file is one that the grader puts into a submission in place of the student's own. Its source must never be shown. It
+ * starts with a marker, so that every process and machine that receives the files can recognize it.
  */
 import { folded } from "./file-name";
 import type { SubmittedFile } from "./taken";
 
-/** It stands in the first line, so that all lines keep their numbers. */
+/** The marker shares the file's first line, so that line numbers don't change. */
 const MARK = "/* raftlab: lent by the course */ ";
 
-/** It follows the mark. The copies of older gradings have none. */
+/** Matches the list of public members after the marker. Copies from older gradings have no list. */
 const MEMBERS = /^\/\* public: ([\w$(), ]*) \*\//;
 
-/** The course's file, with the public members of its class: `start()` is a method, `me` a field, `static X` a static one. */
+/**
+ * The course's file, with the public members of its class: `start()` is a method, `me` a field, and `static X` a static field.
+ */
 export interface LentFile extends SubmittedFile {
   members: readonly string[];
 }
 
 /** The replica that a course lends to its students' services. */
 export interface Loan {
-  /** It completes "the course's …". */
+  /** Completes the phrase "the course's …". */
   title: string;
-  /** The file or folder that holds it in a bundle, and its files there. */
+  /** The replica's path in a bundle, and its files there. */
   bundled: { path: string; files: SubmittedFile[] };
   /** Returns a submission's files with this replica in place of its own, or undefined if its language or edition differs. */
   into(files: readonly SubmittedFile[]): SubmittedFile[] | undefined;
@@ -42,7 +44,7 @@ export function withLent(files: readonly SubmittedFile[], lent: LentFile): Submi
   return [...others, marked].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** A function that the service hands in must not get the course's object as its `this`. */
+/** Wraps a function that the service assigns to a field, so that it doesn't receive the course's object as `this`. */
 const UNBOUND = 'typeof value === "function" ? (...args) => value(...args) : value';
 
 function forwarded(member: string): string {
@@ -54,8 +56,8 @@ function forwarded(member: string): string {
 }
 
 /**
- * Returns the module that the student's files get in place of a lent one: its class has only the public members. TypeScript's
- * `private` is gone at run time. Returns undefined for any other file.
+ * Returns the module that the student's files import in place of a lent file, or undefined for any other file. Its class exposes
+ * only the public members, because TypeScript's `private` isn't enforced at run time.
  */
 export function facadeOf({ name, text }: SubmittedFile, className: string): string | undefined {
   const members = isLent(text) ? MEMBERS.exec(text.slice(MARK.length))?.[1] : undefined;

@@ -1,16 +1,16 @@
-/** The names below a submission's folder. A folder is listed only when an import leads into it. */
+/** Lists the contents of a submission lazily. A subfolder is listed only when an import refers to it. */
 import { folded, isLitter } from "./file-name";
 import { IMPORTABLE } from "./imports";
 import { itemsOf, Refusal, type Item, type Path, type Tree } from "./tree";
 
-/** Most folders that imports may lead into. */
+/** The maximum number of folders that a submission may import from. */
 const FOLDERS_MAX = 100;
 
-/** Something below the submission's folder. */
+/** A file, folder or link in a submission. */
 export interface Listed extends Item {
-  /** From the submission's folder, with slashes. Accents and the ending are spelled in one way, whatever the system did. */
+  /** The path relative to the submission, with forward slashes. Accents and the extension's case are normalized. */
   name: string;
-  /** Where the tree has it. */
+  /** The actual path in the tree. */
   path: Path;
 }
 
@@ -19,10 +19,10 @@ function nameOf(above: string, { name }: Item): string {
 }
 
 export class Listing {
-  /** All that was listed, by its folded name. */
+  /** Every item listed so far, keyed by its case-folded name. */
   private readonly known = new Map<string, Listed[]>();
   private readonly opened = new Set<Listed>();
-  /** What lies in the submission's folder itself. */
+  /** The items directly in the submission's folder. */
   readonly top: readonly Listed[];
 
   constructor(
@@ -32,12 +32,14 @@ export class Listing {
     this.top = this.list("", folder);
   }
 
-  /** All that was listed, but for the folders whose contents were. */
+  /** Every item listed so far, except for folders that have been opened. */
   get leaves(): Listed[] {
     return [...this.known.values()].flat().filter((item) => !this.opened.has(item));
   }
 
-  /** What has this name, in any letter case. Packages are nobody's own files, so nothing is found in node_modules. */
+  /**
+   * Returns the items with this name, ignoring case. Never searches node_modules, since packages aren't the student's own files.
+   */
   named(name: string): readonly Listed[] {
     const steps = folded(name).split("/");
     for (let depth = 1; depth < steps.length; depth++) {

@@ -4,7 +4,10 @@ import type { Program } from "../engine/realm/program";
 import { LoadedProgram } from "../engine/realm/realm";
 import { languageOf } from "./languages";
 
-/** A program without a script has no language: it only shows that the machine works. @throws Error if the engine refuses it */
+/**
+ * Loads a program. One with an empty script has no language: it only checks the machine.
+ * @throws Error if the engine rejects it
+ */
 export function loadProgram(program: Program): Bootable {
   const language = program.script === "" ? undefined : languageOf(program);
   return language?.load(program) ?? new LoadedProgram(program);

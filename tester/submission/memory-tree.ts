@@ -1,10 +1,10 @@
-/** Files that lie on no disk, such as those in the playground's editor. */
+/** A tree of in-memory files, such as those in the playground's editor. */
 import { tooLarge, tooMany, type Item, type Path, type Tree } from "./tree";
 
 export class MemoryTree implements Tree {
   readonly strays = [];
 
-  /** @param files contents by path, with slashes */
+  /** @param files the contents, keyed by slash-separated path */
   constructor(private readonly files: Readonly<Record<string, string | Uint8Array>>) {}
 
   list(folder: Path, max: number): Item[] {

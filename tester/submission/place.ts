@@ -1,11 +1,11 @@
-/** Finds the folder with a submission's files in what was handed in: people zip their repository, or a folder around it. */
+/** Finds the folder with the source files in a submission. Students often zip their whole repository, or a folder around it. */
 import { archiveEnding, folded, isLitter, isZip, OWN_FOLDER, showName } from "./file-name";
 import { languageOfFile, LANGUAGES } from "./languages";
 import { isEntryFile } from "./take";
 import type { Place } from "./taken";
 import { itemsOf, Refusal, type Item, type Tree } from "./tree";
 
-/** How many folders an archive may have around the files. */
+/** The maximum number of nested folders around the files. */
 const WRAPPINGS_MAX = 4;
 
 function folderNamed(items: readonly Item[], wanted: string): string | undefined {
@@ -13,7 +13,10 @@ function folderNamed(items: readonly Item[], wanted: string): string | undefined
   return (found.find(({ name }) => name === wanted) ?? found.at(0))?.name;
 }
 
-/** The starter of another protocol than the labs' own lies in a folder of the starter, which has the protocol's name. */
+/**
+ * Finds the starter folder in a copy of the handout. The starter for another protocol is in a subfolder named after that
+ * protocol.
+ */
 function starterOf(
   tree: Tree,
   { folder, notes }: Place,
@@ -38,7 +41,9 @@ function starterOf(
   return { folder: starter, notes: [...notes, note, ...warnings] };
 }
 
-/** The one item that may hold code, if there is only one. A report, a README or own tests beside it don't count. */
+/**
+ * Returns the only item that may contain code, if there is exactly one. Reports, READMEs and the student's own tests don't count.
+ */
 function onlyCodeIn(items: readonly Item[]): Item | undefined {
   const isHidden = (name: string): boolean =>
     name.startsWith(".") || ["node_modules", OWN_FOLDER].includes(name) || isLitter(name);
@@ -51,24 +56,26 @@ function onlyCodeIn(items: readonly Item[]): Item | undefined {
   return others.length === 0 ? only : undefined;
 }
 
-/** The zip at the top of a tree that has no other code: what platforms make of a student who hands in a zip. */
+/**
+ * Returns the zip at the top of a tree that has no other code. Course platforms produce such a tree when a student submits a zip.
+ */
 export function onlyZipIn(tree: Tree): string | undefined {
   const only = onlyCodeIn(itemsOf(tree, []));
   return only?.kind === "file" && isZip(only.name) ? only.name : undefined;
 }
 
 /**
- * The top itself, or starter/ in a copy of the handout, or either in the one folder that an archive put around it.
- * Another language has its own rule.
- * @param entries the files that the course's services load. A folder that holds one is part of the submission.
- * @throws Refusal if a folder on the way holds too much
+ * Returns the folder with the source files: the top folder, or starter/ in a copy of the handout, either of which may be nested
+ * in an archive's wrapper folders. Other languages have their own rules.
+ * @param entries the files that the course's services load. A folder that contains one is part of the submission.
+ * @throws Refusal if a folder on the way has too many entries
  */
 export function placeOf(tree: Tree, protocol: string, entries: readonly string[] = []): Place {
   try {
     const place = placeOfTypeScript(tree, protocol, entries);
     return itemsOf(tree, place.folder).some(({ name }) => isEntryFile(name)) ? place : (placeOfOther(tree) ?? place);
   } catch (error) {
-    // A package in another language may hold thousands of logs.
+    // A package in another language may contain thousands of log files.
     const place = error instanceof Refusal ? placeOfOther(tree) : undefined;
     if (place === undefined) throw error;
     return place;

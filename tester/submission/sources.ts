@@ -1,4 +1,4 @@
-/** A submission's files as the compiler and the type check see them: the files that are taken, and no others. */
+/** A submission as the compiler and the type check see it: only the files that take.ts selects. */
 import { folded } from "./file-name";
 import { FolderTree } from "./folder-tree";
 import { lookupAmong, meantBy, type Lookup, type Wanted } from "./imports";
@@ -12,11 +12,11 @@ export type Origin = string | Tree;
 export class Sources {
   readonly files: readonly SubmittedFile[];
   readonly notes: readonly string[];
-  /** Why there are no files. */
+  /** Why the submission has no usable files. */
   readonly problem: string | undefined;
   private readonly lookup: Lookup;
 
-  /** `main` and `entries` are as for {@link takeFiles}. */
+  /** See {@link takeFiles} for `main` and `entries`. */
   constructor(origin: Origin, main?: string, entries?: readonly string[]) {
     const taken = takeFiles(typeof origin === "string" ? new FolderTree(origin) : origin, [], main, entries);
     this.files = taken.files;
@@ -25,18 +25,21 @@ export class Sources {
     this.lookup = lookupAmong(taken.files);
   }
 
-  /** The file of this name, in any letter case. */
+  /** Returns the file with this name, ignoring case. */
   named(name: string): SubmittedFile | undefined {
     return this.files.find((file) => folded(file.name) === folded(name));
   }
 
-  /** The name of the file that an import means. @param path as `ownPath` gives it */
+  /**
+   * Returns the name of the file that an import refers to.
+   * @param path a result of `ownPath`
+   */
   imported(path: string, wanted: Wanted): string | undefined {
     return meantBy(path, wanted, this.lookup).files.at(0);
   }
 }
 
-/** Returns the files of the submission in a folder, or none if it can't be read. The compiler then says why. */
+/** Returns the files of the submission in a folder, or none if it can't be read. The compiler reports the reason later. */
 export function filesIn(folder: string): readonly SubmittedFile[] {
   try {
     return new Sources(folder).files;

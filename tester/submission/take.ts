@@ -1,7 +1,7 @@
 /**
- * The one rule for which files of a folder are a submission: the `.ts` files in it but tests, and whatever the labs' files import, from
- * any folder below. The tests, `submit-check`, the playground and the grader all see these files and no others.
- * A folder without any of the labs' files may hold a submission in another language, which has its own rule.
+ * Decides which files of a folder make up a submission: its `.ts` files except tests, plus anything that the entry files import
+ * from subfolders. The tests, `submit-check`, the playground and the grader all see exactly these files. A folder without an
+ * entry file may hold a submission in another language, which has its own rules.
  */
 import { archiveEnding, folded, isPortable, isSimple, isTestFile, OWN_FOLDER, showName } from "./file-name";
 import { IMPORTABLE, meantBy, ownPath, specifiersIn } from "./imports";
@@ -16,24 +16,24 @@ export { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type Taken } from "./ta
 /** The files that the labs load. */
 const ENTRY_FILES: readonly string[] = ["raft.ts", "replica.ts", "server.ts", "client.ts"];
 
-/** Most files that a refusal names. */
+/** The maximum number of files that an error message lists. */
 const NAMED_MAX = 3;
 
-/** Whether the labs load a file of that name, in any letter case. */
+/** Whether the labs load a file with this name, ignoring case. */
 export function isEntryFile(name: string): boolean {
   return ENTRY_FILES.includes(folded(name));
 }
 
 const CANT_BE_TAKEN = "can't be used";
 
-/** Whether a note says that an imported file isn't taken, and why. */
+/** Whether a note explains why an imported file can't be used. */
 export function isRefusal(note: string): boolean {
   return note.includes(` ${CANT_BE_TAKEN}: `);
 }
 
 const NOT_TYPESCRIPT = "not a .ts file";
 
-/** Why no submission can have a file of this name; `undefined` if one can. */
+/** Returns why a submission can't have a file with this name, or undefined if it can. */
 export function whyNotName(name: string): string | undefined {
   if (archiveEnding(name) !== undefined) return "an archive: submit the .ts files inside it";
   if (/\.ts\.txt$/i.test(name)) return "its name ends in .txt: remove that extension";
@@ -41,27 +41,27 @@ export function whyNotName(name: string): string | undefined {
   return isPortable(name) ? undefined : "a name that some operating systems don't allow: use letters, digits, - and _";
 }
 
-/** Why something can't be used, whatever imports it. */
+/** Returns why an item can't be used even if a file imports it, or undefined if it can. */
 function whyNot({ name, kind }: Listed): string | undefined {
   if (kind === "link") return "a link, and links are not followed";
   if (kind === "folder") return "a folder that nothing imports from";
   return kind === "other" ? "not a file" : whyNotName(name);
 }
 
-/** Why a file that could be imported isn't taken. */
+/** Returns why an importable file was ignored. */
 function whyUnused(name: string): string {
   if (name.endsWith(".json")) return NOT_TYPESCRIPT;
   if (isTestFile(name)) return `a test: it runs only in ${OWN_FOLDER}/`;
   return name.endsWith("js") ? "JavaScript: submit the .ts file" : "nothing imports it";
 }
 
-/** Takes the files of one folder. Each method throws a Refusal if nothing of the folder can be graded. */
+/** Selects the files of one folder. Each method throws a Refusal if the folder can't be graded at all. */
 class Taking {
   private readonly listing: Listing;
   private readonly texts = new Map<Listed, string>();
-  /** Why a file that was wanted can't be used. */
+  /** The files that were needed but can't be used, each with the reason. */
   private readonly refused = new Map<Listed, string>();
-  /** The files that the labs load, directly or by imports. */
+  /** The files that the labs load, directly or through imports. */
   private readonly loaded = new Set<Listed>();
   private readonly notes = new Set<string>();
   private bytes = 0;
@@ -83,7 +83,7 @@ class Taking {
     for (const entry of entries) this.takeEntry(entry);
     for (const item of top)
       if (item.name.endsWith(".ts") && isSimple(item.name) && !isTestFile(item.name)) this.take(item);
-    // The set grows while this goes through it.
+    // The set grows during the loop.
     for (const item of this.loaded) this.takeImportsOf(item);
     const files = [...this.texts].map(([{ name }, text]) => ({ name, text })).sort(byName);
     checkCollisions(files);
@@ -94,7 +94,7 @@ class Taking {
     return LANGUAGES.reduce<Taken | undefined>((found, each) => found ?? each.take(this.tree, this.folder), undefined);
   }
 
-  /** A file that the labs load from a folder. One that can't be used costs only the labs that need it. */
+  /** Adds an entry file in a subfolder. If it can't be used, only the labs that need it fail. */
   private below(name: string): Listed[] {
     return this.listing.named(name).filter((item) => this.take(item));
   }
@@ -122,7 +122,7 @@ class Taking {
     }
   }
 
-  /** @param imports who imports what, as the beginning of a sentence */
+  /** @param imports the start of a sentence, such as "raft.ts imports ./log" */
   private takeImported(item: Listed, imports: string, isInOtherCase: boolean): void {
     const name = showName(item.name);
     if (!this.take(item)) {
@@ -134,7 +134,7 @@ class Taking {
       this.notes.add(`${imports}, which is treated as ${name}: the names differ only in case.`);
   }
 
-  /** @returns whether it is taken */
+  /** Adds a file to the submission, and returns whether that succeeded. */
   private take(item: Listed): boolean {
     if (!this.texts.has(item) && !this.refused.has(item)) {
       const why = whyNot(item) ?? this.read(item);
@@ -146,7 +146,7 @@ class Taking {
     return this.texts.has(item);
   }
 
-  /** @returns why it can't be read */
+  /** Reads a file. Returns undefined on success, and the reason on failure. */
   private read(item: Listed): string | undefined {
     try {
       const text = sourceText(this.tree.read(item.path, FILE_BYTES_MAX));
@@ -167,7 +167,7 @@ class Taking {
     });
   }
 
-  /** Without a file that the labs load. The problem names what was probably meant to be one. */
+  /** Returns the result for a folder without an entry file. The message lists the files that the student may have meant. */
   private nothing(): Taken {
     const ignored = this.ignored();
     const meant = ignored.filter((each) => !each.endsWith(`(${NOT_TYPESCRIPT})`));
@@ -182,7 +182,7 @@ class Taking {
   }
 }
 
-/** Two files or folders that are one on Windows and macOS: which of them counts would depend on the machine. */
+/** Rejects two names that Windows and macOS treat as the same, because the machine would then decide which file counts. */
 function checkCollisions(files: readonly SubmittedFile[]): void {
   const folders = files.flatMap(({ name }) => [...name.matchAll(/\//g)].map(({ index }) => name.slice(0, index)));
   const seen = new Map<string, string>();
@@ -195,10 +195,10 @@ function checkCollisions(files: readonly SubmittedFile[]): void {
 }
 
 /**
- * Takes the files of a folder in a tree. It reads, follows no link, and runs and writes nothing.
- * @param main the file with the class that the labs' protocol demands
- * @param entries other files that the labs load: those of the course's own services
- * @throws Error only if the system refuses to read
+ * Selects the submission's files from a folder of a tree. Never follows a link, runs code or writes a file.
+ * @param main the file with the class that the protocol requires
+ * @param entries other files that the labs load, for the course's own services
+ * @throws Error only if the operating system fails to read
  */
 export function takeFiles(tree: Tree, folder: Path = [], main = "raft.ts", entries: readonly string[] = []): Taken {
   try {

@@ -1,34 +1,34 @@
-/** What is taken of a submission, in any language, and how much may be. */
+/** The types and size limits for the selected files of a submission, in any language. */
 import type { Path } from "./tree";
 
-/** Most bytes of all files together. */
+/** The maximum total size of a submission's files. */
 export const TOTAL_BYTES_MAX = 1_048_576;
-/** Most files that are taken. */
+/** The maximum number of files in a submission. */
 export const FILES_MAX = 50;
 
-/** Where the files to take lie. */
+/** The location of a submission's source files. */
 export interface Place {
   folder: Path;
-  /** How one came there, in sentences. */
+  /** Notes for the student about how the folder was chosen. */
   notes: string[];
 }
 
-/** One file that is taken. */
+/** One file of a submission. */
 export interface SubmittedFile {
-  /** From the submission's folder, with slashes: `raft.ts`, `util/log.ts`. */
+  /** The path relative to the submission, with forward slashes: `raft.ts`, `util/log.ts`. */
   name: string;
-  /** As `sourceText` reads it. */
+  /** The contents, decoded by `sourceText`. */
   text: string;
 }
 
-/** What is taken of a folder, and what isn't. */
+/** The selected and the ignored files of a folder. */
 export interface Taken {
   /** Sorted by name. */
   files: SubmittedFile[];
-  /** What lies there and is not taken, each with its reason, sorted: `notes.md (not a .ts file)`. */
+  /** The ignored files, sorted, each with its reason: `notes.md (not a .ts file)`. */
   ignored: string[];
-  /** What else its owner should know, in sentences. */
+  /** Other notes for the student, as full sentences. */
   notes: string[];
-  /** Why nothing of it can be graded, in one sentence. Then `files` is empty. */
+  /** Why the submission can't be graded at all. If set, `files` is empty. */
   problem?: string | undefined;
 }

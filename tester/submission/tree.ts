@@ -1,42 +1,39 @@
-/** What was handed in, as names in folders: a folder of the file system, a zip, or texts in memory. */
+/** A submission as a tree of files and folders, backed by a folder on disk, a zip, or memory. */
 
-/** Something that lies in a folder, and what it is; a link is a link, whatever it points to. */
+/** An entry of a folder. A link has the kind "link", whatever it points to. */
 export interface Item {
   name: string;
   kind: "file" | "folder" | "link" | "other";
 }
 
-/** Names from the top downwards; none is the top itself. */
+/** A path as a list of names, starting at the top of the tree. The empty list is the top itself. */
 export type Path = readonly string[];
 
 export interface Tree {
-  /** What has no place in any folder, each with its reason, as in `Submission.ignored`. */
+  /** Entries whose paths are outside the tree, each with its reason, formatted like `Submission.ignored`. */
   readonly strays: readonly string[];
-  /**
-   * What lies in a folder, in any order, without following links.
-   * @throws Refusal when it is more than `max`
-   */
+  /** Lists a folder in any order, without following links. @throws Refusal if it has more than `max` entries */
   list(folder: Path, max: number): Item[];
   /**
-   * The bytes of a file. Nothing but a plain file is read, whatever it was a moment ago.
-   * @throws Unreadable when it can't be had, or has more than `maxBytes`
+   * Reads a file. Reads only a regular file, even if the entry has changed since it was listed.
+   * @throws Unreadable if the file can't be read, or is larger than `maxBytes`
    */
   read(file: Path, maxBytes: number): Uint8Array;
   close(): void;
 }
 
-/** A file that is read in parts, as a zip is. */
+/** A file with random access, such as a zip. */
 export interface Bytes {
   readonly size: number;
-  /** So many bytes from `position` on, or fewer where the file ends. */
+  /** Reads `length` bytes starting at `position`, or fewer at the end of the file. */
   read(position: number, length: number): Uint8Array;
   close(): void;
 }
 
-/** Most names that are looked at in one folder: what holds more is no submission. */
+/** The maximum number of entries in one folder of a submission. */
 export const NAMES_MAX = 1_000;
 
-/** What lies in a folder. Whatever the file system's order is, ours is that of the characters' codes. */
+/** Lists a folder, sorted by character code so that the order doesn't depend on the file system. */
 export function itemsOf(tree: Tree, folder: Path): Item[] {
   return tree.list(folder, NAMES_MAX).sort(byName);
 }
@@ -45,10 +42,10 @@ export function byName(a: { name: string }, b: { name: string }): number {
   return a.name < b.name ? -1 : a.name > b.name ? 1 : 0;
 }
 
-/** A reason to take nothing at all, in a sentence. */
+/** Rejects a whole submission. The message is a full sentence. */
 export class Refusal extends Error {}
 
-/** Why one file can't be taken: `a link, and links are not followed`. */
+/** Rejects one file. The message is a phrase, such as `a link, and links are not followed`. */
 export class Unreadable extends Error {}
 
 export function tooMany(max: number): Refusal {

@@ -1,31 +1,31 @@
 /**
- * The list of contents at the end of a zip (PKWARE's APPNOTE, 4.3.12 to 4.3.16, and 4.5.3). Only this list says what is in a zip,
- * so that two readers can't see two different ones in it; and nothing is unpacked to read it.
+ * Parses a zip's central directory (PKWARE's APPNOTE, 4.3.12 to 4.3.16, and 4.5.3) without unpacking anything. Only this
+ * directory determines the zip's contents, so two readers can't see different files in the same zip.
  */
 import { UTF8 } from "../base/platform/utf8";
 import { Refusal, type Bytes } from "./tree";
 
-/** One entry, as the list has it: nothing of it is to be believed. */
+/** One entry of the central directory. All of its fields are untrusted. */
 export interface ZipEntry {
-  /** With slashes between; a folder's ends in one. */
+  /** A slash-separated path. A folder's path ends in a slash. */
   name: string;
-  /** Of a link or a device made on Unix; 0 where nothing is said. */
+  /** The Unix file mode, which identifies links and devices, or 0 if the zip has none. */
   mode: number;
   isEncrypted: boolean;
-  /** 0 stored, 8 deflated. */
+  /** The compression method: 0 for stored, 8 for deflated. */
   method: number;
   crc: number;
   packedBytes: number;
   bytes: number;
-  /** Where its own header begins, bytes from the beginning of the zip. */
+  /** The offset of the entry's local header, in bytes from the start of the zip. */
   offset: number;
 }
 
 const END_SIGNATURE = 0x06054b50;
 const END_BYTES = 22;
-/** A comment may follow, as long as sixteen bits can say. */
+/** The maximum length of the comment that may follow the end record. */
 const COMMENT_MAX = 0xffff;
-/** In zip64, a wide end record and a locator that points to it stand before the end record. */
+/** In zip64, a wide end record and a locator that points to it precede the ordinary end record. */
 const WIDE_END_SIGNATURE = 0x06064b50;
 const WIDE_END_BYTES = 56;
 const LOCATOR_SIGNATURE = 0x07064b50;
@@ -33,30 +33,30 @@ const LOCATOR_BYTES = 20;
 const ENTRY_SIGNATURE = 0x02014b50;
 const ENTRY_BYTES = 46;
 
-/** Most bytes of the list. A clone of the handout with its node_modules has some 3 MB. */
+/** The maximum size of the central directory. A zipped handout with its node_modules needs about 3 MB. */
 const LIST_BYTES_MAX = 16 * 1_048_576;
 
-/** What stands in a field that is too narrow, and means that the number stands elsewhere (zip64). */
+/** The placeholder in a 32-bit field whose real value is in the zip64 extra field. */
 const IN_ZIP64 = 0xffffffff;
-/** The id of the extra field in which these numbers stand. */
+/** The id of the zip64 extra field. */
 const ZIP64_FIELD = 0x0001;
 
-/** Systems that write a file's mode as Unix does: Unix, and macOS. */
+/** The ids of the host systems that store Unix file modes: Unix and macOS. */
 const UNIX_HOSTS = [3, 19];
 
 const ENCRYPTED = 0x0001;
 const ENCRYPTED_LIST = 0x2000;
 
-/** The characters of the bytes 128 to 165 in code page 437, in which Windows writes names: its letters with accents. */
+/** The accented letters at bytes 128 to 165 of code page 437, which Windows uses for names in a zip. */
 const CP437 = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑ";
-/** Its byte for ß. */
+/** The byte for ß in code page 437. */
 const SHARP_S = 225;
 
 function broken(what: string): Refusal {
   return new Refusal(`The zip file can't be read: ${what}. Create a new zip.`);
 }
 
-/** Reads numbers in these bytes. */
+/** Returns a DataView of these bytes. */
 export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 }
@@ -65,7 +65,7 @@ function wideAt(view: DataView, at: number): number {
   return Number(view.getBigUint64(at, true));
 }
 
-/** What an end record says of the list, and where that record begins. */
+/** The central directory's size and offset according to an end record, and the offset of that record. */
 interface End {
   count: number;
   listBytes: number;
@@ -73,7 +73,7 @@ interface End {
   at: number;
 }
 
-/** @throws Refusal when the file is no zip, or a broken or an endless one */
+/** @throws Refusal if the file isn't a zip, is damaged, or has too many entries */
 export function zipEntries(zip: Bytes): ZipEntry[] {
   const narrow = endOf(zip);
   const { count, listBytes, offset, at } = wideEndOf(zip, narrow.at) ?? narrow;
@@ -85,7 +85,7 @@ export function zipEntries(zip: Bytes): ZipEntry[] {
   return entriesIn(zip.read(offset, listBytes), count);
 }
 
-/** The end record: the last place that looks like one, with a comment that reaches to the end. */
+/** Finds the end record: the last signature whose comment reaches exactly to the end of the file. */
 function endOf(zip: Bytes): End {
   const from = Math.max(0, zip.size - END_BYTES - COMMENT_MAX);
   const tail = viewOf(zip.read(from, zip.size - from));
@@ -98,7 +98,7 @@ function endOf(zip: Bytes): End {
   throw broken("its table of contents is missing");
 }
 
-/** The end record of zip64, which some tools write for a zip of any size; `undefined` if there is none. */
+/** Returns the zip64 end record, or undefined if there is none. Some tools write one even for small zips. */
 function wideEndOf(zip: Bytes, narrowAt: number): End | undefined {
   if (narrowAt < LOCATOR_BYTES) return undefined;
   const locator = viewOf(zip.read(narrowAt - LOCATOR_BYTES, LOCATOR_BYTES));
@@ -145,7 +145,7 @@ function entryOf(head: DataView, name: Uint8Array, extra: Uint8Array): ZipEntry 
   };
 }
 
-/** The numbers in the zip64 field among an entry's extra fields. Each field begins with its id and its length. */
+/** Returns the numbers in an entry's zip64 extra field. Each extra field starts with its id and its length. */
 function wideNumbersIn(extra: DataView): number[] {
   for (let at = 0; at + 4 <= extra.byteLength; at += 4 + extra.getUint16(at + 2, true)) {
     if (extra.getUint16(at, true) !== ZIP64_FIELD) continue;
@@ -155,7 +155,10 @@ function wideNumbersIn(extra: DataView): number[] {
   return [];
 }
 
-/** Many tools write UTF-8 and don't say so. Any other name is in code page 437, of which we know the usual letters. */
+/**
+ * Decodes a name. Many tools write UTF-8 without flagging it. Other names are in code page 437, whose common letters are
+ * supported.
+ */
 function nameOf(bytes: Uint8Array): string {
   try {
     return UTF8.decode(bytes);

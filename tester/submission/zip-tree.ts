@@ -1,23 +1,23 @@
-/** Reads the files of a zip. It needs nothing of Node, so that the playground reads a zip as the grader does. */
+/** Reads the files of a zip. Uses no Node APIs, so that the playground can read a zip in the same way as the grader. */
 import { gzipSync, Inflate } from "fflate";
 import { showName } from "./file-name";
 import { Refusal, tooLarge, tooMany, Unreadable, type Bytes, type Item, type Path, type Tree } from "./tree";
 import { viewOf, zipEntries, type ZipEntry } from "./zip-directory";
 
-/** Between the names of a path: Windows PowerShell writes backslashes. */
+/** Path separators. Windows PowerShell writes backslashes. */
 const SEPARATOR = /[/\\]/;
 
 const HEADER_SIGNATURE = 0x04034b50;
 const HEADER_BYTES = 30;
 const STORED = 0;
 const DEFLATED = 8;
-/** Bytes that packing may add to what can't be packed: five for each block. */
+/** The maximum overhead of compressing incompressible data, which grows by five bytes per block. */
 const PACKING_MAX = 1_024;
 
-/** Packed bytes that are unpacked at a time. They become a thousand times as many at most. */
+/** The number of compressed bytes to inflate at a time. They expand by a factor of about a thousand at most. */
 const STEP_BYTES = 1_024;
 
-/** The part of a mode that says what a file is. */
+/** The bits of a Unix mode that give the file type. */
 const KIND_MASK = 0o170000;
 const KINDS: Readonly<Record<number, Item["kind"]>> = {
   0: "file",
@@ -27,15 +27,15 @@ const KINDS: Readonly<Record<number, Item["kind"]>> = {
 };
 
 /**
- * A zip, read where it lies: only what is asked for is unpacked, in memory, and never more of it than was asked for. An
- * entry's name is a name, and no path of this machine's: nothing is written.
+ * A tree backed by a zip. Unpacks only the requested files, in memory, and never beyond the requested size. Nothing is written to
+ * disk, so an entry's name is never used as a path on this machine.
  */
 export class ZipTree implements Tree {
   readonly strays: readonly string[];
-  /** By name, with slashes between; a folder's own entry ends in one. */
+  /** Keyed by slash-separated path. A folder's path ends in a slash. */
   private readonly entries = new Map<string, ZipEntry>();
 
-  /** @throws Refusal when it is no zip, or a broken one */
+  /** @throws Refusal if the file isn't a zip, or is damaged */
   constructor(private readonly zip: Bytes) {
     try {
       this.strays = this.enterAll(zipEntries(zip));
@@ -73,7 +73,7 @@ export class ZipTree implements Tree {
     this.zip.close();
   }
 
-  /** @returns what has no place in a folder */
+  /** Indexes the entries, and returns those whose paths are outside the zip. */
   private enterAll(entries: readonly ZipEntry[]): string[] {
     const strays: string[] = [];
     for (const entry of entries) {
@@ -86,7 +86,7 @@ export class ZipTree implements Tree {
 
   private enter(entry: ZipEntry): void {
     const { name } = entry;
-    // `./raft.ts` is what some tools write for raft.ts.
+    // Some tools write `./raft.ts` for raft.ts.
     const names = name.split(SEPARATOR).filter((each) => each !== "" && each !== ".");
     const path = names.join("/") + (/[/\\]$/.test(name) || kindOf(entry) === "folder" ? "/" : "");
     const isKnown = this.entries.has(path);
@@ -107,13 +107,13 @@ function kindOf({ mode }: ZipEntry): Item["kind"] {
   return KINDS[mode & KIND_MASK] ?? "other";
 }
 
-/** Why an entry of that name lies in no folder of the zip. */
+/** Returns why this name is outside the zip's tree, or undefined if it is inside. */
 function whyStray(name: string): string | undefined {
   if (/^([A-Za-z]:)?[/\\]/.test(name)) return "an absolute path";
   return name.split(SEPARATOR).includes("..") ? "a path that points outside the zip" : undefined;
 }
 
-/** Which of the two would count depends on the tool that unpacks them. */
+/** The error for a duplicate entry. Which copy counts would depend on the tool that unpacks the zip. */
 function twice(path: string): Refusal {
   return new Refusal(`The zip contains ${showName(path)} twice, so it is unclear which one counts. Create a new zip.`);
 }
@@ -133,7 +133,7 @@ function unpacked(packed: Uint8Array, { method, bytes }: ZipEntry): Uint8Array {
   }
 }
 
-/** @throws Error if the data are damaged, or as soon as they become more than `length` bytes */
+/** @throws Error if the data is damaged, or as soon as it inflates to more than `length` bytes */
 function inflated(packed: Uint8Array, length: number): Uint8Array {
   const bytes = new Uint8Array(length);
   let filled = 0;
@@ -146,7 +146,7 @@ function inflated(packed: Uint8Array, length: number): Uint8Array {
   return bytes.subarray(0, filled);
 }
 
-/** fflate doesn't export its checksum, but a gzip file has the same one, eight bytes before its end. */
+/** fflate doesn't export its CRC-32, but a gzip file stores the same checksum eight bytes before its end. */
 function crc32(bytes: Uint8Array): number {
   return viewOf(gzipSync(bytes, { level: 0 }).subarray(-8)).getUint32(0, true);
 }

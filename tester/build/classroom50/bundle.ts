@@ -1,4 +1,4 @@
-/** What Classroom 50 needs. Its image must be public, so this grader has only what a handout has: the open tests. */
+/** Generates the grader for Classroom 50. Its image must be public, so it contains only the open tests, as a handout does. */
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { outputsOf, packagesFor } from "../../base/outputs";
@@ -13,12 +13,12 @@ const DOCKERFILE = "tester/build/classroom50/Dockerfile";
 const AUTOGRADER = "docs/instructors/recipes/classroom50-autograder.py";
 
 /**
- * Returns the folder from which Docker builds the image, and the assignment's script.
- * @param args arguments of `raftlab grade-one`, without folder and files
+ * Returns the files of the Docker build context, and the assignment's script.
+ * @param args the arguments of `raftlab grade-one`, without the submission's folder and the output files
  */
 export async function classroom50Files(release: Release, args: readonly string[]): Promise<Map<string, Buffer>> {
   const textOf = (path: string): string => readFileSync(join(release.root, path), "utf8").replaceAll("\r\n", "\n");
-  // The kit's own built files have all lab parts and the hidden tests.
+  // Build again, because the kit's own build includes all lab parts and the hidden tests.
   const built = await bundled(release.root, outputsOf("gradescope"), { plugins: [release.plugin] }, release.parts);
   const runtime = runtimeManifests("raftlab", kitVersion(), packagesFor("gradescope"), kitLock(release.root));
   const kit = [

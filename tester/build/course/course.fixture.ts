@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 const scratch = realpathSync(mkdtempSync(join(tmpdir(), "course-")));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-/** Writes files by their paths into a folder, or into a new one. Returns the folder. */
+/** Writes files, keyed by path, into the given folder or a new one. Returns the folder. */
 export function folderWith(files: Record<string, string>, folder = mkdtempSync(join(scratch, "f"))): string {
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });

@@ -1,33 +1,33 @@
-/** Finds a course's lab parts, and the tests and laws that it adds to them, by the names of their files. */
+/** Discovers a course's lab parts, and the tests and laws that it adds to them, from their file names. */
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { UsageError } from "../../base/usage-error";
 import { CODE, LabSource } from "./lab-source";
 import { unusedAmong, type Unused } from "./unused-files";
 
-/** The folders of a lab part in which a file adds something. */
+/** The subfolders of a lab part whose files are added automatically. */
 export const ADDED_KINDS = ["scenarios", "hidden", "laws"] as const;
 type AddedKind = (typeof ADDED_KINDS)[number];
 
-/** The files of one lab part that its lab.ts doesn't import: their names without `.ts`, sorted. */
+/** The files of one lab part that its lab.ts doesn't import. Each list has sorted names without `.ts`. */
 export interface LabFiles extends Record<AddedKind, readonly string[]> {
   lab: string;
 }
 
-/** A name that can stand in a replay token. */
+/** Matches a name that is valid in a replay token. */
 const NAME = /^[a-z0-9][a-z0-9-]*$/;
 
-/** Whether a path from the kit's folder lies in a lab part's `hidden/`. Some file systems ignore case. */
+/** Whether a path, relative to the kit, is inside a lab part's `hidden/`. Ignores case, as some file systems do. */
 export function isSecret(path: string): boolean {
   return /^labs[\\/][^\\/]+[\\/]hidden([\\/]|$)/i.test(path);
 }
 
-/** The sentence for a file that students get and that imports a secret one. */
+/** Returns the error message for a file that students get but that imports a hidden file. */
 export function secretImport(importer: string, imported: string): string {
   return `${importer} imports ${imported}, but students get nothing from hidden/. Move the shared code out of hidden/.`;
 }
 
-/** Returns all files at or below a path, with slashes. Names that start with a dot count only if the path names them. */
+/** Lists all files at or below a path, with forward slashes. Skips dotfiles unless the path itself names one. */
 export function filesAt(root: string, path: string): string[] {
   if (!existsSync(join(root, path))) return [];
   if (!statSync(join(root, path)).isDirectory()) return [path];
@@ -35,7 +35,7 @@ export function filesAt(root: string, path: string): string[] {
   return names.sort().flatMap((name) => filesAt(root, `${path}/${name}`));
 }
 
-/** A file that has a default export, directly in one of a lab part's {@link ADDED_KINDS}. */
+/** A file with a default export, directly inside one of a lab part's {@link ADDED_KINDS} folders. */
 interface Definition {
   path: string;
   lab: string;
@@ -66,7 +66,7 @@ function filesOf(lab: string, listed: readonly string[], own: readonly Definitio
   return { lab, scenarios: namesOf("scenarios"), hidden: namesOf("hidden"), laws: namesOf("laws") };
 }
 
-/** A folder without a lab.ts may have scenarios that other parts borrow. Any other test in it would never run. */
+/** Rejects tests that would never run. A folder without a lab.ts may contain only definitions that another file imports. */
 function checkNoneIsLost(sources: readonly LabSource[], homeless: readonly Definition[]): void {
   if (homeless.length === 0) return;
   const imported = sources.flatMap((source) => source.imports());
@@ -77,7 +77,7 @@ function checkNoneIsLost(sources: readonly LabSource[], homeless: readonly Defin
 
 function survey(root: string): { parts: LabFiles[]; unused: Unused[] } {
   const files = filesAt(root, "labs");
-  // The build writes the list of lab parts anew.
+  // Skip the list of lab parts, which the build regenerates.
   const code = files.filter((path) => CODE.test(path) && path !== "labs/labs.ts");
   const sources = new Map(code.map((path) => [path, new LabSource(root, path)]));
   const labs = files.flatMap((path) => /^labs\/([^/]+)\/lab\.ts$/.exec(path)?.[1] ?? []);
@@ -95,8 +95,8 @@ function survey(root: string): { parts: LabFiles[]; unused: Unused[] } {
 }
 
 /**
- * Returns all lab parts of the kit in `root`, in the order of their names.
- * @throws UsageError if a file can't be added, or is meant to count and wouldn't
+ * Returns all lab parts of the kit in `root`, sorted by name.
+ * @throws UsageError if a file can't be added, or looks like a definition but would be ignored
  */
 export function findLabs(root: string): LabFiles[] {
   const { parts, unused } = survey(root);
@@ -105,7 +105,7 @@ export function findLabs(root: string): LabFiles[] {
   return parts;
 }
 
-/** Returns a sentence for each definition in labs/ that nothing uses. */
+/** Returns a message for each unused definition in labs/. */
 export function notesOnLabs(root: string): string[] {
   return survey(root).unused.map(({ sentence }) => sentence);
 }

@@ -1,13 +1,13 @@
-/** Writes labs/labs.ts from the files that are found, and lets esbuild bundle that in place of the kit's own list. */
+/** Generates labs/labs.ts from the discovered files, and makes esbuild bundle it in place of the checked-in version. */
 import { realpathSync } from "node:fs";
 import { basename, dirname, relative, resolve } from "node:path";
 import type { Plugin } from "esbuild";
 import { ADDED_KINDS, isSecret, secretImport, type LabFiles } from "./lab-files";
 
-/** The list, from the kit's folder. */
+/** The path of the list, relative to the kit. */
 export const LAB_LIST = "labs/labs.ts";
 
-/** Returns the text of the list. */
+/** Returns the source of labs/labs.ts. */
 export function labList(parts: readonly LabFiles[]): string {
   const imports: string[] = [];
   const imported = (path: string): string => {
@@ -27,11 +27,11 @@ export function labList(parts: readonly LabFiles[]): string {
 }
 
 /**
- * Bundles these texts in place of the kit's files, and refuses a file outside `hidden/` that imports from there.
- * @param texts by their paths from `kit`
+ * Returns a plugin that bundles these texts in place of the kit's files, and rejects imports of `hidden/` from outside it.
+ * @param texts keyed by path, relative to `kit`
  */
 export function withTexts(kit: string, texts: ReadonlyMap<string, string>): Plugin {
-  // esbuild names files by their real paths.
+  // esbuild reports paths with their links resolved.
   const root = realpathSync(kit);
   const pathOf = (file: string): string => relative(root, file).replaceAll("\\", "/");
   const names = [...texts.keys()].map((path) => basename(path).replaceAll(".", "\\."));
@@ -51,7 +51,7 @@ export function withTexts(kit: string, texts: ReadonlyMap<string, string>): Plug
   };
 }
 
-/** Bundles these lab parts. */
+/** Returns a plugin that bundles exactly these lab parts. */
 export function withLabs(kit: string, parts: readonly LabFiles[]): Plugin {
   return withTexts(kit, new Map([[LAB_LIST, labList(parts)]]));
 }

@@ -1,9 +1,9 @@
-/** Reads what a course's file imports and defines. It doesn't run the file, and needs no compiler. */
+/** Finds the imports and definitions of a course's source file, without running or compiling it. */
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { UsageError } from "../../base/usage-error";
 
-/** The endings of code, also with the `.txt` that some editors add. */
+/** Matches the extensions of source files, including the `.txt` that some editors append. */
 export const CODE = /\.[cm]?[jt]sx?(\.txt)?$/i;
 
 const DEFAULT_EXPORT = /(^|;)\s*export\s+(default\b|\{[^}]*\bdefault\s*[,}])/m;
@@ -12,17 +12,17 @@ const COMMENT_OR_TEXT = /\/\/.*|\/\*[^]*?(?:\*\/|$)|"(?:\\.|[^"\\\n])*"?|'(?:\\.
 
 const RELATIVE_IMPORT = /\b(?:from|import|require)\s*\(?\s*["'](\.[^"']*)["']/g;
 
-/** The start of a statement at the top of a file, up to its value. It captures the name of a variable. */
+/** Matches the start of a top-level statement, up to its value. Captures the variable's name. */
 const TOP = String.raw`(?:^|;(?<=^\S.*;)[ \t]*)(?:export\s+default\s+|(?:export\s+)?(?:const|let|var)\s+([\w$]+)[^=\n]*=\s*|export\s*=\s*|(?:module\.)?exports[.\w]*\s*=\s*)?`;
 
-/** One file of code. */
+/** One source file of a course. */
 export class LabSource {
   readonly hasDefaultExport: boolean;
   private readonly withoutComments: string;
-  /** Without comments, and with empty strings. */
+  /** The source without comments, and with every string literal emptied. */
   private readonly code: string;
 
-  /** @throws UsageError for UTF-16: it matches no pattern, so its test would be taken for a helper */
+  /** @throws UsageError for a UTF-16 file, which would match no pattern and so be mistaken for a helper */
   constructor(
     root: string,
     readonly path: string,
@@ -34,45 +34,45 @@ export class LabSource {
     this.code = this.withoutComments.replace(COMMENT_OR_TEXT, '""');
   }
 
-  /** Returns the paths that its relative imports may mean. */
+  /** Returns the paths that the file's relative imports may refer to. */
   imports(): string[] {
     return [...this.withoutComments.matchAll(RELATIVE_IMPORT)].flatMap(([, name]) => this.meantBy(name));
   }
 
-  /** The same for the default imports that it never uses. The bundler drops these. */
+  /** Like {@link imports}, but only for unused default imports, which the bundler drops. */
   idleImports(): string[] {
     const imports = [...this.withoutComments.matchAll(/\bimport\s+([\w$]+)\s+from\s*["'](\.[^"']*)["']/g)];
     return imports.filter(([, name]) => this.count(name) === 1).flatMap(([, , path]) => this.meantBy(path));
   }
 
-  /** The same for the files of which it takes all exports. */
+  /** Like {@link imports}, but only for `import *` and `export *`. */
   wholeImports(): string[] {
     const imports = this.withoutComments.matchAll(/\*\s*(?:as\s+[\w$]+\s+)?from\s*["'](\.[^"']*)["']/g);
     return [...imports].flatMap(([, path]) => this.meantBy(path));
   }
 
-  /** How often its code has this name. */
+  /** Returns how often a name appears in the code. */
   count(name: string): number {
     return this.code.split(/[^\w$]+/).filter((word) => word === name).length;
   }
 
-  /** Whether it calls `scenario`, `law` or `lab` anywhere. */
+  /** Whether the file calls `scenario`, `law` or `lab` anywhere. */
   callsDefiner(): boolean {
     return new RegExp(String.raw`(?<![\w$]|function\s+)${this.definerCall()}`).test(this.code);
   }
 
-  /** Returns the variables that it defines at its top with such a call. A call without a variable gives `""`. */
+  /** Returns the top-level variables defined by calling `scenario`, `law` or `lab`. A call without a variable yields `""`. */
   definitions(): string[] {
     const calls = this.code.matchAll(new RegExp(String.raw`${TOP}(?:[\w$]+\.)?${this.definerCall()}`, "gm"));
     return [...calls].map(([, name = ""]) => name);
   }
 
-  /** Whether it exports the result of any call. */
+  /** Whether the file exports the result of a function call. */
   exportsCall(): boolean {
     return /^export\s+(?:const|let|var)\s[^=\n]*=\s*[\w$.]+\(/m.test(this.code);
   }
 
-  /** Whether it is a suite of jest. */
+  /** Whether the file is a jest suite. */
   isSuite(): boolean {
     return /\.test\.\w+$/.test(this.path) && /^\s*(test|it|describe)\b|^lab\(""\)/m.test(this.code);
   }
@@ -81,7 +81,7 @@ export class LabSource {
     return /["']raftlab\/kit["']/.test(this.withoutComments);
   }
 
-  /** The pattern of a call, under whichever name the file imports the function. */
+  /** Returns a pattern that matches a call of `scenario`, `law` or `lab`, including under an import alias. */
   private definerCall(): string {
     const aliases = [...this.code.matchAll(/\b(?:scenario|law|lab)\s+as\s+(\w+)\s*[,}]/g)].map(([, name]) => name);
     return String.raw`(?:${["scenario", "law", "lab", ...aliases].join("|")})\s*(?:<[^()]*>)?\(`;

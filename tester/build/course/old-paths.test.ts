@@ -1,4 +1,4 @@
-/** A lab part as version 0.2 had people write it. */
+/** Tests that a lab part written for version 0.2 still builds. */
 import { join } from "node:path";
 import { compileFunction } from "node:vm";
 import { build } from "esbuild";

@@ -1,9 +1,9 @@
-/** Lets tests, laws and lab parts that were written for version 0.2 import the tester by the paths of that version. */
+/** Lets tests, laws and lab parts written for version 0.2 keep importing the tester by that version's paths. */
 import { existsSync, realpathSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import type { Plugin } from "esbuild";
 
-/** Old paths from the kit's folder, each with its new one. The first whose file exists counts. */
+/** Old paths, relative to the kit, each with its new location. The first match whose file exists wins. */
 const MOVED: readonly [old: RegExp, now: string][] = [
   [/^tester\/(net|cluster|trace|faults)\//, "tester/engine/$1/"],
   [/^tester\/checks\//, "tester/laws/"],
@@ -13,13 +13,13 @@ const MOVED: readonly [old: RegExp, now: string][] = [
   [/^tester\/scenarios\//, "labs/shared/"],
 ];
 
-/** Imports that may be old ones. Each match costs esbuild a call, so this leaves out most of the kit's own. */
+/** Matches imports that may use old paths. Each match costs a plugin call, so this excludes most of the kit's own imports. */
 const MAY_BE_OLD = /^(\.\.\/)+(tester\/)?(net|cluster|trace|faults|checks|scenarios)\/|^\.\.?\/(scenario|steer|law)$/;
 
 export function withOldPaths(kit: string): Plugin {
   const root = realpathSync(kit);
   const fileAt = (path: string): string => join(root, `${path}.ts`);
-  // A scenario in the old folder reaches the shared steps by any name in the folder above it.
+  // A scenario in the old folder may import shared steps under any name, so check every relative import if that folder exists.
   const filter = existsSync(join(root, "tester", "scenarios")) ? /^\.\.?\// : MAY_BE_OLD;
   return {
     name: "old-paths",

@@ -1,4 +1,4 @@
-/** The course as students get it: the lab parts that are released, and no trace of a hidden test. */
+/** Computes the course as students get it: only the released lab parts, with no sign of the hidden tests. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "esbuild";
@@ -13,25 +13,25 @@ import { settingsText } from "./settings-text";
 
 const GRADE_SEEDS = "tester/course/grade-seeds.json";
 
-/** All that a handout or a site is made from. */
+/** The inputs for generating a handout or a site. */
 export interface Release {
   /** The kit's folder. */
   root: string;
   /** The released lab parts, in order. */
   labs: readonly string[];
-  /** Their files, without the hidden ones. */
+  /** The files of the released lab parts, except hidden tests. */
   parts: readonly LabFiles[];
-  /** Their open tests, as `lab/test`. */
+  /** The open tests of the released lab parts, as `lab/test`. */
   tests: readonly string[];
-  /** The settings that concern these. */
+  /** The settings, restricted to the released lab parts and open tests. */
   settings: Settings;
-  /** The students' versions of the kit's files that name lab parts and tests, by path. */
+  /** The students' versions of the files that list lab parts and tests, keyed by path. */
   texts: ReadonlyMap<string, string>;
-  /** Makes esbuild bundle these versions. */
+  /** Makes esbuild bundle `texts` in place of the kit's files. */
   plugin: Plugin;
 }
 
-/** Returns the lab parts that `2a,2B` or `2` names, or all if nothing was typed. @throws UsageError */
+/** Parses a list of lab parts such as `2a,2B` or `2`. Returns all lab parts if there is no list. @throws UsageError */
 export function labsFrom(typed: string | undefined): string[] {
   if (typed === undefined) return [...labNames()];
   const names = typed.toLowerCase().match(/[^\s,]+/g);
@@ -43,7 +43,7 @@ function only<T>(record: Readonly<Record<string, T>>, keys: readonly string[]): 
   return Object.fromEntries(Object.entries(record).filter(([key]) => keys.includes(key)));
 }
 
-/** Returns the open tests of these parts. A test that was moved to `hidden/` since the build isn't among them. */
+/** Returns the open tests of these parts. Excludes a test that has been moved to `hidden/` since the last build. */
 function openTests(parts: readonly LabFiles[]): { key: string; points: number; isBesideHidden: boolean }[] {
   return parts.flatMap(({ lab, hidden }) =>
     everyTestOf(lab)
@@ -56,7 +56,10 @@ function openTests(parts: readonly LabFiles[]): { key: string; points: number; i
   );
 }
 
-/** Beside hidden tests, the open ones have their points written out, so that students see the points of the grade. */
+/**
+ * Returns the students' settings. If a lab part has hidden tests, its open tests get explicit points, so that they match the
+ * grade.
+ */
 function settingsFor(
   parts: readonly LabFiles[],
   { bounds, raft, scope = "auto", continuations = false, tests, grading, playground }: Settings,
@@ -70,7 +73,7 @@ function settingsFor(
   return {
     bounds,
     raft,
-    // Students run the tests of their grade, in any language.
+    // Students run the same tests as the grader, in any language.
     scope: scope === "auto" ? "all" : scope,
     continuations,
     tests: Object.fromEntries(set),
@@ -79,7 +82,7 @@ function settingsFor(
   };
 }
 
-/** Returns what students get of the kit in `root`. @throws UsageError if the settings make no sense */
+/** Returns the part of the kit in `root` that students get. @throws UsageError if the settings are invalid */
 export function releaseOf(root: string, released: readonly string[] = labNames()): Release {
   const parts = findLabs(root).filter(({ lab }) => released.includes(lab));
   const settings = settingsFor(parts, courseSettings());

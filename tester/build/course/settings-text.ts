@@ -1,4 +1,4 @@
-/** Writes raftlab.config.ts from its values, without an instructor's comments and code, which may speak of hidden tests. */
+/** Generates raftlab.config.ts from its values. This drops the instructor's comments and code, which may mention hidden tests. */
 import type { Settings } from "../../grade/settings";
 
 const TYPES: Readonly<Record<keyof Settings, string>> = {
@@ -11,7 +11,7 @@ const TYPES: Readonly<Record<keyof Settings, string>> = {
   playground: "string",
 };
 
-/** The exports of the file. */
+/** The names that raftlab.config.ts exports. */
 export const SETTING_NAMES = Object.keys(TYPES) as readonly (keyof Settings)[];
 
 export function settingsText(settings: Readonly<Partial<Record<keyof Settings, unknown>>>): string {

@@ -1,23 +1,23 @@
-/** Names the files in labs/ that define a test, a law or a lab part, and that the build doesn't load. */
+/** Finds files in labs/ that define a test, a law or a lab part, but that the build doesn't load. */
 import { distance } from "../../base/usage-error";
 import type { LabSource } from "./lab-source";
 
-/** A file that counts for nothing. */
+/** A file that the build ignores. */
 export interface Unused {
   sentence: string;
-  /** Its author meant it to count, so the command stops. Otherwise the sentence is a note. */
+  /** Whether the author probably meant the file to count. If so, the command fails. Otherwise it only prints a note. */
   isMistake: boolean;
 }
 
 export const WHERE_THEY_BELONG =
   "Put a test in labs/PART/scenarios/NAME.ts or labs/PART/hidden/NAME.ts, a law in labs/PART/laws/NAME.ts, and a lab part in labs/PART/lab.ts.";
 
-/** Folders in which people keep what isn't meant to count by itself. */
+/** Matches folders for helpers and drafts, whose files aren't expected to count on their own. */
 const SET_ASIDE = /\/(shared|drafts?|old|unused|disabled|archive|attic)\//i;
 
 type Sources = ReadonlyMap<string, LabSource>;
 
-/** Returns these files, and all that they import, directly or not. */
+/** Returns these files, and all their direct and indirect imports. */
 function closureOf(roots: readonly LabSource[], sources: Sources): Set<LabSource> {
   const reached = new Set(roots);
   for (const source of reached) {
@@ -37,7 +37,7 @@ function reasonFor({ path, hasDefaultExport }: LabSource, sources: Sources): str
   return `: labs/${lab}/lab.ts imports it, but doesn't list it.`;
 }
 
-/** A test may also come from a function of another file, or be another file's test under a new name. */
+/** Whether a file defines a test, law or lab part. It may do so through a helper in another file, or by re-exporting one. */
 function isDefinition(source: LabSource, sources: Sources): boolean {
   if (source.definitions().length > 0) return true;
   const isExporting = source.hasDefaultExport || source.exportsCall();
@@ -51,7 +51,7 @@ function unloaded(source: LabSource, sources: Sources): Unused[] {
   return [{ sentence: `${source.path} isn't used${reason}`, isMistake: isDefined && !SET_ASIDE.test(source.path) }];
 }
 
-/** A file that is loaded may define more than its default export. */
+/** Finds unused definitions in a loaded file, which may define more than its default export. */
 function leftOver(source: LabSource, loaded: readonly LabSource[]): Unused[] {
   const isIdle = (name: string): boolean => name !== "" && source.count(name) === 1;
   const isTaken = (name: string, by: LabSource): boolean =>
@@ -63,13 +63,13 @@ function leftOver(source: LabSource, loaded: readonly LabSource[]): Unused[] {
   }));
 }
 
-/** `hiden`, `_hidden` and `hidden-tests` are meant to be secret. */
+/** Whether a folder name, such as `hiden`, `_hidden` or `hidden-tests`, was probably meant to be `hidden`. */
 export function isLikeHidden(name: string): boolean {
   const word = name.toLowerCase().replace(/^[._]+|[-_ ]?(tests?|scenarios?)$/g, "");
   return word.startsWith("h") && distance(word, "hidden") <= 2;
 }
 
-/** Students get the notes and pictures of every folder of a lab part, except for `hidden/` itself. */
+/** Reports a file in a misspelled `hidden/`. Students get the notes and pictures from every other folder of a lab part. */
 function exposed(path: string): Unused[] {
   const [, lab, ...folders] = path.split("/").slice(0, -1);
   if (folders[0]?.toLowerCase() === "hidden" || !folders.some(isLikeHidden)) return [];
@@ -79,9 +79,10 @@ function exposed(path: string): Unused[] {
 }
 
 /**
+ * Returns the unused files and definitions.
  * @param files all paths in labs/
- * @param sources those that are code
- * @param roots the files that the build loads by their place
+ * @param sources the source files among them
+ * @param roots the files that the build loads because of their location
  */
 export function unusedAmong(files: readonly string[], sources: Sources, roots: readonly LabSource[]): Unused[] {
   const loaded = closureOf(roots, sources);

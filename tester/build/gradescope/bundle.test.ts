@@ -1,4 +1,4 @@
-/** The bundle's Node and its run_autograder. cli/bundle.long.test.ts installs a bundle and grades with it. */
+/** Tests the bundle's Node and its run_autograder. cli/bundle.long.test.ts installs a bundle and grades with it. */
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

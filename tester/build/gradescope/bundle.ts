@@ -1,4 +1,4 @@
-/** Packs the grader as the zip that Gradescope takes. */
+/** Packs the grader as a Gradescope autograder zip. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { zipSync, type Zippable, type ZippableFile } from "fflate";
@@ -19,18 +19,18 @@ const PROGRAMS = [
   ...LANGUAGES.flatMap(({ id, releasePrograms }) => releasePrograms.map((path) => `${id}/${path}`)),
 ];
 
-/** What the bundle's grader is told. */
+/** The options for a bundle's grader. */
 export interface BundleOptions {
-  /** Arguments of `raftlab grade-one`, without folder and files. */
+  /** The arguments of `raftlab grade-one`, without the submission's folder and the output files. */
   args: readonly string[];
   salt?: string | undefined;
   /** The file or folder for `--replica`. */
   replica?: Loan["bundled"] | undefined;
-  /** The folders of the compilers for Linux that go into the bundle. */
+  /** The folders of the Linux compilers to include in the bundle. */
   compilers?: ByLanguage<string>;
 }
 
-/** Gradescope's autograder: a zip whose bytes depend on nothing but the kit and the options. `kit` is its top folder. */
+/** Returns the autograder zip. Its bytes depend only on the kit and the options. `kit` is the kit's root folder. */
 export function gradescopeBundle(kit: string, options: BundleOptions): Uint8Array {
   return zipOf(filesOf(kit, options));
 }
@@ -69,15 +69,15 @@ function filesOf(kit: string, { args, salt, compilers = {}, replica }: BundleOpt
   return files;
 }
 
-/** A checkout on Windows may have other line ends, which bash refuses. */
+/** Reads a script with Unix line endings. A checkout on Windows may have CRLF, which bash rejects. */
 function scriptOf(kit: string, name: string): Buffer {
   return Buffer.from(readFileSync(join(kit, "tester", "build", "gradescope", name), "utf8").replaceAll("\r\n", "\n"));
 }
 
-/** Always of the same date: what goes into a zip is the local time, so that is what is fixed. */
+/** Returns a zip entry with a fixed date. A zip stores local time, so the date is given in local time. */
 function entry(name: string, content: Buffer): ZippableFile {
   const mode = PROGRAMS.includes(name) ? 0o100755 : name === "salt" ? 0o100600 : 0o100644;
   const level = LANGUAGES.some(({ id }) => name.startsWith(`${id}/`)) ? 4 : 9;
-  // The upper half is Unix's mode, in a number that JavaScript takes for a signed one.
+  // The upper 16 bits hold the Unix mode. `>>> 0` keeps the number unsigned.
   return [content, { mtime: new Date(1980, 0, 1), os: 3, attrs: (mode << 16) >>> 0, level }];
 }

@@ -1,4 +1,4 @@
-/** The students' repository, as a function of the kit's files alone: the same kit gives the same bytes. */
+/** Generates the students' repository from the kit's files alone, so the same kit always gives the same bytes. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { OUTPUTS, outputsOf, packagesFor } from "../../base/outputs";
@@ -26,7 +26,7 @@ import {
 import { starterOf } from "./starter";
 import { jsonFile } from "../../base/text/json";
 
-/** What an instructor decides about a handout. */
+/** The instructor's options for a handout. */
 export interface HandoutChoice {
   /** Whether students may ask for hints. */
   hints: boolean;
@@ -34,12 +34,15 @@ export interface HandoutChoice {
 
 const ALL: HandoutChoice = { hints: true };
 
-/** What package.json says to the tester; nothing where all is as usual. */
+/** Returns the tester's settings for package.json. Empty if all options have their defaults. */
 export function settingsOf({ hints }: HandoutChoice): { raftlab?: { hints: false } } {
   return hints ? {} : { raftlab: { hints: false } };
 }
 
-/** @param files what the handout has of the kit */
+/**
+ * Returns the handout's package.json.
+ * @param files the kit's files that the handout includes
+ */
 function manifestOf({ root, labs }: Release, files: ReadonlySet<string>, choice: HandoutChoice): KitManifest {
   const kit = kitManifest(root);
   const needed = new Set([...packagesIn(root, files), ...packagesFor("handout"), ...TOOLS]);
@@ -50,7 +53,7 @@ function manifestOf({ root, labs }: Release, files: ReadonlySet<string>, choice:
   const strange = [...labPackages].find((name) => !(name in kit.dependencies));
   if (strange !== undefined)
     throw new UsageError(`A file in labs/ imports the package ${strange}, which a handout doesn't install.`);
-  // A course runs no jest, so the kit has it only for development.
+  // A course doesn't run jest, so the kit lists it only as a development dependency.
   const installable = {
     ...kit.dependencies,
     ...only(kit.devDependencies, (name) => TOOLS.some((tool) => tool === name)),
@@ -71,7 +74,7 @@ function lockOf(root: string, { name, version, license, dependencies, bin, engin
   return { name, version, lockfileVersion, requires: true, packages };
 }
 
-/** Without folders that a handout lacks. */
+/** Returns the kit's tsconfig.json without the folders that a handout lacks. */
 function tsconfigOf(root: string): object {
   const config = JSON.parse(readFileSync(join(root, "tsconfig.json"), "utf8")) as {
     include: string[];
@@ -84,7 +87,7 @@ function tsconfigOf(root: string): object {
 function jestConfigOf(root: string): object {
   const config = JSON.parse(readFileSync(join(root, "tester/jest.config.json"), "utf8")) as { testMatch: string[] };
   const testMatch = config.testMatch.filter((path) => !path.includes("solutions-private"));
-  // A handout has one such suite, and neither tester/dev/ nor the library.
+  // A handout has only one suite of the kit's own, and has neither tester/dev/ nor the library.
   const setupFiles = ["<rootDir>/tester/load-course.ts"];
   return { ...config, testMatch, setupFiles, testEnvironment: undefined, globalSetup: undefined };
 }
@@ -98,13 +101,16 @@ function makefileOf(root: string): string {
 
 const TASKS = ".vscode/tasks.json";
 
-/** The editor's task offers the released lab parts. */
+/** Returns the editor's tasks.json, restricted to the released lab parts. */
 function tasksOf(release: Release): string {
   const tasks = JSON.parse(readFileSync(join(release.root, TASKS), "utf8")) as { inputs: object[] };
   return jsonFile({ ...tasks, inputs: [{ ...tasks.inputs[0], options: release.labs, default: firstLab(release) }] });
 }
 
-/** Returns what both kinds of handout have. @throws UsageError if the starter holds a solution */
+/**
+ * Returns the files that the source handout and the packed handout share.
+ * @throws UsageError if the starter contains a solution
+ */
 export function commonFilesOf(release: Release): Map<string, Buffer> {
   const { root } = release;
   const taken = [...TAKEN.flatMap((path) => filesAt(root, path)), ...starterOf(release)];
@@ -116,15 +122,15 @@ export function commonFilesOf(release: Release): Map<string, Buffer> {
   return files.set("README.md", Buffer.from(readmeOf(release)));
 }
 
-/** Returns the jest suite of a lab part. @param tester the module that defines it, from the top of the handout */
+/**
+ * Returns the jest suite of a lab part.
+ * @param tester the module that defines the suite, relative to the handout's root
+ */
 export function suiteOf(lab: string, tester = "tester/cli/jest/lab"): [path: string, text: string] {
   return [`labs/${lab}/${lab}.test.ts`, `import { lab } from "../../${tester}";\n\nlab("${lab}");\n`];
 }
 
-/**
- * Returns every file of a handout with the tester's sources.
- * @throws UsageError if the starter holds a solution
- */
+/** Returns every file of a handout that includes the tester's sources. @throws UsageError if the starter contains a solution */
 export function handoutOf(release: Release, choice: HandoutChoice = ALL): Contents {
   const { root, labs, texts } = release;
   const contents = commonFilesOf(release);

@@ -1,9 +1,9 @@
-/** What students read, with the limits and the rules of their course (raftlab.config.ts). */
+/** Adapts the students' pages to the limits and the dialect of their course (raftlab.config.ts). */
 import { dialects } from "../../protocols/protocols";
 import type { Settings } from "../../grade/settings";
 import { withBounds } from "./promises";
 
-/** A text of a handout for a course with these rules of Raft. @throws Error where the text lacks what should change */
+/** Adapts a page to a dialect of Raft. @throws Error if a passage to replace doesn't appear exactly once */
 export function withRules(file: string, text: string, raft: string): string {
   const changes = dialects.find(({ name }) => name === raft)?.handout ?? [];
   return changes
@@ -19,7 +19,7 @@ export function withRules(file: string, text: string, raft: string): string {
     }, text);
 }
 
-/** One file of a handout. Only texts that people read differ from course to course. */
+/** Adapts one file of a handout. Only Markdown pages differ between courses. */
 export function forCourse(file: string, bytes: Buffer, { bounds, raft }: Pick<Settings, "bounds" | "raft">): Buffer {
   if (!file.endsWith(".md")) return bytes;
   return Buffer.from(withBounds(file, withRules(file, bytes.toString("utf8"), raft), bounds));

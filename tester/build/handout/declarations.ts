@@ -1,4 +1,6 @@
-/** The types of raftlab/kit and raftlab/testing, for the editor of a student whose handout has no sources of the tester. */
+/**
+ * Generates the types of raftlab/kit and raftlab/testing, for the editor of a student whose handout lacks the tester's sources.
+ */
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import ts from "typescript";
@@ -9,14 +11,14 @@ import { importsOf } from "../sources";
 
 const ENTRIES = ["tester/kit.ts", OUTPUTS["testing.js"].entry];
 
-/** An import for its effects has no types, and leads to the course's labs. */
+/** Matches side-effect imports, which contribute no types and would pull in the course's labs. */
 const FOR_EFFECTS = new RegExp('^import ".*";\\n', "gm");
 
-/** Returns a `.d.ts` for each file of the tester that these types need, by path. Each is made from its own source alone. */
+/** Returns a `.d.ts` for each tester file that these types need, keyed by path. Each is generated from its own source alone. */
 export function declarationsOf({ root }: Release): Map<string, string> {
   const declarations = new Map<string, string>();
   const files = new Set(ENTRIES);
-  // The set grows while this goes through it.
+  // The set grows during the loop.
   for (const file of files) {
     const source = readFileSync(join(root, file), "utf8");
     const { outputText } = ts.transpileDeclaration(source, {

@@ -1,11 +1,11 @@
-/** What `make` lists for students: it runs nothing, so the list can be read from the Makefiles. */
+/** Tests the help that `make` prints for students. The help is static, so it can be read from the Makefiles. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { WIDTH } from "../../report/terminal/width";
 import { OWN_TARGETS } from "./selection";
 
-/** What stands before a target's description: `  make submit-check   `. */
+/** The width of the column before a target's description. */
 const INDENT = 22;
 
 test.each(["Makefile", "tester/build/handout/packed/Makefile"])("the list of %s fits a terminal", (path) => {

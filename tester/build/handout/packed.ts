@@ -1,4 +1,4 @@
-/** The students' repository with the tester as one packed file: the same kit gives the same bytes. */
+/** Generates the students' repository with the tester as one tarball. The same kit always gives the same bytes. */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -18,31 +18,31 @@ import { declarationsOf } from "./declarations";
 import { DESCRIPTION } from "./selection";
 
 const TEMPLATES = "tester/build/handout/packed";
-/** Where the tester lies once it is installed. */
+/** The folder in which npm installs the tester. */
 const INSTALLED = "node_modules/raftlab";
 
-/** The program behind `npx raftlab`, and the texts that name it for a debugger. */
+/** The script that `npx raftlab` runs, and the files that mention its path for a debugger. */
 const CLI = builtPath("cli.js");
 const NAMING_CLI = [".vscode/launch.json", "docs/students/debugging.md"];
 
-/** What runs the student's own jest tests, and the editor's test view. */
+/** The packages for the student's own jest tests and the editor's test view. */
 const FOR_JEST = ["@types/jest", "@types/node", "jest"];
 
-/** Settings that name files of the tester. */
+/** Configuration files that refer to the tester's files. */
 const NAMING_TESTER = ["labs/jest.config.json", "my-tests/jest.config.json", "my-tests/tsconfig.json"];
 
 function textIn(root: string, path: string): string {
   return readFileSync(join(root, path), "utf8");
 }
 
-/** `raftlab-0.2.0.tgz`: what `npm install` takes. Its files have no date, and so the same kit gives the same bytes. */
+/** Returns the tester's tarball for `npm install`. Its files have no timestamps, so the same kit always gives the same bytes. */
 async function tarballOf(release: Release, kit: KitManifest): Promise<Buffer> {
   const { root } = release;
   const dependencies = versionsOf(packagesFor("package"), kitLock(root));
   const { version, license, engines, bin } = kit;
   const exports = { ".": kit.exports["."], "./package.json": "./package.json" };
   const manifest = { name: "raftlab", version, description: DESCRIPTION, license, engines, bin, exports, dependencies };
-  // The kit's own built files have all lab parts and the hidden tests.
+  // Build again, because the kit's own build includes all lab parts and the hidden tests.
   const built = await bundled(root, outputsOf("package"), { plugins: [release.plugin] }, release.parts);
   return packageTarball([
     ["package.json", jsonFile(manifest)],
@@ -69,7 +69,7 @@ function scriptsOf(parts: readonly string[], kit: KitManifest): Record<string, s
   };
 }
 
-/** The two files that `npm ci` reads. The other packages are those that the kit was tried with. */
+/** Returns package.json and its lock file. The other packages are pinned to the versions that the kit was tested with. */
 function manifestsOf({ root, labs }: Release, kit: KitManifest, [tarball, bytes]: [string, Buffer]) {
   const { version, license, engines, bin, overrides } = kit;
   const whole = kitLock(root);
@@ -83,7 +83,7 @@ function manifestsOf({ root, labs }: Release, kit: KitManifest, [tarball, bytes]
     dependencies: { ...tools, raftlab: `file:${tarball}` },
   };
   const { "": _, ...others } = lockFor({ dependencies: { ...dependencies, ...tools } }, whole, NEVER_LOADED).packages;
-  // A later handout has the same version. The checksum changes the lock file, so that make installs the new tester.
+  // A later handout may have the same version. The checksum changes the lock file, so that make installs the new tester.
   const integrity = `sha512-${createHash("sha512").update(bytes).digest("base64")}`;
   const raftlab = { version, resolved: `file:${tarball}`, integrity, license, dependencies, bin, engines };
   const packages = { "": own, ...others, [INSTALLED]: raftlab };
@@ -104,7 +104,7 @@ function manifestsOf({ root, labs }: Release, kit: KitManifest, [tarball, bytes]
   };
 }
 
-/** The settings of an editor, which find the tester's declarations where they are installed. */
+/** Returns the starter's tsconfig.json, adapted to find the installed tester's declarations. */
 function starterConfig(root: string): object {
   const config = JSON.parse(textIn(root, "starter/tsconfig.json")) as { compilerOptions: object; exclude: string[] };
   const paths = { raftlab: [`../${INSTALLED}/tester/api.ts`] };
@@ -117,7 +117,7 @@ function starterConfig(root: string): object {
   };
 }
 
-/** The settings and suites for jest, which find the tester where it is installed. */
+/** Returns jest's configuration files and suites, adapted to find the installed tester. */
 function jestFiles({ root, labs }: Release): Record<string, string> {
   const installed = (text: string): string =>
     text
@@ -130,10 +130,7 @@ function jestFiles({ root, labs }: Release): Record<string, string> {
   ]);
 }
 
-/**
- * Returns every file of a handout with the tester as one file.
- * @throws UsageError if the starter holds a solution
- */
+/** Returns every file of a handout that has the tester as one tarball. @throws UsageError if the starter contains a solution */
 export async function packedHandoutOf(release: Release, choice: HandoutChoice): Promise<Contents> {
   const contents = commonFilesOf(release);
   const { root } = release;

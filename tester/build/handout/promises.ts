@@ -1,10 +1,10 @@
-/** Limits that the handouts name, as raftlab.config.ts has them. */
+/** Keeps the limits that the handouts quote in sync with raftlab.config.ts. */
 import type { Bounds } from "../../settings";
 
-/** One number in a text. */
+/** One place where a page quotes a limit. */
 interface Limit {
   file: string;
-  /** What stands right before it; a blank is any white space. */
+  /** Matches the text right before the number. A space matches any white space. */
   after: RegExp;
   bound: keyof Bounds;
 }
@@ -32,7 +32,7 @@ export const PROMISES: readonly Limit[] = [
   },
 ];
 
-/** A text of a handout with these limits. @throws Error where it no longer says one that it should */
+/** Writes these limits into a page. @throws Error if the page no longer quotes a limit where PROMISES expects one */
 export function withBounds(file: string, text: string, bounds: Bounds): string {
   return PROMISES.filter((promise) => promise.file === file).reduce((now, { after, bound }) => {
     const place = new RegExp(`(${after.source.replaceAll(" ", "\\s+")}\\s+)[\\d.,]+(\\s+)(s|ms|a|messages)\\b`);

@@ -1,4 +1,4 @@
-/** The pages and pictures that students read, for the lab parts that are released. */
+/** Collects the pages and images that students get for the released lab parts. */
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { defaultLabs, labPart } from "../../course/registry";
@@ -9,16 +9,16 @@ import { forCourse } from "./course-text";
 
 const README = "tester/build/handout/README.md";
 
-/** What editors and merges add to the name of a copy. */
+/** Matches the suffixes that editors and merge tools add to backup copies. */
 const BACKUP = /(~|\.(bak|new|off|old|orig))$/i;
 
-/** Code belongs to the tester, and a folder of scenarios or laws may hold data that only these read. */
+/** Whether a file is documentation for students. Excludes code, and the scenario and law folders, which may hold test data. */
 function isRead(path: string): boolean {
   const isCode = CODE.test(path.replace(BACKUP, ""));
   return !isSecret(path) && !isCode && !/^labs\/[^/]+\/(scenarios|laws)\//.test(path);
 }
 
-/** Turns each link into labs/ that leads to none of these paths into its plain text. */
+/** Replaces a link into labs/ with its plain text if its target isn't among these paths. */
 function withoutDeadLinks(page: string, text: string, paths: readonly string[]): string {
   return text.replace(/!?\[([^\]]*)\]\(([^):#\s]+)(?:#[^)\s]*)?\)/g, (link, words: string, to: string) => {
     const target = posix.join(posix.dirname(page), to);
@@ -27,11 +27,11 @@ function withoutDeadLinks(page: string, text: string, paths: readonly string[]):
   });
 }
 
-/** Returns the students' docs and the released handouts with their pictures, by path. */
+/** Returns the students' docs and the released lab pages with their images, keyed by path. */
 export function readingsOf({ root, labs, settings }: Release): Map<string, Buffer> {
   const folders = [...labs.map((lab) => `labs/${lab}`), "docs/students"];
   const files = new Map([
-    // `make` lists a lab part by the heading of its handout.
+    // Every lab part needs a README, because `make` lists the part by that page's heading.
     ...labs.map((lab): [string, Buffer] => [
       `labs/${lab}/README.md`,
       Buffer.from(`# Lab ${lab.toUpperCase()}: ${labPart(lab).title}\n`),
@@ -47,12 +47,12 @@ export function readingsOf({ root, labs, settings }: Release): Map<string, Buffe
   return files;
 }
 
-/** Returns the lab part with which students begin. */
+/** Returns the lab part that students start with. */
 export function firstLab({ labs }: Release): string {
   return labs.find((lab) => defaultLabs().includes(lab)) ?? labs[0];
 }
 
-/** Returns the handout's first page. The template speaks of Lab 2A, and has one row in its table of labs. */
+/** Returns the handout's README. The template refers to Lab 2A, and has one row in its table of labs. */
 export function readmeOf(release: Release): string {
   const first = firstLab(release);
   const rows = release.labs.map((lab) => {

@@ -1,6 +1,8 @@
-/** What of the kit goes into a handout. Data for contents.ts; docs/internals/decisions/0013-what-a-handout-contains.md says why. */
+/**
+ * Lists the parts of the kit that contents.ts puts into a handout. See docs/internals/decisions/0013-what-a-handout-contains.md.
+ */
 
-/** Files and folders that are taken as they are, with all that is in them. The labs and the starter depend on the release. */
+/** Files and folders that are copied unchanged. The labs and the starter aren't listed, because they depend on the release. */
 export const TAKEN = [
   "LICENSE",
   ".gitattributes",
@@ -15,8 +17,8 @@ export const TAKEN = [
 ] as const;
 
 /**
- * Of tester/, a handout has what its built files are made from, as the table in tester/build says, and all that these
- * import. And besides: what builds them, what is read when a submission is checked, and the handout's own test.
+ * A handout includes the entry points of its outputs (base/outputs.ts) and their imports. These are the additional files: the
+ * build script, the files that are read at run time, and the handout's own test.
  */
 export const READ_LATER = [
   "labs/jest.config.json",
@@ -30,20 +32,20 @@ export const READ_LATER = [
   "tester/smoke.test.ts",
 ] as const;
 
-/** What package.json says of itself. */
+/** The description in the handout's package.json. */
 export const DESCRIPTION = "Labs for building Raft, with a tester that runs your code in virtual time";
 
-/** Fields of package.json that are for those who change the kit. */
+/** Fields of package.json that only the kit's maintainers need. */
 export const FIELDS_LEFT_OUT: readonly string[] = ["files", "devDependencies", "optionalDependencies", "jest-junit"];
 
-/** Packages that no source of a handout imports: what runs its scripts, and the types that an editor needs. */
+/** Packages that a handout needs but doesn't import: the tools for its scripts, and the types for an editor. */
 export const TOOLS = ["jest", "ts-jest", "ts-node", "typescript", "p-limit", "@types/jest", "@types/node"] as const;
 
-/** Scripts of package.json that stay; all others are for those who change the kit. */
+/** Matches the scripts of package.json that a handout keeps. The others are for maintainers. */
 export const SCRIPTS =
   /^((pre)?lab|(pre)?explorer|watch|build:.*|jest:.*|(pretest|test|watch)-.*|replay|hint|live|submit-check)$/;
 
-/** And those that a handout has in place of the kit's own. */
+/** The scripts that a handout has in place of the kit's. */
 export const OWN_SCRIPTS = {
   build: "ts-node --transpile-only tester/build/build.ts handout",
   prepare: "npm run --silent build",
@@ -52,7 +54,7 @@ export const OWN_SCRIPTS = {
   check: "npm run --silent types && npm run --silent jest:kit -- tester/smoke",
 } as const;
 
-/** The line of the Makefile that stands for the kit's own targets, and what a handout has in its place. */
+/** The Makefile line that includes the maintainers' targets. A handout replaces it with OWN_TARGETS. */
 export const KIT_TARGETS = "include tester/kit.mk\n";
 export const OWN_TARGETS = `$(BUILT): $(INSTALLED)
 

@@ -13,19 +13,21 @@ import { closureOf } from "../sources";
 const STARTER = "starter";
 const SETTINGS = `${STARTER}/tsconfig.json`;
 
-/** Whether students write their code in this file. The settings of their editor are the kit's. */
+/** Whether students write code in this file. The starter's tsconfig.json belongs to the kit. */
 export function isStudents(path: string): boolean {
   return path.startsWith(`${STARTER}/`) && path !== SETTINGS;
 }
 
-/** Returns these lab parts, and all that they stand on. */
+/** Returns these lab parts, and all the parts that they depend on. */
 export function withGround(labs: readonly string[]): string[] {
   const all = new Set(labs);
   for (const lab of all) for (const below of labPart(lab).standsOn.filter(isLab)) all.add(below);
   return [...all].sort();
 }
 
-/** A file with one gap filled gives that lab part away, even if the part isn't released yet. */
+/**
+ * Checks that a starter file still has its `todo` calls. A solved one gives that lab part away, even if it isn't released yet.
+ */
 function checkGaps(root: string, file: string): void {
   if (!existsSync(join(root, file)))
     throw new UsageError(`A lab part lists ${file} as a starter file, but that file doesn't exist.`);
@@ -38,7 +40,10 @@ function checkGaps(root: string, file: string): void {
     );
 }
 
-/** Returns the files that a lab part needs. One that names no gaps builds on the first part of its protocol and role. */
+/**
+ * Returns the starter files that a lab part needs. A part that lists none uses those of the first part with its protocol and
+ * role.
+ */
 function gapsOf(lab: string): string[] {
   const gapsBelow = (name: string) => withGround([name]).flatMap((each) => labPart(each).gaps);
   const { protocol, role } = labPart(lab);
@@ -47,8 +52,8 @@ function gapsOf(lab: string): string[] {
 }
 
 /**
- * Returns the paths of the starter. A file or a subfolder in which only later lab parts have gaps comes with these.
- * @throws UsageError if a file holds a solution
+ * Returns the starter's paths. A file or subfolder that only later lab parts need is released with those parts.
+ * @throws UsageError if a file contains a solution
  */
 export function starterOf({ root, labs }: Release): string[] {
   const needed = labs.flatMap(gapsOf);
@@ -58,7 +63,7 @@ export function starterOf({ root, labs }: Release): string[] {
   const later = gaps.map(unitOf).filter((unit) => !isDue(unit));
   const isLater = (path: string) => later.some((unit) => path === unit || path.startsWith(`${unit}/`));
   for (const file of needed) checkGaps(root, file);
-  // People try things in the starter of a checkout, so another file there may be a solution.
+  // Users experiment in a checkout's starter, so any extra file there may be a solution.
   const offered = projectRoot() === kitRoot() ? [SETTINGS, ...needed.map(unitOf)] : [STARTER];
   const given = offered.flatMap((path) => filesAt(root, path)).filter((path) => !isLater(path));
   const stray = given.find((path) => isStray(root, path));

@@ -1,4 +1,4 @@
-/** The copy of raftlab that a course carries, so that the course can be installed on any machine. */
+/** Vendors a copy of raftlab into a course, so that the course can be installed on any machine. */
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -11,13 +11,13 @@ import { packedFiles } from "./packed-files";
 
 const FOLDER = "vendor";
 
-/** Returns the name and the bytes of the tarball that `npm pack` would make of a checkout. */
+/** Returns the name and the bytes of the tarball that `npm pack` would create from a checkout. */
 function packed(checkout: string): [name: string, bytes: Buffer] {
   const { name, version } = manifestIn(checkout);
   if (name !== "raftlab") throw new UsageError(`${checkout} is not a raftlab checkout.`);
   if (!existsSync(join(checkout, builtPath("course-kit.js"))))
     throw new UsageError(`${checkout} isn't built yet: run npm ci there.`);
-  // make doesn't build the site's parts. Older versions have no such parts.
+  // make doesn't build the site's assets, so build them here. Older versions don't have any.
   const prepare = join(checkout, builtPath("prepare-site.js"));
   if (existsSync(prepare) && spawnSync(process.execPath, [prepare]).status !== 0)
     throw new UsageError(`${checkout} can't build the site's assets: run npm ci there.`);
@@ -26,8 +26,8 @@ function packed(checkout: string): [name: string, bytes: Buffer] {
 }
 
 /**
- * Returns what the course's package.json says, and the files that this needs in the course. A URL or a version needs none.
- * @param from the folder from which a path in `spec` counts
+ * Returns the raftlab specifier for the course's package.json, and the files to vendor for it. A URL or a version needs no files.
+ * @param from the folder that a path in `spec` is relative to
  */
 export function carriedKit(spec: string, from: string): { spec: string; files: [path: string, bytes: Buffer][] } {
   const path = pathOfSpec(spec, from);

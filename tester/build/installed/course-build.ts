@@ -1,6 +1,6 @@
 /**
- * The program that checks and builds a course's kit: `course-build.js DRAFT COURSE SOURCE...`. Its last line is the first
- * mistake in the course's files, as JSON, or null.
+ * Checks and builds a course's kit: `course-build.js DRAFT COURSE SOURCE...`. The last line of its output is JSON: the first
+ * error in the course's files, or null.
  */
 import { join, relative } from "node:path";
 import ts from "typescript";
@@ -14,10 +14,10 @@ import { objectionToShape } from "../../grade/settings";
 import { buildOutputs, bundled } from "../bundling";
 import { mistakeInSettings } from "./whole-settings";
 
-/** A course's kit runs no jest and builds no further course. */
+/** Entry points that a course's kit doesn't need, because it neither runs jest nor builds another course. */
 const NOT_NEEDED = /^tester\/(dev|cli\/(jest|own)|build\/installed)\//;
 
-/** An objection begins with the path of its setting, or quotes a name. */
+/** Throws a settings error with its line number. The message starts with the setting's path, or quotes a name. */
 function refuse(course: string, objection: string | undefined): void {
   if (objection === undefined) return;
   const path = /^(\S+): /.exec(objection)?.[1].split(".") ?? [];
@@ -26,7 +26,10 @@ function refuse(course: string, objection: string | undefined): void {
   throw mistakeInSettings(course, words, objection);
 }
 
-/** esbuild only drops the types. A wrong one would show in the middle of a grading, or change a grade without a word. */
+/**
+ * Type-checks the course's sources, since esbuild only strips types. A type error could crash a grading or silently change a
+ * grade.
+ */
 function checkTypes(draft: string, sources: readonly string[]): void {
   if (sources.length === 0) return;
   const config: unknown = ts.readConfigFile(join(draft, "tsconfig.json"), (file) => ts.sys.readFile(file)).config;

@@ -1,4 +1,4 @@
-/** An instructor's first week, in folders outside the repository. npm takes all packages from its cache. */
+/** Follows an instructor's first week, in folders outside the repository. npm installs all packages from its cache. */
 import { spawnSync } from "node:child_process";
 import {
   cpSync,
@@ -51,7 +51,7 @@ function installed(folder: string, args: string, cwd = folder) {
   return runNode([join(folder, "node_modules/raftlab/.raftlab/cli.js"), ...args.split(" ")], { cwd });
 }
 
-/** The first TypeScript block of a page, which names its file in its first line. */
+/** Returns a page's first TypeScript block, whose first line names its file. */
 function exampleOf(page: string): { path: string; text: string } {
   const [, text] = /^```ts\n([^]*?)^```/m.exec(textOf(kitRoot(), "docs/extending", page))!;
   return { path: /labs\/\S+\.ts/.exec(text)![0], text };
@@ -61,13 +61,13 @@ const hidden = exampleOf("a-test.md");
 const law = exampleOf("a-law.md");
 const hiddenName = basename(hidden.path, ".ts");
 
-/** Without a lock, npm would ask a registry which versions there are. */
+/** Without a lock file, npm would query a registry for the available versions. */
 function lock(): string {
   const { dependencies, optionalDependencies } = manifestIn(kitRoot());
   return JSON.stringify(lockFor({ dependencies: { ...dependencies, ...optionalDependencies } }, kitLock(kitRoot())));
 }
 
-/** What `npm install` is told. */
+/** A source from which `npm install` can install raftlab. */
 interface Source {
   args: string;
   env?: NodeJS.ProcessEnv;
@@ -78,19 +78,19 @@ function tarball(): Source {
   return { args: `--ignore-scripts ../${readdirSync(top).find((name) => name.endsWith(".tgz"))}` };
 }
 
-/** A repository with the kit's sources and its answers. */
+/** Creates a git repository with the kit's sources and its solutions. */
 function repository(): Source {
   const folder = folderWith({});
   const git = `git --git-dir "${join(folder, ".git")}" -c user.name=t -c user.email=t@example.org`;
-  // npm fetches it three times, and git would compress it anew each time.
+  // npm fetches the repository three times, and git would compress it again each time.
   shell(folder, "git init -q && git config core.compression 0 && git config pack.window 0");
-  // The clone finds the site's parts up to date. Only `make test-long` has it build them.
+  // Commit the site's assets, so that the clone needn't build them. Only `make test-long` tests that build.
   const built = process.env.WHOLE === undefined ? `${git} add -f ${SITE_PARTS} &&` : "";
   shell(kitRoot(), `${git} add -A && ${built} ${git} commit -qm kit`);
   const spec = `git+${pathToFileURL(folder).href}#${shell(folder, "git rev-parse HEAD").trim()}`;
   if (process.env.WHOLE !== undefined) return { args: spec };
-  // npm installs all development packages in its clone, and only `make test-long` waits for that. Here npm's own variable
-  // says that they are there, and the clone finds those of this checkout above the cache.
+  // npm installs all development packages in its clone, and only `make test-long` waits for that. Otherwise an npm variable marks
+  // them as installed, and the clone finds this checkout's packages in a folder above the cache.
   const above = folderWith({});
   symlinkSync(join(kitRoot(), "node_modules"), join(above, "node_modules"), "junction");
   return { args: `--cache "${join(above, "cache")}" ${spec}`, env: { _PACOTE_NO_PREPARE_: spec } };
@@ -99,8 +99,8 @@ function repository(): Source {
 let latest: string | undefined;
 
 /**
- * Moves the packages, the built kit and the grades on from the folder before, so that each is made only once. The last two are
- * used again only if both sources give the same files.
+ * Moves the packages, the built kit and the grades over from the previous folder, so that each is created only once. The kit and
+ * the grades are reused only if both sources produce the same files.
  */
 function takeOver(folder: string): void {
   for (const name of ["node_modules", ".raftlab/kits", "grades"])
@@ -204,7 +204,7 @@ describe("in a course", () => {
   });
 
   test("the grader for Classroom 50 has no hidden test, and gives the points of the handout", async () => {
-    // There the grader finds the course's packages.
+    // The image goes inside the course, so that the grader finds the course's packages.
     const [zip, image] = [join(top, "public.zip"), join(course, "image")];
     expect(await installed(course, `bundle classroom50 ${zip} --labs 2a --seeds 1`)).toMatchObject(PASSED);
     const files = Object.entries(unzipSync(readFileSync(zip))).map(([name, bytes]) => [name, strFromU8(bytes)]);

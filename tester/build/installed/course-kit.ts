@@ -1,6 +1,6 @@
 /**
- * Builds the kit of a course into a folder that is named by the hash of its sources. Such a folder appears whole and never
- * changes, so two commands may run at once, and an edit doesn't reach a grading that has begun.
+ * Builds a course's kit into a folder named after the hash of its sources. The folder appears atomically and never changes, so
+ * two commands can run at once, and an edit can't affect a grading in progress.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -19,10 +19,10 @@ import { notesOnStrays } from "./stray-files";
 
 const HOST = hostname().replace(/\W/g, "-");
 
-/** A mark or a draft: the kit's hash, and the machine and the process that it belongs to. */
+/** Matches the name of an in-use marker or a draft. Captures the kit's hash, and the owner's host and process id. */
 const OWNED = /^(\w+)\.([\w-]*)\.(\d+)\.(?:user|draft)$/;
 
-/** A process on another machine counts as running, because nobody here can tell. */
+/** A process on another machine counts as running, because there is no way to check it. */
 function isRunning(host: string, pid: number): boolean {
   try {
     return host !== HOST || process.kill(pid, 0);
@@ -31,7 +31,7 @@ function isRunning(host: string, pid: number): boolean {
   }
 }
 
-/** Keeps others from removing a kit while this process runs. Nobody removes one from a folder that is read-only. */
+/** Prevents other commands from removing a kit while this process runs. A read-only folder needs no marker. */
 function markAsUsed(folder: string): void {
   const mark = `${folder}.${HOST}.${process.pid}.user`;
   try {
@@ -42,7 +42,7 @@ function markAsUsed(folder: string): void {
   }
 }
 
-/** Removes the kits that no process uses, and what killed processes have left. */
+/** Removes the kits that no process uses, and the leftovers of killed processes. */
 function removeUnused(kits: string): void {
   const names = readdirSync(kits);
   const owned = names.flatMap((name) => {
@@ -50,7 +50,7 @@ function removeUnused(kits: string): void {
     return hash !== undefined && isRunning(host, Number(pid)) ? [name, hash] : [];
   });
   for (const name of names.filter((each) => !owned.includes(each))) {
-    // A kit loses its name first, so that nobody finds half of one.
+    // Rename the kit first, so that no command finds a half-deleted one.
     const gone = join(kits, `gone.${HOST}.${process.pid}.draft`);
     try {
       renameSync(join(kits, name), gone);
@@ -61,7 +61,7 @@ function removeUnused(kits: string): void {
   }
 }
 
-/** esbuild's plugins need a process that can wait, and `require("raftlab/kit")` can't. */
+/** Builds in a child process, because esbuild's plugins are asynchronous and `require("raftlab/kit")` is synchronous. */
 function runBuild(kit: string, args: readonly string[]): void {
   const program = join(kit, builtPath("course-build.js"));
   const { status, signal, stdout, stderr, error } = spawnSync(process.execPath, [program, ...args], {
@@ -69,15 +69,15 @@ function runBuild(kit: string, args: readonly string[]): void {
   });
   if (error !== undefined) throw error;
   if (status !== 0) throw new MachineFault(`The course can't be built here: ${stderr.trim() || signal}`);
-  // What the course's code prints comes before the answer.
+  // The result is the last line, after anything that the course's code printed.
   const mistake = JSON.parse(stdout.slice(stdout.lastIndexOf("\n"))) as string | null;
   if (mistake !== null) throw new UsageError(mistake);
 }
 
 /**
- * Returns the folder of the course's built kit. Each time, it names the files that the kit doesn't use.
+ * Returns the folder of the course's built kit. Prints a note about each unused file on every call.
  * @param kit the folder of the installed package
- * @throws UsageError if a file of the course has a mistake
+ * @throws UsageError if a file of the course has an error
  */
 export function kitOfCourse(kit: string, course: string): string {
   const folder = builtKit(kit, course);

@@ -5,7 +5,7 @@ import { SETTINGS_FILE } from "../../base/kit-root";
 import { parsedJson } from "../../base/text/json";
 import { UsageError } from "../../base/usage-error";
 
-/** The part of a package.json that is read here. */
+/** The fields of package.json that raftlab reads. */
 export interface Manifest {
   name?: string;
   version?: string;
@@ -15,7 +15,7 @@ export interface Manifest {
   optionalDependencies?: Record<string, string>;
 }
 
-/** Returns a folder's package.json, which is empty if there is none. @throws UsageError if it isn't JSON */
+/** Returns a folder's package.json, or an empty object if there is none. @throws UsageError if it isn't valid JSON */
 export function manifestIn(folder: string): Manifest {
   const file = join(folder, "package.json");
   if (!existsSync(file)) return {};
@@ -24,7 +24,7 @@ export function manifestIn(folder: string): Manifest {
   return manifest;
 }
 
-/** Returns all packages that a package.json asks for, each with its version or its source. */
+/** Returns all dependencies of a package.json, each with its version or source. */
 export function wantedBy({ dependencies, devDependencies, optionalDependencies }: Manifest): Record<string, string> {
   return { ...devDependencies, ...optionalDependencies, ...dependencies };
 }
@@ -36,12 +36,12 @@ function dependentAbove(folder: string): string | undefined {
   return manifest.name === "raftlab" || dirname(folder) === folder ? undefined : dependentAbove(dirname(folder));
 }
 
-/** Returns the folder that depends on raftlab and has this program, in its node_modules or among its own files. */
+/** Returns the folder that depends on raftlab and contains this program, in its node_modules or among its own files. */
 export function ownerOf(program: string): string | undefined {
   return dependentAbove(installedIn(program) ?? dirname(program));
 }
 
-/** Returns the folder whose node_modules has this path. */
+/** Returns the folder whose node_modules contains this path. */
 function installedIn(path: string): string | undefined {
   const at = path.indexOf(`${sep}node_modules${sep}`);
   return at < 0 ? undefined : resolve(path.slice(0, at + 1));
@@ -53,17 +53,17 @@ function hasSettings(folder: string | undefined): folder is string {
 
 /** Where a command runs. All paths are absolute. */
 interface Whereabouts {
-  /** The folder of the package or the checkout that runs. */
+  /** The folder of the running package or checkout. */
   kit: string;
-  /** The program as it was started, with its links. */
+  /** The path by which the program was started, with links unresolved. */
   program: string;
   cwd: string;
 }
 
 /**
- * Returns the course, or undefined for a checkout, which is its own course. The program says which course is meant. The
- * current folder alone doesn't, because it may be a submission that poses as a course to have its code run.
- * @throws UsageError if the command would ignore a course, or needs one
+ * Returns the course's folder, or undefined for a checkout, which is its own course. The program's location determines the
+ * course. The current folder alone doesn't, because a submission could pose as a course to get its code run.
+ * @throws UsageError if the command would ignore a course, or needs one and finds none
  */
 export function findCourse({ kit, program, cwd }: Whereabouts): string | undefined {
   const own = ownerOf(program);
@@ -75,7 +75,7 @@ export function findCourse({ kit, program, cwd }: Whereabouts): string | undefin
     if (project !== undefined && here.startsWith(project + sep) && "workspaces" in manifestIn(project)) return here;
     throw new UsageError(`${here} is a course with its own raftlab: run npm install there, and then npx raftlab.`);
   }
-  // npx starts a checkout through a link in a folder of its own, which is no course.
+  // npx starts a checkout through a link in its own cache folder, which isn't a course.
   if (project === undefined) return undefined;
   if (own !== undefined) return own;
   throw new UsageError(

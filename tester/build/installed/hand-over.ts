@@ -1,4 +1,4 @@
-/** An installed raftlab runs nothing itself: it hands over to the kit that it has built for the course. */
+/** An installed raftlab runs no command itself. It delegates to the kit that it builds for the course. */
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
@@ -7,9 +7,9 @@ import { builtPath, type OutputName } from "../../base/outputs";
 import { findCourse } from "./find-course";
 
 /**
- * Returns what a built file of the course's kit exports. Returns undefined where the running kit is the right one: in a
- * checkout, a handout, a bundle, and a course's kit.
- * @throws UsageError if there is no course, or a file of it has a mistake
+ * Returns the exports of a built file of the course's kit. Returns undefined if the running kit is already the right one, as in a
+ * checkout, a handout, a bundle or a course's kit.
+ * @throws UsageError if there is no course, or one of its files has an error
  */
 export function builtForCourse(name: OutputName): unknown {
   const kit = kitRoot();

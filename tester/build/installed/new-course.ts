@@ -28,13 +28,13 @@ const TSCONFIG = {
     noEmit: true,
     skipLibCheck: true,
     types: ["node"],
-    // A linked checkout keeps its packages to itself.
+    // The packages of a linked checkout stay in its own node_modules.
     typeRoots: ["node_modules/@types", "node_modules/raftlab/node_modules/@types"],
   },
   include: [SETTINGS_FILE, "labs"],
 };
 
-/** What npm takes for a file or a folder on this machine. */
+/** Matches an npm specifier that refers to a local file or folder. */
 const LOCAL = /^(?:file:(?!\/\/)|(?=[./\\]|[a-z]:[\\/]|[^:]*\.(?:tgz|tar\.gz|tar)$))(.+)$/i;
 
 /** Returns the path that an npm specifier names, or undefined if it names a version or a URL. */
@@ -43,7 +43,7 @@ export function pathOfSpec(spec: string, from: string): string | undefined {
   return path === undefined ? undefined : resolve(from, path);
 }
 
-/** Returns the texts of a new course by their paths. It depends on raftlab as `spec` says. */
+/** Returns the files of a new course, keyed by path. `spec` is the npm specifier for its raftlab dependency. */
 export function newCourse(kit: string, spec: string, scope: Scope = "auto"): Map<string, string> {
   const manifest = { name: "raft-course", private: true, scripts: SCRIPTS, dependencies: { raftlab: spec } };
   const textOf = (name: string) =>

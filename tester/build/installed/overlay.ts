@@ -1,4 +1,4 @@
-/** The files of a course's kit: the package's sources, with the course's own files over them. */
+/** Assembles a course's kit by overlaying the course's own files on the package's sources. */
 import { createHash } from "node:crypto";
 import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -20,12 +20,12 @@ function contentsOf(root: string, files: readonly string[]): Map<string, Buffer>
   return new Map(files.map((file) => [file, readFileSync(join(root, file))]));
 }
 
-/** A course's kit, read once, so that its hash is that of what gets written. */
+/** A snapshot of a course's kit. The files are read once, so the hash always matches what is written. */
 export class Overlay {
   /** The course's own files, by path. */
   private readonly own: ReadonlyMap<string, Buffer>;
   private readonly sources: ReadonlyMap<string, Buffer>;
-  /** The packages that the kit finds and the course doesn't, by name: they are nested, or belong to a linked checkout. */
+  /** The packages that the kit can resolve but the course can't, because they are nested or belong to a linked checkout. */
   private readonly links: readonly [name: string, folder: string][];
 
   constructor(kit: string, course: string) {
@@ -39,7 +39,7 @@ export class Overlay {
     });
   }
 
-  /** Changes whenever the kit must be built again. */
+  /** Returns a hash that changes whenever the kit must be rebuilt. */
   hash(): string {
     const hash = createHash("sha256").update(JSON.stringify(this.links));
     for (const [path, bytes] of [...this.sources, ...this.own]) hash.update(`${path}\0${bytes.length}\0`).update(bytes);
@@ -51,7 +51,7 @@ export class Overlay {
     return [...this.own.keys()].filter((path) => /^labs\/.*\.ts$/.test(path));
   }
 
-  /** @throws UsageError if a file of the course would replace code of the kit's labs */
+  /** @throws UsageError if a file of the course would replace a source file of the kit's labs */
   writeTo(folder: string): void {
     const taken = this.labSources().find((path) => this.sources.has(path));
     if (taken !== undefined) throw new UsageError(`Rename ${taken}: raftlab already has a file with that name.`);
@@ -62,7 +62,7 @@ export class Overlay {
     for (const [name, target] of this.links) {
       const link = join(folder, "node_modules", name);
       makeFolder(dirname(link));
-      // Windows lets everybody make junctions. Other systems make a plain link.
+      // Windows allows junctions without special privileges. Other systems create a plain symbolic link.
       symlinkSync(target, link, "junction");
     }
   }

@@ -2,13 +2,17 @@
 import { filesAt } from "../course/lab-files";
 import { manifestIn } from "./find-course";
 
-/** Matches a path and all below it. A star stands within one name, and two stars for any folders. */
+/**
+ * Converts a glob to a pattern that matches a path and everything below it. `*` matches within a name, and `**` across folders.
+ */
 function patternOf(glob: string): RegExp {
   const source = glob.replace(/\*\*\/|\*|\./g, (sign) => ({ "**/": "(.*/)?", "*": "[^/]*" })[sign] ?? "\\.");
   return new RegExp(`^${source}(/|$)`);
 }
 
-/** Returns what `files` in the kit's package.json names, sorted. A file that it names itself is never left out. */
+/**
+ * Returns the sorted paths that `files` in the kit's package.json selects. A file that is listed explicitly is never excluded.
+ */
 export function packedFiles(kit: string): string[] {
   const listed = ["package.json", ...manifestIn(kit).files!];
   const leftOut = listed.filter((entry) => entry.startsWith("!")).map((entry) => patternOf(entry.slice(1)));

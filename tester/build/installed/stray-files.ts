@@ -1,16 +1,16 @@
-/** Finds tests, laws and lab parts in those folders of a course that the build doesn't load. */
+/** Finds tests, laws and lab parts in course folders that the build doesn't load. */
 import { readdirSync, type Dirent } from "node:fs";
 import { join, posix } from "node:path";
 import { CODE, LabSource } from "../course/lab-source";
 import { isLikeHidden, WHERE_THEY_BELONG } from "../course/unused-files";
 
-/** One more than `lab/2a/hidden/`. */
+/** The search depth: one level deeper than a misplaced `lab/2a/hidden/`. */
 const DEPTH_MAX = 4;
 
-/** A folder with one of these is a kit, a handout, a student's copy of one, or a graded folder. */
+/** A folder with one of these entries is a kit, a handout, a student's copy or a grading's output, and isn't searched. */
 const FOREIGN = ["package.json", "my-tests", "grading.json", "grades.json"];
 
-/** The course may hold other people's files. One that can't be read is no test of the course. */
+/** Ignores read errors. A course folder may contain other users' files, and an unreadable file isn't one of its tests. */
 function orElse<T>(read: () => T, fallback: T): T {
   try {
     return read();
@@ -39,7 +39,7 @@ export function isStray(root: string, path: string): boolean {
   return source !== undefined && source.usesKit() && source.callsDefiner() && !source.isSuite();
 }
 
-/** Returns a sentence for each such file. */
+/** Returns a message for each misplaced test, law or lab part. */
 export function notesOnStrays(course: string): string[] {
   const outside = codeBelow(course, "", 0).filter((path) => !path.startsWith("labs/") || path.includes("/."));
   return outside.filter((path) => isStray(course, path)).map((path) => `${path} isn't used. ${WHERE_THEY_BELONG}`);

@@ -1,4 +1,6 @@
-/** npm leaves some files out of every package. A handout needs them, so the build keeps their texts in a file that is packed. */
+/**
+ * npm omits some files from every package. A handout needs them, so the build stores their contents in a file that npm does pack.
+ */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../../base/outputs";
@@ -15,7 +17,7 @@ export function keepUnpacked(kit: string): void {
   writeFileSync(join(kit, KEPT), JSON.stringify(textsIn(kit)));
 }
 
-/** Returns those files of a package or a checkout. */
+/** Returns the files that npm omits, from either a package or a checkout. */
 export function unpackedFiles(kit: string): [path: string, bytes: Buffer][] {
   const isCheckout = existsSync(join(kit, NEVER_PACKED[0]));
   const texts = isCheckout ? textsIn(kit) : (JSON.parse(readFileSync(join(kit, KEPT), "utf8")) as object);

@@ -27,7 +27,7 @@ test("a group keeps the defaults that it leaves out, and a list of lab parts is 
     export const bounds = { leaderWithinMs: { is: 8000, because: "so" } };`;
   expect(settingsOf(source, { "due.json": '{ "2a": "2027-02-15" }' })).toEqual({
     ...defaults,
-    // An older course doesn't get new demands by an upgrade.
+    // An upgrade must not add requirements to an older course.
     continuations: false,
     grading: { ...defaults.grading, labs: { "2a": 50 }, late: { due: { "2a": "2027-02-15" }, percentADay: 0 } },
     bounds: { ...defaults.bounds, leaderWithinMs: { is: 8000, because: "so" } },

@@ -1,4 +1,6 @@
-/** Completes a course's raftlab.config.ts with the kit's defaults, so that a new setting needs no edit in a course. */
+/**
+ * Fills in a course's raftlab.config.ts with the kit's defaults, so that a new setting doesn't require editing existing courses.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -12,7 +14,7 @@ import { SETTING_NAMES, settingsText } from "../course/settings-text";
 
 type Values = Record<string, unknown>;
 
-/** A course names some of the members of these groups. It replaces every other setting whole. */
+/** These groups are merged with their defaults member by member. Any other setting replaces its default entirely. */
 const GROUPS = ["", ".bounds", ".grading", ".grading.pages", ".grading.late"];
 
 function isGroup(value: unknown): value is Values {
@@ -26,7 +28,7 @@ function completed(given: unknown, defaults: unknown, path = ""): unknown {
   return Object.fromEntries(names.map((name) => [name, completed(given[name], defaults[name], `${path}.${name}`)]));
 }
 
-/** Returns the error for a mistake in the settings, at the line where these words stand, one after the other. */
+/** Returns a settings error that points to the line where these words appear in sequence. */
 export function mistakeInSettings(course: string, words: readonly string[], text: string): UsageError {
   const file = join(course, SETTINGS_FILE);
   const source = existsSync(file) ? readFileSync(file, "utf8") : "";
@@ -36,8 +38,8 @@ export function mistakeInSettings(course: string, words: readonly string[], text
 }
 
 /**
- * Returns the text of a raftlab.config.ts with all settings.
- * @throws UsageError if the course's file can't be run, or exports something else
+ * Returns the source of a raftlab.config.ts with all settings.
+ * @throws UsageError if the course's file fails to run, or has an unknown export
  */
 export function wholeSettings(kit: string, course: string): string {
   const given = existsSync(join(course, SETTINGS_FILE)) ? exportsOfSource(course, SETTINGS_FILE) : {};
@@ -49,7 +51,7 @@ export function wholeSettings(kit: string, course: string): string {
       `The export "${strange}" is not a setting. The settings are ${SETTING_NAMES.join(", ")}`,
     );
   const built = join(kit, builtPath("settings.js"));
-  // A course that is older than continuations has handouts without their demands.
+  // Default to false, because the handouts of a course that predates continuations don't state their requirements.
   const defaults = { ...(createRequire(built)(built) as Settings), continuations: false };
   return settingsText(completed(given, defaults) as Settings);
 }

@@ -1,14 +1,14 @@
-/** Writes docs/extending/api.md: each export of raftlab/kit, and each type that these mention, with its doc comment. */
+/** Generates docs/extending/api.md from the exports of raftlab/kit, the types that they reference, and their doc comments. */
 import { join } from "node:path";
 import ts from "typescript";
 
-/** One name of the surface. */
+/** One name in the public API. */
 export interface Entry {
   name: string;
   isExported: boolean;
   isType: boolean;
   comment: string;
-  /** Its declaration, without bodies and private members. */
+  /** The declaration, without function bodies and private members. */
   code: string;
 }
 
@@ -17,7 +17,7 @@ function isInternal(node: ts.Declaration): boolean {
   return isPrivate || ts.getJSDocTags(node).some(({ tagName }) => tagName.text === "internal");
 }
 
-/** The doc comment as it is written, or `""`. */
+/** Returns a node's doc comment verbatim, or `""`. */
 function rawComment(node: ts.Node): string {
   return ts.getJSDocCommentsAndTags(node).filter(ts.isJSDoc).at(-1)?.getText() ?? "";
 }
@@ -42,7 +42,9 @@ class Surface {
     return this.program.getTypeChecker();
   }
 
-  /** Adds a symbol of the kit, unless it is known, and returns its declaration. */
+  /**
+   * Adds a symbol of the kit and returns its declaration. Returns undefined if the symbol is already known or isn't the kit's.
+   */
   add(alias: ts.Symbol, isExported: boolean): ts.Declaration | undefined {
     const symbol = alias.flags & ts.SymbolFlags.Alias ? this.checker.getAliasedSymbol(alias) : alias;
     const node = symbol.declarations?.[0];
@@ -53,7 +55,7 @@ class Surface {
     return node;
   }
 
-  /** Adds the types that a declaration shows, and those that they show. */
+  /** Adds the types that a declaration references, recursively. */
   addMentions(node: ts.Node): void {
     if (ts.isBlock(node) || ts.isConstructorDeclaration(node)) return;
     if ((ts.isClassElement(node) || ts.isTypeElement(node)) && isInternal(node)) return;
@@ -71,7 +73,7 @@ class Surface {
     if (ts.isFunctionDeclaration(node)) return this.headOf(node);
     if (ts.isVariableDeclaration(node)) return `const ${node.name.getText()}: ${this.typeOf(node)}`;
     if (ts.isClassDeclaration(node)) return this.classOf(node);
-    // A union that is computed from a table means nothing without the table.
+    // Expand a union that is derived from a table, since the page doesn't show the table.
     if (ts.isTypeAliasDeclaration(node) && /\btypeof\b/.test(node.type.getText()) && !node.getText().includes("\n"))
       return `type ${node.name.text} = ${this.show(this.checker.getTypeAtLocation(node))};`;
     const members = ts.isInterfaceDeclaration(node) ? node.members.filter(isInternal) : [];
@@ -86,7 +88,7 @@ class Surface {
     return `${head.replace(/^(export )?(async )?/, "").trimEnd()};`;
   }
 
-  /** Scenarios get instances, and never construct one. */
+  /** Renders a class as an interface, because scenarios receive instances and never construct one. */
   private classOf({ name, members }: ts.ClassDeclaration): string {
     const parameters = members.filter(ts.isConstructorDeclaration).flatMap((made) => [...made.parameters]);
     const fields = parameters.filter((each) => ts.isParameterPropertyDeclaration(each, each.parent));
@@ -99,14 +101,14 @@ class Surface {
     return `interface ${name!.text} {\n${lines.join("\n")}\n}`;
   }
 
-  /** A constant's value isn't a part of the surface: a course's settings change some. */
+  /** Returns the type without its literal value. Values aren't part of the API, since a course's settings change some of them. */
   private typeOf(node: ts.Declaration): string {
     const written = (node as ts.VariableDeclaration).type?.getText();
     return `${written ?? this.show(this.checker.getBaseTypeOfLiteralType(this.checker.getTypeAtLocation(node)))};`;
   }
 
   private show(type: ts.Type): string {
-    // The checker orders a union by the order in which it met the members.
+    // Sort the members, because the checker lists them in the order in which it first saw them.
     if (type.isUnion() && type.types.every((each) => each.isStringLiteral()))
       return type.types
         .map((each) => JSON.stringify(each.value))
@@ -116,7 +118,7 @@ class Surface {
   }
 }
 
-/** Returns the surface of the kit in `root`: the exports in their order, and then the types that they mention. */
+/** Returns the public API of the kit in `root`: the exports in source order, then the types that they reference. */
 export function surfaceOf(root: string): Entry[] {
   const file = join(root, "tester", "kit.ts");
   const options = { strict: true, module: ts.ModuleKind.Node16, lib: ["lib.es2022.d.ts"], types: [] };

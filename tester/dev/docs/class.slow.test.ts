@@ -1,4 +1,4 @@
-/** Runs the commands of the instructors' pages on a class of two, in which one student handed in a copy of the handout. */
+/** Runs the commands on the instructors' pages for a class of two, in which one student submitted a copy of the handout. */
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -29,7 +29,7 @@ const others = [
 
 let salt = "";
 
-/** Runs commands up to the first that fails. One test with one seed stands for Lab 2A. */
+/** Runs commands until one fails. One test with one seed replaces all of Lab 2A. */
 function run(commands: readonly string[]) {
   const script = commands.join("\n").replaceAll("--labs 2a", "--labs 2a/re-election --seeds 1 --sandbox none");
   return spawnSync("bash", ["-ec", `npx() { shift; node "$CLI" "$@"; }\n${script}`], {

@@ -1,17 +1,17 @@
-/** Each line of the contract names its test, in docs/internals/contract-tests.md. */
+/** Checks that docs/internals/contract-tests.md names a test for each guarantee in the students' interface. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 
 const read = (file: string): string => readFileSync(join(kitRoot(), file), "utf8");
 
-/** The lines of the contract that promise something: `SECTION: LINE`. */
+/** The guarantees in the students' interface, as `SECTION: LINE`. */
 const promises = read("docs/students/interface.md")
   .split("\n## ")
   .slice(1)
   .flatMap((section) => [...section.matchAll(/^- (.+)$/gm)].map(([, line]) => `${section.split("\n")[0]}: ${line}`));
 
-/** Section, first words, file and title of each row. */
+/** Each row's section, first words, test file and test title. */
 const rows = [
   ...read("docs/internals/contract-tests.md").matchAll(/^\| (.+?) +\| (.+?) … +\| `(.+?)` +\| (.+?) +\|$/gm),
 ].map(([, section, words, file, title]) => ({ promise: `${section}: ${words}`, file, title }));

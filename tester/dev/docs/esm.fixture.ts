@@ -1,11 +1,11 @@
-/** Packages that are ES modules, for jest, which loads CommonJS. */
+/** Loads packages that are ES modules under jest, which supports only CommonJS. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
 import { kitRoot } from "../../base/kit-root";
 
-/** Bundles a package, and loads what it exports. */
+/** Bundles a package, and returns its exports. */
 export function loadEsm<Exports>(name: string): Exports {
   const folder = mkdtempSync(join(tmpdir(), "esm-"));
   try {

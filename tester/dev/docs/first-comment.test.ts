@@ -4,10 +4,10 @@ import ts from "typescript";
 import { sourcesUnder } from "../import-rules";
 import { kitRoot } from "../../base/kit-root";
 
-/** Submissions that test the kit, and the printers, whose names say it. */
+/** Exempt: the submissions that test the kit, and the report files, whose names describe them. */
 const LEFT_OUT = /^tester\/(run\/determinism|run\/alive|report)\//;
 
-/** Whether a file says what it is, on its first line or, if its first noun does so, right after the imports. */
+/** Whether a file has a comment that describes it, either on its first line or on the first declaration after the imports. */
 function saysWhatItIs(text: string): boolean {
   const { statements } = ts.createSourceFile("x.ts", text, ts.ScriptTarget.ES2022);
   const own = statements.find((each) => !ts.isImportDeclaration(each));

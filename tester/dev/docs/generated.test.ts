@@ -1,4 +1,4 @@
-/** Holds the generated parts of the docs to the code. `make docs` runs this test with GOLDEN=write, which writes them. */
+/** Checks the generated docs against the code. `make docs` runs this test with GOLDEN=write, which regenerates them. */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { helps } from "../../cli/help.fixture";
@@ -11,7 +11,7 @@ const ARCHITECTURE = join(root, "docs", "internals", "architecture.md");
 const COMMANDS = join(root, "docs", "reference", "commands.md");
 const architecture = readFileSync(ARCHITECTURE, "utf8");
 
-/** Compares a page with what it must say, or writes it. */
+/** Compares a page with its expected text, or overwrites it if GOLDEN=write. */
 function expectPage(file: string, text: string): void {
   if (process.env.GOLDEN === "write") writeFileSync(file, text);
   expect(readFileSync(file, "utf8")).toBe(text);

@@ -1,23 +1,23 @@
-/** The parts of the docs that are written from the code: the table of rooms, and the reference of commands. */
+/** Generates two parts of the docs from the code: the table of modules, and the command reference. */
 import { ROOMS } from "../import-rules";
 
 const BEGIN = "<!-- rooms: written by `make docs` -->";
 const END = "<!-- end of rooms -->";
 
-/** docs/internals/architecture.md with today's rooms. */
+/** Returns docs/internals/architecture.md with an up-to-date table of modules. */
 export function withRooms(page: string): string {
   const rows = Object.entries(ROOMS).map(([room, job]) => [`\`tester/${room}\``, job]);
   return `${page.slice(0, page.indexOf(BEGIN))}${BEGIN}\n\n${tableOf([["module", "contents"], ...rows])}\n\n${page.slice(page.indexOf(END))}`;
 }
 
-/** A table with its columns aligned, as the formatter wants it. The first row is the heading. */
+/** Formats a table with aligned columns, as prettier would. The first row is the header. */
 function tableOf([heading, ...rows]: readonly string[][]): string {
   const widths = heading.map((_, i) => Math.max(...[heading, ...rows].map((row) => row[i].length)));
   const lineOf = (row: readonly string[]): string => `| ${row.map((cell, i) => cell.padEnd(widths[i])).join(" | ")} |`;
   return [lineOf(heading), lineOf(widths.map((width) => "-".repeat(width))), ...rows.map(lineOf)].join("\n");
 }
 
-/** docs/reference/commands.md. `helps`: what each command's `--help` prints. */
+/** Returns docs/reference/commands.md. `helps` maps each command to its `--help` output. */
 export function commandsPage(helps: ReadonlyMap<string, string>): string {
   const sections = [...helps].map(([name, help]) => `## ${name}\n\n\`\`\`text\n${help.trimEnd()}\n\`\`\``);
   const parts = [

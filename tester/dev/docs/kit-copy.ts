@@ -1,4 +1,4 @@
-/** A temporary copy of the kit, without solutions-private, in which a test may change and run everything. */
+/** A temporary copy of the kit, without solutions-private, in which a test may change or run anything. */
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -14,7 +14,7 @@ export class KitCopy {
     for (const name of readdirSync(from)) {
       if (!LEFT_OUT.includes(name)) cpSync(join(from, name), join(this.root, name), { recursive: true });
     }
-    // Links to each package: npm and make may write here, and the kit's own folder stays as it is.
+    // Link each package separately, so that npm and make can write here without changing the kit's own node_modules.
     const packages = join(this.root, "node_modules");
     mkdirSync(packages);
     for (const name of readdirSync(join(from, "node_modules"))) {
@@ -22,7 +22,7 @@ export class KitCopy {
     }
   }
 
-  /** Takes over what the kit's own folder has built, as if `make build` had been run here. */
+  /** Copies the kit's built files, as if `make build` had run in this copy. */
   takeBuild(): void {
     const own = readdirSync(join(kitRoot(), ".raftlab")).filter((name) => /\.(js|css)$|^hashes\.json$/.test(name));
     mkdirSync(join(this.root, ".raftlab"));

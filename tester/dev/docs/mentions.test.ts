@@ -9,7 +9,7 @@ const root = kitRoot();
 const raftlab = program();
 const unknownIn = (page: string): string[] => commandsIn(page).flatMap((words) => unknownWords(raftlab, words));
 
-// The changelog speaks of older versions.
+// The changelog describes older versions.
 describe.each(pagesOf(root).filter((page) => page !== "CHANGELOG.md"))("%s", (page) => {
   const text = readFileSync(join(root, page), "utf8");
 
@@ -26,7 +26,7 @@ const sources = ["tester", "labs", "starter", "solutions-private"].flatMap((fold
   ),
 );
 
-// The other pages also name files that their readers write.
+// The other pages also mention files that the reader creates.
 test.each(pagesOf(root).filter((page) => /^(SECURITY|docs\/(internals|reference))/.test(page)))(
   "%s abbreviates only paths that exist",
   (page) => {

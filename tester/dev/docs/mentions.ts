@@ -1,7 +1,7 @@
-/** What a page mentions of the kit: paths of the repository, and commands with their options. */
+/** Extracts the repository paths, commands and options that a page mentions. */
 import type { Command } from "commander";
 
-/** A path from the top of the repository. With a placeholder, such as `labs/PART/` or `NAME.ts`, it ends before that. */
+/** Matches a path from the repository's root. `pathsIn` cuts it off before a placeholder such as `PART` or `NAME.ts`. */
 const PATH = /(?<![\w./-])(?:tester|labs|docs|starter|solutions-private|\.ci|\.vscode)(?:\/[\w.-]+)+/g;
 
 /** Whether the page asks its reader to create the file. Only a course has hidden tests. */
@@ -9,7 +9,7 @@ function isTheReaders(page: string, path: string): boolean {
   return page.includes(`Create \`${path}\``) || /\/hidden\b/.test(path);
 }
 
-/** Returns the paths that a page names in its prose. Blocks of code may show files that the reader has yet to write. */
+/** Returns the paths in a page's prose. Skips code blocks, which may show files that the reader has yet to create. */
 export function pathsIn(page: string): string[] {
   const prose = page.replace(/^```[\s\S]*?^```/gm, "").replace(/\]\([^)]*\)/g, "]");
   return [...prose.matchAll(PATH)]
@@ -17,20 +17,20 @@ export function pathsIn(page: string): string[] {
     .filter((path) => !isTheReaders(page, path));
 }
 
-/** Returns the source files that a page names by the end of their path, such as `sim/random.ts`. */
+/** Returns the source files that a page mentions by a partial path, such as `sim/random.ts`. */
 export function shortPathsIn(page: string): string[] {
   return [...page.matchAll(/`(\w[\w-]*(?:\/[a-z\d.-]+)+\.ts)`/g)]
     .map(([, path]) => path)
     .filter((path) => !isTheReaders(page, path));
 }
 
-/** Returns the words after `raftlab` of each command on a page, in blocks and in the text. */
+/** Returns the arguments of each `raftlab` command on a page, in both code blocks and prose. */
 export function commandsIn(page: string): string[][] {
   const commands = page.matchAll(/(?:`|\$ |npx (?:--no-install )?)raftlab ([a-z][^`#|>)\n]*)/gm);
   return [...commands].map(([, words]) => words.trim().split(/ +/));
 }
 
-/** Returns the command or the options among the words that the program doesn't have. */
+/** Returns the command or the options among these words that the program doesn't support. */
 export function unknownWords(program: Command, words: readonly string[]): string[] {
   const childOf = (parent: Command, word?: string): Command | undefined =>
     parent.commands.find((each) => each.name() === word);

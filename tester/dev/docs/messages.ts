@@ -1,15 +1,15 @@
-/** Every sentence that the kit can print, taken from its sources, so that a person can read them all through. */
+/** Extracts every message that the kit can print from its sources, for proofreading. */
 import ts from "typescript";
 
-/** Of a page its words are read, not its markup. */
+/** Matches HTML tags, which are stripped from messages. */
 const TAG = /<\/?[a-z][^<>]*>/g;
-/** Programs and patterns that stand in texts. */
+/** Matches strings that contain code or regular expressions. */
 const CODE = /=>|\bconst |\\[sdwb]|\(\?/;
 
-/** Shorter texts are names and pieces of others. */
+/** Strings with fewer words are names or fragments. */
 const WORDS_LEAST = 4;
 
-/** The texts of a source that read like sentences, each once. `…` stands for what is filled in. */
+/** Returns the distinct strings of a source that look like sentences. `…` replaces each interpolated value. */
 export function messagesIn(source: string): string[] {
   const found = new Set<string>();
   const visit = (node: ts.Node): void => {
@@ -18,7 +18,7 @@ export function messagesIn(source: string): string[] {
     if (text === undefined) return ts.forEachChild(node, visit);
     const prose = text.replace(TAG, " ").replace(/\s+/g, " ").trim();
     if (isProse(prose)) found.add(prose);
-    // What is filled in may be a sentence, too.
+    // An interpolated expression may contain a message, too.
     ts.forEachChild(node, visitFilled);
   };
   const visitFilled = (node: ts.Node): void =>
@@ -27,7 +27,7 @@ export function messagesIn(source: string): string[] {
   return [...found];
 }
 
-/** What a literal says, or several that are joined by `+`. */
+/** Returns the text of a string literal, or of several joined by `+`. */
 function textOf(node: ts.Node): string | undefined {
   if (ts.isStringLiteralLike(node)) return node.text;
   if (ts.isTemplateExpression(node))
@@ -42,7 +42,7 @@ function isProse(text: string): boolean {
   return words.length >= WORDS_LEAST && !CODE.test(text);
 }
 
-/** A heading for each source, and its messages in their order. */
+/** Returns a section for each source file, with its messages in source order. */
 function sectionsOf(sources: readonly (readonly [string, string])[]): string[] {
   return sources.flatMap(([file, source]) => {
     const messages = messagesIn(source);
@@ -50,7 +50,7 @@ function sectionsOf(sources: readonly (readonly [string, string])[]): string[] {
   });
 }
 
-/** The page: first the sources that students have, as most people read those, at the worst hours. */
+/** Returns the page of all messages. Those for students come first, because they have the most readers. */
 export function messagesPage(sources: ReadonlyMap<string, string>, forStudents: ReadonlySet<string>): string {
   const all = [...sources];
   const parts = [

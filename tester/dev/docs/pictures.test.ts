@@ -1,4 +1,4 @@
-/** The manual's pictures are files that people edit. Each must stay readable, and on a page. */
+/** The manual's pictures are edited by hand. Checks that each one is readable and appears on a page. */
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { kitRoot } from "../../base/kit-root";

@@ -1,4 +1,4 @@
-/** How hard a page is to read: the Flesch-Kincaid grade of each of its paragraphs. */
+/** Measures a page's readability as the Flesch-Kincaid grade level of each paragraph. */
 
 /** Counts the syllables of a text. */
 type Syllables = (text: string) => number;
@@ -13,7 +13,7 @@ export function paragraphsOf(page: string): string[] {
     .replace(/<!--[\s\S]*?-->/g, "")
     .replace(/^(#|\||!\[).*$/gm, "")
     .replace(/^\s*([-*]|\d+\.) /gm, "\n")
-    // Names of files and pieces of code count as one short word.
+    // File names and inline code count as one short word.
     .replace(/\[([^\]]*)\]\([^)]*\)/g, (_, text: string) => (/[/.]/.test(text) ? "Code" : text))
     .replace(/`[^`]+`/g, "Code")
     .replace(/[*_]/g, "");
@@ -21,7 +21,7 @@ export function paragraphsOf(page: string): string[] {
   return paragraphs.filter((paragraph) => paragraph !== "");
 }
 
-/** The school grade that a reader needs (Kincaid and others, 1975): 9 for a text that a 15-year-old reads with ease. */
+/** Returns the US school grade that a reader needs (Kincaid et al., 1975). A 15-year-old can easily read a text of grade 9. */
 export function gradeOf(text: string, syllables: Syllables): number {
   const words = [...WORDS.segment(text)].filter(({ isWordLike }) => isWordLike).map(({ segment }) => segment);
   if (words.length === 0) return 0;

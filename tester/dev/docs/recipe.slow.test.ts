@@ -1,4 +1,4 @@
-/** Follows the examples of docs/extending and docs/internals/changing-the-kit.md in one copy of the kit, and uses them. */
+/** Applies the examples in docs/extending and docs/internals/changing-the-kit.md to a copy of the kit, and runs them. */
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

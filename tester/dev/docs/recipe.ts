@@ -1,8 +1,8 @@
-/** A recipe on a page: the files that it creates, and the changes that it makes to others. */
+/** Parses and applies a recipe from the docs: the files that it creates, and the changes that it makes to others. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** What one block of a recipe does to one file. */
+/** One step of a recipe, which creates or changes one file. */
 interface Step {
   verb: "Create" | "Change";
   file: string;
@@ -27,7 +27,7 @@ export function examplesIn(page: string): Step[] {
   }));
 }
 
-/** Follows a recipe in a copy of the kit. @throws Error where a file isn't as the recipe says */
+/** Applies a recipe to a copy of the kit. @throws Error if a file doesn't match what the recipe expects */
 export function follow(root: string, recipe: readonly Step[]): void {
   for (const { verb, file, block } of recipe) {
     const path = join(root, file);
@@ -38,7 +38,7 @@ export function follow(root: string, recipe: readonly Step[]): void {
   }
 }
 
-/** New lines go after the last known line, and before there is one, to the top of the file. */
+/** Applies a diff. Added lines go after the last matched line, or at the top of the file if none has matched yet. */
 function changed(text: string, diff: string): string {
   const lines = text.split("\n");
   let at = 0;

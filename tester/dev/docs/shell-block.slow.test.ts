@@ -1,4 +1,4 @@
-/** Runs the commands of all pages in a copy of the kit, as students and instructors have it on the first day. */
+/** Runs the commands on all pages in a fresh copy of the kit, like the one that students and instructors start with. */
 import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,21 +13,21 @@ jest.setTimeout(300_000);
 const copy = new KitCopy();
 beforeAll(() => {
   copy.takeBuild();
-  // As docs/students/running-tests.md calls another submission.
+  // docs/students/running-tests.md uses this folder name for another submission.
   cpSync(join(copy.root, "starter"), join(copy.root, "other-folder"), { recursive: true });
 });
 afterAll(() => copy.remove());
 
-/** What a command printed. */
+/** Caches the output of each command. */
 const printed = new Map<string, string>();
 
-/** What takes seconds to start the kit's own command, and what comes to the same: each way is gone once, and then the short one. */
+/** Commands that take seconds to start, each with a faster equivalent. The slow form runs once, and the fast form after that. */
 const DETOURS: [RegExp, string][] = [
   [/^npx raftlab /, "node .raftlab/cli.js "],
-  // make starts jest, and jest the command, which reads the same variables.
+  // make starts jest, which starts the command. The command reads the same variables.
   [/^make test-(\w+(?:-\d)?) (.*=.*)$/, "$2 node .raftlab/cli.js test $1 --variables"],
 ];
-// npx builds the kit again, so only `make test-long` goes that way.
+// npx rebuilds the kit, so only `make test-long` runs it.
 const gone = new Set(process.env.WHOLE === undefined ? [DETOURS[0][1]] : []);
 
 function withoutDetour(command: string): string {
@@ -39,7 +39,7 @@ function withoutDetour(command: string): string {
   return command;
 }
 
-/** Runs a command once, on however many pages it is; `make test-…` once for all lab parts, unless it names a test. */
+/** Runs a command only once, even if several pages have it. `make test-…` runs once for all lab parts, unless it names a test. */
 function run(command: string): string {
   const form = command.includes("TEST=") ? command : command.replace(/\btest-\w+/, "test");
   const known = printed.get(form);
@@ -50,7 +50,8 @@ function run(command: string): string {
     encoding: "utf8",
     env,
   });
-  // A lab that isn't passed ends with 1, as a history does that isn't linearizable. A sentence of raftlab's own is an error.
+  // Exit code 1 is expected for a failed lab or a history that isn't linearizable. A message that starts with "raftlab:" is an
+  // error.
   const isWrong = status === null || status > 2 || /^(raftlab|bash): |No rule to make/m.test(stderr);
   if (isWrong) throw new Error(`${command} ended with ${status}:\n${stderr}`);
   printed.set(form, stdout);
@@ -70,7 +71,7 @@ test.each(shown)("$page shows what $commands prints", ({ commands, output }) => 
   if (!isShown(output, text)) expect(text).toBe(output);
 });
 
-// mentions.test.ts checks the words of all of them.
+// mentions.test.ts checks the names and options of all commands.
 const others = new Set(blocks.flatMap(({ commands, output }) => (output === undefined ? commands : [])));
 
 test.each(sampleOf([...others], 6))("%s", (command) => expect(() => run(command)).not.toThrow());

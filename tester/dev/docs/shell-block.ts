@@ -1,16 +1,19 @@
 /** A block of shell commands on a page, and the output that the page shows for it. */
 export interface ShellBlock {
-  /** One a line, without comments. */
+  /** One command per line, without comments. */
   commands: string[];
-  /** The text block right after it. `…` stands for any text, and on a line of its own for any lines. */
+  /**
+   * The text block right after the commands. `…` matches any text within a line, or any number of lines if it is alone on its
+   * line.
+   */
   output?: string;
-  /** Why no test runs it: `<!-- not run: REASON -->` stands before the block. */
+  /** Why no test runs the block, from a `<!-- not run: REASON -->` comment before it. */
   notRun?: string;
 }
 
 const MARK = String.raw`(?:^<!-- not run: (.+?) -->\n\n)?`;
 
-/** The blocks marked `sh` of a page. */
+/** Returns a page's `sh` code blocks. */
 export function shellBlocksOf(page: string): ShellBlock[] {
   const block = new RegExp(`${MARK}^\`\`\`sh\\n([\\s\\S]*?)^\`\`\`(?:\\n\\n\`\`\`text\\n([\\s\\S]*?)^\`\`\`)?`, "gm");
   return [...page.matchAll(block)].map(([, notRun, text, output]) => ({
@@ -23,7 +26,7 @@ export function shellBlocksOf(page: string): ShellBlock[] {
   }));
 }
 
-/** First lines of other blocks that look like commands: nothing runs these, and no mark says why. */
+/** Returns the first lines of other code blocks that look like commands, but that no test runs and no comment exempts. */
 export function commandsElsewhere(page: string): string[] {
   const block = new RegExp(`${MARK}^\`\`\`(?:text|bash|console)?\\n((?:\\$|make|npx|npm|raftlab) .*)`, "gm");
   return [...page.matchAll(block)].filter(([, notRun]) => notRun === undefined).map(([, , line]) => line);

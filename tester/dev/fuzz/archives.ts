@@ -1,4 +1,4 @@
-/** What a student hands in, as `raftlab grade` takes it: folders and zips, with odd names, links and damage. */
+/** Fuzzes how `raftlab grade` reads submissions: folders and zips with odd names, links and damage. */
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import fc from "fast-check";
@@ -12,9 +12,9 @@ import { anyEdits, anyStumble, mangled, type Edit } from "./mangle";
 
 interface Case {
   isZip: boolean;
-  /** Path and content; a link's content is where it leads. */
+  /** Each entry's path, kind and content. A link's content is its target. */
   entries: [path: string, kind: "file" | "link", content: string][];
-  /** Of the zip's bytes. */
+  /** The edits to apply to the zip's bytes. */
   edits: Edit[];
 }
 
@@ -32,7 +32,7 @@ function zipOf(entries: Case["entries"]): Buffer {
   return Buffer.from(zipSync(Object.fromEntries(files) as Zippable));
 }
 
-/** Makes of a folder what the system allows to be made, within it. */
+/** Creates the entries in a folder. Skips those that would be outside the folder, or that the system rejects. */
 function makeTree(folder: string, entries: Case["entries"]): void {
   mkdirSync(folder);
   for (const [path, kind, text] of entries) {
@@ -43,7 +43,7 @@ function makeTree(folder: string, entries: Case["entries"]): void {
       if (kind === "link") symlinkSync(text, file);
       else writeFileSync(file, text);
     } catch {
-      // No file of this system can have that name, or something is there already.
+      // The name is invalid on this system, or the path already exists.
     }
   }
 }

@@ -1,4 +1,4 @@
-/** Every boundary of the kit, and the cases that a seed draws for them. */
+/** Lists the boundaries to fuzz, and generates their cases from a seed. */
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { archives } from "./archives";
@@ -11,7 +11,7 @@ import { journals } from "./journals";
 import { sources, submissions } from "./submissions";
 import { tokens } from "./tokens";
 
-/** Each takes cases of its own kind alone. */
+/** The cast is safe because each boundary receives only its own cases. */
 export const BOUNDARIES = [
   effects,
   tokens,
@@ -34,16 +34,16 @@ const anyCaseOf = (boundaries: readonly Boundary<unknown>[]): fc.Arbitrary<Drawn
   fc.oneof(
     ...boundaries.map((boundary) => ({
       weight: boundary.weight * 20,
-      // As the corpus gives it back.
+      // Round-trip through JSON, so that the case equals its stored form in the corpus.
       arbitrary: boundary.cases.map((input) => ({ boundary, input: JSON.parse(JSON.stringify(input)) as unknown })),
     })),
   );
 
-/** The cases of a seed, by number: the same in every process. */
+/** Generates a seed's cases by number. Every process gets the same cases. */
 export class Draws {
   private readonly anyCase: fc.Arbitrary<Drawn>;
 
-  /** @param only a boundary's name; empty for all */
+  /** @param only the name of one boundary, or "" for all */
   constructor(
     private readonly seed: number,
     only: string,

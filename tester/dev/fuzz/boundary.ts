@@ -1,4 +1,4 @@
-/** What the fuzzer knows of a boundary of the kit, and what counts as a finding at one. */
+/** Defines the fuzzer's interface to an input boundary, and which results count as findings. */
 import { basename } from "node:path";
 import type fc from "fast-check";
 import { explain } from "../../cli/ending";
@@ -6,33 +6,33 @@ import { inScratchFolder } from "../../base/platform/scratch-folder";
 import { EXIT } from "../../run/outcome";
 import { obeyed } from "../../base/text/nasty.fixture";
 
-/** A place where the kit reads what strangers have written. */
+/** A place where the kit reads untrusted input. */
 export interface Boundary<Case = never> {
-  /** The name of its folder in the corpus, too. */
+  /** Also the name of the boundary's folder in the corpus. */
   name: string;
-  /** How often it is drawn, beside the others. */
+  /** How often this boundary is chosen, relative to the others. */
   weight: number;
-  /** Plain data, as the corpus keeps them as JSON. */
+  /** Cases must be plain data, because the corpus stores them as JSON. */
   cases: fc.Arbitrary<Case>;
   /**
-   * Takes the way that a command takes: prints what that would print, and throws what that would throw.
-   * @param folder an empty one, for this case alone
+   * Processes a case as the real command would, with the same output and the same exceptions.
+   * @param folder an empty folder for this case only
    */
   judge(input: Case, folder: string): unknown;
 }
 
-/** What one case came to. */
+/** The result of one case. */
 export interface Judged {
-  /** All that was printed. */
+  /** Everything that the case printed. */
   told: string;
-  /** Why that is a fault of the kit's, in words; absent where all is well. */
+  /** Describes the bug in the kit that the case revealed, if any. */
   finding?: string;
 }
 
-/** A place in the kit's code or in Node's. A submission's own frames have no folder. */
+/** Matches a stack frame in the kit or in Node. A submission's own frames have no folder. */
 const KIT_STACK = /raftlab's own|node:internal|(\.raftlab|tester|node_modules)[\\/][\w\\/.-]+\.[cm]?[jt]s:\d+/;
 
-/** Runs `work`, and catches what it prints on both of this process's outputs. */
+/** Runs `work`, and captures what it prints to stdout and stderr. */
 async function printedBy(work: () => Promise<void>): Promise<string> {
   const outputs = [process.stdout, process.stderr];
   const writes = outputs.map((output) => output.write);
@@ -60,7 +60,7 @@ async function judgeIn<Case>(folder: string, boundary: Boundary<Case>, input: Ca
     try {
       await boundary.judge(input, folder);
     } catch (error) {
-      // A file of the kit's own that somebody has changed is the machine's fault, and has a sentence that says what to do.
+      // A MachineFault, such as a modified file of the kit, is expected and has its own helpful message.
       isFault = explain(error) === EXIT.testerError && (error as Error).name !== "MachineFault";
     }
   });
@@ -70,7 +70,7 @@ async function judgeIn<Case>(folder: string, boundary: Boundary<Case>, input: Ca
   return unfit === undefined ? { told } : { told, finding: `${JSON.stringify(unfit)} is printed unescaped` };
 }
 
-/** Judges a case twice: it must come to the same. */
+/** Runs a case twice. Different output counts as a finding. */
 export async function judge<Case>(boundary: Boundary<Case>, input: Case): Promise<Judged> {
   const first = await judgeOnce(boundary, input);
   if (first.finding !== undefined) return first;

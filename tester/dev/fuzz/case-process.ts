@@ -1,37 +1,37 @@
-/** A process that judges cases, one after the other, and can be ended: by an endless loop in the kit, or by want of memory. */
+/** A child process that runs cases one at a time, so that the fuzzer survives an endless loop or an out-of-memory crash. */
 import type { Duplex } from "node:stream";
 import { readLines } from "../../base/lines";
 import { endInWords } from "../../run/sandbox/process-end";
 import { ProcessGroup } from "../../run/sandbox/process-group";
 import { usageOf } from "../../run/sandbox/usage";
 
-/** The pipe on which it is asked for cases by their numbers, and answers, a line each. */
+/** The pipe on which the child receives case numbers and sends results, one per line. */
 export const CASES_FD = 3;
-/** Old space of a judging process, MB: no honest case needs half of that. */
+/** The child's heap limit in MB. No legitimate case needs even half of it. */
 const HEAP_MB = 1_024;
 
-/** Between two looks at a judging process. */
+/** The interval between checks of the child's CPU time. */
 const LOOK_EVERY_MS = 500;
-/** A case that takes no CPU time, either, waits for something that never comes. The machine may be very busy. */
+/** The wall-clock timeout, for a case that blocks without using CPU time. It is generous because the machine may be very busy. */
 const STUCK_MS = 900_000;
 
-/** What became of a case. */
+/** The child's result for one case. */
 export interface Answer {
-  /** SHA-256 of all that was told, hex; empty where the process came to no end with it. */
+  /** The SHA-256, in hex, of the case's output. Empty if the case didn't finish. */
   hash: string;
   finding?: string;
-  /** With a finding, what was told. */
+  /** The case's output, included only with a finding. */
   told?: string;
 }
 
-/** Starts anew after each case that has ended it. */
+/** Manages the child process, and restarts it after a case kills it. */
 export class CaseProcess {
   private group: ProcessGroup | undefined;
   private settle: (answer: Answer) => void = () => undefined;
 
   /**
-   * @param args a script, and what it is told
-   * @param limitMs CPU time that one case may take
+   * @param args the script and its arguments
+   * @param limitMs the CPU time limit for one case
    */
   constructor(
     private readonly args: readonly string[],

@@ -1,4 +1,4 @@
-/** Command lines, in a folder with nothing in it: options that aren't there, and values that make no sense. */
+/** Fuzzes command lines in an empty folder, with unknown options and invalid values. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import fc from "fast-check";
@@ -70,7 +70,7 @@ const WORDS = [
   "--",
   "--version",
 ];
-/** No system hands such an argument on. */
+/** No operating system can pass an argument that contains NUL. */
 const hasNul = (text: string): boolean => text.includes("\0");
 
 export const commands: Boundary<string[]> = {

@@ -1,4 +1,7 @@
-/** Cases that are kept: each was a fault of the kit's once, or stands for many. One JSON file a case, a folder a boundary. */
+/**
+ * The stored cases. Each once revealed a bug or represents a class of inputs. There is a JSON file per case and a folder per
+ * boundary.
+ */
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +13,7 @@ import { jsonFile } from "../../base/text/json";
 
 const FOLDER = join("tester", "dev", "fuzz", "corpus");
 
-/** Its own name, and what it is. */
+/** A stored case, with its file name. */
 export interface Kept extends Drawn {
   file: string;
 }
@@ -26,9 +29,9 @@ export function keptCases(): Kept[] {
   });
 }
 
-/** Keeps a case that showed a fault, unless there is one of the same fault. @returns its file, relative to the kit's folder */
+/** Stores a case that revealed a bug, unless the corpus has one for the same bug. @returns its file, relative to the kit */
 export function keep({ boundary, input }: Drawn, { finding, told = "" }: Answer): string {
-  // The same fault has the same place in the code.
+  // Cases for the same bug have the same top stack frame.
   const place = /^\s+at .*$/m.exec(told)?.[0] ?? "";
   const name = createHash("sha256").update(`${finding}${place}`).digest("hex").slice(0, 8);
   const file = join(FOLDER, boundary.name, `${name}.json`);

@@ -1,4 +1,4 @@
-/** What a realm hands out: somebody in there writes effects of his own, or spoils those that are there. */
+/** Fuzzes the effects that a realm returns to the host, as if a submission forged effects or corrupted the real ones. */
 import fc from "fast-check";
 import type { Mailbox } from "../../engine/realm/mailbox";
 import type { Realm } from "../../engine/realm/realm";
@@ -9,11 +9,11 @@ import { play, SHORT } from "./play";
 
 interface Case {
   test: string;
-  /** Which collection of effects in the run; all after it are honest. */
+  /** The index of the turn whose effects are forged. All other turns are genuine. */
   turn: number;
-  /** Written behind the genuine ones. */
+  /** Effects to append after the genuine ones. */
   forged: Field[][];
-  /** What then happens to the whole list, as JSON. */
+  /** Edits to apply afterward to the JSON of the whole list. */
   edits: Edit[];
 }
 
@@ -34,7 +34,7 @@ const method = fc.oneof(
 );
 const left = fc.constant(undefined);
 
-/** The fields of each kind. */
+/** The fields of each kind of effect. */
 const FORMS: Readonly<Record<string, fc.Arbitrary<Field>[]>> = {
   send: [number, number, method, json],
   answer: [number, json],
@@ -55,7 +55,7 @@ const anyForged = fc
   .constantFrom(...Object.keys(FORMS))
   .chain((kind) => fc.tuple(...FORMS[kind]).map((fields) => [kind, ...fields]));
 
-/** A realm of which one answer, counted over the whole run, isn't its own. */
+/** Wraps a realm so that it returns forged effects whenever `isNow` is true. */
 function forgedRealm(realm: Mailbox, isNow: () => boolean, { forged, edits }: Case): Mailbox {
   return {
     deliver: (nowUs, event) => realm.deliver(nowUs, event),

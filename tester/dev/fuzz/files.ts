@@ -1,4 +1,4 @@
-/** Files that commands read, and what a child says: JSON and CSV that somebody else has written. */
+/** Fuzzes the untrusted JSON and CSV that commands read from files and child processes. */
 import { createHash } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -36,7 +36,7 @@ Ada,1,ada,A,
 `;
 const RUN = { lab: "2a", scenario: "lone-server", seed: 1, edits: "" };
 
-/** Each reader, and what it reads where nobody has changed it. */
+/** Each reader, with a valid input for the fuzzer to edit. */
 const READERS = {
   grades: {
     text: () => JSON.stringify({ format: "raftlab/grades/1", provenance: PROVENANCE, grades: GRADES }, null, 2),
@@ -70,7 +70,7 @@ const READERS = {
   message: { text: () => messageOf(RUN), read: readMessage },
   trace: {
     text: async () => JSON.parse(await messageOf(RUN)).reply.trace as string,
-    /** A child that forges a trace knows how to hash it. */
+    /** Updates the hash too, as a child process that forges a trace would. */
     async read(trace: string, folder: string): Promise<void> {
       const { reply, ...rest } = JSON.parse(await messageOf(RUN));
       const traceHash = createHash("sha256").update(trace).digest("hex");
@@ -84,7 +84,7 @@ const READERS = {
   },
 };
 
-/** As the pool does: what isn't believed is the child's failure. */
+/** Reads a message as the pool does: an invalid message counts as the child process's failure. */
 function readMessage(text: string, folder: string): void {
   try {
     read(text, RUN, folder);

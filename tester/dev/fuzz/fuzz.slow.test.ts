@@ -37,7 +37,7 @@ test.each<[string, () => void, RegExp | undefined]>([
     undefined,
   ],
   ["prints a stack", () => say(shown(new Error("x").stack!)), /a stack trace of the kit/],
-  ["prints a control character", () => void process.stdout.write("\u001b[2J"), /"U\+001b" is shown/],
+  ["prints a control character", () => void process.stdout.write("\u001b[2J"), /"U\+001b" is printed unescaped/],
   ["comes to something else each time", () => say(shown(`${performance.now()}`)), /differs between two runs/],
 ])("a boundary that %s", async (_, judges, finding) => {
   const judged = await judge(boundaryThat(judges), null);

@@ -1,4 +1,4 @@
-/** Histories for `raftlab check-history`: EDN, Jepsen's logs, and traces of the kit. */
+/** Fuzzes `raftlab check-history` with EDN, Jepsen logs and the kit's own traces. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
@@ -10,7 +10,7 @@ interface Case {
   model: string;
   lines: string[];
   edits: Edit[];
-  /** A page is drawn of some: that takes as long as all the rest. */
+  /** Whether to render the HTML page. Only some cases do, because it takes as long as everything else. */
   isDrawn: boolean;
 }
 

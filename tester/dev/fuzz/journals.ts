@@ -1,4 +1,4 @@
-/** Journals with which a grading or a search goes on: cut off, edited, or of another day. */
+/** Fuzzes the journals from which a grading or a search resumes: truncated, edited or outdated ones. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
@@ -46,7 +46,7 @@ const LINES = {
   explore: [SEARCHED, { edits: "l0-1.3" }, { edits: "e0.1,h1-0.2" }],
 };
 
-/** What is written now must be there the next time, whatever stood there before. */
+/** Checks that a newly added record can be read back, whatever the file contained before. */
 function goOn(whose: Case["whose"], file: string): void {
   if (whose === "grade") {
     const journal = new GradeJournal(file, GROUND);

@@ -1,6 +1,6 @@
 /**
- * `make fuzz`: so many cases of a seed, spread over all boundaries or at one of them. It goes on where it was given up, as
- * long as the kit is the same. `node fuzz.js judge SEED BOUNDARY` is the process that judges.
+ * `make fuzz` runs a number of cases from a seed, on all boundaries or on one. It resumes an interrupted run if the kit hasn't
+ * changed. `node fuzz.js judge SEED BOUNDARY` is the child process that runs the cases.
  */
 import "../../load-course";
 import { createHash } from "node:crypto";
@@ -20,18 +20,18 @@ import { CASES_FD, CaseProcess, type Answer } from "./case-process";
 import { keep } from "./corpus";
 import { Checkpoint } from "../../base/checkpoint";
 
-/** CPU time of a case, both times together. Honest ones take less than one second. */
+/** The CPU time limit for both runs of a case together. Legitimate cases take less than a second. */
 const LIMIT_MS = 20_000;
-/** Cases between two notes of how far it is. */
+/** The number of cases between checkpoints. */
 const NOTED_EVERY = 100;
-/** Characters that are shown of what a case was told. */
+/** The maximum number of characters of a case's output to show. */
 const TOLD_MAX = 2_000;
 
-/** How far a seed's cases have come. */
+/** The progress through a seed's cases. */
 interface CaseProgress {
   done: number;
   findings: number;
-  /** Of all that was told so far, hex: two runs were the same exactly when these are. */
+  /** The hash, in hex, of all output so far. Two runs had the same output exactly if their digests are equal. */
   digest: string;
 }
 

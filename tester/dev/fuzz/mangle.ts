@@ -1,27 +1,27 @@
-/** Changes of texts: what a broken editor, a bad line or somebody with bad intentions makes of a good one. */
+/** Corrupts text in the ways that a buggy editor, a bad connection or an attacker might. */
 import fc from "fast-check";
 import { NASTY } from "../../base/text/nasty.fixture";
 
-/** Of what the text is made for one change. */
+/** The units in which an edit counts. */
 const UNITS = { character: /[^]/uy, token: /\w+|\s+|[^\w\s]/uy, line: /[^\n]*\n?/y } as const;
 
-/** One change: at a place, so many units go, and others come. */
+/** One edit, which replaces `cut` units at a position with other text. */
 export interface Edit {
   unit: keyof typeof UNITS;
-  /** In millionths of the text. */
+  /** The position, in millionths of the text's length. */
   at: number;
   cut: number;
-  /** What comes: a text, or as many units as went, from another place of the same text. */
+  /** The replacement: either a string, or a position in the same text from which to copy `cut` units. */
   put: string | number;
   times: number;
 }
 
 const MILLION = 1_000_000;
-/** Most characters that one change adds: two large ones in a row would make a text that no engine can hold. */
+/** The maximum number of characters that one edit adds. Without it, two large edits could exceed the engine's string limit. */
 const ADDED_MAX = 50 * MILLION;
 const place = fc.nat({ max: MILLION - 1 });
 
-/** What readers stumble over: numbers at the ends of ranges, names that every object has, brackets without partners. */
+/** Strings that often break parsers: extreme numbers, property names that every object has, and unmatched brackets. */
 const STUMBLES = [
   "",
   "0",
@@ -57,7 +57,7 @@ const STUMBLES = [
   "/",
 ];
 
-/** One text that stops readers. */
+/** Generates one string that often breaks parsers. */
 export const anyStumble: fc.Arbitrary<string> = fc.constantFrom(...STUMBLES, ...NASTY);
 
 const anyEdit: fc.Arbitrary<Edit> = fc.record({
@@ -68,10 +68,10 @@ const anyEdit: fc.Arbitrary<Edit> = fc.record({
   times: fc.oneof({ weight: 40, arbitrary: fc.constant(1) }, { weight: 1, arbitrary: fc.constantFrom(300, 20_000) }),
 });
 
-/** A few changes, and sometimes none. */
+/** Generates up to four edits. */
 export const anyEdits = fc.array(anyEdit, { maxLength: 4 });
 
-/** Where the unit begins that has the character at this share of the text. */
+/** Returns the start of the unit at this position, which is given in millionths of the text. */
 function beginOf(text: string, unit: Edit["unit"], share: number): number {
   let at = Math.floor((share * text.length) / MILLION);
   if (unit === "line") return text.lastIndexOf("\n", at - 1) + 1;
@@ -89,7 +89,7 @@ function endOf(text: string, unit: Edit["unit"], begin: number, count: number): 
   return at;
 }
 
-/** The text after these changes, one after the other. */
+/** Applies these edits to a text, in order. */
 export function mangled(text: string, edits: readonly Edit[]): string {
   return edits.reduce((before, { unit, at, cut, put, times }) => {
     const begin = beginOf(before, unit, at);

@@ -1,4 +1,4 @@
-/** Runs for the fuzzer: one run as a child does it, read and told as its parent does. */
+/** Executes a run for the fuzzer as a child process would, then parses and reports the result as the parent would. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pageParts } from "../../report/page-parts";
@@ -21,7 +21,7 @@ import { line, shown } from "../../base/text/shown";
 import { Trace } from "../../engine/trace/trace";
 import { SuiteOutput } from "../../cli/suite-output";
 
-/** Short tests of every lab, with all kinds of effects in them. */
+/** Short tests from each lab that together cover all kinds of effects. */
 export const SHORT = [
   "2a/lone-server",
   "2a/initial-election",
@@ -37,7 +37,7 @@ export const SHORT = [
 
 const loaded = new Map<Role, Promise<LoadedProgram>>();
 
-/** A right program where the private folder is there; else one that does a bit of everything, or nothing. */
+/** Returns the reference solution if it is available, and otherwise a toy program or the starter. */
 function folderFor(role: Role): string {
   const reference = join(kitRoot(), "solutions-private", "reference");
   if (existsSync(reference)) return reference;
@@ -50,7 +50,10 @@ async function load(role: Role): Promise<LoadedProgram> {
   return new LoadedProgram(compiled.program);
 }
 
-/** What a child answers that has done the run; `around` stands between its host and its realms. */
+/**
+ * Executes a run, and returns the reply that a child process would send. `around` intercepts traffic between the host and its
+ * realms.
+ */
 async function answerOf(run: RunName, around?: MailboxWrapper): Promise<string> {
   const { role } = labPart(run.lab);
   if (!loaded.has(role)) loaded.set(role, load(role));
@@ -63,14 +66,14 @@ async function answerOf(run: RunName, around?: MailboxWrapper): Promise<string> 
   });
 }
 
-/** Does a run, and tells of it. */
+/** Executes a run, and prints its report. */
 export async function play(run: RunName, folder: string, around?: MailboxWrapper): Promise<void> {
   read(await answerOf(run, around), run, folder);
 }
 
 const answers = new Map<string, Promise<string>>();
 
-/** A child's honest answer, made once. */
+/** Returns a child process's genuine reply for a run, and caches it. */
 export function messageOf(run: RunName): Promise<string> {
   const token = tokenOf(run);
   if (!answers.has(token)) answers.set(token, answerOf(run));
@@ -88,7 +91,7 @@ export function read(message: string, run: RunName, folder: string): void {
   if (trace !== undefined) print(line`${logText(Trace.parse(trace).events, [outcome.token])}`);
 }
 
-/** Tells of a suite as `raftlab test` does, but for how long it took. */
+/** Prints a suite's results as `raftlab test` does, but without timings. */
 export function report(suite: SuiteResult, folder: string): void {
   if (suite.fault !== undefined) throw new Error(suite.fault);
   const failures = { folder, parts: () => pageParts("timeline-page") };

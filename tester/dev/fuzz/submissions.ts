@@ -1,4 +1,4 @@
-/** Submissions that an editor, a merge or a bad idea has spoiled: through the gate, and a few of them through a run. */
+/** Fuzzes the compiler with corrupted submissions, and also runs a few of them. */
 import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
@@ -16,7 +16,7 @@ import type { Boundary } from "./boundary";
 import { anyEdits, mangled, type Edit } from "./mangle";
 import { report } from "./play";
 
-/** Changes alone are kept of a submission, and no line of its text: it may be a right one. */
+/** A case stores only the edits and never the source, which may be a correct solution. */
 interface Case {
   base: string;
   file: string;
@@ -33,7 +33,7 @@ const cases: fc.Arbitrary<Case> = fc.record({
   mark: fc.constantFrom("", "", "", "\ufeff"),
 });
 
-/** What a grader takes of the spoiled folder; `undefined` where it takes nothing. */
+/** Corrupts a submission and stages it as the grader does. Returns the staged folder, or undefined if the grader rejects it. */
 function staged({ base, file, edits, encoding, mark }: Case, folder: string): string | undefined {
   const [source, handedIn, impl] = [join(kitRoot(), base), join(folder, "ada"), join(folder, "staged")];
   cpSync(existsSync(source) ? source : join(kitRoot(), "starter"), handedIn, { recursive: true });

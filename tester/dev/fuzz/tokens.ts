@@ -1,4 +1,4 @@
-/** Replay tokens: typed by hand, cut off by a terminal, or with edits that no shrinker would write. */
+/** Fuzzes replay tokens: mistyped, truncated by a terminal, or with edits that the shrinker would never produce. */
 import fc from "fast-check";
 import { chooseRun } from "../../cli/choose";
 import type { Boundary } from "./boundary";
@@ -12,7 +12,7 @@ const number = fc
   )
   .map(String);
 
-/** What stands behind each letter; `#` is a number. */
+/** The syntax of each kind of edit. `#` is a number. */
 const FORMS = [
   "f#",
   "c#",

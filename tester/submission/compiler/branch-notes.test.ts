@@ -4,10 +4,10 @@ import { LoadedProgram } from "../../engine/realm/realm";
 import { Randomness } from "../../engine/sim/random";
 import { BranchLog, NEVER } from "../../run/branch-log";
 
-/** The line of `raftWith` at which the body of the first member begins. */
+/** The line in `raftWith` where the first member's body starts. */
 const FIRST_LINE = 14;
 
-/** Calls a method with this body at 7 µs. @returns its branches: `+` for one that ran, its kind, and its line in the body */
+/** Calls a method with this body at 7 µs. Returns each branch as `+` if it ran, then its kind and its line in the body. */
 async function branchesOf(body: string): Promise<string[]> {
   const program = await programOf({ "raft.ts": raftWith(`requestVote(yes) {\n${body}\n}`) });
   const log = new BranchLog(new LoadedProgram(program));

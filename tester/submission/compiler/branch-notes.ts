@@ -1,17 +1,20 @@
 /**
- * Makes a compiled script note which of the submission's branches run.
+ * Instruments a compiled script to record which of the submission's branches run.
  *
- * Each branch has a variable of the script's own, under a name that nothing in the submission has. The first time that the
- * branch runs, it tells inside/steps.ts. If the variable begins as NaN, it tells every time.
+ * Each branch gets a variable whose name appears nowhere in the submission. The first time a branch runs, it notifies
+ * inside/steps.ts. If the variable starts as NaN, the branch notifies on every run.
  *
- * A note assigns nothing, because V8 names anonymous functions after assignments.
+ * The inserted code (a "note") contains no assignment, because V8 names anonymous functions after assignments.
  */
 import type { AnyNode, Function as FunctionNode, Identifier, IfStatement, Node, SwitchCase, TryStatement } from "acorn";
 import type { Branch } from "../../engine/realm/program";
 import type { Positions } from "../../engine/realm/source-map";
 import { childrenOf, type Insertion } from "./insertions";
 
-/** Further branches aren't noted: QuickJS allows a function only 65,535 variables. A Raft has some 200. */
+/**
+ * The maximum number of recorded branches. QuickJS allows only 65,535 variables per function. A typical Raft has about 200
+ * branches.
+ */
 const BRANCHES_MAX = 10_000;
 
 const LEAVES = /^(Return|Throw|Break|Continue)Statement$/;
@@ -19,7 +22,7 @@ const WAITS = /^(Await|Yield)Expression$/;
 const SIMPLE = /^(ExpressionStatement|VariableDeclaration)$/;
 const LOOP = /^(While|DoWhile|For|ForIn|ForOf)Statement$/;
 
-/** Whether V8 quotes this field in errors such as `(a || b).c is not a function`. A note there would show in the trace. */
+/** Whether V8 quotes this field in errors such as `(a || b).c is not a function`. Code inserted there would show in the trace. */
 function isQuoted(node: AnyNode, field: string): boolean {
   if (field === "callee" || field === "tag") return true;
   if (node.type === "VariableDeclarator") return node.id.type.endsWith("Pattern");
@@ -29,7 +32,7 @@ function isQuoted(node: AnyNode, field: string): boolean {
   return node.type === "SpreadElement" || (node.type === "ForOfStatement" && field === "right");
 }
 
-/** The kind of branch that begins at this field of a node, if any. */
+/** Returns the kind of branch that starts at this field of a node, if any. */
 function kindAt(node: AnyNode, field: string, child: Node): Branch["kind"] | undefined {
   if (field === "body" && node.type.includes("Function")) return "function";
   if (field === "body") return node.type === "CatchClause" || LOOP.test(node.type) ? "block" : undefined;
@@ -56,35 +59,35 @@ function isInList({ type }: AnyNode, field: string): boolean {
   return type === "BlockStatement" || (type === "SwitchCase" && field === "consequent");
 }
 
-/** The outcome of the node's test that leads to this field, if it has a test. */
+/** Returns the value of the node's condition that leads to this field, or undefined if the node has no condition. */
 function outcomeAt(node: AnyNode, field: string): boolean | undefined {
   if (node.type === "IfStatement" || node.type === "ConditionalExpression") return field === "consequent";
   const isTested = (node.type === "WhileStatement" || node.type === "ForStatement") && node.test;
   return isTested && isTested.type !== "Literal" ? true : undefined;
 }
 
-/** The name that a node gives to the function in it. esbuild passes the name of a variable to `__name`. */
+/** Returns the name that a node gives to the function it contains. esbuild passes a variable's name to `__name`. */
 function nameIn(node: AnyNode): string | undefined {
   const isNaming = node.type === "CallExpression" && (node.callee as Identifier).name?.startsWith("__name");
   const name = isNaming ? node.arguments[1] : "key" in node ? node.key : "id" in node ? node.id : undefined;
   return name?.type === "Literal" ? String(name.value) : (name as Identifier | undefined)?.name;
 }
 
-/** esbuild writes a function for each export. */
+/** Whether a node is esbuild's list of exports, which has a generated function for each export. */
 function isExportList(node: AnyNode): boolean {
   return node.type === "CallExpression" && node.callee.type === "Identifier" && /^__export\d*$/.test(node.callee.name);
 }
 
 export class BranchNotes {
-  /** By their numbers: an outer one comes before those inside it. */
+  /** Indexed by branch number. An outer branch comes before the branches inside it. */
   readonly branches: Branch[] = [];
   readonly insertions: Insertion[] = [];
-  /** How many places of the present function may leave a block or wait, so far. */
+  /** The number of statements seen so far in the current function that may leave a block or await. */
   private exits = 0;
-  /** The nodes around the present one. */
+  /** The ancestors of the current node. */
   private readonly path: AnyNode[] = [];
 
-  /** @param tree has locations */
+  /** @param tree must be parsed with locations */
   constructor(
     tree: Node,
     private readonly name: string,
@@ -134,7 +137,7 @@ export class BranchNotes {
     else if (branch.moreLines?.at(-1) !== origin.line) (branch.moreLines ??= []).push(origin.line);
   }
 
-  /** @returns its number; undefined for code that isn't the submission's own */
+  /** Adds a branch and returns its number, or undefined for code that isn't the submission's own. */
   private add(
     kind: Branch["kind"],
     decision: AnyNode,
@@ -152,27 +155,27 @@ export class BranchNotes {
     return this.branches.push({ kind, name, file: origin.file, line, decidedAt: origin.line, lines, within, test }) - 1;
   }
 
-  /** Gives an `if` the `else` that it lacks. */
+  /** Adds the missing `else` to an `if`. */
   private addElse(node: IfStatement, within: number | undefined): number | undefined {
     const number = this.add("no else", node, node, within);
-    // It belongs inside whatever is put around the whole statement.
+    // The `else` must go inside any code that is wrapped around the whole statement.
     if (number !== undefined) this.put(node.end, `else ${this.noteOf(number)};`, node.test);
     return number ?? within;
   }
 
   /**
-   * Notes that the code after a statement runs, unless that follows from its branch.
+   * Records that the code after a statement runs, unless the enclosing branch already implies that.
    * @returns the branch of that code
    */
   private addRest(statement: AnyNode, within: number | undefined, hasExit: boolean, isLast: boolean) {
     const block = this.path.at(-1)!;
-    // Any statement of a `try` may throw, and the run goes on.
+    // Any statement in a `try` may throw without ending the run.
     const isTried = (this.path.at(-2) as TryStatement).block === block;
     const hasWaited = hasExit && SIMPLE.test(statement.type);
     const isNeeded = hasWaited || ((hasExit || isTried) && !isLast && !LEAVES.test(statement.type));
     const number = isNeeded ? this.add("rest", statement, statement, within) : undefined;
     if (number === undefined) return within;
-    // A statement that has waited ends in the same event as the code after it.
+    // A statement that awaits finishes in the same event as the code after it.
     if (hasWaited) this.branches[number].moreLines = [this.branches[number].line];
     this.put(statement.end, `${this.noteOf(number)};`, block);
     return number;

@@ -1,6 +1,6 @@
 /**
- * Removes the comments that esbuild keeps, such as those of a class's members. A program can read its own text and the positions
- * in its stacks. Without comments, two sources that differ only in them are the same program in all that it can see.
+ * Removes the comments that esbuild keeps, such as those on class members. A program can read its own source and the positions in
+ * its stack traces. Stripping comments ensures that it can't tell apart two sources that differ only in comments.
  */
 import { decodedMappings, encodedMappings, TraceMap, type EncodedSourceMap } from "@jridgewell/trace-mapping";
 import { parse, type Comment } from "acorn";
@@ -11,21 +11,24 @@ interface Mapped {
   map: string;
 }
 
-/** esbuild ends a line after each comment that it keeps. Its own marks, such as `@__PURE__`, stand before code, and stay. */
+/**
+ * Finds the comments to remove. esbuild ends a line after each one. Its own annotations, such as `@__PURE__`, precede code and
+ * stay.
+ */
 function keptCommentsIn(script: string): Comment[] {
   const comments: Comment[] = [];
   parse(script, { ecmaVersion: 2022, locations: true, onComment: comments });
   return comments.filter(({ end }) => script[end] === "\n");
 }
 
-/** Where the space before a comment begins: at the end of the line above, if the comment has its line to itself. */
+/** Returns where the white space before a comment starts: at the end of the previous line, if the comment is on its own line. */
 function spaceBefore(script: string, { start }: Comment): number {
   let from = start;
   while (script[from - 1] === " ") from--;
   return script[from - 1] === "\n" ? from - 1 : from;
 }
 
-/** @param lines from 1 */
+/** @param lines 1-based line numbers */
 function withoutLines(map: string, lines: ReadonlySet<number>): string {
   const encoded = JSON.parse(map) as EncodedSourceMap;
   const mappings = decodedMappings(new TraceMap(encoded)).filter((_, i) => !lines.has(i + 1));

@@ -1,6 +1,6 @@
 /**
- * `node compile-child.js ROLE PROTOCOL SEAL DIR`: prints the compiled submission, or its problems, or how its seal was broken, as
- * one line of JSON. With `self-test` in place of a role it compiles a line of its own: it ends well if the machine does.
+ * `node compile-child.js ROLE PROTOCOL SEAL DIR` prints one line of JSON: the compiled submission, its problems, or how its seal
+ * was broken. With `self-test` as the role, it compiles a fixed line of code to check that the machine works.
  */
 import { transform } from "esbuild";
 import { compile } from "./compile";

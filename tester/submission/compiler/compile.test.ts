@@ -8,7 +8,7 @@ import { MemoryTree } from "../memory-tree";
 import { Sources } from "../sources";
 import { findTypeErrors } from "../type-check/type-errors";
 
-/** The problems of a submission, as shown. */
+/** Returns a submission's problems, formatted as users see them. */
 async function problemsOf(files: Record<string, string>, role: "raft" | "kv" = "raft"): Promise<string[]> {
   const compiled = await compileFiles(files, role);
   return compiled.ok ? [] : compiled.problems.map(showProblem);

@@ -1,4 +1,4 @@
-/** From a submission's folder to one script that a realm can run. */
+/** Compiles a submission's folder into one script that a realm (a server's isolated context) can run. */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -37,12 +37,12 @@ const API = "raftlab";
 const ENTRY = "raftlab-entry";
 const FACADE = "raftlab-facade";
 
-/** Keeps a program from reading the text of a file that the course has lent. */
+/** Prevents a program from reading the source of a file that the course has lent to it. */
 const HIDE_FUNCTIONS = `Object.defineProperty(Function.prototype,"toString",{value:()=>"function () { [hidden] }"});`;
 
 /**
- * The script that hands the modules over: a function that runs them and returns their exports, what is demanded of them, and
- * a function that sets the count of their steps. Strict, as modules are.
+ * Wraps the bundled modules in a script that passes three things to the realm's loader: a function that runs the modules and
+ * returns their exports, the classes they must export, and a setter for the step count. The script is strict, as modules are.
  */
 function scriptOf(
   modules: string,
@@ -59,14 +59,16 @@ function scriptOf(
   return { script: before + text + after, map, branches };
 }
 
-/** The same for a debugger, which stops nowhere but in the student's own code: no steps are counted, and no branches noted. */
+/**
+ * Like {@link scriptOf}, but without step counts and branch recording, so that a debugger stops only in the student's own code.
+ */
 function uncountedScriptOf(modules: string, map: string, replica: ReplicaClass, service?: ServiceInterface): Script {
   const before = `"use strict";globalThis[Symbol.for("raftlab.load")](() => {`;
   const after = `return submission;},${JSON.stringify(replica)},Object,${JSON.stringify(service)});`;
   return { script: before + modules + after, map };
 }
 
-/** The files that protocols demand for their class. */
+/** The files in which the protocols expect their replica class. */
 const REPLICA_FILES: readonly string[] = ["raft.ts", "replica.ts"];
 
 const RULE = `a submission may import only "raftlab" and its own files`;
@@ -78,7 +80,7 @@ function entryCode(role: RoleInterface, { file }: ReplicaClass): string {
     .join("\n");
 }
 
-/** Resolves what may be imported, refuses what may not, and notes the submission's files as they are read. */
+/** An esbuild plugin that resolves allowed imports, rejects all others, and records the submission's files as they are read. */
 function allowList(sources: Sources, entry: string, files: Map<string, string>, { className }: ReplicaClass): Plugin {
   const facadeFor = (file: string) => facadeOf(sources.named(file)!, className);
   const refusal = (text: string) => ({ errors: [{ text }] });
@@ -89,7 +91,7 @@ function allowList(sources: Sources, entry: string, files: Map<string, string>, 
     if (path === "raftlab") return { path: "api.ts", namespace: API };
     if (path === "raftlab/kit") return refusal(IMPORTS_THE_KIT);
     if (!path.startsWith(".")) return refusal(`imports "${path}"; ${RULE}`);
-    // What lies outside isn't even looked for: whether it is there is nothing to learn from an error.
+    // Never look up a path outside the submission, so that an error can't reveal whether the file exists.
     const own = ownPath(namespace === OWN ? importer : "", path);
     if (own === undefined) return refusal(`imports "${path}", which is outside the submission; ${RULE}`);
     const file = sources.imported(own, "code");
@@ -127,16 +129,16 @@ function hashOf(files: Map<string, string>): string {
   return hash.digest("hex");
 }
 
-/** What we say better than esbuild, by its names of problems. */
+/** Clearer replacements for esbuild's messages, keyed by esbuild's message id. */
 const IN_OUR_WORDS: Readonly<Record<string, string>> = {
   "unsupported-dynamic-import": `uses import(); ${RULE}, using import statements`,
   "html-comment-in-js": "uses <!-- or -->, which old scripts treat as a comment: add a space between the characters",
 };
 
-/** esbuild has no name for this problem, and blames its own output format. */
+/** esbuild has no id for this problem, and its message blames its own output format. */
 const TOP_LEVEL_AWAIT = "uses await outside of a function: move it into an async function";
 
-/** esbuild's words; our own refusals come as its errors too. */
+/** Converts an esbuild error to a problem. The errors from our import check arrive this way too. */
 function problemOf({ id, text, location }: Message): Problem {
   const rewritten = IN_OUR_WORDS[id] ?? (text.startsWith("Top-level await") ? TOP_LEVEL_AWAIT : text);
   if (location === null) return { text: rewritten };
@@ -154,17 +156,17 @@ function missingFiles(sources: Sources, entries: readonly string[]): Problem[] {
     .map((file) => ({ file, text: `There is no ${file} in the submission's folder${insteadOf(file, sources)}.` }));
 }
 
-/** Of a solution for another protocol's labs: what is there in place of the file. */
+/** Returns a hint if the submission has another protocol's file in place of the required one, and "" otherwise. */
 function insteadOf(file: string, sources: Sources): string {
   const other = REPLICA_FILES.find((each) => each !== file && sources.named(each) !== undefined);
   if (other === undefined || !REPLICA_FILES.includes(file)) return "";
   return `: its ${other} is for labs that use a different protocol`;
 }
 
-/** What is said of code that fills the stack of whoever reads it. */
+/** The message for code that overflows the parser's stack. */
 export const NESTED_TOO_DEEPLY = "The code is nested too deeply to be compiled.";
 
-/** A full stack: Node's own sentence, or acorn's from Node 24 on. */
+/** Whether an error is a stack overflow. Matches Node's message, and acorn's since Node 24. */
 function isFullStack(error: unknown): boolean {
   return /call stack size exceeded|Not enough stack space/.test(String(error));
 }
@@ -191,14 +193,16 @@ const SETTINGS = {
   tsconfigRaw: { compilerOptions: { target: "es2022", useDefineForClassFields: true } },
 } as const;
 
-/** Compiles a submission. Reads files, writes none; problems are the submission's, a throw is our own bug. */
+/**
+ * Compiles a submission without writing any files. Returns the submission's errors as problems. An exception is a bug in the kit.
+ */
 export async function compile(
   origin: Origin,
   role: RoleInterface,
   { name, replica }: ProtocolInterface,
   isDebugged = false,
 ): Promise<Compiled> {
-  // esbuild wants a folder, though it reads nothing there.
+  // esbuild requires a working directory, although it reads nothing from it.
   const folder = resolve(typeof origin === "string" ? origin : "/");
   if (typeof origin === "string" && !existsSync(folder))
     return { ok: false, problems: [{ text: `There is no folder ${folder}.` }] };
@@ -233,7 +237,7 @@ export async function compile(
     if (isFullStack(error)) return { ok: false, problems: [{ text: NESTED_TOO_DEEPLY }] };
     const { errors } = error as BuildFailure;
     if (!Array.isArray(errors)) throw error;
-    // A note says why a file that an import names isn't taken.
+    // Include the notes that explain why an imported file can't be used.
     const refusals = sources.notes.filter(isRefusal).map((text) => ({ text }));
     return { ok: false, problems: [...errors.map(problemOf), ...refusals] };
   }

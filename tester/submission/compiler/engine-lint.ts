@@ -1,13 +1,15 @@
-/** Places where a submission uses something that JavaScript leaves to the engine. Its runs may differ between engines then. */
+/**
+ * Warns where a submission relies on behavior that JavaScript leaves to the engine, because runs may then differ between engines.
+ */
 import * as ts from "typescript";
 import type { Problem } from "./problem";
 
 const BY_LANGUAGE = /^(localeCompare|toLocale\w+)$/;
-/** ECMAScript calls their results "implementation-approximated" (§21.3.2). */
+/** ECMAScript calls the results of these functions "implementation-approximated" (§21.3.2). */
 const APPROXIMATED = /^Math\.(a?(sin|cos|tan)h?|atan2|exp|expm1|log(1p|2|10)?|cbrt|hypot|pow)$/;
 const SORTS = /^(sort|toSorted)$/;
 
-/** The warnings about one file. They change no verdict. */
+/** Returns the warnings for one file. They never change a verdict. */
 export function engineLint(file: string, text: string): Problem[] {
   const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
   const found: Problem[] = [];
@@ -47,7 +49,7 @@ function isWholeNumber(node: ts.Node): boolean {
   return ts.isNumericLiteral(node) && Number.isInteger(Number(node.text));
 }
 
-/** A comparison that draws its answer, or that has only two of the three: `a > b ? 1 : -1`. */
+/** Whether a comparison function is random or never returns 0, as in `a > b ? 1 : -1`. */
 function isInconsistent(compare: ts.Node): boolean {
   if (compare.getText().includes("Math.random")) return true;
   if (!ts.isArrowFunction(compare)) return false;

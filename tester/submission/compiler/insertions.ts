@@ -1,13 +1,13 @@
-/** Puts texts into a compiled script, and says how far they move the code behind them. */
+/** Inserts text into a compiled script, and reports how far the insertions shift the code after them. */
 import type { Node } from "acorn";
 import type { Shifts } from "../../engine/realm/source-map";
 
-/** A text without a line break, in place of what stands between two positions of the script. */
+/** A single line of text that replaces the range between two offsets of the script. */
 export interface Insertion {
   from: number;
   to: number;
   text: string;
-  /** Where the code begins that the text belongs to. Of two texts at one position, that of the inner code comes first. */
+  /** The start of the node that the text belongs to. If two insertions share an offset, the inner node's comes first. */
   opensAt: number;
 }
 
@@ -29,7 +29,7 @@ export function withInsertions(script: string, insertions: Insertion[]): { text:
   return { text: text + script.slice(at), shifts };
 }
 
-/** The nodes right below a node, each with the name of its field. */
+/** Returns a node's direct children, each with the name of its field. */
 export function childrenOf(node: Node): [field: string, child: Node][] {
   const children: [string, Node][] = [];
   for (const [field, value] of Object.entries(node) as [string, unknown][]) {

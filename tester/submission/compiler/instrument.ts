@@ -1,4 +1,4 @@
-/** Makes a compiled script count its steps and note its branches. */
+/** Instruments a compiled script to count its steps and record its branches. */
 import { parse } from "acorn";
 import type { Branch } from "../../engine/realm/program";
 import { Positions, withShifts } from "../../engine/realm/source-map";
@@ -10,15 +10,18 @@ interface Instrumented {
   text: string;
   /** The source map of `text`. */
   map: string;
-  /** The name of the count of steps. All other names that the text needs begin with it, and none in the submission does. */
+  /** The name of the step counter. It is the prefix of all other inserted names, and appears nowhere in the submission. */
   name: string;
   branches: Branch[];
 }
 
-/** V8 quotes the first 111 characters of a function in some errors. Each function begins with the count's name. */
+/**
+ * V8 quotes the first 111 characters of a function in some errors. Every function starts with the counter's name, so a long name
+ * hides the code.
+ */
 const QUOTED_CHARS = 128;
 
-/** @param isSecret no error may show anything of a function but its parameters */
+/** @param isSecret if true, errors must not reveal any part of a function except its parameters */
 export function instrument(script: string, map: string, isSecret = false): Instrumented {
   let name = isSecret ? "$steps".padEnd(QUOTED_CHARS, "_") : "$steps";
   while (script.includes(name)) name += "$";

@@ -3,19 +3,19 @@ import type { Program } from "../../engine/realm/program";
 
 export type Compiled = { ok: true; program: Program } | { ok: false; problems: Problem[] };
 
-/** Something wrong with a submission's text, before anything of it runs. */
+/** An error in a submission's source, found before any of its code runs. */
 export interface Problem {
   /** Relative to the submission's folder. */
   file?: string | undefined;
-  /** From 1. */
+  /** 1-based. */
   line?: number | undefined;
-  /** From 1. */
+  /** 1-based. */
   column?: number | undefined;
   /** One sentence. */
   text: string;
 }
 
-/** A problem as it is shown: `raft.ts:3:20 imports "fs"; …`, `raft.ts:3:20: Unexpected "}"`. */
+/** Formats a problem for the user: `raft.ts:3:20 imports "fs"; …` or `raft.ts:3:20: Unexpected "}"`. */
 export function showProblem({ file, line, column, text }: Problem): string {
   if (file === undefined || line === undefined) return text;
   const saysWhatItDoes = /^(imports|uses|calls) /.test(text);

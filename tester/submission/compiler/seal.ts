@@ -1,26 +1,26 @@
-/** The seal of files that the kit wrote itself and reads again: a result counts only if the files stayed as they were. */
+/** A seal is a hash of files that the kit writes and later reads back. A result counts only if those files haven't changed. */
 import { createHash } from "node:crypto";
 import { lstatSync, readdirSync, readFileSync, type Dirent } from "node:fs";
 import { join, sep } from "node:path";
 
-/** Far more than the files of a submission have together: what is larger was put there by somebody else. */
+/** Far larger than a whole submission, so the kit can't have written a file that exceeds it. */
 const BYTES_MAX = 16 * 1_048_576;
 
-/** One of the files. */
+/** A file covered by a seal. */
 export interface SealedFile {
-  /** From the sealed folder, with slashes. */
+  /** The path relative to the sealed folder, with forward slashes. */
   name: string;
   contents: string | Uint8Array;
 }
 
-/** SHA-256 of files, names and contents, in their order, hex. */
+/** Returns the SHA-256, in hex, of the files' names and contents in the given order. */
 export function sealOf(files: Iterable<SealedFile>): string {
   const hash = createHash("sha256");
   for (const { name, contents } of files) hash.update(`${name}\0${Buffer.byteLength(contents)}\0`).update(contents);
   return hash.digest("hex");
 }
 
-/** Says in a clause how a sealed folder changed; `undefined` where it holds these files and nothing else. */
+/** Returns a clause that describes how a sealed folder changed, or undefined if it still matches the seal. */
 export function breachOf(folder: string, seal: string): string | undefined {
   try {
     return sealOf(filesIn(folder)) === seal ? undefined : "its files have changed";
@@ -31,11 +31,11 @@ export function breachOf(folder: string, seal: string): string | undefined {
   }
 }
 
-/** All that lies in a folder and below it, but for the folders themselves. Sorted, as a submission's files are. */
+/** Lists everything except folders in a folder, recursively. Sorted in the same way as a submission's files. */
 export function sealedNames(folder: string): string[] {
   const below = (entry: Dirent): string[] =>
     entry.isDirectory() ? sealedNames(join(folder, entry.name)).map((name) => `${entry.name}/${name}`) : [entry.name];
-  // An older disk of a Mac returns accents in another form than they were written in.
+  // Older Mac file systems return accented names in a different Unicode form than they were written in.
   return readdirSync(folder, { withFileTypes: true })
     .flatMap(below)
     .map((name) => name.normalize("NFC"))
@@ -46,18 +46,18 @@ function* filesIn(folder: string): Iterable<SealedFile> {
   for (const name of sealedNames(folder)) {
     const path = join(folder, name);
     const found = lstatSync(path);
-    // A pipe would be waited for.
+    // Reading a named pipe would block.
     if (!found.isFile() || found.size > BYTES_MAX) throw new Error(`${name} is not one of the original files`);
     yield { name, contents: readFileSync(path) };
   }
 }
 
-/** A child's answer where the seal is broken, and why. */
+/** A child process's reply when the seal is broken, with the reason. */
 export interface Unsealed {
   unsealed: string;
 }
 
-/** Works on a sealed folder. The result counts only if the seal was whole before and after. */
+/** Runs `work` on a sealed folder. The result counts only if the seal is intact both before and after. */
 export async function underSeal<T>(
   folder: string,
   seal: string | undefined,
@@ -78,7 +78,7 @@ export async function underSeal<T>(
   return done.value;
 }
 
-/** A seal on a command line: a word for none. */
+/** The command-line argument that means "no seal". */
 const NO_SEAL = "unsealed";
 
 export function wordOfSeal(seal: string | undefined): string {

@@ -1,7 +1,7 @@
 import { effectsInChild } from "../../engine/realm/child-realm.fixture";
 import { serverWith, throwsIn, worthOf } from "../../engine/realm/lone-server.fixture";
 
-/** Loops that never end, and the line that is shown of each. */
+/** Endless loops, each with the header that the error message shows. */
 const ENDLESS: readonly [code: string, header: string][] = [
   ["for (;;);", "for (; ; )"],
   ["while (this.me < 9) {}", "while (this.me < 9)"],

@@ -1,14 +1,14 @@
 /**
- * Counts the steps of a compiled script: each turn of a loop and each call of a function is one.
+ * Counts the steps of a compiled script. Each loop iteration and each function call is one step.
  *
- * The count is a variable of the script's own, under a name that nothing in the submission has. inside/steps.ts sets it to 0
- * before each event, and hears of each step beyond the limit.
+ * The counter is a variable whose name appears nowhere in the submission. inside/steps.ts resets it before each event, and is
+ * notified of each step beyond the limit.
  */
 import type { Node } from "acorn";
 import { STEPS_MAX } from "../../engine/realm/wire";
 import { childrenOf, type Insertion } from "./insertions";
 
-/** Characters of a loop's first line that a message shows. */
+/** The maximum number of characters of a loop header that a message shows. */
 const HEADER_MAX = 100;
 
 type WithBody = Node & { body: Node };
@@ -17,15 +17,15 @@ function isLoop(node: Node): node is WithBody {
   return /^(While|DoWhile|For|ForIn|ForOf)Statement$/.test(node.type);
 }
 
-/** An arrow that is only an expression isn't counted: to go on for ever it needs a loop or another function. */
+/** Arrow functions with an expression body aren't counted: to run forever, they need a loop or another function. */
 function isFunction(node: Node): node is WithBody {
   return /Function/.test(node.type) && (node as WithBody).body.type === "BlockStatement";
 }
 
-/** Puts counts into a script. */
+/** Inserts step counting into a script. */
 class StepCounter {
   readonly insertions: Insertion[] = [];
-  /** Loops and functions so far, an outer one before those inside it. */
+  /** The number of loops and functions visited so far. An outer one is numbered before those inside it. */
   private places = 0;
 
   constructor(
@@ -44,7 +44,7 @@ class StepCounter {
     return `if(++${this.name}>${STEPS_MAX})${this.name}Over(${place},${JSON.stringify(header)});`;
   }
 
-  /** A loop without its body: `while (votes < 2)`. */
+  /** Returns a loop without its body: `while (votes < 2)`. */
   private headerOf({ type, start, end, body }: WithBody): string {
     const header =
       type === "DoWhileStatement" ? this.script.slice(body.end, end) : this.script.slice(start, body.start);
@@ -63,14 +63,16 @@ class StepCounter {
     const lineStart = this.script.lastIndexOf("\n", start) + 1;
     const isFirstOnLine = this.script.slice(lineStart, start).trim() === "";
     const from = isFirstOnLine ? lineStart - 1 : start - 1;
-    // At its end a count moves nothing, but `continue` would go around it.
+    // Counting at the end of the body shifts no columns, but `continue` would skip it.
     const comesFirst = isFirstOnLine || /\bcontinue\b/.test(this.script.slice(start, end));
     put(from, isFirstOnLine ? from : start, comesFirst ? `{${step}` : "{");
     put(end, end, comesFirst ? "}" : `${step}}`);
   }
 }
 
-/** The texts that make a script count its steps in `name`. What hears of a step too many has that name with `Over` behind. */
+/**
+ * Returns the insertions that make a script count its steps in `name`. Beyond the limit, it calls the function `name` + `Over`.
+ */
 export function stepCounts(tree: Node, script: string, name: string): Insertion[] {
   const counter = new StepCounter(script, name);
   counter.visit(tree);

@@ -1,14 +1,18 @@
-/** Keeps what a student has added to one of the course's tester files, such as a logger in config.go, and drops the tester. */
+/**
+ * Extracts what a student added to one of the course's tester files, such as a logger in config.go, and drops the tester itself.
+ */
 import { courseNamesIn, isCourseName } from "./course-names";
 import { declarationsIn, statementsIn } from "./declarations";
 import { aliasOf, importsOf, packageOf, tokensOf, type Token } from "./tokens";
 
-/** The words that may name something of the package: a word after a dot is a field, a method or another package's name. */
+/**
+ * Returns the words that may refer to package-level names. A word after a dot is a field, a method or a name in another package.
+ */
 function namesUsedIn(tokens: readonly Token[]): string[] {
   return tokens.filter((_, i) => tokens[i - 1]?.text !== ".").map(({ text }) => text);
 }
 
-/** Returns the statements that the package's other files need, directly or through each other. */
+/** Returns the declarations that the package's other files need, directly or indirectly. */
 function neededOf(tokens: readonly Token[], others: readonly string[]): Token[][] {
   const pkg = packageOf(tokens);
   const tester = ["testing", ...courseNamesIn(pkg).missing];
@@ -21,7 +25,7 @@ function neededOf(tokens: readonly Token[], others: readonly string[]): Token[][
       ({ statement, names }) => names.every(isAdded) && !namesUsedIn(statement).some((name) => tester.includes(name)),
     );
   const needed = new Set<Token[]>();
-  // The loop also visits the names that it adds. A method is needed with its type.
+  // The loop also visits the names that it adds. A method is needed whenever its type is.
   const used = new Set(theirs.flatMap(namesUsedIn));
   for (const word of used) {
     for (const { statement } of candidates.filter(({ names }) => names.some((name) => name.split(".")[0] === word))) {
@@ -33,8 +37,8 @@ function neededOf(tokens: readonly Token[], others: readonly string[]): Token[][
 }
 
 /**
- * Returns a file with the student's declarations on their own lines, or undefined if the package needs none.
- * @param others the texts of the package's other files
+ * Returns a file with only the student's declarations, at their original line numbers, or undefined if the package needs none.
+ * @param others the sources of the package's other files
  */
 export function additionsIn(source: string, others: readonly string[]): string | undefined {
   const tokens = tokensOf(source);

@@ -1,9 +1,9 @@
 /**
- * Says whether a build includes a Go file, by the rules of `go help buildconstraint`. It judges for Linux on x86-64 without
- * extra tags, so that a submission has the same files on every machine.
+ * Decides whether a build includes a Go file, following `go help buildconstraint`. Always assumes Linux on x86-64 without extra
+ * tags, so that a submission has the same files on every machine.
  */
 
-/** The first Go that the kit works with: its modules can export a function. */
+/** The oldest supported minor version of Go. It is the first whose WebAssembly modules can export functions. */
 export const MINOR_MIN = 24;
 
 const SYSTEMS =
@@ -18,13 +18,13 @@ function isSet(tag: string, minor: number): boolean {
   return release === undefined ? /^(linux|unix|amd64|amd64\.v1|gc)$/.test(tag) : Number(release) <= minor;
 }
 
-/** Whether a file of this name is Go, and is neither hidden, nor a test, nor for another system. */
+/** Whether a name is that of a Go source file, and not a hidden file, a test, or a file for another platform. */
 export function isSourceName(name: string): boolean {
   const tags = SUFFIX.exec(name.split(".", 1)[0])?.[1].split("_") ?? [];
   return name.endsWith(".go") && !/^[._]|_test\.go$/.test(name) && tags.every((tag) => isSet(tag, MINOR_MIN));
 }
 
-/** Whether Go 1.`minor` includes a file with this text. A `//go:build` line outweighs the older `// +build` lines. */
+/** Whether Go 1.`minor` includes a file with this source. A `//go:build` line overrides the older `// +build` lines. */
 export function isIncluded(source: string, minor: number): boolean {
   const comments = commentsBeforeCode(source);
   const constraint = comments.find((comment) => /^\/\/go:build\s/.test(comment));
@@ -32,7 +32,7 @@ export function isIncluded(source: string, minor: number): boolean {
   return oldConstraintsIn(source).every((old) => holds(old.replace(/\s+/g, "||").replaceAll(",", "&&"), minor));
 }
 
-/** Whether any Go that the kit works with may include it. The build then asks for its own version. */
+/** Whether some supported version of Go may include the file. The build checks again with the installed version. */
 export function mayBeIncluded(source: string): boolean {
   return isIncluded(source, MINOR_MIN) || isIncluded(source, Infinity);
 }
@@ -41,7 +41,9 @@ function commentsBeforeCode(source: string): string[] {
   return [...source.matchAll(/\s*(\/\/.*|\/\*[^]*?\*\/)/gy)].map(([, comment]) => comment);
 }
 
-/** These lines count only among the first comments, and only if an empty line comes between them and the code. */
+/**
+ * Returns the `// +build` lines. They count only in the leading comments, and only if a blank line separates them from the code.
+ */
 function oldConstraintsIn(source: string): string[] {
   const lines = source.split("\n").map((line) => line.trim());
   const code = lines.findIndex((line) => line !== "" && !line.startsWith("//"));
@@ -49,7 +51,7 @@ function oldConstraintsIn(source: string): string[] {
   return head.flatMap((line) => /^\/\/\s*\+build\s+(.+)/.exec(line)?.[1] ?? []);
 }
 
-/** Evaluates an expression of tags with `!`, `&&`, `||` and brackets. */
+/** Evaluates an expression of build tags with `!`, `&&`, `||` and parentheses. */
 function holds(constraint: string, minor: number): boolean {
   const words = constraint.match(/[\p{L}\p{N}_.]+|&&|\|\||\S/gu) ?? [];
   const outer: Clause[] = [];
@@ -66,7 +68,9 @@ function holds(constraint: string, minor: number): boolean {
   return valueOf(clause);
 }
 
-/** What has been read so far within one pair of brackets: the terms before the last `||`, and the factors after it. */
+/**
+ * The parser's state within one pair of parentheses: `any` covers the terms before the last `||`, and `all` the factors after it.
+ */
 interface Clause {
   any: boolean;
   all: boolean;

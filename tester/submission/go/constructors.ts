@@ -1,15 +1,17 @@
-/** In Lab 3 the tester must see what goes through applyCh. A service gives that channel to Make, or to a constructor of its own. */
+/** Lets the tester observe applyCh in Lab 3. A service passes that channel to Make or to a constructor of its own. */
 import { closerOf, declarationsIn } from "./declarations";
 import { afterBrace, type Change } from "./rewrite";
 import type { Token } from "./tokens";
 
-/** The first parameter that is a channel of ApplyMsg, with blanks between the tokens. Two may share their type. */
+/** Matches the first parameter of type `chan ApplyMsg`, with spaces between the tokens. Several parameters may share one type. */
 const CHANNEL = /(?:^|, )(\S+) (?:, \S+ )*chan (?:< - )?(?:\S+ \. )?ApplyMsg\b/;
 
 /** Make's channel is its fourth parameter, whatever its type is called. */
 const FOURTH = /^(?:[^,]+, ){3}(\S+)/;
 
-/** Each exported function that takes such a channel and returns a Raft hands the channel to the kit first. */
+/**
+ * Rewrites each exported function that accepts such a channel and returns a Raft, so that it first passes the channel to the kit.
+ */
 export function watchedChannels(tokens: readonly Token[]): Change[] {
   return declarationsIn(tokens).flatMap(({ name, token }) => {
     const at = tokens.indexOf(token);

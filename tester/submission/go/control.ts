@@ -1,4 +1,7 @@
-/** The control program in Go: servers that count each other's calls, as in the usual control. Its trace depends on the version of Go. */
+/**
+ * The Go control program, which checks that a machine can grade. Its servers count each other's requests. Its trace depends on
+ * the Go version.
+ */
 
 const SERVER = `package raft
 
@@ -35,5 +38,5 @@ func (rf *Raft) Start(interface{}) (int, int, bool) { return 0, 0, false }
 func (rf *Raft) GetState() (int, bool)              { return 0, false }
 `;
 
-/** Its files, by name. */
+/** The control program's files, by name. */
 export const GO_CONTROL_FILES: Readonly<Record<string, string>> = { "raft/raft.go": SERVER };

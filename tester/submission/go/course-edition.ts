@@ -1,4 +1,4 @@
-/** How each edition of the course numbers its labs, and which lab parts it can take. */
+/** Describes how each edition of the course numbers its labs, and which lab parts support it. */
 import { posix } from "node:path";
 import type { CourseEdition } from "../language";
 import type { SubmittedFile } from "../taken";
@@ -6,7 +6,7 @@ import { gapWithoutSnapshots } from "./build/lab-gaps";
 import { editionOf, OLDER_LABS, raftFolderIn, targetOf, YEARS } from "./edition";
 import { lacksSnapshots } from "./gaps";
 
-/** The code of 2024 is that of 2023. Only its comments differ: "Your code here (3A)". */
+/** Detects the 2024 edition. Its code is identical to that of 2023 except for comments such as "Your code here (3A)". */
 function callsRaftLab3(raft: readonly SubmittedFile[]): boolean {
   const count = (pattern: RegExp): number => raft.flatMap(({ text }) => text.match(pattern) ?? []).length;
   return count(/\b3[A-D]\b/g) > count(/\b2[A-D]\b/g) && raft.some(({ text }) => text.includes('"6.5840/'));

@@ -1,18 +1,17 @@
-/** The kit's files that stand in for the course's inside a package that the build compiles with the submission. */
+/** Provides the kit's replacements for the course's files, which are compiled into the submission's packages. */
 import type { SubmittedFile } from "../taken";
 import { declarationsIn } from "./declarations";
 import { persisterChanges } from "./persister";
 import { changed, replaced } from "./rewrite";
 import { tokensOf } from "./tokens";
 
-/** The name of each file that the kit adds ends in this. */
+/** The suffix of every file name that the kit adds. */
 export const ADDED = "raftlab.go";
 
-/** A package, and what the submission has in it. */
+/** A course package, and the names that the submission declares in it. */
 export interface CoursePackage {
   folder: string;
   name: string;
-  /** The names that the submission's files declare there. */
   declared: ReadonlySet<string>;
 }
 
@@ -21,10 +20,10 @@ export function declaredIn(files: readonly SubmittedFile[]): Set<string> {
 }
 
 export class CourseFiles {
-  /** All words of the submission. */
+  /** Every token that appears in the submission. */
   private readonly words = new Set<string>();
 
-  /** `kitFile` returns the text of a file in the kit's module, by its path. */
+  /** @param kitFile returns the source of a file in the kit's Go module, given its path */
   constructor(
     files: readonly SubmittedFile[],
     private readonly kitFile: (path: string) => string,
@@ -32,25 +31,25 @@ export class CourseFiles {
     this.noteWords(files);
   }
 
-  /** These files may use the course's names, too. */
+  /** Records the tokens of these files, which may also use the course's names. */
   noteWords(files: readonly SubmittedFile[]): void {
     for (const { text } of files) for (const token of tokensOf(text)) this.words.add(token.text);
   }
 
-  /** Returns the kit's persister, unless the submission has its own. In 2020 it shares its slices with the caller. */
+  /** Returns the kit's persister, unless the submission has its own. The 2020 version shares its slices with the caller. */
   persister(into: CoursePackage, is2020: boolean): SubmittedFile[] {
     if (into.declared.has("Persister")) return [];
     const source = this.kitFile("tester1/persister.go").replace("raftlabShares = false", `raftlabShares = ${is2020}`);
     return [added(into, "persister", source, (name) => !into.declared.has(name))];
   }
 
-  /** Returns the kit's copy of one of the course's packages, with the prefix by which it must import the others. */
+  /** Returns the kit's copy of a course package, rewritten to import the other packages with `prefix`. */
   standIn(folder: string, path: string, prefix: string): SubmittedFile {
     const text = this.kitFile(path).replace(/"raftlab\//g, `"${prefix}`);
     return { name: `${folder}/stand-in-${ADDED}`, text: `//go:build go1.21\n\n${text}` };
   }
 
-  /** Returns the rest of the package tester1. */
+  /** Returns the files of package tester1, except for the persister. */
   tester(into: CoursePackage): SubmittedFile[] {
     const isWanted = (name: string): boolean => !into.declared.has(name);
     return ["annotations", "names", "clients"].map((file) =>
@@ -58,7 +57,7 @@ export class CourseFiles {
     );
   }
 
-  /** Returns those of the course's other names in a package that the submission uses and doesn't declare. */
+  /** Returns a file with the course's other names in this package that the submission uses but doesn't declare. */
   names(into: CoursePackage, of: string): SubmittedFile[] {
     const source = this.kitFile(`${of}/names.go`);
     const isWanted = (name: string): boolean => this.words.has(name) && !into.declared.has(name);
@@ -67,7 +66,7 @@ export class CourseFiles {
   }
 }
 
-/** A declaration that isn't wanted gets the blank name, so the file still uses all its imports. */
+/** Builds a file to add. Unwanted declarations are renamed to `_` rather than removed, so that all imports stay in use. */
 function added(into: CoursePackage, file: string, source: string, isWanted: (name: string) => boolean): SubmittedFile {
   const renamed = `//go:build go1.21\n\n${source.replace(/^package \w+/m, `package ${into.name}`)}`;
   const tokens = tokensOf(renamed);

@@ -1,9 +1,11 @@
-/** The names that the course's own files declare, in any edition from 2020 to 2026. A student's code can reach each of them. */
+/** The names that the course's own files declare in any edition from 2020 to 2026. A student's code can use any of them. */
 
 const PERSISTER = `Persister MakePersister Persister.Copy Persister.Checkpoint Persister.Save Persister.SaveRaftState
   Persister.SaveStateAndSnapshot Persister.ReadRaftState Persister.ReadSnapshot Persister.RaftStateSize Persister.SnapshotSize`;
 
-/** `provided` are the names that the kit has too. `missing` are parts of the course's tester, which a server has no use for. */
+/**
+ * The kit also declares the `provided` names. The `missing` names belong to the course's tester, and a server doesn't need them.
+ */
 const NAMES: Readonly<Record<string, { provided: string; missing: string }>> = {
   raft: {
     provided: `${PERSISTER} Persister.mu Persister.raftstate Persister.snapshot clone randstring makeSeed ncpu_once
@@ -66,7 +68,7 @@ const NAMES: Readonly<Record<string, { provided: string; missing: string }>> = {
   },
 };
 
-/** Most folders since 2025 have the name of their package, with a 1 after it. */
+/** Maps aliases to the keys of NAMES. Since 2025, most folders are named after their package, followed by a 1. */
 const OTHER_NAMES: Readonly<Record<string, string>> = {
   raft1: "raft",
   kvraft1: "kvraft",
@@ -75,13 +77,15 @@ const OTHER_NAMES: Readonly<Record<string, string>> = {
   kvtest: "kvtest1",
 };
 
-/** Returns the course's names in a package, which is given by its name or its folder's. A member is written `Type.Member`. */
+/** Returns the course's names in a package, given its name or its folder's name. A member is written `Type.Member`. */
 export function courseNamesIn(pkg: string): { provided: string[]; missing: string[] } {
   const { provided = "", missing = "" } = NAMES[OTHER_NAMES[pkg] ?? pkg] ?? {};
   return { provided: provided.match(/\S+/g) ?? [], missing: missing.match(/\S+/g) ?? [] };
 }
 
-/** Whether the course declares this name in this package. If a build fails for lack of it, the fault is the kit's. */
+/**
+ * Whether the course declares this name in this package. If a build fails because the name is missing, that is the kit's fault.
+ */
 export function isCourseName(pkg: string, name: string): boolean {
   const { provided, missing } = courseNamesIn(pkg);
   return provided.includes(name) || missing.includes(name);

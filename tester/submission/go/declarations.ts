@@ -1,10 +1,10 @@
-/** Finds what a Go file declares at its top level. */
+/** Finds the top-level declarations of a Go file. */
 import type { Token } from "./tokens";
 
 export interface Declaration {
   /** `clone`, or `Persister.Save` for a method. */
   name: string;
-  /** The last part of that name. */
+  /** The token of the last part of the name. */
   token: Token;
   /** The name of a method's receiver. */
   receiver?: string;
@@ -21,10 +21,10 @@ export function closerOf(tokens: readonly Token[], open: number): number {
   return tokens.length - 1;
 }
 
-/** A line that ends in such a token ends its statement. */
+/** Matches the tokens that end a statement when they are last on a line. */
 const LAST = /^([\p{L}\p{N}_"`'][^]*|[\])}])$/u;
 
-/** Splits the declarations of a file, or of a group in brackets. */
+/** Splits a file, or a group in parentheses, into its declarations. */
 export function statementsIn(tokens: readonly Token[]): Token[][] {
   const statements: Token[][] = [];
   for (let i = 0, from = 0; i < tokens.length; i++) {
@@ -46,20 +46,20 @@ export function declarationsIn(tokens: readonly Token[]): Declaration[] {
   });
 }
 
-/** Returns `a` and `b` of `a, b = 1, 2`. */
+/** Returns the names `a` and `b` from `a, b = 1, 2`. */
 function namesIn(tokens: readonly Token[]): Declaration[] {
   const names = tokens.slice(0, 1);
   for (let i = 1; tokens[i]?.text === "," && i + 1 < tokens.length; i += 2) names.push(tokens[i + 1]);
   return names.map((token) => ({ name: token.text, token }));
 }
 
-/** The tokens begin with the bracket of the receiver. */
+/** Parses a method declaration. The tokens start at the receiver's opening parenthesis. */
 function methodIn(tokens: readonly Token[]): Declaration[] {
   const end = closerOf(tokens, 0);
   const [first, type = first] = tokens.slice(1, end).filter(({ text }) => text !== "*");
   const token = tokens.at(end + 1);
   if (first === undefined || token === undefined) return [];
-  // A result's type may have braces too, but the body's are the last.
+  // The result type may contain braces too, but the body's braces come last.
   let brace = tokens.length;
   for (let i = end + 2; i < tokens.length; i = closerOf(tokens, i) + 1) if (tokens[i].text === "{") brace = i;
   return [{ name: `${type.text}.${token.text}`, token, receiver: first.text, body: tokens.slice(brace) }];

@@ -1,4 +1,4 @@
-/** Tells which edition of the course a submission was written for, and which labs the kit can take of it. */
+/** Detects which edition of the course a submission was written for, and which of its labs the kit supports. */
 import { posix } from "node:path";
 import type { RoleInterface } from "../../engine/realm/entries";
 import type { SubmittedFile } from "../taken";
@@ -6,15 +6,15 @@ import { gapOfExtension } from "./gaps";
 import { KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
 import type { GoService } from "./service-table";
 
-/** The first year of each run of editions that have the same packages. */
+/** An edition, named after the first of the years that share its packages. */
 export type Edition = 2020 | 2021 | 2025;
 
-/** Raft alone, the key/value service of the editions up to 2024, or a service that has a table. */
+/** The build target: Raft alone, the key/value service of the editions up to 2024, or a service described by a table. */
 export type GoTarget = "raft" | "kv" | GoService;
 
 export const YEARS: Readonly<Record<Edition, string>> = { 2020: "2020", 2021: "2021 to 2024", 2025: "2025 and 2026" };
 
-/** Returns the folder of Raft. In a submission without one, it is where that folder would be. */
+/** Returns the folder of the Raft package. If the submission has none, returns where it would be. */
 export function raftFolderIn(files: readonly SubmittedFile[]): string {
   const folders = files.map(({ name }) => posix.dirname(name));
   const rafts = folders.filter((_, i) => files[i].name.endsWith("/raft.go"));
@@ -28,19 +28,19 @@ export function editionOf(files: readonly SubmittedFile[]): Edition {
   const has = (pattern: RegExp, among = files): boolean => among.some(({ text }) => pattern.test(text));
   const folder = raftFolderIn(files);
   const raft = files.filter(({ name }) => posix.dirname(name) === folder);
-  // From 2025 on, the persister lies outside of the student's package.
+  // Since 2025, the persister is outside the student's package.
   if (has(/"[^"\n]*\/tester1"/, raft)) return 2025;
-  // Without a Raft that tells, the name of its folder does.
+  // If the Raft code gives no clue, use the name of its folder.
   if (posix.basename(folder) === RAFT_FOLDERS[0] && !has(/\bApplyMsg\b/, raft)) return 2025;
-  // The edition of 2020 has relative imports, and no snapshots in its ApplyMsg.
+  // The 2020 edition has relative imports, and no snapshots in its ApplyMsg.
   return has(/"\.\.\/labrpc"/) || (raft.length > 0 && !has(/\bSnapshotValid\b/)) ? 2020 : 2021;
 }
 
-/** The labs of the editions up to 2024 that the kit has no tests for. */
+/** The message that lists the unsupported labs of the editions up to 2024. */
 export const OLDER_LABS =
   "raftlab doesn't support MapReduce, the single key/value server of 2024, or the shard labs before 2025.";
 
-/** Returns what to build for a role, or the sentences that say why this submission has no grade for it. */
+/** Returns the build target for a role, or a message that explains why the submission can't be graded in that role. */
 export function targetOf(
   role: RoleInterface,
   edition: Edition,

@@ -1,6 +1,6 @@
-/** The files that `//go:embed` puts into a program. */
+/** Finds the files that `//go:embed` puts into a program. */
 
-/** Returns the patterns of a Go file's directives. */
+/** Returns the patterns in a Go file's `//go:embed` directives. */
 export function embedPatternsIn(source: string): string[] {
   const words = [...source.matchAll(/^[ \t]*\/\/go:embed[ \t](.*)/gm)].flatMap(
     ([, rest]) => rest.match(/"[^"]*"|`[^`]*`|\S+/g) ?? [],
@@ -8,14 +8,14 @@ export function embedPatternsIn(source: string): string[] {
   return words.map((word) => word.replace(/^(["`])(.*)\1$/, "$2"));
 }
 
-/** Whether a pattern takes the file with this path from the package's folder. A folder gives all that isn't hidden in it. */
+/** Whether a pattern embeds the file at this path, relative to the package. A folder embeds all its files except hidden ones. */
 export function isEmbedded(pattern: string, path: string): boolean {
   const [wanted, steps] = [pattern.replace(/^all:/, "").split("/"), path.split("/")];
   const isHidden = !pattern.startsWith("all:") && steps.slice(wanted.length).some((step) => /^[._]/.test(step));
   return !isHidden && wanted.every((glob, i) => i < steps.length && matches(glob, steps[i]));
 }
 
-/** It knows `*`, `?` and `[a-z]`, and takes no longer than the product of both lengths. */
+/** Matches a glob with `*`, `?` and `[a-z]`, in time proportional to the product of the two lengths. */
 function matches(glob: string, name: string): boolean {
   const letters = [...name];
   let reached = [0];

@@ -1,4 +1,4 @@
-/** Finds a Raft in Go in what was handed in. A repository may hold drafts and backups beside the real package. */
+/** Finds the Go Raft package in a submission. A repository may contain drafts and backups next to the real package. */
 import { existsSync } from "node:fs";
 import { basename, join, resolve, sep } from "node:path";
 import { few } from "../../base/text/few";
@@ -14,28 +14,28 @@ import { packageOf, tokensOf } from "./tokens";
 
 export const RAFT_FILE = "raft.go";
 
-/** The search for raft.go goes so deep, and looks into so many folders. It compares so many packages, and names so many. */
+/** Limits on the search for raft.go: its depth, the folders searched, the packages compared, and the packages named in a note. */
 const [DEPTH_MAX, FOLDERS_MAX, COMPARED_MAX, NAMED_MAX] = [6, 1_000, 20, 3];
 
-/** A package's folder may hold the logs of thousands of test runs. */
+/** The maximum number of entries in a folder. It is high because a package may contain the logs of thousands of test runs. */
 const NAMES_MAX = 50_000;
 
-/** A folder with one of these words in its name holds no current code. */
+/** Matches the names of folders that hold drafts or backups. */
 const DRAFT = /(^|[^a-z])(back-?ups?|bak|old|copy|drafts?|archived?|orig|original|skeleton|te?mp|unused)([^a-z]|$)/i;
 
-/** Where a Go submission lies. */
+/** The location of a Go submission. */
 export interface GoPlace {
-  /** The folder of its module, or the one that holds its packages. */
+  /** The folder of the module, or the folder that contains the packages. */
   root: Path;
-  /** The folder of raft.go. It is the root itself if the files were handed in without their folders. */
+  /** The folder of raft.go. Equal to `root` if the files were submitted without their folders. */
   raft: Path;
   /** The other folders with a raft.go. */
   others: Path[];
-  /** It has only services, and `raft` is where that package would lie. */
+  /** Set if the submission has only services. `raft` is then where the Raft package would be. */
   lacksRaft?: true;
 }
 
-/** Lists each folder of a tree once. */
+/** Caches the folder listings of a tree. */
 export class Folders {
   private readonly listed = new Map<string, Item[]>();
 
@@ -51,7 +51,7 @@ export class Folders {
     return this.items(folder).some((item) => item.name === name && item.kind === kind);
   }
 
-  /** A folder with too many names holds logs or data, and no package. */
+  /** Treats a folder with too many entries as empty: it holds logs or data, not a package. */
   private list(folder: Path): Item[] {
     try {
       return this.tree.list(folder, NAMES_MAX).sort(byName);
@@ -62,11 +62,11 @@ export class Folders {
   }
 }
 
-/** Returns the folders in which a package may lie, the nearest to `top` first. */
+/** Returns the folders that may contain a package, in breadth-first order from `top`. */
 function foldersBelow(folders: Folders, top: Path): Path[] {
   const isLikely = ({ name }: Item): number => Number(name === "src" || RAFT_FOLDERS.includes(name));
   const queue = [top];
-  // The queue grows while this goes through it.
+  // The queue grows during the loop.
   for (const folder of queue) {
     if (folder.length === top.length + DEPTH_MAX) break;
     const inner = folders
@@ -85,7 +85,7 @@ function rootOf(folders: Folders, top: Path, raft: Path): Path {
   return raft.length > top.length && RAFT_FOLDERS.includes(raft.at(-1)!) ? raft.slice(0, -1) : raft;
 }
 
-/** Returns "" for a file that can't be read. That is reported if its package is taken. */
+/** Returns a file's text, or "" if it can't be read. The error is reported later if this package is chosen. */
 function textOf(tree: Tree, file: Path): string {
   try {
     return sourceText(tree.read(file, FILE_BYTES_MAX));
@@ -95,14 +95,16 @@ function textOf(tree: Tree, file: Path): string {
   }
 }
 
-/** What speaks for a folder, the weightiest first. Of two that are alike in all else, the one with more code is further along. */
+/**
+ * Scores a candidate folder, most important criterion first. The last tie-break prefers more code, as a sign of more progress.
+ */
 function meritsOf(folders: Folders, top: Path, raft: Path): number[] {
   const sources = folders.items(raft).filter(({ name, kind }) => kind === "file" && isSourceName(name));
   const main = textOf(folders.tree, [...raft, RAFT_FILE]);
   const [steps, root] = [raft.slice(top.length), rootOf(folders, top, raft)];
   const others = sources.filter(({ name }) => name !== RAFT_FILE).slice(0, COMPARED_MAX);
   const texts = [main, ...others.map(({ name }) => textOf(folders.tree, [...raft, name]))];
-  // From 2025 on the folder is raft1. Before that, a folder of this name is somebody's copy.
+  // Since 2025 the folder is called raft1. In earlier editions, a folder with this name is a student's copy.
   const isNewer = steps.at(-1) === "raft1" && texts.some((text) => /\/(tester1|raftapi)"/.test(text));
   return [
     mayBeIncluded(main) && packageOf(tokensOf(main)) !== "main",
@@ -116,7 +118,7 @@ function meritsOf(folders: Folders, top: Path, raft: Path): number[] {
   ].map(Number);
 }
 
-/** Returns the place of the raft.go that is most likely the real one, if there is any. */
+/** Returns the location of the raft.go that is most likely the real one, if any. */
 export function findGo(tree: Tree, top: Path): GoPlace | undefined {
   const folders = new Folders(tree);
   const all = foldersBelow(folders, top);
@@ -126,7 +128,10 @@ export function findGo(tree: Tree, top: Path): GoPlace | undefined {
   return { root: rootOf(folders, top, raft), raft, others: found.filter((folder) => folder !== raft) };
 }
 
-/** The course's first lab needs no Raft, and an instructor may lend one for the others. */
+/**
+ * Locates a submission that has only services. The course's first lab needs no Raft, and an instructor may lend one for the
+ * others.
+ */
 function withoutRaft(folders: Folders, top: Path, all: readonly Path[]): GoPlace | undefined {
   const packages = all.slice(1).filter((folder) => folders.items(folder).some(({ name }) => isSourceName(name)));
   const newer = packages.find((folder) => SERVICE_FOLDERS.includes(folder.at(-1)!));
@@ -145,25 +150,28 @@ function bestOf(folders: Folders, top: Path, found: readonly Path[]): Path {
 
 const [TAKES, BUT_NOT] = ["The submission is written in Go. The grader uses ", " and ignores "];
 
-/** Says which raft.go is taken, and which others there were. */
+/** Returns a note that says which raft.go is used and which are ignored. */
 function choiceOf({ raft, others }: GoPlace): string {
   const fileIn = (folder: Path): string => showName([...folder, RAFT_FILE].join("/"));
   const rest = others.length === 0 ? "" : `${BUT_NOT}${few(others.map(fileIn), NAMED_MAX, "more").join(", ")}`;
   return `${TAKES}${fileIn(raft)}${rest}.`;
 }
 
-/** Whether a note only says which raft.go is taken, where there was no other. */
+/** Whether a note merely names the submission's only raft.go. */
 export function isOnlyChoice(note: string): boolean {
   return note.startsWith(TAKES) && !note.includes(BUT_NOT);
 }
 
-/** Returns the folder of the module in what was handed in. */
+/** Returns the folder of the Go module within a submission. */
 export function placeOfGo(tree: Tree): Place | undefined {
   const go = findGo(tree, []);
   return go && { folder: go.root, notes: go.lacksRaft ? [] : [choiceOf(go)] };
 }
 
-/** A package may import those beside it. But a draft that somebody names is run alone, and not the real package for it. */
+/**
+ * Returns the module that contains a package folder, since a package may import its siblings. Returns undefined for a draft, so
+ * that a user who names a draft tests that draft and not the real package.
+ */
 export function moduleAround(folder: string): string | undefined {
   const service = SERVICE_FOLDERS.find((name) => resolve(folder).split(sep).join("/").endsWith(`/${name}`));
   const isPackage = (): boolean => new Folders(new FolderTree(folder)).items([]).some(({ name }) => isSourceName(name));

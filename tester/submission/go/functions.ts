@@ -6,20 +6,20 @@ import { closerOf, declarationsIn, statementsIn } from "./declarations";
 import { tokensOf, type Token } from "./tokens";
 
 export interface GoFunction {
-  /** As {@link plainSymbol} returns it. */
+  /** In the form that {@link plainSymbol} returns. */
   symbol: string;
   branch: Branch;
 }
 
 /**
- * Makes a name of the linker comparable. The linker writes `(*Raft).ticker` as `__Raft_.ticker`. A literal inside another
- * one, `ticker.func1.2`, counts as the outer one.
+ * Normalizes a linker symbol for comparison. The linker writes `(*Raft).ticker` as `__Raft_.ticker`. A nested function literal,
+ * such as `ticker.func1.2`, counts as the outer literal.
  */
 export function plainSymbol(name: string): string {
   return name.replace(/\.__(\w+)_\./, ".$1.").replace(/(\.func\d+)(\.\d+)+$/, "$1");
 }
 
-/** Returns each declared function, and the function literals right inside it. */
+/** Returns each declared function, and the function literals directly inside it. */
 export function functionsIn({ name: file, text }: SubmittedFile): GoFunction[] {
   return statementsIn(tokensOf(text.replace(/^\ufeff/, ""))).flatMap((tokens) => {
     const name = tokens[0].text === "func" ? declarationsIn(tokens).at(0)?.token.text : undefined;
@@ -32,7 +32,7 @@ export function functionsIn({ name: file, text }: SubmittedFile): GoFunction[] {
   });
 }
 
-/** Returns the keywords of the outermost literals in a declaration's body, which the compiler numbers in this order. */
+/** Returns the `func` tokens of the outermost literals in a declaration's body. The compiler numbers them in this order. */
 function literalsIn(tokens: readonly Token[]): Token[] {
   let body = tokens.length;
   for (let i = 0; i < tokens.length; i = closerOf(tokens, i) + 1) if (tokens[i].text === "{") body = i;
@@ -46,7 +46,7 @@ function literalsIn(tokens: readonly Token[]): Token[] {
   return literals;
 }
 
-/** Returns where the body of the `func` at this position opens, or undefined if it is only a type. */
+/** Returns the position of the brace that opens this `func`'s body, or undefined if it is only a function type. */
 function braceAfter(tokens: readonly Token[], keyword: number): number | undefined {
   if (/^(\]|chan)$/.test(tokens[keyword - 1].text)) return undefined;
   for (let i = keyword + 1; i < tokens.length; i = closerOf(tokens, i) + 1) {

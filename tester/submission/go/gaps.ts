@@ -1,13 +1,13 @@
-/** Tells where the kit lacks something that a student's course or laptop has. Such a gap is nobody's zero: there is no grade. */
+/** Detects gaps: things that a student's course or laptop has but the kit lacks. A gap results in no grade, never in a zero. */
 import { posix } from "node:path";
 import type { SubmittedFile } from "../taken";
 import type { GoService } from "./service-table";
 import { aliasOf, importsOf, packageOf, tokensOf } from "./tokens";
 
-/** The course's packages for which the kit has no stand-in, by the last step of their paths. */
+/** The course's packages for which the kit has no stand-in, matched by the end of their paths. */
 const OTHER_PACKAGES = /(^|\/)(models1?|porcupine|tester1\/\w+)$/;
 
-/** Returns the sentence for a gap. `what` completes "raftlab …". */
+/** Returns the message for a gap. `what` completes the sentence "raftlab …". */
 export function gapSentence(what: string): string {
   return `raftlab ${what}, so there is no grade. This is a limitation of raftlab: tell your instructor.`;
 }
@@ -16,27 +16,32 @@ export function isCoursePackage(folder: string): boolean {
   return OTHER_PACKAGES.test(folder);
 }
 
-/** The edition of 2020 leaves snapshots to Lab 3, so its Raft has no interface for them. */
+/** Whether a Raft has no snapshot interface. The 2020 edition leaves snapshots to Lab 3. */
 export function lacksSnapshots(raft: readonly SubmittedFile[]): boolean {
   const has = (pattern: RegExp): boolean => raft.some(({ text }) => pattern.test(text));
   return !has(/"6\.5840\/|\/tester1"/) && !(has(/\)\s*Snapshot\s*\(/) && has(/\bSnapshotValid\b/));
 }
 
-/** The course suggests an extension: its tester of the shards starts a replicated store in place of the single one. */
+/**
+ * An optional extension that the course suggests: the shard tester starts a replicated store in place of the single-server one.
+ */
 const EXTENDED = {
   tester: "shardkv1/test.go",
   line: /^.*\bMakeConfig\(.*\bkvraft.*$/m,
   witness: "shardkv1/extended.txt",
 };
 
-/** Returns a file with the line that shows this extension, if `path` is that tester and has the line. The tester itself isn't taken. */
+/**
+ * If `path` is the shard tester and uses the extension, returns a marker file with the line that shows it. The tester itself is
+ * dropped.
+ */
 export function extensionIn(path: string, source: string): SubmittedFile | undefined {
   if (!path.endsWith(EXTENDED.tester)) return undefined;
   const line = EXTENDED.line.exec(source.replace(/\/\*[^]*?\*\/|\/\/.*/g, ""))?.[0];
   return line === undefined ? undefined : { name: path.replace(EXTENDED.tester, EXTENDED.witness), text: line.trim() };
 }
 
-/** Returns why a service has no grade, if it is built of the packages that were written for the extended tester. */
+/** Returns why a service can't be graded, if its packages were written for the extended tester. */
 export function gapOfExtension(files: readonly SubmittedFile[], { classes }: GoService): string | undefined {
   const folder = posix.dirname(EXTENDED.tester);
   const isAffected = Object.values(classes).some((each) => "package" in each && each.package.startsWith(folder));
@@ -44,9 +49,9 @@ export function gapOfExtension(files: readonly SubmittedFile[], { classes }: GoS
   return `${EXTENDED.tester} was changed to start a replicated store for the configuration. raftlab runs only the course's single-server store, so there is no grade. Use the version from before that extension.`;
 }
 
-/** A name that the compiler misses. A member is written `Type.Member`. */
+/** A name that the compiler reports as undefined. A member is written `Type.Member`. */
 export interface Missing {
-  /** The last step of the package's path, or the name of the file's own package. */
+  /** The last element of the package's path, or the name of the file's own package. */
   pkg: string;
   name: string;
 }
@@ -55,7 +60,7 @@ const UNDEFINED = /^undefined: (?:(\w+)\.)?(\w+)/;
 const NO_MEMBER = /\(type \*?(?:"?[\w/]*?(\w+)"?\.)?(\w+) has no (?:field or )?method (\w+)/;
 const NO_FIELD = /^unknown field (\w+) in struct literal of type (?:"?[\w/]*?(\w+)"?\.)?(\w+)/;
 
-/** Returns the name that one of the compiler's errors in this file misses, if it misses one. */
+/** Returns the name that a compiler error in this file reports as missing, if any. */
 export function missingIn(error: string, source: string): Missing | undefined {
   const tokens = tokensOf(source.replace(/^\ufeff/, ""));
   const named = (alias: string | undefined, name: string): Missing => {

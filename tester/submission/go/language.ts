@@ -1,4 +1,4 @@
-/** Go, as the rest of the kit sees it. */
+/** Implements the kit's `Language` interface for Go. */
 import type { GoProgram } from "../../engine/realm/go/program";
 import { LoadedGo } from "../../engine/realm/go/realm";
 import { withGoWarnings } from "../../engine/realm/go/warnings";
@@ -39,16 +39,16 @@ export const go: Language<"go"> = {
   releasePrograms: GO_PROGRAMS,
 
   load: (program: GoProgram) => new LoadedGo(program),
-  // Its events cost more, and a program that polls has ten times as many.
+  // Events are slower in Go, and a program that polls has ten times as many.
   cpuFactor: 12,
   eventWeight: 5,
-  // Audits and search go on from this seed.
+  // Audits and the search start from this one seed.
   quickSeeds: 1,
   comparingShare: 0.25,
-  // To explain a trace takes many times its size in memory.
+  // Explaining a trace needs many times its size in memory.
   traceMax: 16_000_000,
   polls: true,
-  // A send on applyCh waits for its reader.
+  // A send on applyCh blocks until the service receives it.
   waitsForService: true,
 
   inspectsEachRun: true,

@@ -12,7 +12,7 @@ import { filesIn } from "../sources";
 import { gapAmong } from "./build/blame";
 import { planOf } from "./plan";
 
-// It would load TypeScript's compiler.
+// The real module would load the TypeScript compiler.
 jest.mock("../../grade/class/public-members", () => ({ publicMembers: () => [] }));
 
 const RAFT = 'package raft\nimport "6.5840/tester1"\nfunc Make() {\nfor secret() {}\n}';
@@ -76,7 +76,7 @@ test("neither an endless loop nor the compiler quotes the course's Raft, and a m
 });
 
 test.each([
-  [{ "log.go": "package raft" }, "has none"],
+  [{ "log.go": "package raft" }, "has no raft.go"],
   [{ "raft.go": "package raft" }, "no Make function"],
   [{ "raft.go": RAFT.replace("tester1", "debug") }, 'imports "6.5840/debug"'],
 ])("--replica refuses %j", (files, words) => {

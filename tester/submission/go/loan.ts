@@ -1,4 +1,4 @@
-/** Reads the course's own Raft in Go, and puts it into a submission in place of the student's package. */
+/** Reads the course's own Go Raft, and substitutes it for the student's package in a submission. */
 import { statSync } from "node:fs";
 import { posix } from "node:path";
 import { typedText } from "../../base/typed-path";
@@ -18,7 +18,7 @@ import { importsOf, tokensOf } from "./tokens";
 /** The package's name, and its folder in a bundle. */
 const [PACKAGE, BUNDLED] = ["raft", "replica"];
 
-/** `path` is a .go file, or the folder of the package. @throws UsageError */
+/** Reads the Raft at `path`, which is a .go file or the package's folder. @throws UsageError */
 export function loanAt(path: string): Loan | undefined {
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
   if (!isFolder && !path.endsWith(".go")) return undefined;
@@ -33,7 +33,7 @@ export function loanAt(path: string): Loan | undefined {
   };
 }
 
-/** Takes the package by the rules for a submission, so the course's tests and tester stay out. */
+/** Reads the package with the same rules as a submission, which excludes the course's tests and tester. */
 function packageIn(tree: Tree, path: string): SubmittedFile[] {
   if (!new Folders(tree).has([], RAFT_FILE))
     throw new UsageError(
@@ -49,7 +49,7 @@ function packageIn(tree: Tree, path: string): SubmittedFile[] {
   }
 }
 
-/** Nothing but the package goes into a submission. */
+/** Rejects imports of other local packages and embedded files, because only this package is copied into a submission. */
 function checkImports({ text }: SubmittedFile, path: string): void {
   for (const token of importsOf(tokensOf(text))) {
     const imported = importedBy(token.text.slice(1, -1), PACKAGE, undefined);
@@ -63,7 +63,10 @@ function movedTo(folder: string, { name, text }: SubmittedFile): SubmittedFile {
   return { name: `${folder}/${posix.basename(name)}`, text };
 }
 
-/** The services tell the edition, since the student's Raft may be missing or unreadable. */
+/**
+ * Substitutes the course's Raft. The edition is detected from the services, since the student's Raft may be missing or
+ * unreadable.
+ */
 function withRaft(
   files: readonly SubmittedFile[],
   raft: readonly SubmittedFile[],
@@ -73,7 +76,7 @@ function withRaft(
   const folder = raftFolderIn(files);
   const others = files.filter(({ name }) => posix.dirname(name) !== folder);
   if (editionOf(raftFolderIn(others) === folder ? others : files) !== edition) return undefined;
-  // The build constraints were met as the package was read, and none may follow the mark.
+  // Drop the build constraints. They were checked when the package was read, and Go doesn't allow one after the marker.
   const lent = raft.map(({ name, text }) => ({ name, text: asLent(text.replace(/^\/\/go:build .*/m, "")) }));
   return [...others, ...lent.map((file) => movedTo(folder, file))].sort(byName);
 }

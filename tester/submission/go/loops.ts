@@ -1,23 +1,23 @@
 /**
- * Finds the loops of a Go file, and guesses which of them may wait. A wrong guess changes only how many turns a loop gets before
- * it is put to sleep (inside/realm/loops.go).
+ * Finds the loops in a Go file, and guesses which of them may be waiting for something. A wrong guess changes only how many
+ * iterations a loop gets before it is put to sleep (inside/realm/loops.go).
  */
 import { closersOf, type Token } from "./tokens";
 
 export interface Loop {
-  /** The brace that opens its body, or a `goto`. */
+  /** The brace that opens the loop's body, or a `goto`. */
   start: Token;
   /**
-   * A `counted` loop has a range or a counter, and never waits. One that `polls` looks at the clock or at what other
-   * goroutines share. Any other loop `computes`.
+   * A `counted` loop has a range or a counter, and never waits. A loop that `polls` reads the clock or state shared with other
+   * goroutines. Any other loop `computes`.
    */
   kind: "counted" | "computes" | "polls";
 }
 
-/** The functions and methods of Go's library by which a loop sees that time has passed, or that others have run. */
+/** The standard library functions and methods through which a loop can see that time has passed or other goroutines have run. */
 const LOOKS = /^((Try)?R?Lock|Load\w*|CompareAndSwap\w*|Now|Since|Until|Sleep|Gosched)$/;
 
-/** Calls are followed through so many of the submission's own functions. */
+/** The maximum depth to which calls of the submission's own functions are followed. */
 const CALLS_DEEP = 4;
 
 function looks(tokens: readonly Token[], looking: ReadonlySet<string>): boolean {
@@ -26,7 +26,7 @@ function looks(tokens: readonly Token[], looking: ReadonlySet<string>): boolean 
   );
 }
 
-/** Returns the names of the functions in these files that look at the clock or at shared state, directly or by a call. */
+/** Returns the names of the functions in these files that read the clock or shared state, directly or indirectly. */
 export function lookingFunctions(files: readonly (readonly Token[])[]): Set<string> {
   const functions = files.flatMap(functionsIn);
   const looking = new Set<string>();
@@ -59,11 +59,11 @@ interface Head {
   /** The position of the brace that opens the body. */
   brace: number;
   isRange: boolean;
-  /** What stands between its semicolons. */
+  /** The tokens of the loop header, split at its semicolons. */
   clauses: Token[][];
 }
 
-/** A literal in the head has braces too, but the head goes on after them. */
+/** Parses a loop header. A composite literal in the header has braces too, but the header continues after them. */
 function headAt(tokens: readonly Token[], start: number, closers: ReadonlyMap<number, number>): Head | undefined {
   const starts = [start + 1];
   let [isRange, assigns] = [false, false];
@@ -86,7 +86,7 @@ function endsStatement(tokens: readonly Token[], at: number): boolean {
   return next === undefined || next.line > tokens[at].line || next.text === "}" || next.text === ";";
 }
 
-/** A loop that changes a variable of its own condition in every turn is on its way to an end. */
+/** Classifies a loop. One that changes a variable of its own condition in every iteration is making progress, not waiting. */
 function kindOf(clauses: readonly Token[][], body: readonly Token[], looking: ReadonlySet<string>): Loop["kind"] {
   const [condition, post = []] = clauses.length === 1 ? clauses : clauses.slice(1);
   if (looks(condition, looking)) return "polls";
@@ -96,7 +96,7 @@ function kindOf(clauses: readonly Token[][], body: readonly Token[], looking: Re
   return hasCounter || steppedIn(body).some((name) => tested.has(name)) ? "computes" : "polls";
 }
 
-/** Of a chain of selectors, only the last name counts. */
+/** Returns the variable names in these tokens. In a selector chain such as `a.b.c`, only the last name counts. */
 function variablesIn(tokens: readonly Token[]): string[] {
   return tokens.flatMap(({ text }, i) => (/^[\p{L}_]/u.test(text) && tokens[i + 1]?.text !== "." ? text : []));
 }

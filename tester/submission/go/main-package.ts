@@ -1,15 +1,15 @@
-/** Writes the package main, which ties a submission's constructors to the realm. */
+/** Generates package main, which connects a submission's constructors to the simulator. */
 import type { SubmittedFile } from "../taken";
 import { ADDED } from "./course-files";
 import type { GoClass, GoService } from "./service-table";
 
-/** The kit's own files import the course's packages by this prefix and their folders. */
+/** The kit's own files import a course package by this prefix plus its folder. */
 export const COURSE_PREFIX = "course/";
 
 /** The first line lets a file use generics, whatever go.mod says. */
 const HEAD = "//go:build go1.21\npackage main\n";
 
-/** `imports` are lines of an import block, and `init` statements. */
+/** Builds the main file from the lines of an import block and the statements of `init`. */
 export function mainFile(imports: readonly string[], init: string): SubmittedFile {
   return { name: ADDED, text: `${HEAD}import (${imports.join(";")})\nfunc init() {\n${init}\n}\nfunc main() {}\n` };
 }
@@ -32,7 +32,7 @@ function classFile(name: string, each: GoClass, declares: Declares): SubmittedFi
 /** Whether the submission's package in a folder declares a name. */
 type Declares = (folder: string, name: string) => boolean;
 
-/** Returns the files for a service that has a table. */
+/** Returns the files of package main for a service described by a table. */
 export function serviceFiles({ classes, receiver, methods, fields }: GoService, declares: Declares): SubmittedFile[] {
   const constructors = Object.keys(classes).map((name) => `{Class: "${name}", Function: new${name}}`);
   const init = `labrpc.Names.Receiver = ${JSON.stringify(receiver)}

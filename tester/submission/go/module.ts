@@ -1,4 +1,4 @@
-/** What a submission's go.mod decides: the version of the language, and where its own packages lie. */
+/** Reads a submission's go.mod for the language version and the location of its own packages. */
 import { posix } from "node:path";
 import { importedBy, moduleIn } from "./packages";
 
@@ -7,14 +7,14 @@ export const GO_MOD = "go.mod";
 /** Go assumes this version for a go.mod that names none. */
 const UNNAMED = 16;
 
-/** Returns the minor version of the language. Without go.mod, Go uses its own, and this returns undefined. */
+/** Returns the minor language version, or undefined without a go.mod. Go then uses the compiler's own version. */
 export function languageIn(goMod: string | undefined): number | undefined {
   return goMod === undefined ? undefined : Number(/^\s*go\s+1\.(\d+)/m.exec(goMod)?.[1] ?? UNNAMED);
 }
 
 /**
- * Returns the folders in which an import may find a package of the submission's own, the best first. `from` is the folder of the
- * importing file. Without go.mod the module's name is unknown, so any end of the path may be the folder.
+ * Returns the submission's folders that an import may refer to, most likely first. `from` is the importing file's folder. Without
+ * go.mod the module name is unknown, so any suffix of the path may be the folder.
  */
 export function foldersFor(path: string, from: string, goMod: string | undefined): string[] {
   const imported = importedBy(path, from, moduleIn(goMod));

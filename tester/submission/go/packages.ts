@@ -1,23 +1,23 @@
-/** Says what an import in a Go submission means: its own package, one of the kit's stand-ins, or one of Go's. */
+/** Classifies an import in a Go submission as its own package, one of the kit's stand-ins, or a standard package. */
 import { posix } from "node:path";
 import { hasCourseFields, PERSISTER_FILE } from "./persister";
 
 /** The course's packages that the kit replaces. */
 const STAND_INS: readonly string[] = ["labrpc", "labgob"];
 
-/** The one outside module that many solutions import. The kit has a stand-in for it, too. */
+/** The only third-party module that many solutions import. The kit has a stand-in for it, too. */
 const UUID = "github.com/google/uuid";
 
-/** From 2025 on the persister lies here. The kit brings the rest of this package. */
+/** The persister's folder since 2025. The kit supplies the rest of this package. */
 export const TESTER_FOLDER = "tester1";
 
-/** The folder of the package raft: from 2025 on, and before. */
+/** The folder of package raft: first the name since 2025, then the earlier name. */
 export const RAFT_FOLDERS: readonly string[] = ["raft1", "raft"];
 
 /** The folder of Lab 3's package, up to 2024. */
 export const KV_FOLDER = "kvraft";
 
-/** The folders that the editions from 2025 on leave to students, beside that of Raft. */
+/** The folders, other than Raft's, in which students write code in the editions since 2025. */
 export const SERVICE_FOLDERS: readonly string[] = [
   "kvsrv1",
   "kvsrv1/lock",
@@ -28,10 +28,10 @@ export const SERVICE_FOLDERS: readonly string[] = [
   "shardkv1",
 ];
 
-/** The course's helpers for its tests. The kit takes nothing of this folder. */
+/** The folder of the course's test helpers. The kit ignores a submission's copy. */
 export const HELPERS_FOLDER = "kvtest1";
 
-/** The kit's file for each of the course's packages that is compiled with a submission, unless that has its own copy. */
+/** The kit's file for each course package that is compiled with a submission, unless the submission has its own copy. */
 export const GIVEN_FILES: ReadonlyMap<string, string> = new Map([
   [HELPERS_FOLDER, "kvtest1/kvtest.go"],
   ["kvsrv1/rpc", "kvsrv1/rpc/rpc.go"],
@@ -39,7 +39,7 @@ export const GIVEN_FILES: ReadonlyMap<string, string> = new Map([
   ["shardkv1/shardgrp/shardrpc", "shardkv1/shardgrp/shardrpc/shardrpc.go"],
 ]);
 
-/** The kit's folder with the names that the course's tester declares in each of these packages. */
+/** Maps a package to the kit's folder with the names that the course's tester declares in that package. */
 export const NAMES_FOLDERS: ReadonlyMap<string, string> = new Map([
   [KV_FOLDER, "kvraft"],
   ["kvraft1", "kvraft"],
@@ -47,18 +47,18 @@ export const NAMES_FOLDERS: ReadonlyMap<string, string> = new Map([
   ["shardkv1", "shardkv1"],
 ]);
 
-/** The course gives it to students, who may add to it. */
+/** A package that the course provides and students may extend. */
 export const API_FOLDER = "raftapi";
 
 export type Imported =
   { kind: "own"; folder: string } | { kind: "stand-in"; name: string } | { kind: "standard" | "outside" };
 
-/** Returns the module's name in the text of go.mod. */
+/** Returns the module name, given the text of go.mod. */
 export function moduleIn(goMod: string | undefined): string | undefined {
   return /^\s*module\s+"?([^\s"]+)/m.exec(goMod ?? "")?.[1];
 }
 
-/** `from` is the folder of the importing file. The edition of 2020 has no module, and imports by relative paths. */
+/** Classifies an import. `from` is the importing file's folder. The 2020 edition has no module, and uses relative imports. */
 export function importedBy(path: string, from: string, module: string | undefined): Imported {
   const name = posix.basename(path);
   if (STAND_INS.includes(name) || name === TESTER_FOLDER || path === "encoding/gob") return { kind: "stand-in", name };
@@ -71,7 +71,10 @@ export function importedBy(path: string, from: string, module: string | undefine
   return [...RAFT_FOLDERS, API_FOLDER].includes(name) ? { kind: "own", folder: name } : { kind: "standard" };
 }
 
-/** Whether a file in the student's package is the course's tester, or a persister that the kit can't tie to its disk. */
+/**
+ * Whether a file in the student's package is the course's tester, or a persister that the kit can't connect to its simulated
+ * disk.
+ */
 export function isTheCourses(name: string, source: string): boolean {
   if (name === PERSISTER_FILE) return /\btype Persister struct\b/.test(source) && !hasCourseFields(source);
   if (name === "config.go" || name === "test.go") return /"testing"/.test(source);

@@ -1,6 +1,6 @@
 /**
- * Ties a persister to the simulator's disk. It may be the kit's or the student's own copy of the course's, so that the rules of
- * each edition hold, and all that a student has added works. inside/realm/disk.go has the other side.
+ * Connects a persister to the simulated disk. The persister is either the kit's or the student's copy of the course's, which
+ * preserves each edition's behavior and anything the student added. inside/realm/disk.go implements the disk.
  */
 import { closerOf, declarationsIn } from "./declarations";
 import { afterBrace, replaced, type Change } from "./rewrite";
@@ -8,7 +8,7 @@ import { tokensOf, type Token } from "./tokens";
 
 export const PERSISTER_FILE = "persister.go";
 
-/** What the package of the persister needs beside the build's usual functions. */
+/** The extra Go functions that the persister's package needs, in addition to those that every package gets. */
 export const PERSISTER_GLUE = `func RaftlabPersister() *Persister {
   ps := MakePersister()
   raftlabRealm.Mount(&ps.raftstate, &ps.snapshot)
@@ -17,10 +17,13 @@ export const PERSISTER_GLUE = `func RaftlabPersister() *Persister {
 func raftlabSaved(state *[]byte, setsSnapshot bool) { raftlabRealm.Saved(state, setsSnapshot) }
 func raftlabSize(bytes []byte) int { return raftlabRealm.SizeOf(bytes) }`;
 
-/** Services compare it with maxraftstate. SnapshotSize stays a length, because programs make buffers of that size. */
+/**
+ * Services compare this size with maxraftstate. SnapshotSize stays a plain length, because programs allocate buffers of that
+ * size.
+ */
 const STATE_SIZE = "Persister.RaftStateSize";
 
-/** Whether a file declares a Persister that keeps its bytes where the course's does. */
+/** Whether a file declares a Persister with the same fields for its data as the course's. */
 export function hasCourseFields(source: string): boolean {
   const tokens = tokensOf(source);
   const at = tokens.findIndex(({ text }, i) => text === "Persister" && tokens[i + 1]?.text === "struct");
@@ -28,7 +31,10 @@ export function hasCourseFields(source: string): boolean {
   return ["raftstate", "snapshot"].every((name) => fields.some(({ text }) => text === name));
 }
 
-/** Each method that sets a field ends with a save, and the size of the state counts as gob does. */
+/**
+ * Rewrites a persister so that each method that sets a field ends with a save, and the state's size is measured as gob would
+ * encode it.
+ */
 export function persisterChanges(tokens: readonly Token[]): Change[] {
   return declarationsIn(tokens).flatMap(({ name, receiver, body = [] }) => {
     if (!name.startsWith("Persister.") || body.length === 0) return [];
@@ -40,7 +46,7 @@ export function persisterChanges(tokens: readonly Token[]): Change[] {
   });
 }
 
-/** Whether `receiver.field` stands on the left of an assignment. */
+/** Whether `receiver.field` appears on the left of an assignment. */
 function isSet(body: readonly Token[], receiver: string, field: string): boolean {
   const text = body.map((token) => token.text).join(" ");
   return new RegExp(` ${receiver} \\. ${field} (, [\\p{L}\\p{N}_., ]+ )?= `, "u").test(text);

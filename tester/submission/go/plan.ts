@@ -1,4 +1,4 @@
-/** Plans the build of a Go submission: its packages in the order of their imports, with the files that the kit adds. */
+/** Plans the build of a Go submission: its packages in dependency order, with the files that the kit adds. */
 import { posix } from "node:path";
 import type { Problem } from "../compiler/problem";
 import { isLent } from "../lent";
@@ -30,48 +30,50 @@ import type { GoService } from "./service-table";
 import { importsOf, packageOf, tokensOf, type Token } from "./tokens";
 
 export interface GoPackage {
-  /** What it is imported as. */
+  /** The import path. */
   path: string;
   files: SubmittedFile[];
-  /** The files that each pattern of its `//go:embed` lines takes. */
+  /** The files that each `//go:embed` pattern of the package matches. */
   embedded?: [pattern: string, files: SubmittedFile[]][];
 }
 
 export interface GoPlan {
-  /** Each comes after those that it imports. The last is the kit's package main. */
+  /** Each package comes after those that it imports. The last is the kit's package main. */
   packages: GoPackage[];
-  /** The packages of Go's own library that they import. */
+  /** The standard library packages that the build imports. */
   standard: string[];
-  /** The minor version of the language in go.mod, if there is one. It decides what loop variables and timers mean. */
+  /** The minor language version in go.mod, if there is one. It determines the semantics of loop variables and timers. */
   language: number | undefined;
   /** The submission's files that are in the packages. */
   used: SubmittedFile[];
-  /** The first line of each loop, by its place. */
+  /** The first line of each loop, keyed by `file:line`. */
   loops: Record<string, string>;
   problems: Problem[];
-  /** What the kit can't do for this submission. It completes "raftlab …". */
+  /** Why the kit can't build this submission. It completes the sentence "raftlab …". */
   gap?: string;
   lacksSnapshots?: boolean;
 }
 
-/** What the plan needs to know of the kit and of Go. */
+/** The planner's access to the kit and the Go toolchain. */
 export interface GoWorld {
   /** Returns the text of a file in the kit's own module. */
   kitFile(path: string): string;
   isStandard(path: string): boolean;
-  /** Changes nothing but imports. If only that compiles, the kit's changes are at fault. */
+  /** If true, only imports are rewritten. If only the plain build compiles, the kit's other rewrites are at fault. */
   isPlain?: boolean;
 }
 
 const RULE = "a submission may import only Go's standard library, the course's packages and its own packages";
 
-/** Directives that reach into the runtime or the host. */
+/** Forbidden directives, which could reach into the runtime or the host. */
 const REFUSED = /^\s*(\/\/go:(?:linkname|wasmimport|wasmexport|cgo_\w+))\b/;
 
-/** The text of a loop is cut to this. */
+/** The maximum length of a loop's recorded first line. */
 const LOOP_MAX = 100;
 
-/** A student's go.mod must not change what the course's own Raft means. Its lines keep their numbers. */
+/**
+ * Pins the language version of the course's Raft, so that a student's go.mod can't change its behavior. Preserves line numbers.
+ */
 const LENT_HEAD = `//go:build go1.${MINOR_MIN}\n//line :1:1\n`;
 
 const COUNTERS = { computes: "raftlabCompute", polls: "raftlabPoll" } as const;
@@ -81,9 +83,9 @@ class Planner {
   private readonly goMod: string | undefined;
   private readonly raft: string;
   private readonly edition: Edition;
-  /** The names that go statements start, in any package. */
+  /** The names of the functions that `go` statements start, in any package. */
   private readonly started: ReadonlySet<string>;
-  /** The functions that look at the clock or at shared state. */
+  /** The functions that read the clock or shared state. */
   private readonly looking: ReadonlySet<string>;
   private readonly begun = new Set<string>();
   private readonly course: CourseFiles;
@@ -110,12 +112,12 @@ class Planner {
     return posix.join(posix.dirname(this.raft), name);
   }
 
-  /** Undoes {@link besideRaft}. */
+  /** The inverse of {@link besideRaft}. */
   private fromRaft(folder: string): string {
     return posix.relative(`/${posix.dirname(this.raft)}`, `/${folder}`);
   }
 
-  /** A service of 2025 returns its Raft as something that the tester can kill. */
+  /** The stand-in for package raftapi. In 2025, a service returns its Raft through an interface that has a Kill method. */
   private get apiStandIn(): string {
     const hasKill = this.isService && [...declaredIn(this.filesIn(this.raft))].some((name) => name.endsWith(".Kill"));
     return hasKill ? `${API_FOLDER}/killable` : API_FOLDER;
@@ -153,7 +155,7 @@ class Planner {
     this.plan.packages.push({ path: "main", files: files.map((file) => this.withImports(file)) });
   }
 
-  /** Adds a package that the lab can't do without. Returns whether the submission has it. */
+  /** Adds a package that the lab requires. Returns whether the submission has it. */
   private addNeeded(folder: string): boolean {
     const isThere = this.filesIn(folder).length > 0 || GIVEN_FILES.has(this.fromRaft(folder));
     if (isThere || folder === this.persisterFolder) this.addPackage(folder);
@@ -169,7 +171,7 @@ class Planner {
     this.plan.packages.push({ path: "main", files: [mainFile(all, init)] });
   }
 
-  /** Returns one of the kit's own files, and adds the packages that it imports. */
+  /** Rewrites the imports of one of the kit's own files, and adds the imported packages to the plan. */
   private withImports({ name, text }: SubmittedFile): SubmittedFile {
     const changes = importsOf(tokensOf(text)).flatMap((token) => {
       const path = token.text.slice(1, -1);
@@ -208,7 +210,7 @@ class Planner {
     this.plan.packages.push({ path: `submission/${folder}`, files, embedded: this.embeddedIn(folder) });
   }
 
-  /** A laptop has a database of time zones. A module must carry one, so only a package that asks for a zone gets it. */
+  /** Embeds the time zone database, which a laptop has but a module lacks. Only a package that loads a time zone gets it. */
   private timeZones(folder: string, name: string): SubmittedFile[] {
     if (!this.filesIn(folder).some(({ text }) => text.includes("LoadLocation"))) return [];
     this.plan.standard.push("time/tzdata");
@@ -221,7 +223,7 @@ class Planner {
     return patterns.flatMap((pattern) => {
       const found = inside.filter(({ name }) => isEmbedded(pattern, name.slice(folder.length + 1)));
       this.plan.used.push(...found.filter((file) => !this.plan.used.includes(file)));
-      // The compiler reports a pattern that takes no file.
+      // The compiler reports a pattern that matches no file.
       return found.length === 0 ? [] : [[pattern, found]];
     });
   }
@@ -277,7 +279,7 @@ class Planner {
     );
     if (folder !== undefined) {
       this.addPackage(folder);
-      // Only a package whose imports lead here is still unfinished.
+      // A package is still unfinished at this point only if it imports the current one, directly or indirectly.
       if (!this.plan.packages.some((each) => each.path === `submission/${folder}`))
         this.plan.problems.push({ file, line: token.line, text: `imports "${path}", which creates an import cycle` });
       return [replaced(token, `"submission/${folder}"`)];
@@ -293,8 +295,8 @@ class Planner {
 }
 
 /**
- * The functions that the rewritten files call. A plain build has no number of `loops`, and needs none of them. The first line lets
- * this file use generics, whatever go.mod says.
+ * Returns the Go functions that the rewritten files call. A plain build passes no `loops`, and needs none of them. The first line
+ * lets the file use generics, whatever go.mod says.
  */
 function glueOf(name: string, loops: number | undefined): string {
   const head = `//go:build go1.21

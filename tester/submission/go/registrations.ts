@@ -1,16 +1,19 @@
-/** In the course, a type that a server registers is known to clerks too, and the other way round. Here each has its own memory. */
+/**
+ * Shares gob registrations. In the original course, servers and clerks see each other's registered types. Here they don't share
+ * memory.
+ */
 import { closerOf } from "./declarations";
 import { importsOf, type Token } from "./tokens";
 
-/** `Op{}`, `&raft.Entry{}`, `new(Op)`, `(*Op)(nil)` or `Err("")`, with blanks between the tokens. */
+/** Matches `Op{}`, `&raft.Entry{}`, `new(Op)`, `(*Op)(nil)` or `Err("")`, with spaces between the tokens. */
 const EMPTY_VALUE =
   /^(?:(?:& )?([^()]+) \{ \}|new \( ([^()]+) \)|\( (\* [^()]+) \) \( nil \)|([^(){}]+) \( (?:0|"") \))$/;
 
 const PREDECLARED = /^(u?int\d*|float\d+|string|bool|byte|rune|any|map|struct|interface|\d+|[[\]{}*.])$/;
 
 /**
- * Returns a line for the end of a file, which announces the types that the file registers when the program starts.
- * @param types the names at the top level of its package; the line can't reach a type that a function declares
+ * Returns code to append to a file. At startup, the code announces the types that the file registers.
+ * @param types the package-level names; the appended code can't refer to a type declared inside a function
  */
 export function expectedTypes(tokens: readonly Token[], types: ReadonlySet<string>): string {
   const packages = importsOf(tokens).flatMap((path) => [

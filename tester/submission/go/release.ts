@@ -1,4 +1,7 @@
-/** The part of a release of Go that a Gradescope bundle carries, so that its image downloads none and grades with yours. */
+/**
+ * Selects the files of a Go release for a Gradescope bundle, so that the image downloads no Go and grades with the instructor's
+ * version.
+ */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { UsageError } from "../../base/usage-error";
@@ -8,7 +11,7 @@ const TOOLS = "pkg/tool/linux_amd64";
 /** The programs that a build needs. */
 export const GO_PROGRAMS = ["bin/go", ...["asm", "compile", "link"].map((name) => `${TOOLS}/${name}`)];
 
-/** Go's own tests, and the sources of its commands. */
+/** Excludes Go's own tests and the sources of its commands. */
 const LEFT_OUT = /^src\/cmd$|\/testdata$|_test\.go$|\.(syso|bash|bat|rc)$/;
 
 function filesBelow(root: string, folder: string): string[] {
@@ -18,7 +21,7 @@ function filesBelow(root: string, folder: string): string[] {
   });
 }
 
-/** @throws UsageError if `root` is no Go for Gradescope's machines */
+/** @throws UsageError if `root` isn't a Go release for Gradescope's machines */
 export function releaseAt(root: string): { files: [name: string, content: Buffer][]; license: string } {
   const named = ["LICENSE", "VERSION", "go.env", ...GO_PROGRAMS];
   const missing = [...named, "src", "pkg/include"].find((path) => !existsSync(join(root, path)));
@@ -28,7 +31,7 @@ export function releaseAt(root: string): { files: [name: string, content: Buffer
   return { files: paths.map((path) => [path, readFileSync(join(root, path))]), license: licenseOf(root) };
 }
 
-/** Returns Go's license and its grant of patents. The packages in `src/vendor` have theirs beside them. */
+/** Returns Go's license and patent grant. The packages in `src/vendor` include their own license files. */
 function licenseOf(root: string): string {
   const files = ["LICENSE", "PATENTS"].map((name) => join(root, name)).filter((file) => existsSync(file));
   return files.map((file) => readFileSync(file, "utf8")).join("\n");

@@ -1,7 +1,7 @@
-/** The few changes that the build makes to its copy of a Go file. Every token keeps its line and its column. */
+/** The rewrites that the build applies to its copy of a Go file. Every token keeps its reported line and column. */
 import { aliasOf, closersOf, importsOf, type Token } from "./tokens";
 
-/** Puts `text` in place of the `length` characters at a token. */
+/** Replaces `length` characters, starting at a token, with `text`. */
 export interface Change {
   token: Token;
   length: number;
@@ -24,12 +24,12 @@ export function replaced(token: Token, text: string): Change {
   return { token, length: token.text.length, text };
 }
 
-/** Returns the names of the functions that go statements start: `ticker` of `go rf.ticker()`. */
+/** Returns the names of the functions that `go` statements start, such as `ticker` in `go rf.ticker()`. */
 export function startedNames(tokens: readonly Token[]): string[] {
   return tokens.flatMap(({ text }, i) => (text === "go" ? (tokens[chainEnd(tokens, i + 1)]?.text ?? []) : []));
 }
 
-/** Returns the braces that open the bodies of goroutines: of literals after `go`, and of the functions with these names. */
+/** Returns the opening braces of goroutine bodies: the function literals after `go`, and the functions with these names. */
 export function goroutinesIn(tokens: readonly Token[], names: ReadonlySet<string>): Token[] {
   const closers = closersOf(tokens);
   return tokens.flatMap(({ text, line }, i) => {
@@ -41,14 +41,16 @@ export function goroutinesIn(tokens: readonly Token[], names: ReadonlySet<string
   });
 }
 
-/** A goroutine's results are dropped, so it rarely has more than a bool or an error after its parameters. */
+/**
+ * Finds the brace after a parameter list. A goroutine's results are discarded, so it rarely returns more than a bool or an error.
+ */
 function bodyAfter(tokens: readonly Token[], parametersEnd: number): Token[] {
   const [first, second] = tokens.slice(parametersEnd + 1, parametersEnd + 3);
   if (first?.text === "{") return [first];
   return second?.text === "{" && /^(bool|error)$/.test(first.text) ? [second] : [];
 }
 
-/** The position of the last name in a chain of selectors. */
+/** Returns the position of the last name in a selector chain. */
 function chainEnd(tokens: readonly Token[], first: number): number {
   let last = first;
   while (tokens[last + 1]?.text === ".") last += 2;
@@ -59,7 +61,7 @@ function reads(tokens: readonly Token[], from: number, ...words: string[]): bool
   return words.every((word, i) => tokens[from + i]?.text === word);
 }
 
-/** Gob has no names for the values of a save. So that a trace has them, `e.Encode(rf.log)` passes "log" along. */
+/** Rewrites `e.Encode(rf.log)` to also pass the name "log". Gob doesn't name the saved values, and the trace needs names. */
 export function namedValues(tokens: readonly Token[]): Change[] {
   const changes: Change[] = [];
   let encoder: { name: string; depth: number } | undefined;
@@ -70,13 +72,13 @@ export function namedValues(tokens: readonly Token[]): Change[] {
       encoder = { name: text, depth };
     else if (encoder === undefined || depth < encoder.depth) encoder = undefined;
     else if (text === encoder.name && reads(tokens, i + 1, ".", "Encode", "(")) changes.push(...namedAt(tokens, i + 3));
-    // Any other use of the name may declare it anew.
+    // Any other use of the name may redeclare it.
     else if (text === encoder.name && tokens[i + 1]?.text !== ".") encoder = undefined;
   }
   return changes;
 }
 
-/** The name is the last one in the argument's first chain of selectors: `log` of `&rf.log[1:]`. */
+/** Names one encoded value after the end of the argument's first selector chain, such as `log` in `&rf.log[1:]`. */
 function namedAt(tokens: readonly Token[], bracket: number): Change[] {
   const last = chainEnd(tokens, bracket + (/^[&*]$/.test(tokens[bracket + 1]?.text ?? "") ? 2 : 1));
   const name = tokens[last]?.text ?? "";
@@ -84,12 +86,12 @@ function namedAt(tokens: readonly Token[], bracket: number): Change[] {
   return [replaced(tokens[bracket - 1], "EncodeAs"), replaced(tokens[bracket], `("${name}", `)];
 }
 
-/** Puts a statement at the start of a body. Other changes may replace the brace or the token after it. */
+/** Inserts a statement at the start of a body. Doesn't conflict with changes that replace the brace or the token after it. */
 export function afterBrace(brace: Token, statement: string): Change {
   return replaced({ ...brace, at: brace.at + 1, text: "" }, `${statement};`);
 }
 
-/** Functions of Go's library that can't work in a module, and their stand-ins in inside/realm/library.go. */
+/** Standard library functions that can't work in WebAssembly, and their stand-ins in inside/realm/library.go. */
 export const LIBRARY_STAND_INS: ReadonlyMap<string, string> = new Map([
   ["os/signal.Notify", "Notify"],
   ["os/signal.NotifyContext", "NotifyContext"],
@@ -99,7 +101,7 @@ export const LIBRARY_STAND_INS: ReadonlyMap<string, string> = new Map([
   ["testing.Verbose", "NoFlag"],
 ]);
 
-/** Puts the stand-ins in place. Each function is named once more at the file's end, so that its import stays in use. */
+/** Replaces these functions with their stand-ins. `ending` mentions each original once more, so that its import stays in use. */
 export function libraryStandIns(tokens: readonly Token[]): { changes: Change[]; ending: string } {
   const paths = new Map(importsOf(tokens).map((path) => [aliasOf(tokens, path), path.text.slice(1, -1)]));
   const changes: Change[] = [];

@@ -5,10 +5,10 @@ import { sourcesUnder } from "../../dev/import-rules";
 
 const LIST = "tester/submission/language-list.ts";
 
-/** These aren't about submissions: esbuild is written in Go, and our dice cite Go's library. */
+/** These files mention Go for other reasons: esbuild is written in Go, and the random number generator cites Go's library. */
 const ABOUT_OTHER_THINGS = ["tester/build/build.ts", "tester/engine/sim/chacha.ts"];
 
-/** The word, a name with it, an import, a file, a field or the id. The English verb and the scope "go-labs" are none of these. */
+/** Matches Go as a word, or in a name, import, file, field or id. Doesn't match the English verb or the scope "go-labs". */
 const NAMES_GO =
   /\bGo\b(?! (on|to|back|beyond|labs)\b)|\b(is|[iI]n)Go\b|\bgo(?!On|To|Back)[A-Z]|\bGO_(?!LABS)|_GO\b|\/go[/"]|\.go\b(?!\()|(= |\[)"go"|[gG]oroutine/;
 

@@ -1,17 +1,20 @@
-/** The table with which a lab says how its service looks in Go. The kit knows the course's tester, and no lab. */
+/** The table with which a lab describes its service in Go. The kit itself knows the course's tester, but no particular lab. */
 
-/** A class that is one of the submission's packages. The first of these functions that the package declares makes it. */
+/**
+ * A class implemented by one of the submission's packages. It is created by the first of `constructors` that the package
+ * declares.
+ */
 interface Constructed {
-  /** Its folder, beside the folder of Raft. */
+  /** The package's folder, relative to the parent of Raft's folder. */
   package: string;
   constructors: readonly string[];
 }
 
-/** A class that the lab brings, such as a client that wraps the submission's clerk. */
+/** A class that the lab provides, such as a client that wraps the submission's clerk. */
 interface Written {
   /**
-   * A Go file without its package clause, which declares `new` followed by the name of the class. It imports the submission's
-   * packages as `course/kvsrv1`. All files of one table share a package.
+   * A Go file without a package clause. It declares `new` followed by the class name, and imports the submission's packages by
+   * paths such as `course/kvsrv1`. All files of one table share a package.
    */
   source: string;
   /** If the submission can't be built with this class, only the tests that use it fail. */
@@ -19,19 +22,19 @@ interface Written {
 }
 
 /**
- * A server's constructor gets each parameter by its type: its peers, its group, its persister, and as ints its number and
- * `maxraftstate`. It returns the receivers of its calls, with its Raft among them. A client's constructor takes nothing. It returns
- * a value with a method for each operation, whose arguments and result cross as JSON.
+ * A server or client class. A server's constructor receives its arguments by type: its peers, its group, its persister, and two
+ * ints, its number and `maxraftstate`. It returns its RPC receivers, including its Raft. A client's constructor has no
+ * parameters. It returns a value with a method for each operation, whose arguments and results are passed as JSON.
  */
 export type GoClass = Constructed | Written;
 
-/** The names of one service in Go. */
+/** Maps one service to its names in Go. */
 export interface GoService {
-  /** Each class of the service's definition, by its name there. */
+  /** The classes, keyed by their names in the service's definition. */
   classes: Readonly<Record<string, GoClass>>;
-  /** The type that receives the clients' calls: `KVServer`. */
+  /** The type that receives the clients' requests, such as `KVServer`. */
   receiver: string;
-  /** The lab's name for each method of that type. A trace shows any other call as the submission wrote it. */
+  /** The lab's name for each method of the receiver. A trace shows any other RPC under the submission's name for it. */
   methods: Readonly<Record<string, string>>;
   /** The lab's name for each field of these methods' arguments and replies. */
   fields: Readonly<Record<string, string>>;

@@ -1,4 +1,4 @@
-/** Takes the files of a Raft in Go: its package, the packages of the services, and all that they import or embed. */
+/** Selects the files of a Go submission: the Raft package, the service packages, and everything they import or embed. */
 import { posix } from "node:path";
 import { isPortable, showName } from "../file-name";
 import { bytesIn, FILE_BYTES_MAX, sourceText } from "../source-text";
@@ -14,7 +14,7 @@ import { HELPERS_FOLDER, isTheCourses, KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS,
 import { hasCourseFields, PERSISTER_FILE } from "./persister";
 import { importsOf, packageOf, tokensOf } from "./tokens";
 
-/** Embedded files are looked for so many folders below their package. */
+/** The maximum depth below a package at which embedded files are found. */
 const EMBED_DEPTH_MAX = 4;
 
 const NO_MODULE = `The submission has no ${GO_MOD}, so the newest Go semantics apply: each loop iteration has its own variables.`;
@@ -23,10 +23,10 @@ class GoTaking {
   private readonly files: SubmittedFile[] = [];
   private readonly ignored: string[] = [];
   private readonly notes: string[] = [];
-  /** The folders of the packages that were looked at, from the root. */
+  /** The package folders visited so far, relative to the root. */
   private readonly seen = new Set<string>();
   private goMod: string | undefined;
-  /** Raft needs what is being taken, so no lab can do without it. */
+  /** True while reading Raft and its dependencies, which every lab needs. */
   private isNeeded = true;
 
   constructor(
@@ -47,14 +47,14 @@ class GoTaking {
       throw new Refusal(`${RAFT_FILE} can't be used: it is in package main, or its build constraint excludes it.`);
     this.takePersister(beside(TESTER_FOLDER).split("/"));
     this.isNeeded = false;
-    // Beside the raft1 of a newer edition, raft and kvraft are left over from an older one.
+    // If a newer edition's raft1 exists, the folders raft and kvraft are left over from an older edition.
     const isLeftOver = posix.basename(folder) === "raft1" && this.isFolder(beside("raft").split("/"));
     if (!isLeftOver) this.takePackage(beside(KV_FOLDER));
     if (posix.basename(folder) === RAFT_FOLDERS[0]) for (const name of SERVICE_FOLDERS) this.takeService(beside(name));
     return { files: this.files.sort(byName), ignored: this.ignored.sort(), notes: this.notes };
   }
 
-  /** A package that goes beyond a limit is left out whole, so that the other labs keep their grades. */
+  /** Adds a service's package. A package that exceeds a limit is skipped entirely, so that the other labs can still be graded. */
   private takeService(folder: string): void {
     const [count, seen] = [this.files.length, new Set(this.seen)];
     try {
@@ -62,18 +62,18 @@ class GoTaking {
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       this.files.length = count;
-      // Another lab may need one of the packages that it has imported.
+      // Another lab may need one of the packages that the skipped package imported.
       for (const each of this.seen) if (!seen.has(each) && each !== folder) this.seen.delete(each);
       this.notes.push(`The package ${folder} was skipped. ${error.message}`);
     }
   }
 
-  /** Paths start at the root. */
+  /** Lists a folder, given its path from the root. */
   private items(folder: Path): Item[] {
     return this.folders.items([...this.place.root, ...folder]);
   }
 
-  /** Each step must be a folder of the tree, so that no import leads through a link or out of it. */
+  /** Whether every element of a path is a real folder, so that no import can follow a link or leave the tree. */
   private isFolder(steps: Path): boolean {
     return steps.every((step, i) => this.folders.has([...this.place.root, ...steps.slice(0, i)], step, "folder"));
   }
@@ -103,7 +103,7 @@ class GoTaking {
     }
   }
 
-  /** From 2025 on the persister lies in the course's tester. A student may have added to it. */
+  /** Adds the student's persister. Since 2025 it is in the course's tester package, and a student may have extended it. */
   private takePersister(steps: Path): void {
     const isUsed = this.files.some(({ text }) => text.includes(`/${TESTER_FOLDER}"`));
     if (!isUsed || !this.isFolder(steps) || !this.folders.has([...this.place.root, ...steps], PERSISTER_FILE)) return;
@@ -111,7 +111,7 @@ class GoTaking {
     if (hasCourseFields(text)) this.takeFile(steps, PERSISTER_FILE, text);
   }
 
-  /** A file without a folder gets that of its package. */
+  /** Adds a file and its dependencies. A file that was submitted without a folder goes into one named after its package. */
   private takeFile(found: Path, file: string, text: string): void {
     const tokens = tokensOf(text);
     if (packageOf(tokens) === "main") return;
@@ -123,7 +123,9 @@ class GoTaking {
       for (const imported of foldersFor(path.text.slice(1, -1), folder, this.goMod)) this.takePackage(imported);
   }
 
-  /** Looks into the folder `inner` of the package that lies in `found`, and is named `folder`. */
+  /**
+   * Adds the embedded files in the subfolder `inner`. The package is stored at `found`, and its files are named under `folder`.
+   */
   private takeEmbedded(found: Path, inner: Path, folder: string, patterns: readonly string[]): void {
     for (const { name, kind } of this.items([...found, ...inner])) {
       const path = [...inner, name].join("/");
@@ -148,7 +150,10 @@ class GoTaking {
       throw new Refusal(`The submission's .go files exceed the limit of ${TOTAL_BYTES_MAX / 1_024} KiB in total.`);
   }
 
-  /** A package without one of its files is another program. A file that only Lab 3 needs doesn't keep Lab 2 from a grade. */
+  /**
+   * Reads a source file. An unreadable file rejects the submission if Raft needs it. One that only Lab 3 needs doesn't block Lab
+   * 2.
+   */
   private read(path: Path, kind: Item["kind"]): string | undefined {
     try {
       if (kind === "link") throw new Unreadable("a link, and links are not followed");
@@ -165,7 +170,7 @@ class GoTaking {
   }
 }
 
-/** Takes the files, and names them from the root. @throws Refusal if nothing can be graded */
+/** Returns the submission's files, named relative to the root. @throws Refusal if nothing can be graded */
 export function takeGo(tree: Tree, place: GoPlace): Taken {
   return new GoTaking(new Folders(tree), place).all();
 }

@@ -1,17 +1,17 @@
-/** Reads as much of a Go file as the kit needs: its tokens, its package and its imports. */
+/** Parses only as much of a Go file as the kit needs: its tokens, its package and its imports. */
 
 export interface Token {
   text: string;
-  /** Where it starts in the file. */
+  /** The token's offset in the file. */
   at: number;
-  /** From 1. */
+  /** 1-based. */
   line: number;
 }
 
 const TOKEN =
   /\/\/.*|\/\*[^]*?(?:\*\/|$)|`[^`]*`?|"[^"\\\n]*(?:\\.[^"\\\n]*)*"?|'[^'\\\n]*(?:\\.[^'\\\n]*)*'?|[\p{L}\p{N}_]+|[:=!<>]=|\S|\n/gu;
 
-/** Returns the tokens without comments and line ends. */
+/** Returns the tokens, without comments and newlines. */
 export function tokensOf(source: string): Token[] {
   const tokens: Token[] = [];
   let line = 1;
@@ -27,7 +27,7 @@ export function packageOf(tokens: readonly Token[]): string {
   return tokens[0]?.text === "package" ? (tokens[1]?.text ?? "") : "";
 }
 
-/** Returns the quoted paths of the imports, which stand between the package clause and all other declarations. */
+/** Returns the quoted import paths, which appear between the package clause and the first other declaration. */
 export function importsOf(tokens: readonly Token[]): Token[] {
   if (packageOf(tokens) === "") return [];
   const end = tokens.findIndex(({ text }) => /^(func|type|var|const)$/.test(text));
@@ -45,7 +45,7 @@ export function closersOf(tokens: readonly Token[]): Map<number, number> {
   return closers;
 }
 
-/** Returns the name by which a file knows the package that it imports with this token. */
+/** Returns the local name of the package that a file imports with this token. */
 export function aliasOf(tokens: readonly Token[], path: Token): string {
   const before = tokens[tokens.indexOf(path) - 1].text;
   return /^[\p{L}\p{N}_]+$/u.test(before) && before !== "import" ? before : path.text.slice(1, -1).split("/").at(-1)!;

@@ -1,4 +1,4 @@
-/** The kit's files that the type check holds a submission to. It reads them when it runs, so every kit ships them. */
+/** The kit's files that a submission is type-checked against. They are read at run time, so every distribution includes them. */
 export const DECLARATIONS = [
   "tester/api.ts",
   "tester/realm/globals.d.ts",

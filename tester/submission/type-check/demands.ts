@@ -1,15 +1,15 @@
-/** Which classes the tester demands of a submission in a role. */
+/** Lists the classes that a submission must export for each role. */
 import { clientsOf, serversOf, type ReplicaClass, type RoleInterface } from "../../engine/realm/entries";
 import { REPLICA_METHODS } from "../../engine/trace/replica-methods";
 
-/** A class that is demanded: from which file, and the name of its type in required-classes.ts or in {@link interfacesSource}. */
+/** A required class, with its file and the name of its type in required-classes.ts or {@link interfacesSource}. */
 export interface RequiredClass {
   file: string;
   className: string;
   type: string;
 }
 
-/** It with the type of its constructor. */
+/** A required class, together with the name of its constructor's type. */
 export interface RequiredExport extends RequiredClass {
   newType: string;
 }
@@ -28,9 +28,9 @@ export function demandsOf(role: RoleInterface, { file, className }: ReplicaClass
 }
 
 /**
- * Returns the source of the interfaces of a replica, of the server that holds it, and of each client of the service.
+ * Returns the source of the interfaces for a replica, for the server that holds it, and for each client of the service.
  *
- * They have methods on purpose, not properties of function type: TypeScript then lets a submission narrow an argument, as in
+ * They deliberately declare methods, not properties of function type. TypeScript then lets a submission narrow an argument, as in
  * `start(command: MyCommand)`.
  */
 export function interfacesSource(role: RoleInterface): string {
@@ -46,7 +46,7 @@ export function interfacesSource(role: RoleInterface): string {
   return [
     'import type { Json, RaftState, StartResult } from "raftlab";',
     `export interface Replica { ${replica.join(" ")} }`,
-    // `replica` stands for the field of the name that the protocol gives.
+    // `replica` is a placeholder for the field name that the protocol specifies.
     "export interface Server { readonly replica: Replica; kill(): void; }",
     ...clients,
   ].join("\n");

@@ -1,12 +1,12 @@
-/** The version of the language that a submission is written in. */
+/** The ECMAScript version that submissions are written in. */
 export const LANGUAGE = "ES2023";
 
 /**
- * The language as a submission may use it: TypeScript's declarations of it, file by file, and those parts of ES2024 that
- * every realm has (inside/es2024.ts).
+ * The TypeScript library declarations that a submission may use, including the parts of ES2024 that every realm provides
+ * (inside/es2024.ts).
  *
- * Left out are those of what a realm lacks: shared memory and Atomics, weak references, `Intl` (but for the little that
- * ES5's file itself declares). starter/tsconfig.json repeats this list for editors; a test compares them.
+ * Features that a realm lacks are omitted: shared memory and Atomics, weak references, and `Intl` (except the little that ES5
+ * declares). starter/tsconfig.json repeats this list for editors, and a test compares the two.
  */
 export const LIB = [
   "ES5",
@@ -42,5 +42,5 @@ export const LIB = [
   "ES2024.String",
 ];
 
-/** The files' names, as TypeScript's own options want them. */
+/** The same list as file names, which TypeScript's compiler API expects. */
 export const LIB_FILES = LIB.map((name) => `lib.${name.toLowerCase()}.d.ts`);

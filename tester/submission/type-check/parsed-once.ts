@@ -1,9 +1,9 @@
-/** Declarations that stay as they are, parsed once for all programs of a process: they take longer than most submissions. */
+/** Parses fixed declaration files once per process, because they take longer to parse than most submissions. */
 import type ts from "typescript";
 
 const parsed = new Map<string, ts.SourceFile | undefined>();
 
-/** Makes `host` keep the files that `isFixed` names. All programs that share them need the same options. */
+/** Makes `host` cache the files for which `isFixed` is true. All programs that share them must have the same options. */
 export function parseOnce(host: ts.CompilerHost, isFixed: (path: string) => boolean): ts.CompilerHost {
   const { getSourceFile } = host;
   host.getSourceFile = (path, ...how) => {

@@ -6,7 +6,7 @@ import { findTypeErrors } from "./type-errors";
 
 const RAFT = readFileSync(join(__dirname, "..", "..", "..", "starter", "raft.ts"), "utf8");
 
-/** The warnings about a Raft that has this member too: line and text. */
+/** Returns the line and text of each warning for a Raft with this extra member. */
 function warningsFor(member: string): Promise<string[]> {
   const lines = RAFT.replace("class Raft {", `class Raft {\n${member}`).replace("{ todo,", "{ todo, sleep,");
   return withFolder({ "raft.ts": lines }, (dir) => {

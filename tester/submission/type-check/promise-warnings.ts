@@ -1,8 +1,11 @@
-/** Promises that are most likely missing an `await`. Only uses that can't do what they say: right programs send and go on. */
+/**
+ * Finds promises that most likely lack an `await`. Flags only uses that can't work, since correct programs often send without
+ * waiting.
+ */
 import * as ts from "typescript";
 import type { RoleInterface } from "../../engine/realm/entries";
 
-/** One of them, and the place where it stands. */
+/** A warning, and the node that it refers to. */
 export interface PromiseWarning {
   at: ts.Node;
   text: string;
@@ -13,7 +16,7 @@ const NO_PAUSE = "this sleep has no effect: put await before it";
 const NO_TEXT = "this string shows a promise, not its value: await it first";
 const DONE_EARLY = "returns before this call finishes: await it";
 
-/** Array methods that take what their callback returns for true or false. */
+/** Array methods that treat their callback's result as a boolean. */
 const TESTING = new Set(["filter", "some", "every", "find", "findIndex", "findLast", "findLastIndex"]);
 
 class PromiseFinder {
@@ -55,7 +58,10 @@ class PromiseFinder {
     if (pause !== undefined && isPause(pause)) this.add(expression, NO_PAUSE);
   }
 
-  /** What a call returns, if its function does nothing else: `new Promise(…)`; for the kit's `sleep`, the call itself. */
+  /**
+   * Returns the expression that the called function returns or awaits, such as `new Promise(…)`, if that is all the function
+   * does.
+   */
   private pauseBehind(call: ts.CallExpression): ts.Node | undefined {
     const declaration = this.checker.getResolvedSignature(call)?.declaration;
     if (declaration === undefined || !("body" in declaration) || declaration.body === undefined) return undefined;
@@ -69,7 +75,7 @@ class PromiseFinder {
       : undefined;
   }
 
-  /** A clerk's operation that awaits nothing and drops a promise. */
+  /** Warns about a clerk operation that awaits nothing and discards a promise. */
   private checkOperation(method: ts.MethodDeclaration): void {
     if (this.role === "raft") return;
     const { clerk, operations } = this.role;
@@ -82,7 +88,7 @@ class PromiseFinder {
   }
 }
 
-/** What a node takes for true or false. */
+/** Returns the child that a node evaluates as a boolean, if any. */
 function conditionOf(node: ts.Node): ts.Node | undefined {
   if (ts.isIfStatement(node) || ts.isWhileStatement(node) || ts.isDoStatement(node)) return node.expression;
   if (ts.isForStatement(node) || ts.isConditionalExpression(node)) return node.condition;
@@ -91,7 +97,7 @@ function conditionOf(node: ts.Node): ts.Node | undefined {
   return isAnd ? node.left : undefined;
 }
 
-/** `new Promise((resolve) => setTimeout(resolve, 10))`: a promise that does nothing but wait. */
+/** Whether a node is a promise that only sleeps, such as `new Promise((resolve) => setTimeout(resolve, 10))`. */
 function isPause(node: ts.Node): boolean {
   if (!ts.isNewExpression(node) || node.expression.getText() !== "Promise") return false;
   const [executor] = node.arguments ?? [];
@@ -101,7 +107,7 @@ function isPause(node: ts.Node): boolean {
   return resolve !== undefined && text.startsWith(`setTimeout(${resolve.name.getText()},`);
 }
 
-/** The warnings about one file of a program without type errors. */
+/** Returns the warnings for one file. The program must have no type errors. */
 export function promiseWarnings(program: ts.Program, source: ts.SourceFile, role: RoleInterface): PromiseWarning[] {
   const search = new PromiseFinder(program.getTypeChecker(), role);
   search.visit(source);

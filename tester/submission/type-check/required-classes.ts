@@ -1,13 +1,13 @@
 /**
- * The classes that the tester demands of a submission, as types: typecheck.ts compares the submission's with these.
- * demands.ts writes the types of a replica, its server and a clerk from their tables.
+ * The types of the classes that a submission must export. The type check compares the submission's classes with them. demands.ts
+ * generates the types of a replica, its server and a clerk from their tables.
  */
 import type { ApplyCh, Connect, Peer, Persister } from "../../api";
 
-/** A server without a replica needs only the handlers that are called. */
+/** A server without a replica has no required members. It needs only the handlers that its clients call. */
 export type PlainServer = object;
 
-/** What each is constructed with. */
+/** The constructor signatures of the required classes. */
 export type NewReplica = new (peers: readonly Peer[], me: number, persister: Persister, applyCh: ApplyCh) => unknown;
 export type NewServer = new (
   servers: readonly Peer[],

@@ -1,4 +1,4 @@
-/** The TypeScript compiler over a submission: its type errors, and its contract with the tester. Slow to load. */
+/** Runs the TypeScript compiler on a submission to find type errors and violations of the required interface. Slow to load. */
 import { join } from "node:path";
 import * as ts from "typescript";
 import { Sources } from "../sources";
@@ -10,19 +10,19 @@ import { promiseWarnings } from "./promise-warnings";
 import { INTERFACES_FILE, hostFor, OWN_FOLDER } from "./type-host";
 import { inOurWords, lacks } from "./type-words";
 
-/** What {@link findTypeErrors} finds. */
+/** The result of {@link findTypeErrors}. */
 export interface TypeErrors {
-  /** As tsc words them. */
+  /** The errors that tsc reports. */
   diagnostics: Problem[];
-  /** Exports and members of the wrong type or missing, a sentence each. */
+  /** Exports and members that are missing or have the wrong type. */
   contract: Problem[];
-  /** What is most likely a mistake, and keeps nobody from running the code. The notes on its files come first. */
+  /** Likely mistakes that don't prevent the code from running. Notes about the submission's files come first. */
   warnings: Problem[];
-  /** A mistake in the types that the service declares. It is the course's fault, and nothing else was checked. */
+  /** An error in the types that the service declares. This is the course's fault, and nothing else was checked. */
   fault?: string;
 }
 
-/** A misspelled type would count as `any`, and let everything pass. */
+/** Checks the service's own types. A misspelled type would count as `any` and let everything pass. */
 function faultIn(program: ts.Program, role: RoleInterface): string | undefined {
   const source = program.getSourceFile(INTERFACES_FILE)!;
   const [wrong] = [...program.getSyntacticDiagnostics(source), ...program.getSemanticDiagnostics(source)];
@@ -31,7 +31,7 @@ function faultIn(program: ts.Program, role: RoleInterface): string | undefined {
   return `In the service "${role.name}", an operation has a type that TypeScript doesn't accept: ${words}`;
 }
 
-/** As starter/tsconfig.json has them, for editors. */
+/** Returns the compiler options. starter/tsconfig.json repeats them for editors. */
 export function optionsFor(kit: string): ts.CompilerOptions {
   return {
     target: ts.ScriptTarget.ES2022,
@@ -50,7 +50,7 @@ export function optionsFor(kit: string): ts.CompilerOptions {
   };
 }
 
-/** Compares a submission's classes with those demanded. */
+/** Compares a submission's classes with the required ones. */
 class Contract {
   readonly problems: Problem[] = [];
   private readonly checker: ts.TypeChecker;
@@ -100,7 +100,7 @@ class Contract {
     }
   }
 
-  /** A solution of another lab may be right, and is no answer here. */
+  /** Reports a class that implements a different protocol. It may be a correct solution, but not for this lab. */
   private checkProtocol(owner: ts.Symbol, instance: ts.Type, file: string): void {
     const { className, handlers, others } = this.replica;
     const has = (name: string): boolean => this.checker.getPropertyOfType(instance, name) !== undefined;
@@ -162,31 +162,31 @@ function placeOf(source: ts.SourceFile, at: number): { file: string; line: numbe
   return { file: source.fileName.replace(OWN_FOLDER, ""), line: line + 1, column: character + 1 };
 }
 
-/** Problems that are told, and characters of each: whoever has more mends these first. */
+/** The maximum number of reported problems, and the maximum length of each. */
 const PROBLEMS_MAX = 200;
 const TEXT_MAX = 4_000;
 
-/** Its message in our words or tsc's, without a path of the host; what follows the first line says why, indented. */
+/** Converts a diagnostic to a problem, without any path on this machine. Indented lines after the first give the cause. */
 function problemOf({ file, start, messageText, code }: ts.Diagnostic): Problem {
   const words = ts
     .flattenDiagnosticMessageText(messageText, "\n")
     .replaceAll(OWN_FOLDER, "")
-    // How api.ts writes the type of a reply, and no help to its reader.
+    // api.ts wraps reply types in NoInfer, which would only confuse the student.
     .replace(/NoInfer<(\w+)>/g, "$1");
   const text = inOurWords(code, words.slice(0, TEXT_MAX));
   return file === undefined || start === undefined ? { text } : { ...placeOf(file, start), text };
 }
 
 /**
- * A `@ts-expect-error` above a line without an error. It harms nothing, and it would make a program fail once the language
- * gains what that line uses.
+ * The error code for a `@ts-expect-error` above a line without an error. It is ignored because it is harmless, and would make a
+ * program fail once the kit supports what that line uses.
  */
 const NEEDLESS_EXPECTATION = 2578;
 
-/** Names that TypeScript's ES5 declares and a realm lacks. */
+/** Names that TypeScript's ES5 library declares but a realm lacks. */
 const ABSENT = new Set(["Intl", "eval"]);
 
-/** Uses of these names, which tsc takes for declared. */
+/** Reports uses of the ABSENT names, which tsc accepts. */
 function absentNames(program: ts.Program, source: ts.SourceFile): Problem[] {
   const checker = program.getTypeChecker();
   const problems: Problem[] = [];
@@ -204,14 +204,14 @@ function absentNames(program: ts.Program, source: ts.SourceFile): Problem[] {
   return problems;
 }
 
-/** What is said of a line that would change what a submission is checked against. */
+/** The message for a directive that would change the declarations that a submission is checked against. */
 const REFERENCE_RULE = "a submission can't load additional type declarations: remove the line";
-/** How many characters of such a line are shown. */
+/** The maximum number of characters of that directive that the message quotes. */
 const LINE_MAX = 100;
 
 /**
- * Lines such as `/// <reference lib="dom" />`: they would declare names that no realm has. Those that name files or packages
- * find nothing but the submission's own, and TypeScript 6 takes no notice of `no-default-lib`.
+ * Reports lines such as `/// <reference lib="dom" />`, which would declare names that no realm has. References to files or
+ * packages are harmless because they resolve only within the submission, and TypeScript 6 ignores `no-default-lib`.
  */
 function libraryReferences(source: ts.SourceFile): Problem[] {
   return source.libReferenceDirectives.map(({ pos }) => {
@@ -229,8 +229,8 @@ function warningsIn(program: ts.Program, source: ts.SourceFile, role: RoleInterf
 
 /**
  * Type-checks a submission against exactly the declarations that it may use.
- * @param submission its folder, or its files
- * @param kit the kit's own top folder
+ * @param submission the submission's folder, or its files
+ * @param kit the kit's root folder
  */
 export function findTypeErrors(
   submission: string | Sources,
@@ -250,7 +250,7 @@ export function findTypeErrors(
   const fault = faultIn(program, role);
   if (fault !== undefined) return { diagnostics: [], contract: [], warnings: [], fault };
   const own = program.getSourceFiles().filter(({ fileName }) => fileName.startsWith(OWN_FOLDER));
-  // One missing bracket makes errors all over its file: only the first is worth reading.
+  // One missing bracket causes errors throughout a file, so only the first is worth reporting.
   const syntax = own.flatMap((source) => program.getSyntacticDiagnostics(source).slice(0, 1));
   if (syntax.length > 0) return { diagnostics: syntax.map((each) => problemOf(each)), contract: [], warnings: [] };
   const found = own

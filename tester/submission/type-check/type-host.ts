@@ -1,6 +1,6 @@
 /**
- * What the TypeScript compiler can see: the files that are taken of a submission, the language and the kit's declarations.
- * It sees nothing else, because a submission may name any file of the machine, and would learn from the errors what is in it.
+ * Limits what the TypeScript compiler can see to the submission's files, the standard library and the kit's declarations.
+ * Otherwise a submission could import any file on the machine, and learn its contents from the errors.
  */
 import { realpathSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
@@ -9,22 +9,25 @@ import { ownPath } from "../imports";
 import type { Sources } from "../sources";
 import { parseOnce } from "./parsed-once";
 
-/** Where the compiler finds the submission's files, wherever they really lie. */
+/** The virtual folder in which the compiler sees the submission's files. */
 export const OWN_FOLDER = "/raftlab-submission/";
 
-/** These are most of the language's declarations. The compiler's scanner takes far longer to skip them than this pattern. */
+/**
+ * Doc comments make up most of the standard library's declarations. This pattern strips them much faster than the compiler skips
+ * them.
+ */
 const DOC_COMMENT = /\/\*\*[^]*?\*\//g;
 
-/** Without links, and with slashes, as TypeScript's paths are on Windows too. */
+/** Resolves links, and uses forward slashes, as TypeScript does even on Windows. */
 function real(path: string): string {
   try {
     return realpathSync.native(path).replaceAll("\\", "/");
   } catch {
-    return resolve(path).replaceAll("\\", "/"); // not there
+    return resolve(path).replaceAll("\\", "/"); // the path doesn't exist
   }
 }
 
-/** Where the compiler finds the interfaces that demands.ts writes. */
+/** The virtual path of the interfaces that demands.ts generates. */
 export const INTERFACES_FILE = "/raftlab-interfaces.ts";
 
 /** @param interfaces the text of {@link INTERFACES_FILE} */
@@ -35,7 +38,7 @@ export function hostFor(
   interfaces: string,
 ): ts.CompilerHost {
   const host = ts.createCompilerHost(options);
-  // Comments decide nothing.
+  // Doc comments don't affect the result.
   host.jsDocParsingMode = ts.JSDocParsingMode.ParseForTypeErrors;
   const languages = dirname(ts.getDefaultLibFilePath(options));
   const shown = [languages, join(kit, "tester", "realm"), join(kit, "tester", "submission", "type-check")].map(
@@ -58,7 +61,7 @@ export function hostFor(
     return path.startsWith(languages) ? text?.replace(DOC_COMMENT, "") : text;
   };
   host.readFile = (path) => ownText(path) ?? shownText(path);
-  // These are there, or nothing would be looked for in them. In a sandbox only their files can be read, so nobody asks.
+  // These folders must exist, or the compiler wouldn't search them. A sandbox can read only their files, so don't check on disk.
   const known = [`${real(join(kit, "tester"))}/`, ...shown];
   host.directoryExists = (path) =>
     known.includes(`${real(path)}/`) || (isShown(path) && directoryExists!.call(host, path));
@@ -67,7 +70,9 @@ export function hostFor(
   return parseOnce(host, (path) => path.startsWith(languages));
 }
 
-/** Finds for a submission's imports what compile.ts finds. TypeScript itself finds `raftlab`, and the kit's own imports. */
+/**
+ * Resolves a submission's imports in the same way as compile.ts. TypeScript itself resolves `raftlab` and the kit's own imports.
+ */
 export function resolverFor(
   host: ts.ModuleResolutionHost,
   options: ts.CompilerOptions,

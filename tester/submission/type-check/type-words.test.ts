@@ -33,7 +33,7 @@ test.each([
 
 test("no error of TypeScript's about code advises a setting or a package", () => {
   const { Diagnostics } = ts as unknown as { Diagnostics: Record<string, ts.DiagnosticMessage> };
-  // The other numbers are about configuration files, and 1295 and 2209 need a package.json.
+  // The other error codes concern configuration files, and 1295 and 2209 require a package.json.
   const isAboutCode = (code: number): boolean => (code < 5_000 || code > 7_000) && ![1295, 2209].includes(code);
   const errors = Object.values(Diagnostics).filter(
     ({ code, category }) => category === ts.DiagnosticCategory.Error && isAboutCode(code),

@@ -1,22 +1,22 @@
-/** TypeScript's messages in words that help a student, who can change neither the compiler's options nor its packages. */
+/** Rewrites TypeScript's messages for students, who can change neither the compiler options nor the installed packages. */
 import { IMPORTS_THE_KIT } from "../imports";
 import { LANGUAGE } from "./lib";
 import { didYouMean } from "../../engine/realm/near-name";
 
-/** What a submission hasn't, whatever tsc says about installing types for it. */
+/** Matches an unavailable name for which tsc suggests installing types. That wouldn't help a student. */
 const NAME_ADVICE = /^(?:Cannot find name )?'([\w:/$]+)'[^.]*\. Do you need to /;
-/** The same where it has no advice: a typing error, or something that Node has. */
+/** Matches an unknown name without a suggestion: either a typo or a Node global. */
 const NAME = /^Cannot find name '(\w+)'\.$/;
-/** `call` with a method that its class hasn't. */
+/** Matches a `call` of a method that the class doesn't have. */
 const METHOD = /^Argument of type '"(\w+)\.(\w+)"' is not assignable to parameter of type '(.*)'\.$/;
-/** A member that a later version of the language has. */
+/** Matches a member that only a later ECMAScript version has. */
 const NEWER = /^Property '(\w+)' does not exist on type .* Do you need to change your target library\?/;
-/** An array's method, called on an iterator: `map.values().filter(…)`. */
+/** Matches an array method called on an iterator: `map.values().filter(…)`. */
 const ON_ITERATOR =
   /^Property '(map|filter|find|some|every|forEach|reduce|flatMap|take|drop|toArray)' does not exist on type '(Map|Set|Array)Iterator</;
 const JAVASCRIPT = /^Could not find a declaration file for module '(.*?)'\./;
 
-/** What to write in place of the newer members that students reach for. */
+/** Replacements for the newer members that students often try to use. */
 const INSTEAD: ReadonlyMap<string, string> = new Map([
   ["union", "new Set([...a, ...b])"],
   ["intersection", "new Set([...a].filter((x) => b.has(x)))"],
@@ -65,18 +65,20 @@ function aboutLanguage(words: string): string | undefined {
   return module === undefined ? undefined : `imports "${module}", which is JavaScript: make it a .ts file`;
 }
 
-/** Clauses about settings, in sentences that hold without them, and what takes their place. */
+/** Clauses about compiler settings that can be dropped from a sentence, each with its replacement. */
 const CLAUSES: readonly [clause: RegExp, instead: string][] = [
   [/ when '\w+' is enabled/g, ""],
   [/,? or another module format/g, ""],
   [/set 'moduleDetection' to 'force' or /g, ""],
 ];
 
-/** A sentence about the compiler's options or about packages. */
+/** Matches a sentence about compiler options or packages. */
 const SETTING =
   /(?<![\w"])--[a-z]|' is set to |\b[Cc]ompiler option|' (option|flag)\b|option '|\btsconfig\b|`npm |\btargeting\b|target library/;
 
-/** tsc's words without what they say about settings. If nothing else is left, the code needs another setting than ours. */
+/**
+ * Removes the advice about settings from a tsc message. If the main sentence is about a setting, reports the code as unsupported.
+ */
 function withoutSettings(words: string): string {
   const plain = CLAUSES.reduce((text, [clause, instead]) => text.replace(clause, instead), words);
   const sentences = plain.split(/(?<=[.?])(?=\s)/);
@@ -85,7 +87,7 @@ function withoutSettings(words: string): string {
   return sentences.filter((sentence) => !SETTING.test(sentence)).join("");
 }
 
-/** The text of a problem, from the number and the message of tsc's. */
+/** Returns the text of a problem, given tsc's error code and message. */
 export function inOurWords(code: number, words: string): string {
   if (/^Cannot find module .*'raftlab\/kit'/.test(words)) return IMPORTS_THE_KIT;
   return aboutName(words) ?? aboutCall(words) ?? aboutLanguage(words) ?? `error TS${code}: ${withoutSettings(words)}`;

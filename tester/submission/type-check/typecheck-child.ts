@@ -1,9 +1,9 @@
 /**
- * `node typecheck-child.js kept|fresh ROLE PROTOCOL SEAL DIR`: prints what the type check finds, or how the submission's seal was
- * broken, as one line of JSON. Runs beside the simulation. With `self-test` in place of a role it looks at a line of its own:
- * it ends well if the machine does.
+ * `node typecheck-child.js kept|fresh ROLE PROTOCOL SEAL DIR` prints one line of JSON: the result of the type check, or how the
+ * submission's seal was broken. It runs in parallel with the simulation. With `self-test` as the role, it processes a fixed line
+ * of code to check that the machine works.
  *
- * `node typecheck-child.js serve` prints such a line for each request that it reads, one in each line.
+ * `node typecheck-child.js serve` reads one request per line, and prints one such result for each.
  */
 import { createInterface } from "node:readline";
 import type { ProtocolInterface, RoleInterface } from "../../engine/realm/entries";
@@ -11,17 +11,17 @@ import { endIfOrphaned } from "../../engine/realm/orphan";
 import { sealFromWord, underSeal } from "../compiler/seal";
 import { checkAnew, typecheck, type TypeErrors } from "./typecheck";
 
-/** What is found; or in what way the compiler broke down over the submission. */
+/** The result of the type check, or the error with which the compiler crashed on the submission. */
 export type Checked = TypeErrors | { broken: string };
 
-/** What to check. */
+/** A request to type-check one submission. */
 export interface CheckRequest {
   role: RoleInterface;
   protocol: ProtocolInterface;
   folder: string;
 }
 
-/** A compiler that isn't there, or can't be read, is nobody's fault but the kit's. */
+/** Whether an error is the kit's fault, such as a missing or unreadable compiler. */
 function isOurs(error: Error): boolean {
   return "code" in error;
 }

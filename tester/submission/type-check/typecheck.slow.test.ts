@@ -10,7 +10,7 @@ import { typecheck } from "./typecheck";
 
 const RAFT = readFileSync(join(__dirname, "..", "..", "..", "starter", "raft.ts"), "utf8");
 
-/** Problems as shown, of the starter's raft.ts with one text replaced by another. */
+/** Returns the formatted problems of the starter's raft.ts after replacing `from` with `to`. */
 function check(from: string | RegExp, to: string): Promise<{ diagnostics: string[]; contract: string[] }> {
   const text = RAFT.replace(from, to);
   if (text === RAFT && from !== "") throw new Error("the starter has changed");

@@ -1,4 +1,4 @@
-/** Type-checks a submission; one that hasn't changed since costs nothing. */
+/** Type-checks a submission, and caches the result until the submission changes. */
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,7 +15,7 @@ function keyOf({ files, notes, problem }: Sources, role: RoleInterface, replica:
   const compiler = require.resolve("typescript/package.json");
   const { version } = JSON.parse(readFileSync(compiler, "utf8")) as { version: string };
   const declarations = DECLARATIONS.map((name) => readFileSync(join(kit, name), "utf8"));
-  // An answer of another kit may not be the one that a grade has.
+  // Include the checker's code in the key, because another version of the kit may give a different result.
   const checker = readFileSync(join(kit, builtPath("typecheck-child.js")), "utf8");
   const all = [checker, version, role, replica, declarations, files, notes, problem];
   return createHash("sha256").update(JSON.stringify(all)).digest("hex");
@@ -25,11 +25,11 @@ function kept(path: string): TypeErrors | undefined {
   try {
     return JSON.parse(readFileSync(path, "utf8")) as TypeErrors;
   } catch {
-    return undefined; // not there, or cut short: then it is found again
+    return undefined; // missing or truncated, so the check runs again
   }
 }
 
-/** Under its name only when it is whole: others may be reading. Where it can't be written it is found again next time. */
+/** Caches a result atomically, because other processes may be reading it. If the write fails, the check runs again next time. */
 function keep(folder: string, path: string, found: TypeErrors): void {
   const unfinished = `${path}.${process.pid}`;
   try {
@@ -41,16 +41,16 @@ function keep(folder: string, path: string, found: TypeErrors): void {
   }
 }
 
-/** Removes what a full disk has left of a file. */
+/** Removes a partial file, such as one left by a full disk. */
 function discard(path: string): void {
   try {
     rmSync(path, { force: true });
   } catch {
-    // A disk that can't be written to has none of it.
+    // On a read-only disk, the file was never created.
   }
 }
 
-/** The type errors of the submission in `dir`, and the breaches of its contract. Its entry files must be there. */
+/** Returns the type errors and interface violations of the submission in `dir`. Its entry files must exist. */
 export function typecheck(dir: string, role: RoleInterface, replica: ReplicaClass): TypeErrors {
   const sources = new Sources(dir, replica.file, entriesOf(role, replica));
   const kit = kitRoot();
@@ -63,9 +63,9 @@ export function typecheck(dir: string, role: RoleInterface, replica: ReplicaClas
   return found;
 }
 
-/** The same, whatever was found before; keeps nothing. */
+/** Like {@link typecheck}, but neither reads nor writes the cache. */
 export function checkAnew(submission: string | Sources, role: RoleInterface, replica: ReplicaClass): TypeErrors {
-  // Loaded only now: the compiler alone takes longer to load than a submission takes to check.
+  // Loaded lazily, because loading the compiler takes longer than checking a submission.
   // eslint-disable-next-line @typescript-eslint/no-require-imports
   const { findTypeErrors } = require("./type-errors") as typeof import("./type-errors");
   return findTypeErrors(submission, role, replica, kitRoot());

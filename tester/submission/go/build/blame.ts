@@ -1,4 +1,4 @@
-/** Reads what Go's compiler has printed, and decides whose fault it is: the student's, or the kit's. */
+/** Parses the Go compiler's errors, and decides whether the student or the kit caused them. */
 import { ADDED } from "../course-files";
 import { isCourseName } from "../course-names";
 import { gapSentence, missingIn } from "../gaps";
@@ -8,17 +8,17 @@ import type { Problem } from "../../compiler/problem";
 import { isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
 
-/** One error of the compiler's. `file` may be one that the kit has added. */
+/** One compiler error. `file` may be a file that the kit added. */
 export type CompileError = Problem;
 
-/** What is known of the build that failed. */
+/** Information about a failed build. */
 export interface FailedBuild {
   files: readonly SubmittedFile[];
   /** Whether Go's package syscall has this name on Linux. */
   isOnLinux(name: string): boolean;
 }
 
-/** `printed` has paths from the submission's folder. */
+/** Parses the compiler's output, whose paths are relative to the submission's folder. */
 export function errorsIn(printed: string): CompileError[] {
   return printed
     .trim()
@@ -36,7 +36,7 @@ function isAdded({ file }: CompileError): boolean {
   return file?.endsWith(ADDED) ?? false;
 }
 
-/** Returns the sentence for the first error that the kit has caused, if there is one. */
+/** Returns the message for the first error that the kit caused, if any. */
 export function gapAmong(errors: readonly CompileError[], build: FailedBuild): string | undefined {
   const misfit = errors.map((error) => misfitOf(error, build)).find((each) => each !== undefined);
   if (misfit !== undefined)
@@ -45,7 +45,10 @@ export function gapAmong(errors: readonly CompileError[], build: FailedBuild): s
   return gap && gapSentence(gap);
 }
 
-/** Says where a lent Raft and the submission don't fit. The compiler's words may quote that Raft, so only a name is kept. */
+/**
+ * Describes a mismatch between the course's Raft and the submission. The compiler's message may quote that Raft, so only a name
+ * is reported.
+ */
 function misfitOf({ file, line, text }: CompileError, { files }: FailedBuild): string | undefined {
   const source = files.find(({ name }) => name === file)?.text;
   if (source === undefined || !files.some((each) => isLent(each.text))) return undefined;
@@ -69,7 +72,7 @@ function lackingName({ file, line, text }: CompileError, { files, isOnLinux }: F
   const source = files.find(({ name }) => name === file)?.text;
   const { pkg, name } = (source === undefined ? undefined : missingIn(text, source)) ?? {};
   if (pkg === undefined || name === undefined) return undefined;
-  // The build has the student's own persister then, as their laptop does.
+  // In this case the build uses the student's own persister, just as their laptop does.
   if (name.startsWith("Persister.") && files.some((each) => hasCourseFields(each.text))) return undefined;
   const missing = `lacks ${pkg}.${name}, which ${file}:${line} uses`;
   if (pkg === "uuid") return `${missing} and the real module may provide`;
@@ -77,7 +80,10 @@ function lackingName({ file, line, text }: CompileError, { files, isOnLinux }: F
   return pkg === "syscall" && isOnLinux(name) ? `${missing} and Linux provides` : undefined;
 }
 
-/** Returns the errors as the student reads them. One in the student's files often causes others in the kit's. */
+/**
+ * Formats the errors for the student. Errors in the student's files take priority, because they often cause more in the kit's
+ * files.
+ */
 export function problemsAmong(errors: readonly CompileError[]): Problem[] {
   const own = errors.filter((error) => error.file !== undefined && !isAdded(error));
   return (own.length > 0 ? own : errors).map((error) => {

@@ -1,6 +1,6 @@
 /**
- * Builds a submission in Go into a WebAssembly module. It calls Go's compiler and linker itself, so nothing in a submission can
- * ask for the network, cgo, `go generate` or another module.
+ * Builds a Go submission into a WebAssembly module. Calls Go's compiler and linker directly, so a submission can't use the
+ * network, cgo, `go generate` or another module.
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
@@ -26,13 +26,16 @@ import { errorsIn, gapAmong, problemsAmong, type CompileError } from "./blame";
 import { keepModule, keptModule } from "./kept-modules";
 import { compiledPackages, GO_INSIDE, isOnLinux, isStandard, TARGET, toolchain, type Toolchain } from "./toolchain";
 
-/** A module has no source map: Go's runtime knows the lines itself. */
+/** A module needs no source map, because Go's runtime tracks line numbers itself. */
 const NO_MAP = '{"version":3,"sources":[],"names":[],"mappings":""}';
 
-/** From this language on, a timer's channel holds no stale time. The setting for the old way lasts until the second version. */
+/**
+ * Minor versions of Go. Since the first, a timer's channel never holds a stale value. The second drops the setting for the old
+ * behavior.
+ */
 const [FRESH_TIMERS, ONLY_FRESH_TIMERS] = [23, 27];
 
-/** Where and with what one build works. */
+/** The tools and the folder that one build uses. */
 interface Site {
   go: Toolchain;
   /** The only folder that the tools write to. */
@@ -41,8 +44,8 @@ interface Site {
 }
 
 /**
- * @throws KitGap if the kit can't take what the student's course allows
- * @throws KitFault if Go is missing, or the machine is in the way
+ * @throws KitGap if the kit doesn't support something that the student's course allows
+ * @throws KitFault if Go is missing, or the machine prevents the build
  */
 export async function buildGo(
   taken: readonly SubmittedFile[],
@@ -88,7 +91,7 @@ async function buildTarget(
   return { ok: true, program };
 }
 
-/** Makes the module note which of the submission's functions run. */
+/** Instruments the module to record which of the submission's functions run. */
 function noting(module: Buffer, { used }: GoPlan): Pick<Program, "script" | "texts"> & { functions: Branch[] } {
   const files = used.filter(({ name, text }) => name.endsWith(".go") && !isLent(text));
   const found = files.flatMap(functionsIn);
@@ -113,7 +116,10 @@ function identityOf(plan: GoPlan): { files: string[]; hash: string } {
   };
 }
 
-/** Returns the module, or the problems of the first package that doesn't compile. `plain` plans without the kit's changes. */
+/**
+ * Returns the module, or the problems of the first package that doesn't compile. `plain` plans a build without the kit's
+ * rewrites.
+ */
 async function built(plan: GoPlan, plain: () => GoPlan, packages: string, site: Site): Promise<Buffer | Problem[]> {
   const end = await compileAll(plan, packages, site);
   if (end.kind === "done") return linked(plan, site);
@@ -143,7 +149,9 @@ function archiveOf({ scratch }: Site, position: number): string {
   return join(scratch, `${position}.a`);
 }
 
-/** It stops at the first package that fails. What that prints has paths from the submission's folder. */
+/**
+ * Compiles the packages in order, and stops at the first that fails. Paths in its output are relative to the submission's folder.
+ */
 async function compileAll(plan: GoPlan, compiled: string, site: Site): Promise<ToolEnd> {
   const { scratch, go } = site;
   const sources = join(scratch, "src");
@@ -162,7 +170,7 @@ async function compileAll(plan: GoPlan, compiled: string, site: Site): Promise<T
   return { kind: "done" };
 }
 
-/** Writes the files that a package embeds, and returns the text that tells the compiler of them. */
+/** Writes the files that a package embeds, and returns the compiler's `-embedcfg` configuration for them. */
 function embedsOf({ files, embedded = [] }: GoPackage, sources: string): string {
   const inPackage = ({ name }: SubmittedFile): string => posix.relative(posix.dirname(files[0].name), name);
   const all = embedded.flatMap(([, found]) => found);
@@ -172,11 +180,11 @@ function embedsOf({ files, embedded = [] }: GoPackage, sources: string): string 
   });
 }
 
-/** @throws KitGap if the linker refuses code that has compiled */
+/** @throws KitGap if the linker rejects code that compiled */
 async function linked({ language = Infinity, packages }: GoPlan, site: Site): Promise<Buffer | Problem[]> {
   const [list, module] = ["packages", "module.wasm"].map((name) => join(site.scratch, name));
   const hasOldTimers = language < FRESH_TIMERS && site.go.minor < ONLY_FRESH_TIMERS;
-  // rand.Seed does nothing: servers that pass it the same number would draw the same timeouts.
+  // Make rand.Seed a no-op: servers that pass it the same number would get the same timeouts.
   const defaults = `-X=runtime.godebugDefault=adaptivestackstart=0,randseednop=1${hasOldTimers ? ",asynctimerchan=1" : ""}`;
   const options = ["-buildmode=c-shared", "-w", "-checklinkname=0", defaults, "-importcfg", list, "-o", module];
   const end = await runTool(site, "link", [...options, archiveOf(site, packages.length - 1)]);

@@ -1,17 +1,17 @@
 /**
- * In the course all clients share one process, so a global counter gives each its own id. Here each client has its own globals.
- * So the build finds such counters, and each client starts them at another number (inside/realm/node.go).
+ * In the original course, all clients share one process, so a global counter gives each a unique id. Here each client has its own
+ * globals. The build therefore finds such counters, and each client starts them at a different value (inside/realm/node.go).
  */
 import type { Token } from "../tokens";
 
 const CONSTRUCTOR = /^Make(Clerk|Lock|ShardCtrler)$/;
 
-/** `name++`, `name += 1`, `name.Add(1)` or `atomic.AddInt64(&name, 1)`, with blanks between the tokens. */
+/** Matches `name++`, `name += 1`, `name.Add(1)` or `atomic.AddInt64(&name, 1)`, with spaces between the tokens. */
 const INCREMENT = /(?<=[^.] )(\w+) (?:\+ ?\+|\+ ?= 1|\. Add \( 1 \))|\. Add(?:Int|Uint)\d+ \( & (\w+) , 1 \)/g;
 
 /**
- * Returns a line for the end of a file that makes clients, which announces the globals that the file counts up.
- * @param globals the names at the top level of its package
+ * Returns code to append to a file that creates clients. The code registers the globals that the file increments.
+ * @param globals the package-level names of the file's package
  */
 export function announcedCounters(tokens: readonly Token[], globals: ReadonlySet<string>): string {
   if (!tokens.some(({ text }, i) => CONSTRUCTOR.test(text) && tokens[i - 1]?.text === "func")) return "";

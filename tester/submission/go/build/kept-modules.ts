@@ -1,4 +1,4 @@
-/** Keeps the last modules that were built of one's own code, so that a replay or the next lab needn't build again. */
+/** Caches the most recent modules built from the user's own code, so that a replay or the next lab part needs no rebuild. */
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { projectRoot } from "../../../base/kit-root";
@@ -10,7 +10,7 @@ function folder(): string {
   return join(projectRoot(), BUILT, "go", "modules");
 }
 
-/** `key` is a hash of all that goes into the build. */
+/** Returns the cached module, if any. `key` is a hash of all inputs to the build. */
 export function keptModule(key: string): Buffer | undefined {
   try {
     return readFileSync(join(folder(), `${key}.wasm`));

@@ -1,4 +1,6 @@
-/** The Go that is installed. Its command `go` builds only Go's own library and the kit's packages, and never sees a submission. */
+/**
+ * Finds the installed Go toolchain. The `go` command builds only the standard library and the kit's packages, never a submission.
+ */
 import { execFile } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, realpathSync } from "node:fs";
 import { join } from "node:path";
@@ -8,15 +10,18 @@ import { kitRoot, projectRoot } from "../../../base/kit-root";
 import { BUILT } from "../../../base/outputs";
 import { MINOR_MIN } from "../constraints";
 
-/** The kit's own module, from the kit's folder: the stand-ins for the course's packages, and the code that runs a submission. */
+/**
+ * The kit's own Go module, relative to the kit. It has the stand-ins for the course's packages and the code that runs a
+ * submission.
+ */
 export const GO_INSIDE = "tester/engine/realm/go/inside";
 
 const ADVICE = `install Go 1.${MINOR_MIN} or later from https://go.dev/dl/ and add it to your PATH`;
 
-/** What the compiler and the linker are told. */
+/** The target platform for the compiler and the linker. */
 export const TARGET = { GOOS: "wasip1", GOARCH: "wasm" } as const;
 
-/** No setting of the user's may change what is built, and nothing is ever downloaded. */
+/** Overrides the user's environment, so that no setting changes the build and nothing is ever downloaded. */
 const SETTINGS = {
   ...TARGET,
   CGO_ENABLED: "0",
@@ -31,7 +36,7 @@ const SETTINGS = {
 };
 
 export interface Toolchain {
-  /** `go1.26.3` */
+  /** For example, `go1.26.3`. */
   version: string;
   minor: number;
   root: string;
@@ -54,7 +59,7 @@ async function go(args: readonly string[], more: NodeJS.ProcessEnv = {}): Promis
 
 let found: Toolchain | undefined;
 
-/** @throws MachineFault if there is no Go, or only an old one */
+/** @throws MachineFault if Go is missing or too old */
 export async function toolchain(): Promise<Toolchain> {
   if (found !== undefined) return found;
   const [version, root, tools, cache] = (await go(["env", "GOVERSION", "GOROOT", "GOTOOLDIR", "GOCACHE"])).split(
@@ -62,12 +67,12 @@ export async function toolchain(): Promise<Toolchain> {
   );
   const minor = Number(/go1\.(\d+)/.exec(version)?.[1] ?? 0);
   if (minor < MINOR_MIN) throw new MachineFault(`This machine's version of Go is too old: ${ADVICE}.`);
-  // A user without a home has no cache.
+  // Go has no cache for a user without a home directory.
   const own = cache === "off" ? join(projectRoot(), BUILT, "go", "cache") : cache;
   return (found = { version, minor, root, tools: realpathSync(tools), cache: own });
 }
 
-/** Whether a submission may import this package of Go's own library. A folder such as `container` is no package. */
+/** Whether a path is a standard library package that a submission may import. A folder such as `container` is not a package. */
 export function isStandard({ root }: Pick<Toolchain, "root">, path: string): boolean {
   const isHidden = /(^|\/)(cmd|internal|vendor|testdata|cgo)(\/|$)/.test(path);
   const folder = join(root, "src", path);
@@ -84,8 +89,8 @@ export function isOnLinux({ root }: Toolchain, name: string): boolean {
 }
 
 /**
- * Compiles the kit's packages and these of Go's, unless Go's cache has them.
- * @returns the text that tells the compiler and the linker where each package lies
+ * Compiles the kit's packages and these standard packages, unless they are in Go's cache.
+ * @returns the import configuration that tells the compiler and the linker where each package is
  */
 export function compiledPackages({ cache }: Toolchain, standard: readonly string[]): Promise<string> {
   const line = "{{if .Export}}packagefile {{.ImportPath}}={{.Export}}{{end}}";
