@@ -2,13 +2,13 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { sourcesUnder } from "../dev/import-rules";
 import { kitRoot } from "../base/kit-root";
-import { citationsIn, deadEnds, linksOf, pagesOf } from "./doc-page";
+import { citationsIn, deadLinks, linksOf, pagesOf } from "./doc-page";
 
 const root = kitRoot();
 const read = (file: string): string => readFileSync(join(root, file), "utf8");
 
 test.each(pagesOf(root))("%s links to pages and sections that exist", (page) => {
-  expect(deadEnds(root, linksOf(page, read(page)))).toEqual([]);
+  expect(deadLinks(root, linksOf(page, read(page)))).toEqual([]);
 });
 
 test("sources cite pages and sections that exist", () => {
@@ -17,15 +17,15 @@ test("sources cite pages and sections that exist", () => {
   // This test mentions pages that don't exist, and other tests create hidden ones.
   const dead = files
     .filter((file) => file !== "tester/build/doc-page.test.ts")
-    .flatMap((file) => deadEnds(root, citationsIn(read(file))).map((end) => `${file}: ${end}`));
+    .flatMap((file) => deadLinks(root, citationsIn(read(file))).map((end) => `${file}: ${end}`));
   expect(dead.filter((end) => !end.includes("/hidden/"))).toEqual([]);
 });
 
 test("a page or a section that isn't there is found", () => {
   const text =
     "See DESIGN.md, docs/internals/determinism.md#time and docs/internals/determinism.md#clocks; not notes.md.";
-  expect(deadEnds(root, citationsIn(text))).toEqual(["DESIGN.md", "docs/internals/determinism.md#clocks"]);
-  expect(deadEnds(root, linksOf("docs/reference/json.md", "[a](systems.md) [b](truth.md) [c](#nowhere)"))).toEqual([
+  expect(deadLinks(root, citationsIn(text))).toEqual(["DESIGN.md", "docs/internals/determinism.md#clocks"]);
+  expect(deadLinks(root, linksOf("docs/reference/json.md", "[a](systems.md) [b](truth.md) [c](#nowhere)"))).toEqual([
     "docs/reference/truth.md",
     "docs/reference/json.md#nowhere",
   ]);

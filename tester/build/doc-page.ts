@@ -51,7 +51,7 @@ export function citationsIn(text: string): Citation[] {
 }
 
 /** Returns the citations whose file or section doesn't exist. */
-export function deadEnds(root: string, citations: readonly Citation[]): string[] {
+export function deadLinks(root: string, citations: readonly Citation[]): string[] {
   return citations.flatMap(({ page, anchor }) => {
     const text = textOf(join(root, page));
     if (text === undefined) return [page];

@@ -24,7 +24,7 @@ const LEFT_OUT = ["tester/base/outputs.ts", "tester/base/kit-root.ts", GRADE_SEE
 const STORIES = ["tester/course/explored.ts", "tester/course/by-hand.ts", "tester/course/own-scenario.ts"];
 
 /** Files that match JUDGING but don't affect grades. Anything that only they import is excluded too. */
-const DECIDING_NOTHING = [
+const NOT_AFFECTING_GRADES = [
   ...STORIES,
   "tester/run/coverage.ts",
   "tester/run/library.ts",
@@ -33,7 +33,7 @@ const DECIDING_NOTHING = [
 
 function isJudging(path: string): boolean {
   const isOwnTest = path.startsWith("tester/run/own/");
-  return JUDGING.test(path) && !isOwnTest && !LEFT_OUT.includes(path) && !DECIDING_NOTHING.includes(path);
+  return JUDGING.test(path) && !isOwnTest && !LEFT_OUT.includes(path) && !NOT_AFFECTING_GRADES.includes(path);
 }
 
 const RUN_PROGRAMS = ["child.js", "watcher.js", "inside.js", "compile-child.js", "typecheck-child.js"] as const;

@@ -93,6 +93,9 @@ test("the playground takes single files in any encoding, and says why it doesn't
   const bytes = Buffer.from(`\ufeff${BEAT}`, "utf16le");
   expect(filesIn(["log.ts", "notes.md", "broken.zip"].map((name) => ({ name, bytes })))).toEqual({
     files: { "log.ts": BEAT },
-    notes: ["Can't open notes.md: not a .ts file.", expect.stringMatching(/^broken\.zip is not a submission\. The zip file can't be read/)],
+    notes: [
+      "Can't open notes.md: not a .ts file.",
+      expect.stringMatching(/^broken\.zip is not a submission\. The zip file can't be read/),
+    ],
   });
 });

@@ -1,4 +1,4 @@
-/** Checks which lab parts are available to a submission that was written for a given edition of the Go course. */
+/** Checks which lab parts are available to a submission that was written for a given edition of the Go labs. */
 import type { CourseEdition } from "../submission/language";
 import { labNames, labPart, scenariosOf } from "./registry";
 import { roleInterface } from "./roles";

@@ -21,7 +21,7 @@ export interface ScenarioData extends ClusterSetting {
    * that isn't a test, such as a benchmark.
    */
   shows: readonly Point[];
-  /** Marks the counterpart of a test in the classic Go suite. */
+  /** Marks the counterpart of a test in the classic Go labs. */
   classic?: true;
   /** The number of seeds in the quick tier. The default is 5, or 3 in an audited lab part. */
   quick?: number;

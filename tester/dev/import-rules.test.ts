@@ -1,16 +1,16 @@
 import { build } from "esbuild";
 import { kitRoot } from "../base/kit-root";
-import { breachesIn, importsIn, RUNS, targetsOf } from "./import-rules";
+import { violationsIn, importsIn, RUNS, targetsOf } from "./import-rules";
 
-function breachesOf(texts: Readonly<Record<string, string>>): string[] {
-  return breachesIn(new Map(Object.entries(texts).map(([file, text]) => [file, targetsOf(file, text)])));
+function violationsOf(texts: Readonly<Record<string, string>>): string[] {
+  return violationsIn(new Map(Object.entries(texts).map(([file, text]) => [file, targetsOf(file, text)])));
 }
 
 test("the kit keeps the rules", () => {
   const imports = importsIn(kitRoot());
   expect(imports.get("tester/run/suite.ts")).toContain("tester/run/runner.ts");
   expect(RUNS.filter((file) => !imports.has(file))).toEqual([]);
-  expect(breachesIn(imports)).toEqual([]);
+  expect(violationsIn(imports)).toEqual([]);
 });
 
 test("clusters, protocols, explanations and timelines reach Node only through platform/", async () => {
@@ -50,7 +50,7 @@ test.each([
   ["starter/raft.ts", "raftlab/kit", "student code"],
   ["starter/raft.ts", "../tester/api", "student code"],
 ])("%s may not import %s, not even a type", (file, imported, why) => {
-  expect(breachesOf({ [file]: `import type { X } from "${imported}";` })).toEqual([expect.stringContaining(why)]);
+  expect(violationsOf({ [file]: `import type { X } from "${imported}";` })).toEqual([expect.stringContaining(why)]);
 });
 
 test.each([
@@ -64,7 +64,7 @@ test.each([
   ["labs/2b/lab.ts", "../shared/duel"],
   ["starter/server.ts", "./raft"],
 ])("%s may import %s", (file, imported) => {
-  expect(breachesOf({ [file]: `export * from "${imported}";` })).toEqual([]);
+  expect(violationsOf({ [file]: `export * from "${imported}";` })).toEqual([]);
 });
 
 test.each([
@@ -73,8 +73,8 @@ test.each([
   'const load = createRequire(__filename); load("../cli/say")',
   "module.require(path)",
 ])("only a file that loads a course's code may write %s", (text) => {
-  expect(breachesOf({ "tester/run/x.ts": text })).toEqual([expect.stringContaining("imports a computed name")]);
-  expect(breachesOf({ "tester/grade/course-code.ts": text })).toEqual([]);
+  expect(violationsOf({ "tester/run/x.ts": text })).toEqual([expect.stringContaining("imports a computed name")]);
+  expect(violationsOf({ "tester/grade/course-code.ts": text })).toEqual([]);
 });
 
 test("a built file that is loaded by its path counts as its entry", () => {
@@ -87,17 +87,17 @@ test("a run may not reach the registry, even through another file", () => {
     "tester/run/a.ts": 'import "../course/registry";',
     "tester/course/registry.ts": 'import "./course";',
   };
-  expect(breachesOf(texts)).toEqual([expect.stringMatching(/^a run imports the course.*run\/a\.ts → .*registry/)]);
+  expect(violationsOf(texts)).toEqual([expect.stringMatching(/^a run imports the course.*run\/a\.ts → .*registry/)]);
 });
 
 test("a circle is found, even if a type closes it", () => {
   const texts = { "tester/run/a.ts": 'import "./b";', "tester/run/b.ts": 'type A = import("./a").A;' };
-  expect(breachesOf(texts)).toEqual(["an import cycle: tester/run/a.ts → tester/run/b.ts → tester/run/a.ts"]);
+  expect(violationsOf(texts)).toEqual(["an import cycle: tester/run/a.ts → tester/run/b.ts → tester/run/a.ts"]);
 });
 
 test("a folder may have 27 source files, and any number of tests or scenarios", () => {
   const heap = (count: number, path: string) =>
-    breachesOf(Object.fromEntries(Array.from({ length: count }, (_, i) => [path.replace("*", `f${i}`), ""])));
+    violationsOf(Object.fromEntries(Array.from({ length: count }, (_, i) => [path.replace("*", `f${i}`), ""])));
   expect(heap(28, "tester/run/*.ts")).toEqual(["tester/run has 28 source files: split it"]);
   expect(
     [heap(27, "tester/run/*.ts"), heap(40, "tester/run/*.test.ts"), heap(40, "labs/2b/scenarios/*.ts")].flat(),

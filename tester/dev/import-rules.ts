@@ -7,7 +7,7 @@ import { OUTPUTS, type OutputName } from "../base/outputs";
 import { importsOf } from "../build/sources";
 
 /** The top-level modules of tester/, with their jobs. A module may import only from those listed above it. */
-export const ROOMS: Readonly<Record<string, string>> = {
+export const MODULES: Readonly<Record<string, string>> = {
   "api.ts": "`raftlab`: the API for submissions",
   "settings.ts": "the types of `raftlab.config.ts`",
   "realm/": "the globals available to a submission; students' `tsconfig.json` refers to this path",
@@ -35,7 +35,7 @@ export const ROOMS: Readonly<Record<string, string>> = {
   "released/": "the names and files of each release, and tests that they still work",
 };
 
-const ORDER = Object.keys(ROOMS);
+const ORDER = Object.keys(MODULES);
 
 const LOADER = "tester/load-course.ts";
 const SETTINGS = "raftlab.config.ts";
@@ -98,7 +98,7 @@ function rankOf(file: string): number | undefined {
   return room === undefined ? undefined : ORDER.indexOf(room);
 }
 
-const roomsInOrder: Rule = (file, target) => {
+const modulesInOrder: Rule = (file, target) => {
   const [from, to] = [rankOf(file), rankOf(target)];
   if (isTest(file) || from === undefined || to === undefined || target === LOADER) return undefined;
   if (from < 0) return "its module isn't listed in tester/dev/import-rules.ts";
@@ -153,7 +153,7 @@ const RULES = [
   labsUseTheKit,
   onlyEntriesKnowTheCourse,
   fixturesForTests,
-  roomsInOrder,
+  modulesInOrder,
   leavesAreLeaves,
   noNodeInBrowsers,
 ];
@@ -167,7 +167,7 @@ function forbiddenImports(imports: Imports): string[] {
   );
 }
 
-function circles(imports: Imports): string[] {
+function cycles(imports: Imports): string[] {
   const found: string[] = [];
   const done = new Set<string>();
   const path: string[] = [];
@@ -194,22 +194,22 @@ function waysToTheCourse(imports: Imports): string[] {
     : [`a run imports the course, but should get that data from its scenario: ${way.join(" → ")}`];
 }
 
-function heaps(files: readonly string[]): string[] {
+function crowdedFolders(files: readonly string[]): string[] {
   const folders = files.filter((file) => !isTest(file)).map((file) => posix.dirname(file));
   return [...new Set(folders)].flatMap((folder) => {
     const count = folders.filter((each) => each === folder).length;
-    const isHeap = count > FILES_MAX && !/^labs\/[^/]+\/scenarios$/.test(folder);
-    return isHeap ? [`${folder} has ${count} source files: split it`] : [];
+    const isCrowded = count > FILES_MAX && !/^labs\/[^/]+\/scenarios$/.test(folder);
+    return isCrowded ? [`${folder} has ${count} source files: split it`] : [];
   });
 }
 
 /** Returns a message for each violation. Type imports count like any other import. */
-export function breachesIn(imports: Imports): string[] {
+export function violationsIn(imports: Imports): string[] {
   return [
     ...forbiddenImports(imports),
-    ...circles(imports),
+    ...cycles(imports),
     ...waysToTheCourse(imports),
-    ...heaps([...imports.keys()]),
+    ...crowdedFolders([...imports.keys()]),
   ];
 }
 

@@ -26,7 +26,7 @@ export function folded(name: string): string {
 }
 
 /** Whether a name is a metadata file that an operating system adds to folders or archives. */
-export function isLitter(name: string): boolean {
+export function isSystemFile(name: string): boolean {
   return /^(__MACOSX|\.DS_Store|\._.*|Thumbs\.db|desktop\.ini)$/i.test(name);
 }
 

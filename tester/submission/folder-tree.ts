@@ -12,7 +12,7 @@ const PLAIN = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NO
  * Error codes that the submission itself can cause, through its permissions, links, names or file types. All other errors, such
  * as disk failures or exhausted resources, are the machine's fault.
  */
-const OF_THE_SUBMISSION: ReadonlySet<string> = new Set([
+const SUBMISSION_ERRORS: ReadonlySet<string> = new Set([
   "EACCES",
   "EPERM",
   "ELOOP",
@@ -32,9 +32,9 @@ const OF_THE_SUBMISSION: ReadonlySet<string> = new Set([
 const UNREADABLE_NAME = "\ufffd";
 
 /** Whether an error from reading a submission is the machine's fault. */
-export function isTheMachines(error: unknown): boolean {
+export function isMachineError(error: unknown): boolean {
   const code = systemCode(error);
-  if (code === undefined || OF_THE_SUBMISSION.has(code)) return false;
+  if (code === undefined || SUBMISSION_ERRORS.has(code)) return false;
   return code !== "ENOENT" || !String((error as NodeJS.ErrnoException).path).includes(UNREADABLE_NAME);
 }
 
@@ -63,7 +63,7 @@ export class FolderTree implements Tree {
     try {
       return bytesOf(join(this.top, ...file), maxBytes);
     } catch (error) {
-      if (error instanceof Unreadable || isTheMachines(error)) throw error;
+      if (error instanceof Unreadable || isMachineError(error)) throw error;
       throw new Unreadable(`it can't be read: ${(error as NodeJS.ErrnoException).code ?? "unknown error"}`);
     }
   }

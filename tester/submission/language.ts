@@ -30,7 +30,7 @@ interface Finding {
 }
 
 /** Describes the program to build for a lab part. */
-export interface BuildOrder {
+export interface BuildRequest {
   role: RoleInterface;
   protocol: ProtocolInterface;
   /** Extra environment variables for the program, in addition to those of every run. */
@@ -59,7 +59,7 @@ interface Building {
   /** Returns the version of this machine's compiler. @throws MachineFault if there is no working compiler */
   version(): Promise<string>;
   /** Compiles and type-checks a submission. @throws KitFault if the kit or the machine prevents the build */
-  build(files: readonly SubmittedFile[], order: BuildOrder, workshop: Workshop): Promise<Compiled>;
+  build(files: readonly SubmittedFile[], order: BuildRequest, workshop: Workshop): Promise<Compiled>;
   /** Returns why a program that builds still can't be graded with these tests, or undefined if it can. */
   gapIn(program: Program, lab: string, tests: readonly { snapshotEvery?: number | undefined }[]): string | undefined;
   /** Returns all language-specific data of a program that can affect a run. */

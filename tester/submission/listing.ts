@@ -1,5 +1,5 @@
 /** Lists the contents of a submission lazily. A subfolder is listed only when an import refers to it. */
-import { folded, isLitter } from "./file-name";
+import { folded, isSystemFile } from "./file-name";
 import { IMPORTABLE } from "./imports";
 import { itemsOf, Refusal, type Item, type Path, type Tree } from "./tree";
 
@@ -59,7 +59,7 @@ export class Listing {
   }
 
   private list(above: string, folder: Path): Listed[] {
-    const items = itemsOf(this.tree, folder).filter(({ name }) => !isLitter(name));
+    const items = itemsOf(this.tree, folder).filter(({ name }) => !isSystemFile(name));
     const listed = items.map((item) => ({ name: nameOf(above, item), kind: item.kind, path: [...folder, item.name] }));
     for (const item of listed) this.known.set(folded(item.name), [...(this.known.get(folded(item.name)) ?? []), item]);
     return listed;

@@ -1,5 +1,5 @@
 /** Finds the folder with the source files in a submission. Students often zip their whole repository, or a folder around it. */
-import { archiveEnding, folded, isLitter, isZip, OWN_FOLDER, showName } from "./file-name";
+import { archiveEnding, folded, isSystemFile, isZip, OWN_FOLDER, showName } from "./file-name";
 import { languageOfFile, LANGUAGES } from "./languages";
 import { isEntryFile } from "./take";
 import type { Place } from "./taken";
@@ -46,7 +46,7 @@ function starterOf(
  */
 function onlyCodeIn(items: readonly Item[]): Item | undefined {
   const isHidden = (name: string): boolean =>
-    name.startsWith(".") || ["node_modules", OWN_FOLDER].includes(name) || isLitter(name);
+    name.startsWith(".") || ["node_modules", OWN_FOLDER].includes(name) || isSystemFile(name);
   const mayHoldCode = ({ name, kind }: Item): boolean =>
     kind !== "file" ||
     /\.ts$/i.test(name) ||

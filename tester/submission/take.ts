@@ -24,11 +24,11 @@ export function isEntryFile(name: string): boolean {
   return ENTRY_FILES.includes(folded(name));
 }
 
-const CANT_BE_TAKEN = "can't be used";
+const CANT_BE_USED = "can't be used";
 
 /** Whether a note explains why an imported file can't be used. */
 export function isRefusal(note: string): boolean {
-  return note.includes(` ${CANT_BE_TAKEN}: `);
+  return note.includes(` ${CANT_BE_USED}: `);
 }
 
 const NOT_TYPESCRIPT = "not a .ts file";
@@ -56,7 +56,7 @@ function whyUnused(name: string): string {
 }
 
 /** Selects the files of one folder. Each method throws a Refusal if the folder can't be graded at all. */
-class Taking {
+class FileSelector {
   private readonly listing: Listing;
   private readonly texts = new Map<Listed, string>();
   /** The files that were needed but can't be used, each with the reason. */
@@ -126,7 +126,7 @@ class Taking {
   private takeImported(item: Listed, imports: string, isInOtherCase: boolean): void {
     const name = showName(item.name);
     if (!this.take(item)) {
-      this.notes.add(`${imports}, but ${name} ${CANT_BE_TAKEN}: ${this.refused.get(item)}.`);
+      this.notes.add(`${imports}, but ${name} ${CANT_BE_USED}: ${this.refused.get(item)}.`);
       return;
     }
     this.loaded.add(item);
@@ -202,7 +202,7 @@ function checkCollisions(files: readonly SubmittedFile[]): void {
  */
 export function takeFiles(tree: Tree, folder: Path = [], main = "raft.ts", entries: readonly string[] = []): Taken {
   try {
-    return new Taking(tree, folder, main, entries).all();
+    return new FileSelector(tree, folder, main, entries).all();
   } catch (error) {
     if (error instanceof Refusal) return { files: [], ignored: [], notes: [], problem: error.message };
     throw error;

@@ -223,7 +223,9 @@ describe("names that lead elsewhere", () => {
 
   test("backslashes between names, as Windows PowerShell writes them, are slashes", () => {
     expect(collected(zipOf({ "ada\\starter\\raft.ts": "r" })).files).toEqual([{ name: "raft.ts", text: "r" }]);
-    expect(collected(zipOf({ "a\\raft.ts": "1", "a/raft.ts": "2" })).problem).toContain("The zip contains a/raft.ts twice");
+    expect(collected(zipOf({ "a\\raft.ts": "1", "a/raft.ts": "2" })).problem).toContain(
+      "The zip contains a/raft.ts twice",
+    );
   });
 
   test("of thousands some are named", () => {
@@ -271,7 +273,9 @@ describe("links and doubles", () => {
     const zip = zipOf({ "raft.ts": "one", "rafT.ts": "two" });
     const doubled = Buffer.from(zip.toString("latin1").replaceAll("rafT.ts", "raft.ts"), "latin1");
     expect(collected(doubled).problem).toContain("The zip contains raft.ts twice");
-    expect(collected(zipOf({ "raft.ts": "one", "./raft.ts": "two" })).problem).toContain("The zip contains raft.ts twice");
+    expect(collected(zipOf({ "raft.ts": "one", "./raft.ts": "two" })).problem).toContain(
+      "The zip contains raft.ts twice",
+    );
   });
 });
 

@@ -67,10 +67,10 @@ function filesOf(lab: string, listed: readonly string[], own: readonly Definitio
 }
 
 /** Rejects tests that would never run. A folder without a lab.ts may contain only definitions that another file imports. */
-function checkNoneIsLost(sources: readonly LabSource[], homeless: readonly Definition[]): void {
-  if (homeless.length === 0) return;
+function checkNoneIsLost(sources: readonly LabSource[], orphans: readonly Definition[]): void {
+  if (orphans.length === 0) return;
   const imported = sources.flatMap((source) => source.imports());
-  const lost = homeless.find(({ path }) => !imported.includes(path));
+  const lost = orphans.find(({ path }) => !imported.includes(path));
   if (lost !== undefined)
     throw new UsageError(`${lost.path} belongs to no lab part, because there is no labs/${lost.lab}/lab.ts.`);
 }
@@ -82,8 +82,8 @@ function survey(root: string): { parts: LabFiles[]; unused: Unused[] } {
   const sources = new Map(code.map((path) => [path, new LabSource(root, path)]));
   const labs = files.flatMap((path) => /^labs\/([^/]+)\/lab\.ts$/.exec(path)?.[1] ?? []);
   const definitions = [...sources.values()].flatMap(definitionIn);
-  const homeless = definitions.filter(({ lab }) => !labs.includes(lab));
-  checkNoneIsLost([...sources.values()], homeless);
+  const orphans = definitions.filter(({ lab }) => !labs.includes(lab));
+  checkNoneIsLost([...sources.values()], orphans);
   const sourceOf = (lab: string, name: string): LabSource => sources.get(`labs/${lab}/${name}.ts`)!;
   const ownOf = (lab: string): Definition[] => definitions.filter((each) => each.lab === lab);
   const parts = labs.map((lab) => filesOf(lab, sourceOf(lab, "lab").imports(), ownOf(lab)));

@@ -19,7 +19,7 @@ export function isStudents(path: string): boolean {
 }
 
 /** Returns these lab parts, and all the parts that they depend on. */
-export function withGround(labs: readonly string[]): string[] {
+export function withDependencies(labs: readonly string[]): string[] {
   const all = new Set(labs);
   for (const lab of all) for (const below of labPart(lab).standsOn.filter(isLab)) all.add(below);
   return [...all].sort();
@@ -45,7 +45,7 @@ function checkGaps(root: string, file: string): void {
  * role.
  */
 function gapsOf(lab: string): string[] {
-  const gapsBelow = (name: string) => withGround([name]).flatMap((each) => labPart(each).gaps);
+  const gapsBelow = (name: string) => withDependencies([name]).flatMap((each) => labPart(each).gaps);
   const { protocol, role } = labPart(lab);
   const alike = labNames().find((each) => labPart(each).protocol === protocol && labPart(each).role === role);
   return gapsBelow(labPart(lab).gaps.length > 0 ? lab : alike!).concat(gapsBelow(lab));

@@ -52,7 +52,7 @@ function hasSettings(folder: string | undefined): folder is string {
 }
 
 /** Where a command runs. All paths are absolute. */
-interface Whereabouts {
+interface Invocation {
   /** The folder of the running package or checkout. */
   kit: string;
   /** The path by which the program was started, with links unresolved. */
@@ -65,7 +65,7 @@ interface Whereabouts {
  * course. The current folder alone doesn't, because a submission could pose as a course to get its code run.
  * @throws UsageError if the command would ignore a course, or needs one and finds none
  */
-export function findCourse({ kit, program, cwd }: Whereabouts): string | undefined {
+export function findCourse({ kit, program, cwd }: Invocation): string | undefined {
   const own = ownerOf(program);
   if (hasSettings(own)) return own;
   const here = dependentAbove(cwd);

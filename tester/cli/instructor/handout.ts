@@ -11,7 +11,7 @@ import { labsFrom, releaseOf } from "../../build/course/release";
 import { handoutOf } from "../../build/handout/contents";
 import { packedHandoutOf } from "../../build/handout/packed";
 import { firstLab } from "../../build/handout/readings";
-import { isStudents, withGround } from "../../build/handout/starter";
+import { isStudents, withDependencies } from "../../build/handout/starter";
 import { labNames, scenariosOf } from "../../course/registry";
 import { EXIT } from "../../run/outcome";
 import { say } from "../say";
@@ -43,7 +43,7 @@ function keptLines(kept: readonly KeptFile[]): Shown[] {
 function releaseLines(labs: readonly string[], asked: readonly string[]): Shown[] {
   const named = (some: readonly string[]): Shown => joined(some.map(shownLine), ", ");
   const stayed = labs.filter((lab) => !asked.includes(lab));
-  const missing = withGround(labs).filter((lab) => !labs.includes(lab));
+  const missing = withDependencies(labs).filter((lab) => !labs.includes(lab));
   const hidden = labs.flatMap((lab) => scenariosOf(lab)).filter(({ isHidden }) => isHidden).length;
   return [
     ...(labs.length < labNames().length ? [line`Lab parts: ${named(labs)}.`] : []),

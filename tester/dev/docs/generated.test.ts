@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { helps } from "../../cli/help.fixture";
 import { kitRoot } from "../../base/kit-root";
-import { commandsPage, withRooms } from "./generated";
+import { commandsPage, withModules } from "./generated";
 import { apiPage, surfaceOf } from "./api-page";
 
 const root = kitRoot();
@@ -17,7 +17,7 @@ function expectPage(file: string, text: string): void {
   expect(readFileSync(file, "utf8")).toBe(text);
 }
 
-test("docs/internals/architecture.md shows today's rooms", () => expectPage(ARCHITECTURE, withRooms(architecture)));
+test("docs/internals/architecture.md shows today's rooms", () => expectPage(ARCHITECTURE, withModules(architecture)));
 
 test("docs/reference/commands.md says what --help prints", () => {
   const pages = helps();

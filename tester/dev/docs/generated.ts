@@ -1,12 +1,12 @@
 /** Generates two parts of the docs from the code: the table of modules, and the command reference. */
-import { ROOMS } from "../import-rules";
+import { MODULES } from "../import-rules";
 
 const BEGIN = "<!-- rooms: written by `make docs` -->";
 const END = "<!-- end of rooms -->";
 
 /** Returns docs/internals/architecture.md with an up-to-date table of modules. */
-export function withRooms(page: string): string {
-  const rows = Object.entries(ROOMS).map(([room, job]) => [`\`tester/${room}\``, job]);
+export function withModules(page: string): string {
+  const rows = Object.entries(MODULES).map(([room, job]) => [`\`tester/${room}\``, job]);
   return `${page.slice(0, page.indexOf(BEGIN))}${BEGIN}\n\n${tableOf([["module", "contents"], ...rows])}\n\n${page.slice(page.indexOf(END))}`;
 }
 

@@ -5,7 +5,7 @@ import type { Command } from "commander";
 const PATH = /(?<![\w./-])(?:tester|labs|docs|starter|solutions-private|\.ci|\.vscode)(?:\/[\w.-]+)+/g;
 
 /** Whether the page asks its reader to create the file. Only a course has hidden tests. */
-function isTheReaders(page: string, path: string): boolean {
+function isCreatedByReader(page: string, path: string): boolean {
   return page.includes(`Create \`${path}\``) || /\/hidden\b/.test(path);
 }
 
@@ -14,14 +14,14 @@ export function pathsIn(page: string): string[] {
   const prose = page.replace(/^```[\s\S]*?^```/gm, "").replace(/\]\([^)]*\)/g, "]");
   return [...prose.matchAll(PATH)]
     .map(([path]) => path.replace(/\/(?!README|UPDATE)[A-Z]{2,}.*|\.+$/, ""))
-    .filter((path) => !isTheReaders(page, path));
+    .filter((path) => !isCreatedByReader(page, path));
 }
 
 /** Returns the source files that a page mentions by a partial path, such as `sim/random.ts`. */
 export function shortPathsIn(page: string): string[] {
   return [...page.matchAll(/`(\w[\w-]*(?:\/[a-z\d.-]+)+\.ts)`/g)]
     .map(([, path]) => path)
-    .filter((path) => !isTheReaders(page, path));
+    .filter((path) => !isCreatedByReader(page, path));
 }
 
 /** Returns the arguments of each `raftlab` command on a page, in both code blocks and prose. */

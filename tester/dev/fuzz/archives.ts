@@ -8,7 +8,7 @@ import { candidateOf, stagedFiles } from "../../grade/intake/candidates";
 import { displayed } from "../../base/text/displayed";
 import { line, shown } from "../../base/text/shown";
 import type { Boundary } from "./boundary";
-import { anyEdits, anyStumble, mangled, type Edit } from "./mangle";
+import { anyEdits, anyTrickyText, mangled, type Edit } from "./mangle";
 
 interface Case {
   isZip: boolean;
@@ -20,9 +20,9 @@ interface Case {
 
 const name = fc.oneof(
   fc.constantFrom("raft.ts", "raft.ts", "server.ts", "Raft.ts", "a.zip", "starter", "main", "node_modules", "..", "."),
-  anyStumble,
+  anyTrickyText,
 );
-const content = fc.oneof(fc.constantFrom("export {};\n", "/etc/passwd", "raft.ts", "\ufeffexport {};"), anyStumble);
+const content = fc.oneof(fc.constantFrom("export {};\n", "/etc/passwd", "raft.ts", "\ufeffexport {};"), anyTrickyText);
 const MODES = { file: 0o100644, link: 0o120777 };
 
 function zipOf(entries: Case["entries"]): Buffer {

@@ -6,7 +6,7 @@ import { printData } from "../../cli/say";
 import { kitRoot } from "../../base/kit-root";
 import { EXIT } from "../../run/outcome";
 import type { Boundary } from "./boundary";
-import { anyStumble } from "./mangle";
+import { anyTrickyText } from "./mangle";
 
 const COMMANDS = [
   "test",
@@ -79,7 +79,7 @@ export const commands: Boundary<string[]> = {
   cases: fc
     .tuple(
       fc.constantFrom(...COMMANDS),
-      fc.array(fc.oneof({ weight: 3, arbitrary: fc.constantFrom(...WORDS) }, anyStumble), { maxLength: 5 }),
+      fc.array(fc.oneof({ weight: 3, arbitrary: fc.constantFrom(...WORDS) }, anyTrickyText), { maxLength: 5 }),
     )
     .map(([command, words]) => [command, ...words].filter((each) => !hasNul(each))),
   judge(args, folder) {

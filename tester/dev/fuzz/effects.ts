@@ -4,7 +4,7 @@ import type { Mailbox } from "../../engine/realm/mailbox";
 import type { Realm } from "../../engine/realm/realm";
 import type { Field } from "../../engine/realm/wire";
 import type { Boundary } from "./boundary";
-import { anyEdits, anyStumble, mangled, type Edit } from "./mangle";
+import { anyEdits, anyTrickyText, mangled, type Edit } from "./mangle";
 import { play, SHORT } from "./play";
 
 interface Case {
@@ -22,7 +22,7 @@ const number = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom(1_000, 50_000, 2_147_483_647_000, 2 ** 32, 2 ** 53 - 1, 2 ** 53, 0.5, -7) },
 );
 const flag = fc.boolean();
-const text = fc.oneof(anyStumble, fc.constantFrom("log", "throw", "todo", "2a", "contract", "at raft.ts:1:1"));
+const text = fc.oneof(anyTrickyText, fc.constantFrom("log", "throw", "todo", "2a", "contract", "at raft.ts:1:1"));
 const json = fc.oneof(
   fc.json({ maxDepth: 3 }),
   text.map((each) => JSON.stringify(each)),

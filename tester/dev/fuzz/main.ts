@@ -80,7 +80,7 @@ function tell(number: number, drawn: Drawn, answer: Answer): void {
   sayAside(shown((answer.told ?? "").slice(-TOLD_MAX)));
 }
 
-function judgeWhatIsAsked(draws: Draws): void {
+function serveCases(draws: Draws): void {
   const parent = new Socket({ fd: CASES_FD, readable: true, writable: true });
   const hear = async (number: string): Promise<void> => {
     const { boundary, input } = draws.case(Number(number));
@@ -98,7 +98,7 @@ function judgeWhatIsAsked(draws: Draws): void {
 }
 
 const [, , task, seed, boundary] = process.argv;
-if (task === "judge") judgeWhatIsAsked(new Draws(Number(seed), boundary));
+if (task === "judge") serveCases(new Draws(Number(seed), boundary));
 else {
   const { SEED, CASES, ONLY = "" } = process.env;
   void campaign(Number(SEED || 1), Number(CASES || 100_000), ONLY).then((code) => process.exit(code));

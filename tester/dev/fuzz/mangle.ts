@@ -22,7 +22,7 @@ const ADDED_MAX = 50 * MILLION;
 const place = fc.nat({ max: MILLION - 1 });
 
 /** Strings that often break parsers: extreme numbers, property names that every object has, and unmatched brackets. */
-const STUMBLES = [
+const TRICKY_TEXTS = [
   "",
   "0",
   "-1",
@@ -58,13 +58,13 @@ const STUMBLES = [
 ];
 
 /** Generates one string that often breaks parsers. */
-export const anyStumble: fc.Arbitrary<string> = fc.constantFrom(...STUMBLES, ...NASTY);
+export const anyTrickyText: fc.Arbitrary<string> = fc.constantFrom(...TRICKY_TEXTS, ...NASTY);
 
 const anyEdit: fc.Arbitrary<Edit> = fc.record({
   unit: fc.constantFrom("character", "token", "token", "line"),
   at: place,
   cut: fc.nat({ max: 3 }),
-  put: fc.oneof({ weight: 3, arbitrary: anyStumble }, { weight: 1, arbitrary: place }),
+  put: fc.oneof({ weight: 3, arbitrary: anyTrickyText }, { weight: 1, arbitrary: place }),
   times: fc.oneof({ weight: 40, arbitrary: fc.constant(1) }, { weight: 1, arbitrary: fc.constantFrom(300, 20_000) }),
 });
 

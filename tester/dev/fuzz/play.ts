@@ -80,7 +80,7 @@ export function messageOf(run: RunName): Promise<string> {
   return answers.get(token)!;
 }
 
-/** Reads a child's message as its parent does, and tells what it says. @throws InvalidMessage */
+/** Parses a child process's message as the parent does, and prints the report. @throws InvalidMessage */
 export function read(message: string, run: RunName, folder: string): void {
   const answer = messageFrom(message, { ...run, trace: "always" });
   if (answer.kind === "follow-up") return;

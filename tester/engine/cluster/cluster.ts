@@ -460,7 +460,7 @@ export class ClusterEngine implements Cluster {
   }
 
   /**
-   * Calls a `start` that may block, such as on a lock in Go. Calls to one server are serialized, so each result matches its
+   * Calls a `start` that may block, such as on a lock. Calls to one server are serialized, so each result matches its
    * command.
    */
   private async startAndWait(id: NodeId, command: unknown): Promise<Started | undefined> {

@@ -3,7 +3,7 @@ import type { Pool } from "../../run/child/pool";
 
 /**
  * A child process that uses more memory than this is stopped between lab parts. After each part, a fresh process repeats some
- * runs, and both must fit in Gradescope's 768 MB with the parent. TypeScript needs about 200 MB, and Lab 5 in Go up to 500.
+ * runs, and both must fit in Gradescope's 768 MB with the parent. TypeScript needs about 200 MB, and the Go labs' Lab 5 up to 500.
  */
 const WAITING_MAX_MB = 256;
 

@@ -7,7 +7,7 @@ import { machineSentence, systemCode } from "../../base/machine-error";
 import { defaultProtocol } from "../../course/registry";
 import { sealOf } from "../../run/gate/seal";
 import { archiveEnding, isZip, showName } from "../../submission/file-name";
-import { FolderTree, isTheMachines, openBytes } from "../../submission/folder-tree";
+import { FolderTree, isMachineError, openBytes } from "../../submission/folder-tree";
 import { onlyZipIn, placeOf } from "../../submission/place";
 import { takeFiles, type SubmittedFile, type Taken } from "../../submission/take";
 import { Refusal, type Tree } from "../../submission/tree";
@@ -99,6 +99,6 @@ export function collectSubmission(
     const code = systemCode(error);
     if (code === undefined) throw error;
     const problem = `The submission can't be read: ${code}.`;
-    return isTheMachines(error) ? { ...nothing, problem, fault: machineSentence(error) } : { ...nothing, problem };
+    return isMachineError(error) ? { ...nothing, problem, fault: machineSentence(error) } : { ...nothing, problem };
   }
 }

@@ -130,7 +130,7 @@ function hashOf(files: Map<string, string>): string {
 }
 
 /** Clearer replacements for esbuild's messages, keyed by esbuild's message id. */
-const IN_OUR_WORDS: Readonly<Record<string, string>> = {
+const CLEARER_MESSAGES: Readonly<Record<string, string>> = {
   "unsupported-dynamic-import": `uses import(); ${RULE}, using import statements`,
   "html-comment-in-js": "uses <!-- or -->, which old scripts treat as a comment: add a space between the characters",
 };
@@ -140,7 +140,7 @@ const TOP_LEVEL_AWAIT = "uses await outside of a function: move it into an async
 
 /** Converts an esbuild error to a problem. The errors from our import check arrive this way too. */
 function problemOf({ id, text, location }: Message): Problem {
-  const rewritten = IN_OUR_WORDS[id] ?? (text.startsWith("Top-level await") ? TOP_LEVEL_AWAIT : text);
+  const rewritten = CLEARER_MESSAGES[id] ?? (text.startsWith("Top-level await") ? TOP_LEVEL_AWAIT : text);
   if (location === null) return { text: rewritten };
   const file = location.file.replace(new RegExp(`^${OWN_SOURCE}`), "");
   return { file, line: location.line, column: location.column + 1, text: rewritten };
@@ -167,7 +167,7 @@ function insteadOf(file: string, sources: Sources): string {
 export const NESTED_TOO_DEEPLY = "The code is nested too deeply to be compiled.";
 
 /** Whether an error is a stack overflow. Matches Node's message, and acorn's since Node 24. */
-function isFullStack(error: unknown): boolean {
+function isStackOverflow(error: unknown): boolean {
   return /call stack size exceeded|Not enough stack space/.test(String(error));
 }
 
@@ -234,7 +234,7 @@ export async function compile(
       program: { role: service?.name ?? "raft", protocol: name, replica, service, ...script, ...own, isHunt },
     };
   } catch (error) {
-    if (isFullStack(error)) return { ok: false, problems: [{ text: NESTED_TOO_DEEPLY }] };
+    if (isStackOverflow(error)) return { ok: false, problems: [{ text: NESTED_TOO_DEEPLY }] };
     const { errors } = error as BuildFailure;
     if (!Array.isArray(errors)) throw error;
     // Include the notes that explain why an imported file can't be used.

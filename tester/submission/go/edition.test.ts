@@ -34,7 +34,11 @@ test.each([
   [{ name: "kv" }, 2021, { target: "kv" }],
   [{ name: "kv" }, 2025, { gap: expect.stringContaining("up to 2024") as string }],
   [{ name: "store", languages: { go: TABLE } }, 2025, { target: TABLE }],
-  [{ name: "store", languages: { go: TABLE } }, 2021, { gap: expect.stringContaining("needs the 2025 edition") as string }],
+  [
+    { name: "store", languages: { go: TABLE } },
+    2021,
+    { gap: expect.stringContaining("needs the 2025 edition") as string },
+  ],
   [{ name: "queue" }, 2025, { gap: expect.stringContaining("doesn't support this lab in Go") as string }],
 ] as const)("the role %j in the edition of %i", (role, edition, found) => {
   expect(targetOf(role as RoleInterface, edition, [])).toEqual(found);

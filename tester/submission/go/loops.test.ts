@@ -1,4 +1,4 @@
-import { lookingFunctions, loopsIn } from "./loops";
+import { pollingFunctions, loopsIn } from "./loops";
 import { tokensOf } from "./tokens";
 
 const FUNCTIONS = `func (rf *Raft) killed() bool { return rf.flag() == 1 }
@@ -21,6 +21,6 @@ test.each([
   ["for votes < 2 @{ select { case <-granted: votes++; default: } }", "polls"],
   ["again: if !done { @goto again }", "polls"],
 ])("%j starts at the mark, and is %s", (marked, kind) => {
-  const loops = loopsIn(tokensOf(marked.replace("@", "")), lookingFunctions([tokensOf(FUNCTIONS)]));
+  const loops = loopsIn(tokensOf(marked.replace("@", "")), pollingFunctions([tokensOf(FUNCTIONS)]));
   expect(loops.map((loop) => [loop.start.at, loop.kind])).toEqual([[marked.indexOf("@"), kind]]);
 });

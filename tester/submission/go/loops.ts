@@ -27,7 +27,7 @@ function looks(tokens: readonly Token[], looking: ReadonlySet<string>): boolean 
 }
 
 /** Returns the names of the functions in these files that read the clock or shared state, directly or indirectly. */
-export function lookingFunctions(files: readonly (readonly Token[])[]): Set<string> {
+export function pollingFunctions(files: readonly (readonly Token[])[]): Set<string> {
   const functions = files.flatMap(functionsIn);
   const looking = new Set<string>();
   for (let depth = 0; depth < CALLS_DEEP; depth++)

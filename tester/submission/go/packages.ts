@@ -75,7 +75,7 @@ export function importedBy(path: string, from: string, module: string | undefine
  * Whether a file in the student's package is the course's tester, or a persister that the kit can't connect to its simulated
  * disk.
  */
-export function isTheCourses(name: string, source: string): boolean {
+export function isCourseFile(name: string, source: string): boolean {
   if (name === PERSISTER_FILE) return /\btype Persister struct\b/.test(source) && !hasCourseFields(source);
   if (name === "config.go" || name === "test.go") return /"testing"/.test(source);
   const isHarness = /\btype (rfsrv|Rfproxy|TesterProxy|rsmSrv|RSMproxy) struct\b/.test(source);

@@ -10,7 +10,7 @@ import { editionOf, raftFolderIn, type Edition, type GoTarget } from "./edition"
 import { embedPatternsIn, isEmbedded } from "./embeds";
 import { isCoursePackage, lacksSnapshots } from "./gaps";
 import { announcedCounters } from "./build/id-counters";
-import { lookingFunctions, loopsIn } from "./loops";
+import { pollingFunctions, loopsIn } from "./loops";
 import { COURSE_PREFIX, mainFile, serviceFiles } from "./main-package";
 import { foldersFor, GO_MOD, languageIn } from "./module";
 import { API_FOLDER, GIVEN_FILES, importedBy, KV_FOLDER, moduleIn, NAMES_FOLDERS, TESTER_FOLDER } from "./packages";
@@ -101,7 +101,7 @@ class Planner {
     this.edition = editionOf(files);
     const tokens = files.filter(({ name }) => name.endsWith(".go")).map(({ text }) => tokensOf(text));
     this.started = new Set(tokens.flatMap(startedNames));
-    this.looking = lookingFunctions(tokens);
+    this.looking = pollingFunctions(tokens);
     this.goMod = goMod?.text;
     const language = languageIn(this.goMod);
     this.plan = { packages: [], standard: [], language, used: goMod ? [goMod] : [], loops: {}, problems: [] };

@@ -10,7 +10,7 @@ import { embedPatternsIn, isEmbedded } from "./embeds";
 import { Folders, RAFT_FILE, type GoPlace } from "./find";
 import { extensionIn } from "./gaps";
 import { foldersFor, GO_MOD } from "./module";
-import { HELPERS_FOLDER, isTheCourses, KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS, TESTER_FOLDER } from "./packages";
+import { HELPERS_FOLDER, isCourseFile, KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS, TESTER_FOLDER } from "./packages";
 import { hasCourseFields, PERSISTER_FILE } from "./persister";
 import { importsOf, packageOf, tokensOf } from "./tokens";
 
@@ -19,7 +19,7 @@ const EMBED_DEPTH_MAX = 4;
 
 const NO_MODULE = `The submission has no ${GO_MOD}, so the newest Go semantics apply: each loop iteration has its own variables.`;
 
-class GoTaking {
+class GoFileSelector {
   private readonly files: SubmittedFile[] = [];
   private readonly ignored: string[] = [];
   private readonly notes: string[] = [];
@@ -88,7 +88,7 @@ class GoTaking {
       if (text === undefined) continue;
       const shown = showName(posix.join(folder, name));
       if (!mayBeIncluded(text)) this.ignored.push(`${shown} (excluded by its build constraint)`);
-      else (isTheCourses(name, text) ? courses : own).push({ name, text });
+      else (isCourseFile(name, text) ? courses : own).push({ name, text });
     }
     for (const { name, text } of own) this.takeFile(steps, name, text);
     for (const { name, text } of courses) {
@@ -172,5 +172,5 @@ class GoTaking {
 
 /** Returns the submission's files, named relative to the root. @throws Refusal if nothing can be graded */
 export function takeGo(tree: Tree, place: GoPlace): Taken {
-  return new GoTaking(new Folders(tree), place).all();
+  return new GoFileSelector(new Folders(tree), place).all();
 }

@@ -8,7 +8,7 @@ import { LIB_FILES } from "./lib";
 import type { Problem } from "../compiler/problem";
 import { promiseWarnings } from "./promise-warnings";
 import { INTERFACES_FILE, hostFor, OWN_FOLDER } from "./type-host";
-import { inOurWords, lacks } from "./type-words";
+import { forStudents, lacks } from "./type-words";
 
 /** The result of {@link findTypeErrors}. */
 export interface TypeErrors {
@@ -173,7 +173,7 @@ function problemOf({ file, start, messageText, code }: ts.Diagnostic): Problem {
     .replaceAll(OWN_FOLDER, "")
     // api.ts wraps reply types in NoInfer, which would only confuse the student.
     .replace(/NoInfer<(\w+)>/g, "$1");
-  const text = inOurWords(code, words.slice(0, TEXT_MAX));
+  const text = forStudents(code, words.slice(0, TEXT_MAX));
   return file === undefined || start === undefined ? { text } : { ...placeOf(file, start), text };
 }
 
@@ -193,8 +193,8 @@ function absentNames(program: ts.Program, source: ts.SourceFile): Problem[] {
   const visit = (node: ts.Node): void => {
     if (ts.isIdentifier(node) && ABSENT.has(node.text)) {
       const declarations = checker.getSymbolAtLocation(node)?.declarations ?? [];
-      const isLibrarys = declarations.some((each) => program.isSourceFileDefaultLibrary(each.getSourceFile()));
-      if (isLibrarys) {
+      const isBuiltIn = declarations.some((each) => program.isSourceFileDefaultLibrary(each.getSourceFile()));
+      if (isBuiltIn) {
         problems.push({ ...placeOf(source, node.getStart(source)), text: lacks(node.text) });
       }
     }

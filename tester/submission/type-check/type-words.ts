@@ -88,7 +88,7 @@ function withoutSettings(words: string): string {
 }
 
 /** Returns the text of a problem, given tsc's error code and message. */
-export function inOurWords(code: number, words: string): string {
+export function forStudents(code: number, words: string): string {
   if (/^Cannot find module .*'raftlab\/kit'/.test(words)) return IMPORTS_THE_KIT;
   return aboutName(words) ?? aboutCall(words) ?? aboutLanguage(words) ?? `error TS${code}: ${withoutSettings(words)}`;
 }

@@ -9,7 +9,7 @@ import { createInterface } from "node:readline";
 import type { ProtocolInterface, RoleInterface } from "../../engine/realm/entries";
 import { endIfOrphaned } from "../../engine/realm/orphan";
 import { sealFromWord, underSeal } from "../compiler/seal";
-import { checkAnew, typecheck, type TypeErrors } from "./typecheck";
+import { checkUncached, typecheck, type TypeErrors } from "./typecheck";
 
 /** The result of the type check, or the error with which the compiler crashed on the submission. */
 export type Checked = TypeErrors | { broken: string };
@@ -22,15 +22,15 @@ export interface CheckRequest {
 }
 
 /** Whether an error is the kit's fault, such as a missing or unreadable compiler. */
-function isOurs(error: Error): boolean {
+function isKitError(error: Error): boolean {
   return "code" in error;
 }
 
 function check(store: string, { role, protocol: { replica }, folder }: CheckRequest): Checked {
   try {
-    return store === "kept" ? typecheck(folder, role, replica) : checkAnew(folder, role, replica);
+    return store === "kept" ? typecheck(folder, role, replica) : checkUncached(folder, role, replica);
   } catch (error) {
-    if (!(error instanceof Error) || isOurs(error)) throw error;
+    if (!(error instanceof Error) || isKitError(error)) throw error;
     return { broken: error.message.split("\n", 1)[0]!.slice(0, 200) };
   }
 }

@@ -58,13 +58,13 @@ export function typecheck(dir: string, role: RoleInterface, replica: ReplicaClas
   const path = join(store, `${keyOf(sources, role, replica, kit)}.json`);
   const before = kept(path);
   if (before !== undefined) return before;
-  const found = checkAnew(sources, role, replica);
+  const found = checkUncached(sources, role, replica);
   keep(store, path, found);
   return found;
 }
 
 /** Like {@link typecheck}, but neither reads nor writes the cache. */
-export function checkAnew(submission: string | Sources, role: RoleInterface, replica: ReplicaClass): TypeErrors {
+export function checkUncached(submission: string | Sources, role: RoleInterface, replica: ReplicaClass): TypeErrors {
   // Loaded lazily, because loading the compiler takes longer than checking a submission.
   // eslint-disable-next-line @typescript-eslint/no-require-imports
   const { findTypeErrors } = require("./type-errors") as typeof import("./type-errors");

@@ -10,7 +10,7 @@ const MOST = 0.9;
 /** A timer ID that no real timer uses. */
 const NO_TIMER = -1;
 
-/** Whether a reply comes from a handler that returns nothing. In Go, that is an empty struct. */
+/** Whether a reply comes from a handler that returns nothing. In the Go labs, that is an empty struct. */
 export function isNothing(reply: string): boolean {
   return reply === "null" || reply === "{}";
 }

@@ -18,7 +18,7 @@ import { functionsIn, plainSymbol } from "../functions";
 import { gapSentence } from "../gaps";
 import { planOf, type GoPackage, type GoPlan, type GoWorld } from "../plan";
 import { withoutOptional } from "../service-table";
-import type { BuildOrder, ToolEnd, Workshop } from "../../language";
+import type { BuildRequest, ToolEnd, Workshop } from "../../language";
 import { isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
 import { byName } from "../../tree";
@@ -49,7 +49,7 @@ interface Site {
  */
 export async function buildGo(
   taken: readonly SubmittedFile[],
-  order: BuildOrder,
+  order: BuildRequest,
   workshop: Workshop,
 ): Promise<Compiled> {
   if (order.protocol.replica.className !== "Raft") throw new KitGap(gapSentence("supports Go only in the Raft labs"));
@@ -68,7 +68,7 @@ export async function buildGo(
 async function buildTarget(
   files: readonly SubmittedFile[],
   target: GoTarget,
-  { role: demanded, protocol: { name, replica }, environment }: BuildOrder,
+  { role: demanded, protocol: { name, replica }, environment }: BuildRequest,
   workshop: Workshop,
 ): Promise<Compiled> {
   const go = await toolchain();
