@@ -29,7 +29,7 @@ import { paintOfOutput, print, sayAside, takeAsides } from "./say";
 import { jsonFile } from "../base/text/json";
 import { rowsOf } from "../report/terminal/rows";
 import { firstGapIn } from "./order/unwritten";
-import { isTakenBy, numbersIn } from "../course/editions";
+import { isInEdition, numbersIn } from "../course/editions";
 import type { CourseEdition } from "../submission/language";
 import { editionAt } from "./course-numbers";
 import { SuiteOutput } from "./suite-output";
@@ -85,7 +85,7 @@ export function printMarks({ scenarios }: SuiteResult): void {
 /** Returns the next lab part of the same protocol that the course edition supports. */
 function nextLab(lab: string, edition: CourseEdition | undefined): string | undefined {
   const own = (electiveLabs().includes(lab) ? allLabsAbout : labsAbout)(protocolOfLab(lab));
-  return own.slice(own.indexOf(lab) + 1).find((each) => isTakenBy(edition, each));
+  return own.slice(own.indexOf(lab) + 1).find((each) => isInEdition(edition, each));
 }
 
 /** Warns that a failure's page couldn't be written. That must not affect the verdict. */

@@ -10,7 +10,7 @@ export function gapOfEdition(edition: CourseEdition | undefined, lab: string): s
   return edition?.gapIn(lab, roleInterface(labPart(lab).role), scenariosOf(lab));
 }
 
-export function isTakenBy(edition: CourseEdition | undefined, lab: string): boolean {
+export function isInEdition(edition: CourseEdition | undefined, lab: string): boolean {
   return gapOfEdition(edition, lab) === undefined;
 }
 

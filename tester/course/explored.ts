@@ -7,7 +7,7 @@ import { scenario, type ScenarioDefinition } from "./scenario";
 const NAME = /^explored-([1-7])$/;
 
 /** The time before the scenario requires progress. It is long enough for elections, and for the search to disturb them. */
-const STORY_MS = 800;
+const ACTIVE_MS = 800;
 
 /** The time between two commands. It is shorter than a heartbeat interval, so that a command is always in flight. */
 const COMMAND_EVERY_MS = 90;
@@ -34,16 +34,16 @@ export function explored(name: string, { mayStart }: SearchAbilities): ScenarioD
     bootWithinMs: BOOT_WITHIN_MS,
   };
   return scenario(`every schedule of ${counted(Number(size), "server")}`, data, async ({ cluster, demands }) => {
-    const endsAtMs = cluster.nowMs + STORY_MS;
+    const endsAtMs = cluster.nowMs + ACTIVE_MS;
     while (cluster.nowMs < endsAtMs) {
       const leads = (): boolean => cluster.claimant() !== undefined;
       if (!(await cluster.reach("a server leads", leads, endsAtMs - cluster.nowMs))) break;
-      if (mayStart) await demands.tryAt(cluster.claimant()!, cluster.command("explored"));
+      if (mayStart) await demands.tryAt(cluster.claimant()!, cluster.command("set step"));
       await cluster.sleep(COMMAND_EVERY_MS);
     }
     // An edit may have crashed a server at the very end. Wait for its automatic restart.
     await cluster.waitUpTo(1_000, () => cluster.servers.every((id) => cluster.server(id).isUp));
-    if (mayStart) await demands.agree("in the end");
+    if (mayStart) await demands.agree("set result");
     await demands.calm(CALM_MS);
   });
 }

@@ -5,7 +5,7 @@ import { LoadedProgram } from "../engine/realm/realm";
 import type { Law } from "../laws/law";
 import type { RunOutcome } from "../run/outcome";
 import { runOnce } from "../run/run";
-import { carriedFrom } from "./lab-part";
+import { fieldsFromPart } from "./lab-part";
 
 const DATA = { points: 1, shows: [], servers: 1, network: reliable };
 const idle = scenario("idle", DATA, ({ cluster }) => cluster.sleep(10));
@@ -14,7 +14,7 @@ async function outcomeWith(own: Law, term: number): Promise<RunOutcome> {
   const raft = raftWith(`getState() { return { term: ${term}, isLeader: true }; }`);
   const program = new LoadedProgram(await programOf({ "raft.ts": raft }, "raft"));
   const part = lab({ title: "mine", scenarios: { idle }, laws: [own] });
-  return (await runOnce(program, { ...idle, ...carriedFrom(part), lab: "mine", name: "idle" }, 1, "")).outcome;
+  return (await runOnce(program, { ...idle, ...fieldsFromPart(part), lab: "mine", name: "idle" }, 1, "")).outcome;
 }
 
 test("a lab's law fails the run that breaks it, and no other", async () => {

@@ -100,7 +100,7 @@ export function law(title: string, data: LawData, watch: (run: LawContext) => La
     if (!contexts.has(run))
       contexts.set(run, { ...contextOf(run.servers, groupsIn(run)), hasOwnMessages: run.facts.hasOwnMessages });
     const handlers = handlersFor(contexts.get(run)!);
-    return (event) => look(owner, handlers, event);
+    return (event) => callHandler(owner, handlers, event);
   };
   return { name: nameFrom(title), title, source, often, isSafety, fold };
 }
@@ -129,7 +129,7 @@ function checked(owner: string, handlers: LawHandlers): LawHandlers {
 }
 
 /** Calls the handler for an event. An exception is the course's mistake, not the student's, so the run gets no verdict. */
-function look(owner: string, handlers: LawHandlers, event: TraceEvent): Finding | undefined {
+function callHandler(owner: string, handlers: LawHandlers, event: TraceEvent): Finding | undefined {
   const handler = (handlers as Record<string, ((event: TraceEvent) => unknown) | undefined>)[event.kind];
   if (handler === undefined) return undefined;
   let said: unknown;

@@ -138,14 +138,14 @@ export function worth(points: number, story: ScenarioDefinition): ScenarioDefini
 }
 
 /** The context of a scenario in a course. */
-interface Placing {
+interface ScenarioPlacement {
   name?: string;
   scope?: LabScope;
   /** The course's setting `continuations`. */
   continuations?: boolean | undefined;
 }
 
-function abilitiesIn(part: LabPart, { name = "", scope = {}, continuations }: Placing): Abilities {
+function abilitiesIn(part: LabPart, { name = "", scope = {}, continuations }: ScenarioPlacement): Abilities {
   const { service, search, isAudited = false, sequels = 1, walks = {} } = part;
   return {
     isAudited,
@@ -161,9 +161,9 @@ function abilitiesIn(part: LabPart, { name = "", scope = {}, continuations }: Pl
 }
 
 /** Returns the fields that a scenario inherits from its lab part, so that a run needs only the scenario. */
-export function carriedFrom(
+export function fieldsFromPart(
   part: LabPart,
-  placing: Placing = {},
+  placing: ScenarioPlacement = {},
 ): Pick<Scenario, "role" | "service" | "laws" | "abilities" | "walkable"> {
   const { role, service, search, laws = [] } = part;
   return {

@@ -1,7 +1,7 @@
 /** Looks up the lab parts and the tests of the current course by name. */
 import { familyOf } from "../protocols/family";
 import type { TestSettings } from "../settings";
-import { carriedFrom, type LabPart } from "./lab-part";
+import { fieldsFromPart, type LabPart } from "./lab-part";
 import { LAB_POINTS, withSharedPoints } from "./added";
 import { byHandIn } from "./by-hand";
 import { currentCourse, type Course } from "./course";
@@ -102,9 +102,9 @@ export function allowsServers(lab: string, servers: number): boolean {
 }
 
 /** Returns everything that a scenario inherits from its lab part, the scope and the course. A run needs nothing else. */
-export function cardOf(lab: string, name: string, part = labPart(lab)) {
+export function inheritedFields(lab: string, name: string, part = labPart(lab)) {
   const placing = { name, scope: scopeIn(lab), continuations: currentCourse().continuations };
-  return { ...carriedFrom(part, placing), lab, name, labProtocol: protocolOfLab(lab) };
+  return { ...fieldsFromPart(part, placing), lab, name, labProtocol: protocolOfLab(lab) };
 }
 
 /** The tests of a lab part under one scope. Only the first list has points. */
@@ -130,7 +130,7 @@ function testsOf(lab: string, part: LabPart, scopeName: string): Tests {
     Object.entries(scenarios).map(([name, story]) => ({
       ...withSeeds({ ...usual, ...story }, gradeSeeds[`${lab}/${name}`]),
       ...set(name),
-      ...cardOf(lab, name),
+      ...inheritedFields(lab, name),
     }));
   const { [scopeName]: scope, ...others } = part.scopes ?? {};
   const reasons = new Map(Object.entries(scope?.beyond ?? {}));
@@ -198,7 +198,7 @@ export function findScenario(lab: string, name: string): Scenario | undefined {
   if (found !== undefined || !isLab(lab)) return found;
   const { search } = labPart(lab);
   const story = walkIn(labPart(lab), name) ?? byHandIn(labPart(lab), name) ?? (search && explored(name, search));
-  return story && { ...story, ...cardOf(lab, name) };
+  return story && { ...story, ...inheritedFields(lab, name) };
 }
 
 /** Whether the course has a playground with this lab part. */

@@ -10,7 +10,7 @@ import { compile } from "../submission/compiler/compile";
 import { MemoryTree } from "../submission/memory-tree";
 import { Sources } from "../submission/sources";
 import { findTypeErrors } from "../submission/type-check/type-errors";
-import { carriedFrom } from "./lab-part";
+import { fieldsFromPart } from "./lab-part";
 
 const COUNTER = {
   name: "counter",
@@ -66,7 +66,12 @@ function submission(add = "this.sum += amount * times;", total = "this.sum"): Re
 async function played(files: Record<string, string>, story = counting): ReturnType<typeof runOnce> {
   const compiled = await compile(new MemoryTree(files), counter.interface, DEMANDING);
   if (!compiled.ok) throw new Error(compiled.problems[0].text);
-  const test = { ...story, ...carriedFrom(lab({ title: "a counter", service: counter })), lab: "c", name: "counting" };
+  const test = {
+    ...story,
+    ...fieldsFromPart(lab({ title: "a counter", service: counter })),
+    lab: "c",
+    name: "counting",
+  };
   return runOnce(new LoadedProgram(compiled.program), test, 1, "");
 }
 

@@ -82,7 +82,7 @@ async function withCommands(
   let snapshotPpm: number | undefined;
   const offer = async (id: NodeId, count: number): Promise<void> => {
     for (let i = 0; mayStart && i < count; i++) {
-      const command = cluster.command("random", dice.chance(LARGE.ppm) ? LARGE.bytes : 0);
+      const command = cluster.command("set id", dice.chance(LARGE.ppm) ? LARGE.bytes : 0);
       lastTaken.set(id, await demands.tryAt(id, command));
     }
   };
@@ -98,7 +98,7 @@ async function withCommands(
     if (!mayStart) return cluster.sleep(HEARTBEAT_MS);
     // Check before sending a new command, which would hide a lost one.
     if (dice.chance(500_000)) await demands.appliedWhileLeading(leader, lastTaken.get(leader));
-    return demands.agree("after the faults");
+    return demands.agree("set after_faults");
   };
   const features = { commands: mayStart, crashes: mayCrash, snapshots, clerks: false };
   await walk(cluster, { ...route, features, work, offer, demand });
@@ -147,7 +147,11 @@ export async function leadTo(
   const astray = among.filter((id) => id !== server);
   for (const id of astray) cluster.cut(clerk, id);
   const sent = cluster.capture({ from: clerk, to: server });
-  await engineOf(cluster).reachEditable("a clerk asks the wanted server", () => sent.seen.length > 0, FOUND_WITHIN_MS);
+  await engineOf(cluster).reachEditable(
+    "a clerk contacts the chosen server",
+    () => sent.seen.length > 0,
+    FOUND_WITHIN_MS,
+  );
   sent.close();
   await cluster.sleep(ROUND_TRIP_MS / 2);
   for (const id of astray) cluster.mend(clerk, id);

@@ -32,7 +32,7 @@ export interface Failure {
   origin?: Origin | undefined;
   /** A server that was constantly busy although no command arrived, with the source lines responsible. */
   storm?: { what: Shown; frames: readonly Shown[] } | undefined;
-  /** `Broken first: a server votes … (Raft §5.2)`, `Perhaps: …` or `The tester found no earlier mistake.` */
+  /** `Broken first: a server votes … (Raft §5.2)`, `Possibly broken: …` or `The tester found no earlier mistake.` */
   rule: Shown;
   /** Facts counted in the trace, one sentence each. There is at most one if the cause is certain. */
   facts: readonly Shown[];
@@ -165,7 +165,7 @@ function layerAndRule(
 }
 
 function ruleOf({ isCertain }: Origin, { words, source }: Diagnosis["broken"][number]): Shown {
-  return line`${isCertain ? "Broken first" : "Perhaps"}: ${withSource(shown(words), shown(source))}`;
+  return line`${isCertain ? "Broken first" : "Possibly broken"}: ${withSource(shown(words), shown(source))}`;
 }
 
 /** Appends the source of a law or rule in parentheses, if it has one. */

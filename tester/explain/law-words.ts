@@ -2,7 +2,7 @@ import { labPart, labNames } from "../course/registry";
 import { DEMANDS } from "../laws/demands";
 import type { Law } from "../laws/law";
 import { lawsOf, protocols } from "../protocols/protocols";
-import { carriedFrom } from "../course/lab-part";
+import { fieldsFromPart } from "../course/lab-part";
 
 /** The fixed text of a law, which doesn't depend on the run. */
 export type LawWords = Pick<Law, "title" | "source" | "often">;
@@ -21,12 +21,12 @@ const everyLaw: readonly Law[] = protocols.flatMap((protocol) => lawsOf(protocol
 
 const WORDS = new Map<string, LawWords>([...Object.entries(PROGRAM_LAWS), ...Object.entries(DEMANDS)]);
 
-const UNNAMED: LawWords = { title: "A law was broken", source: "" };
+const UNNAMED: LawWords = { title: "A law was violated", source: "" };
 
 /** Finds a law defined by a lab part. If two parts have a law with this name, the title in `said` picks one. */
 function lawOfLab(name: string, said?: LawWords): Law | undefined {
   const named = labNames()
-    .flatMap((lab) => carriedFrom(labPart(lab)).laws ?? [])
+    .flatMap((lab) => fieldsFromPart(labPart(lab)).laws ?? [])
     .filter((law) => law.name === name);
   return named.find(({ title }) => title === said?.title) ?? named[0];
 }

@@ -1,5 +1,5 @@
 import type { Violation } from "../laws/violation";
-import { isIdle, Teller, type MessageWords } from "../engine/trace/teller";
+import { isIdle, EventDescriber, type MessageWords } from "../engine/trace/event-describer";
 import { isTurn, type Turn } from "../engine/trace/turns";
 import type { StoryLine } from "./diagnosis";
 import type { Finding } from "./finding";
@@ -49,13 +49,13 @@ class StoryBuilder {
   /** The priority of each candidate event, by event number. 0 is the highest. */
   private readonly marks = new Map<number, number>();
   private readonly turnOf = new Map<number, Turn>();
-  private readonly teller: Teller;
+  private readonly describer: EventDescriber;
 
   constructor(
     private readonly run: RunView,
     words?: MessageWords,
   ) {
-    this.teller = new Teller(run.events, run.servers, words);
+    this.describer = new EventDescriber(run.events, run.servers, words);
     for (const item of run.items) if (isTurn(item)) for (const { n } of item.effects) this.turnOf.set(n, item);
   }
 
@@ -126,7 +126,7 @@ class StoryBuilder {
   /** Returns the events with the highest priority, in trace order. The later event wins a tie. */
   lines(): StoryLine[] {
     const told = [...this.marks].flatMap(([n, weight]) => {
-      const line = this.teller.sentence(this.run.events[n]);
+      const line = this.describer.sentence(this.run.events[n]);
       return line === undefined ? [] : [{ n, weight, line }];
     });
     const kept = told.sort((a, b) => a.weight - b.weight || b.n - a.n).slice(0, LINES_MAX);

@@ -1,6 +1,6 @@
 /** Builds the explainer for a protocol whose rules a single class checks event by event. VR and Paxos use it. */
 import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
-import type { MessageWords } from "../engine/trace/teller";
+import type { MessageWords } from "../engine/trace/event-describer";
 import type { Violation } from "../laws/violation";
 import { majorityIn } from "../protocols/protocols";
 import { Past } from "./causal-past";

@@ -1,12 +1,12 @@
 import { brief } from "../engine/trace/brief";
 import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
 import type { Majority } from "../engine/trace/majority";
-import { isWrite, tellCall } from "../engine/trace/operations";
+import { isWrite, formatCall } from "../engine/trace/operations";
 import type { HappenedBefore } from "./happened-before";
 import type { Finding, Law } from "./law";
 
 /** A pending operation, and the clerk's epoch that started with it. */
-interface Asked {
+interface PendingOperation {
   invoke: EventOf<"invoke">;
   epoch: number;
 }
@@ -22,7 +22,7 @@ export const answeredByTheService: Law = {
   source: "Raft §5.3, §8",
   kinds: ["invoke", "ok"],
   fold: ({ servers }, before, majority) => {
-    const open = new Map<number, Asked>();
+    const open = new Map<number, PendingOperation>();
     return (event) => {
       if (event.kind === "invoke") open.set(event.operation, { invoke: event, epoch: before.epochOf(event.server) });
       if (event.kind !== "ok") return undefined;
@@ -34,16 +34,16 @@ export const answeredByTheService: Law = {
 };
 
 function onAnswer(
-  { invoke, epoch }: Asked,
+  { invoke, epoch }: PendingOperation,
   before: HappenedBefore,
   servers: number,
   majority: Majority,
 ): Finding | undefined {
   const { server: clerk, value } = invoke;
-  const words = `${nameOf(clerk, servers)}'s ${tellCall(invoke, brief)}`;
+  const words = `${nameOf(clerk, servers)}'s ${formatCall(invoke, brief)}`;
   const reached = before.reached(clerk, clerk, epoch);
   const found = (what: string, expected: string): Finding => {
-    return { servers: [clerk], what, expected, got: gotFrom(reached, servers) };
+    return { servers: [clerk], what, expected, got: reachedText(reached, servers) };
   };
   if (reached.length === 0)
     return found(`${words} returned, but no server had answered it.`, "an answer from a server");
@@ -58,6 +58,6 @@ function onAnswer(
   return { servers: [clerk], what, expected, got: "none" };
 }
 
-function gotFrom(reached: readonly NodeId[], servers: number): string {
+function reachedText(reached: readonly NodeId[], servers: number): string {
   return reached.length === 0 ? "none" : reached.map((id) => nameOf(id, servers)).join(", ");
 }

@@ -18,7 +18,7 @@ interface Stamp {
 }
 
 /** The knowledge of one server or clerk. A crash erases none of it, because the node may have saved it. */
-class Knower {
+class NodeKnowledge {
   /** Indexed by node. Trailing entries are missing for nodes that this one hasn't heard from. */
   readonly clock: number[];
   readonly rows: (Row | undefined)[] = [];
@@ -87,7 +87,7 @@ class Knower {
  * started, a clerk invokes an operation, or a server enters a term.
  */
 export class HappenedBefore {
-  private readonly knowers: Knower[] = [];
+  private readonly knowers: NodeKnowledge[] = [];
   /** Indexed by call number. */
   private readonly requests: Stamp[] = [];
   private readonly replies: Stamp[] = [];
@@ -193,10 +193,10 @@ export class HappenedBefore {
     }
   }
 
-  private knower(node: NodeId): Knower {
+  private knower(node: NodeId): NodeKnowledge {
     const known = this.knowers[node];
     if (known !== undefined) return known;
     this.sent[node] = [];
-    return (this.knowers[node] = new Knower(node, node < this.run.servers));
+    return (this.knowers[node] = new NodeKnowledge(node, node < this.run.servers));
   }
 }

@@ -7,12 +7,12 @@ import type { Insight } from "./linearizability/insight";
 import type { Model } from "./linearizability/model";
 import type { Operation } from "./linearizability/operation";
 
-type Asked<Input> = Operation<Input, string>;
-type Not<Input> = Extract<Verdict<Input, string>, { kind: "not" }>;
+type ClerkOperation<Input> = Operation<Input, string>;
+type NotLinearizable<Input> = Extract<Verdict<Input, string>, { kind: "not" }>;
 type Words = Pick<Finding, "what" | "expected" | "got">;
 
 /** A known kind of wrong result, such as a stale read. `n` is the event that returned it. */
-type Anomaly<Input> = Words & { operations: readonly Asked<Input>[]; n: number | undefined };
+type Anomaly<Input> = Words & { operations: readonly ClerkOperation<Input>[]; n: number | undefined };
 
 /** Defines how one service's operations are read from a trace, checked and described. */
 interface Judging<Input> {
@@ -23,12 +23,12 @@ interface Judging<Input> {
   /** Returns undefined if the result doesn't say whether the operation took effect. */
   outputOf(ok: EventOf<"ok">, input: Input): string | undefined;
   /** Looks for a simple reason why the operations of one part aren't linearizable. */
-  anomalyOf?(operations: Asked<Input>[], instantOf: (event: number) => string): Anomaly<Input> | undefined;
+  anomalyOf?(operations: ClerkOperation<Input>[], instantOf: (event: number) => string): Anomaly<Input> | undefined;
   /** Returns the operations to list in a failure, by invocation. `earlier` describes the ones that don't fit in the list. */
-  toldOf(verdict: Not<Input>): readonly Asked<Input>[];
+  toldOf(verdict: NotLinearizable<Input>): readonly ClerkOperation<Input>[];
   earlier: string;
   /** Describes a violation that isn't a known anomaly. */
-  wordsOf(verdict: Not<Input>, tell: (operation: Asked<Input>) => string): Words;
+  wordsOf(verdict: NotLinearizable<Input>, tell: (operation: ClerkOperation<Input>) => string): Words;
 }
 
 /** A failure lists at most this many operations, the latest ones. */
@@ -48,7 +48,7 @@ export function linearizabilityLaw<Input>(judging: Judging<Input>): Law {
     often: "",
     kinds: ["invoke", "ok", "end", "unmet"],
     fold: ({ servers }) => {
-      const seen = new Seen(judging, servers);
+      const seen = new OperationLog(judging, servers);
       return (event) => {
         if (event.kind === "invoke") seen.invoke(event);
         else if (event.kind === "ok") seen.ok(event);
@@ -66,9 +66,9 @@ function known(finding: Finding | undefined): Finding | undefined {
 }
 
 /** Collects the clerks' operations in one run. */
-class Seen<Input> {
-  private readonly operations = new Map<number, Asked<Input>>();
-  private readonly nodes = new Map<Asked<Input>, NodeId>();
+class OperationLog<Input> {
+  private readonly operations = new Map<number, ClerkOperation<Input>>();
+  private readonly nodes = new Map<ClerkOperation<Input>, NodeId>();
   /** The virtual time of each invocation and return, by event number. */
   private readonly instantsUs = new Map<number, number>();
 
@@ -108,7 +108,7 @@ class Seen<Input> {
     return { servers: [], what: unknown, expected: "", got: "", unknown };
   }
 
-  private findingOf(verdict: Not<Input>): Finding {
+  private findingOf(verdict: NotLinearizable<Input>): Finding {
     const { judging } = this;
     const ofPart = [...this.operations.values()].filter(({ input }) => judging.model.partOf(input) === verdict.part);
     const anomaly = judging.anomalyOf?.(ofPart, (event) => this.instantOf(event));
@@ -121,18 +121,18 @@ class Seen<Input> {
     return { servers, what, expected, got, evidence: this.evidenceOf(told), n, atUs: this.instantsUs.get(n)! };
   }
 
-  private tell({ input, output }: Asked<Input>): string {
+  private tell({ input, output }: ClerkOperation<Input>): string {
     return brief(this.judging.model.tell(input, output));
   }
 
-  private evidenceOf(told: readonly Asked<Input>[]): string[] {
+  private evidenceOf(told: readonly ClerkOperation<Input>[]): string[] {
     const shown = told.slice(-EVIDENCE_LINES);
     const lines = shown.map((each) => `${this.spanOf(each)}  ${each.client}  ${this.tell(each)}`);
     const earlier = told.length - shown.length;
     return earlier === 0 ? lines : [`and ${earlier} ${this.judging.earlier}, then:`, ...lines];
   }
 
-  private spanOf({ invokedAt, returnedAt }: Asked<Input>): string {
+  private spanOf({ invokedAt, returnedAt }: ClerkOperation<Input>): string {
     const end = returnedAt === undefined ? "no answer" : `to ${this.instantOf(returnedAt)}`;
     return `${this.instantOf(invokedAt)} ${end}`.padEnd("100.000 s to 100.000 s".length);
   }

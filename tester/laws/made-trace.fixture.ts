@@ -12,12 +12,12 @@ import type { Breach } from "./violation";
 export type TimedHappening = Happening & { atMs?: number };
 
 /** The laws that need a trace's messages, which most test traces leave out. */
-const OF_MESSAGES: readonly Law[] = [committedByAMajority, answeredByTheService];
+const MESSAGE_LAWS: readonly Law[] = [committedByAMajority, answeredByTheService];
 
 /** Returns the first violation in a trace of three booted servers. By default it skips the laws that need messages. */
 export function breach(
   told: readonly TimedHappening[],
-  laws: readonly Law[] = allLaws.filter((law) => !OF_MESSAGES.includes(law)),
+  laws: readonly Law[] = allLaws.filter((law) => !MESSAGE_LAWS.includes(law)),
   role: Role = "raft",
 ): Breach | undefined {
   const trace = new Trace();

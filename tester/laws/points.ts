@@ -137,7 +137,7 @@ class Writes {
 }
 
 /** A shorter command could appear in a saved state by coincidence. */
-const TELLING_LENGTH = 8;
+const DISTINCTIVE_LENGTH = 8;
 
 /**
  * Detects log compaction. A saved state can also shrink through a vote or a truncated log. So a save without a snapshot doesn't
@@ -156,6 +156,6 @@ function foldOfCompaction(): (event: TraceEvent) => boolean {
     if (snapshot !== undefined) withSnapshot.add(server);
     if (!isShorter || !withSnapshot.has(server)) return false;
     const first = firstApplied.get(server) ?? "";
-    return snapshot !== undefined || first.length < TELLING_LENGTH || !state.includes(first);
+    return snapshot !== undefined || first.length < DISTINCTIVE_LENGTH || !state.includes(first);
   };
 }

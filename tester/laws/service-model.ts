@@ -1,7 +1,7 @@
 /** Builds the linearizability law from a lab's model of its service. */
 import type { Json } from "../api";
 import { canonical, canonicalOf } from "../engine/trace/canonical";
-import { argumentsOf, resultOf, tellCall } from "../engine/trace/operations";
+import { argumentsOf, resultOf, formatCall } from "../engine/trace/operations";
 import type { Law } from "./law";
 import type { Budget } from "./linearizability/budget";
 import type { Model } from "./linearizability/model";
@@ -67,7 +67,7 @@ export function linearizableAs<State>(name: string, model: ServiceModel<State>):
   return linearizabilityLaw({
     model: searched,
     budget: BUDGET,
-    inputOf: (invoke) => ({ op: invoke.op, args: argumentsOf(invoke), text: tellCall(invoke), steps: new Map() }),
+    inputOf: (invoke) => ({ op: invoke.op, args: argumentsOf(invoke), text: formatCall(invoke), steps: new Map() }),
     outputOf(ok, { op }) {
       const result = resultOf(ok);
       return model.isUncertain?.(result, op) ? undefined : canonical(JSON.stringify(result));

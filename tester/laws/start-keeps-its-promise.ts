@@ -17,7 +17,7 @@ const EFFECTS: ReadonlySet<TraceEvent["kind"]> = new Set([
 ]);
 
 /** The state that the law tracks for one server. */
-interface Known {
+interface ServerRecord {
   term: number;
   isLeader: boolean;
   /** The last index that `start` returned in `term`, or 0. */
@@ -36,7 +36,7 @@ export const startKeepsItsPromise: Law = {
   title: "start keeps its promise",
   source: "Raft §5.3",
   fold: ({ servers }) => {
-    const known = new Map<NodeId, Known>();
+    const known = new Map<NodeId, ServerRecord>();
     /** The servers whose latest input was a call of `start`. */
     const starting = new Set<NodeId>();
     const lastCommand = new Map<NodeId, string>();
@@ -83,11 +83,16 @@ export const startKeepsItsPromise: Law = {
   },
 };
 
-function leads(known: Known, term: number): boolean {
+function leads(known: ServerRecord, term: number): boolean {
   return known.isLeader && known.term === term;
 }
 
-function onStarted(known: Known, event: EventOf<"started">, command: string, servers: number): Finding | undefined {
+function onStarted(
+  known: ServerRecord,
+  event: EventOf<"started">,
+  command: string,
+  servers: number,
+): Finding | undefined {
   if (!event.isLeader) return undefined;
   const { server, index, term } = event;
   const name = nameOf(server, servers);
@@ -113,7 +118,7 @@ function onStarted(known: Known, event: EventOf<"started">, command: string, ser
   return undefined;
 }
 
-function onState(known: Known, event: EventOf<"state">): undefined {
+function onState(known: ServerRecord, event: EventOf<"state">): undefined {
   if (event.term !== known.term || !event.isLeader) {
     known.lastIndex = 0;
     known.promised.clear();
@@ -123,7 +128,7 @@ function onState(known: Known, event: EventOf<"state">): undefined {
   return undefined;
 }
 
-function onApply(known: Known, event: EventOf<"apply">, servers: number): Finding | undefined {
+function onApply(known: ServerRecord, event: EventOf<"apply">, servers: number): Finding | undefined {
   const { server, index } = event;
   const promised = known.promised.get(index);
   const got = canonical(event.command);

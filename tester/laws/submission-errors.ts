@@ -24,18 +24,18 @@ export const submissionErrors: Law = {
       const verb = how === "throw" ? "threw " : how === "rejection" ? "has an unhandled rejection: " : "";
       const colon = verb === "" && speaker === name && !text.startsWith("calls ") ? ": " : " ";
       const what = todo === undefined ? `${speaker}${colon}${verb}${text}` : text.replace(/^Todo: /, "");
-      const often = oftenOf(text, unanswered.get(event.server) === event.atUs);
+      const often = usualCauseOf(text, unanswered.get(event.server) === event.atUs);
       return { servers: [event.server], what, expected: "", got: "", often, frames: shortened(frames), todo };
     };
   },
 };
 
 /** Matches the error for reading a field of undefined. */
-const OF_NOTHING = /^TypeError: Cannot read properties of undefined \(reading '(\w+)'\)/;
+const READ_OF_UNDEFINED = /^TypeError: Cannot read properties of undefined \(reading '(\w+)'\)/;
 
 /** Returns the usual cause of an error message, or an empty string. */
-function oftenOf(text: string, isUnanswered: boolean): string {
-  const [, field] = OF_NOTHING.exec(text) ?? [];
+function usualCauseOf(text: string, isUnanswered: boolean): string {
+  const [, field] = READ_OF_UNDEFINED.exec(text) ?? [];
   if (field !== undefined && isUnanswered)
     return "the reply is undefined because the call failed. Check for that before you use it.";
   if (field === "term" || field === "command") return "the log has no entry at that position.";

@@ -2,7 +2,7 @@
 import type { Law } from "../laws/law";
 import type { Differences } from "../engine/cluster/protocol-differences";
 import type { ProtocolInterface } from "../engine/realm/entries";
-import type { MessageWords } from "../engine/trace/teller";
+import type { MessageWords } from "../engine/trace/event-describer";
 import type { Voting } from "../engine/trace/majority";
 
 /** Titles and sources for laws and demands, keyed by name. */

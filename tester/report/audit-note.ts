@@ -21,7 +21,7 @@ export function auditNote({ lab, scenario, edits, auditedAtUs, stats }: RunOutco
   const hasGroups = findScenario(lab, scenario)?.groups !== undefined;
   if (audit.kind === "sequel") {
     const deeds = [
-      ...audit.names.map((name) => (hasGroups && name === "loss" ? LOSS_OF_A_GROUP : CONTINUATIONS[name].deed)),
+      ...audit.names.map((name) => (hasGroups && name === "loss" ? LOSS_OF_A_GROUP : CONTINUATIONS[name].summary)),
       ...(powerCut ? ["cut the power"] : []),
     ];
     return line`This run is an audit. At ${secondsOf(auditedAtUs)} the tester stopped following the test's script. It ${shown(deeds.join(". Then it "))}.`;

@@ -13,7 +13,7 @@ import {
   trimmed,
   type Shown,
 } from "../base/text/shown";
-import { Teller } from "../engine/trace/teller";
+import { EventDescriber } from "../engine/trace/event-describer";
 import { ALL } from "../engine/trace/turns";
 import { wrapped } from "./terminal/fitted";
 import { TOPIC_NAMES, topicOf, type Topic } from "./topics";
@@ -79,7 +79,7 @@ function topicsIn(events: readonly TraceEvent[], servers: number): (event: Trace
 export function logText(events: readonly TraceEvent[], verdict: readonly string[], layout: LogLayout = {}): Shown {
   const servers = events[0]?.kind === "run" ? events[0].servers : 1;
   const { topics = new Set(TOPIC_NAMES), paint = (_, text) => text } = layout;
-  const teller = new Teller(events, servers);
+  const describer = new EventDescriber(events, servers);
   const topicOfNext = topicsIn(events, servers);
   const nodes = Math.max(servers - 1, ...events.flatMap((event) => (event.kind === "boot" ? [event.server] : []))) + 1;
   const column = columnOf(nodes, layout.width);
@@ -93,7 +93,7 @@ export function logText(events: readonly TraceEvent[], verdict: readonly string[
     const painted = topic === undefined ? (text: Shown) => text : (text: Shown) => paint(topic, text);
     // A lost or held message appears in its sender's column.
     const node = "server" in event ? event.server : "from" in event ? event.from : ALL;
-    const told = shown(teller.line(event));
+    const told = shown(describer.line(event));
     const placed = column === undefined ? listed(node, names, told, layout.width!) : inColumn(node, told, column);
     placed.forEach(({ indent, text }, i) => {
       const when = i === 0 ? instant(event.atUs) : blanks(TIME_WIDTH);

@@ -3,8 +3,8 @@ import { displayed } from "../base/text/displayed";
 import { shown } from "../base/text/shown";
 import { methodName, nameOf, type JsonText, type NodeId, type TraceEvent } from "../engine/trace/event";
 import { parseJson } from "../engine/trace/json-text";
-import { tellCall } from "../engine/trace/operations";
-import { Teller } from "../engine/trace/teller";
+import { formatCall } from "../engine/trace/operations";
+import { EventDescriber } from "../engine/trace/event-describer";
 import { partOf } from "../engine/trace/turns";
 
 /**
@@ -74,7 +74,7 @@ function parsed(json: JsonText): unknown {
 /** Converts one trace to records. */
 class TraceWriter {
   readonly records: TraceRecord[] = [];
-  private readonly teller: Teller;
+  private readonly describer: EventDescriber;
   /** The slice of each node's current event. */
   private readonly slices = new Map<NodeId, TraceRecord>();
   private readonly roles = new Map<NodeId, Open>();
@@ -90,13 +90,13 @@ class TraceWriter {
     private readonly events: readonly TraceEvent[],
     servers: number,
   ) {
-    this.teller = new Teller(events, servers);
+    this.describer = new EventDescriber(events, servers);
   }
 
   draw(violation: Violation | undefined): TraceRecord[] {
     const { events } = this;
     for (const event of events) {
-      const text = shown(this.teller.line(event));
+      const text = shown(this.describer.line(event));
       if ("server" in event) this.ofNode(event, event.server, text);
       else this.ofAll(event, text);
       if (event.n === violation?.n) this.instant(TESTER, "violation", violation.law, event.atUs, "g", violation.what);
@@ -211,7 +211,7 @@ class TraceWriter {
       this.handlers.set(event.call, [...(this.handlers.get(event.call) ?? []), handler]);
     } else if (event.kind === "answer") {
       const handler = this.handlers.get(event.call)?.shift();
-      const method = `reply to ${this.teller.method(event.call)}`;
+      const method = `reply to ${this.describer.method(event.call)}`;
       this.replies.set(event.call, { node, atUs, method });
       this.slices.get(node)!.args![`reply #${event.call}`] = parsed(event.reply);
       if (handler !== undefined && atUs > handler.atUs)
@@ -230,7 +230,7 @@ class TraceWriter {
 
   private operation(event: TraceEvent, node: NodeId): void {
     if (event.kind === "invoke") {
-      this.operations.set(event.operation, { node, name: shown(tellCall(event)), fromUs: event.atUs });
+      this.operations.set(event.operation, { node, name: shown(formatCall(event)), fromUs: event.atUs });
     } else if (event.kind === "ok")
       this.endOperation(event.operation, event.atUs, { answer: event.reply ?? event.value ?? "ok" });
   }

@@ -1,6 +1,6 @@
 /** Tests groups, unreplicated servers and non-clerk clients, with a toy service. */
 import { scenario, type ScenarioContext, type ScenarioData } from "../course/scenario";
-import { carriedFrom, lab } from "../course/lab-part";
+import { fieldsFromPart, lab } from "../course/lab-part";
 import { service } from "../course/service";
 import { duplicating, reliable } from "../engine/net/profile";
 import { LoadedProgram } from "../engine/realm/realm";
@@ -64,7 +64,7 @@ async function play(
   );
   return runOnce(
     new LoadedProgram(compiled.program),
-    { ...story, ...carriedFrom(lab({ title: "toy", service: toy })), lab: "toy", name: "toy" },
+    { ...story, ...fieldsFromPart(lab({ title: "toy", service: toy })), lab: "toy", name: "toy" },
     1,
     "",
   );

@@ -38,7 +38,7 @@ export interface Smaller {
 }
 
 /** The event at which a failing run diverges from a passing one. */
-export interface Parting {
+export interface Divergence {
   n: number;
   atUs: number;
   /** The start of a sentence that holds for both runs: `S2 answers S0's requestVote with`. */
@@ -55,7 +55,7 @@ export interface Contrast {
   /** The fault that the passing run lacks, if that is the only difference: `disconnect S1`. */
   without?: string;
   /** The point where a server behaves differently in the same situation. */
-  parting?: Parting;
+  parting?: Divergence;
 }
 
 /** Other runs that help explain a failure. Each is present only if a search found it. */

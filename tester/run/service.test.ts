@@ -3,7 +3,7 @@ import { reliable } from "../engine/net/profile";
 import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
 import type { Role } from "../submission/compiler/compile";
 import { LoadedProgram } from "../engine/realm/realm";
-import { carriedFrom } from "../course/lab-part";
+import { fieldsFromPart } from "../course/lab-part";
 import { labPart } from "../course/registry";
 import { scenario, type Scenario, type ScenarioData } from "../course/scenario";
 import type { EventOf, Happening } from "../engine/trace/event";
@@ -12,7 +12,7 @@ import { runOnce } from "./run";
 /** Builds an ad hoc scenario, with one server by default. */
 const story = ({ lab = "3a", ...data }: Partial<ScenarioData & { lab: string }>, body: Scenario["body"]): Scenario => ({
   ...scenario("a story", { points: 1, shows: [], servers: 1, network: reliable, ...data }, body),
-  ...carriedFrom(labPart(lab)),
+  ...fieldsFromPart(labPart(lab)),
   lab,
   name: "a-story",
 });

@@ -1,7 +1,7 @@
 import type { Violation } from "../laws/violation";
 import { protocolIn } from "../protocols/protocols";
 import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trace/event";
-import { Teller } from "../engine/trace/teller";
+import { EventDescriber } from "../engine/trace/event-describer";
 import type { Trace } from "../engine/trace/trace";
 
 /** The maximum number of lines for the events before a violation, and for the servers' output. */
@@ -10,18 +10,18 @@ const LOG_LINES = 40;
 
 /** Describes the last relevant events before a violation: changes of role and term, faults, new commands and applied entries. */
 export function storyOf(trace: Trace, violation: Violation, servers: number): string[] {
-  const teller = new Teller([], servers, protocolIn(trace.events).words);
+  const describer = new EventDescriber([], servers, protocolIn(trace.events).words);
   /** Collected in reverse order, from the last event backward. */
   const bursts: TraceEvent[][] = [];
   for (let n = Math.min(violation.n, trace.events.length - 1); n >= 0; n--) {
     const event = trace.events[n];
-    if (!isRelevant(event, violation) || teller.sentence(event) === undefined) continue;
+    if (!isRelevant(event, violation) || describer.sentence(event) === undefined) continue;
     const next = bursts.at(-1);
     if (next !== undefined && isFollowedBy(event, next.at(-1)!)) next.push(event);
     else if (bursts.length < STORY_LINES) bursts.push([event]);
     else break;
   }
-  const lines = bursts.reverse().flatMap((burst) => linesOf(burst.reverse(), teller, servers));
+  const lines = bursts.reverse().flatMap((burst) => linesOf(burst.reverse(), describer, servers));
   return lines.slice(-STORY_LINES);
 }
 
@@ -42,10 +42,10 @@ function isFollowedBy(event: TraceEvent, next: TraceEvent): boolean {
   );
 }
 
-function linesOf(burst: readonly TraceEvent[], teller: Teller, servers: number): string[] {
+function linesOf(burst: readonly TraceEvent[], describer: EventDescriber, servers: number): string[] {
   const [first, last] = [burst[0], burst.at(-1)!];
   const words = burst.length < BURST_MIN ? undefined : burstWords(first, last, servers);
-  const sentences = words === undefined ? burst.map((event) => teller.sentence(event)!) : [words];
+  const sentences = words === undefined ? burst.map((event) => describer.sentence(event)!) : [words];
   return sentences.map((sentence) => `${secondsOf(first.atUs)}  ${sentence}`);
 }
 

@@ -4,7 +4,7 @@ import { NotOwed } from "../engine/cluster/demands";
 import { ENDS_EARLY } from "../laws/shows-its-point";
 
 /** The mark that a run misses if its scenario throws. */
-export const COMES_TO_ITS_END = "the scenario comes to its end";
+export const COMES_TO_ITS_END = "the test runs to completion";
 
 /** The number of characters of an error message that go into the trace. */
 const MESSAGE_CHARS_MAX = 200;

@@ -11,7 +11,7 @@ import type { Stream } from "../engine/sim/random";
 import { parseEdits, printEdits } from "../engine/trace/edit";
 
 /** One run in this many starts from scratch, with a new seed. */
-const ANEW_IN = 2;
+const FRESH_RUN_EVERY = 2;
 /** The search samples this many places, and continues from the rarest. Branches need a large sample, because most are common. */
 const CANDIDATES = { met: 4, branches: 40, rules: 2 };
 type Kind = keyof typeof CANDIDATES;
@@ -26,7 +26,7 @@ export interface Reached {
 }
 
 /** A situation, branch or broken rule that the search has seen. */
-interface Met {
+interface Discovery {
   id: Reached["id"];
   /** The number of runs that reached it. */
   runs: number;
@@ -41,9 +41,9 @@ interface Met {
 export interface Knowledge {
   runs: number;
   /** The situations. */
-  met: Met[];
-  branches: Met[];
-  rules: Met[];
+  met: Discovery[];
+  branches: Discovery[];
+  rules: Discovery[];
 }
 
 /** A test or a walk. */
@@ -57,8 +57,8 @@ export function walksOf(lab: string): Story[] {
 }
 
 export class Guide {
-  private readonly lists: Record<Kind, Met[]> = { met: [], branches: [], rules: [] };
-  private readonly byName = new Map<string, Met>();
+  private readonly lists: Record<Kind, Discovery[]> = { met: [], branches: [], rules: [] };
+  private readonly byName = new Map<string, Discovery>();
   private runs = 0;
 
   /** @param groups nonempty lists of scenarios. A new run picks a list at random, and then a scenario from it. */
@@ -73,7 +73,7 @@ export class Guide {
 
   /** Returns the next run to make. */
   next(): RunName {
-    const place = this.dice.int(1, ANEW_IN) === 1 ? undefined : this.rarePlace();
+    const place = this.dice.int(1, FRESH_RUN_EVERY) === 1 ? undefined : this.rarePlace();
     return place === undefined ? this.newRun() : branchedOff(place, this.draw());
   }
 
@@ -108,7 +108,7 @@ export class Guide {
     return { runs: this.runs, ...this.lists };
   }
 
-  private add(kind: Kind, met: Met): void {
+  private add(kind: Kind, met: Discovery): void {
     this.byName.set(`${kind} ${met.id}`, met);
     this.lists[kind].push(met);
   }
@@ -118,7 +118,7 @@ export class Guide {
     return { lab, scenario, seed: this.draw(), edits: "" };
   }
 
-  private rarePlace(): Met | undefined {
+  private rarePlace(): Discovery | undefined {
     const kinds = KINDS.filter((kind) => this.lists[kind].length > 0);
     if (kinds.length === 0) return undefined;
     const kind = this.dice.pick(kinds);
@@ -134,7 +134,7 @@ export class Guide {
 }
 
 /** Returns a run that is the same up to the given place, and has different faults after it. */
-function branchedOff({ run, fault }: Met, draw: number): RunName {
+function branchedOff({ run, fault }: Discovery, draw: number): RunName {
   const kept = parseEdits(run.edits).filter((edit) => edit.kind !== "redraw" || edit.fault <= fault);
   return { ...run, edits: printEdits([...kept, { kind: "redraw", fault: fault + 1, draw }]) };
 }

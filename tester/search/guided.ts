@@ -16,14 +16,14 @@ import type { Scenario } from "../course/choose-tests";
 import type { Program } from "../engine/realm/program";
 import { Checkpoint } from "../base/checkpoint";
 import { traceOf } from "../explain/parsed-trace";
-import { auditAt, breachesIn, type Suspicion } from "./suspicions";
+import { auditAt, brokenRulesIn, type Suspicion } from "./suspicions";
 import { withPool, type PoolOptions } from "../run/child/with-pool";
 
 /** The number of runs in a batch. The search learns only between batches, so its result doesn't depend on the number of jobs. */
 const BATCH = 16;
 
 /** Out of this many runs, one is audited and one is diagnosed. Each of those costs as much as one or two more runs. */
-const LOOKED_AT_IN = 4;
+const INSPECT_EVERY = 4;
 
 export interface GuidedResult extends Thoroughness {
   failed?: RunReply | undefined;
@@ -65,7 +65,7 @@ export async function searchGuided(
 
 /** Builds a request. An audited run doesn't record branches, because those of its audits would be mixed in. */
 function requestOf(name: RunName, position: number): RunRequest {
-  const turn = position % LOOKED_AT_IN;
+  const turn = position % INSPECT_EVERY;
   const more = turn === 1 ? ({ followsUp: true } as const) : ({ branches: true } as const);
   return { ...name, trace: turn === 0 ? "always" : "unless passed", situations: true, ...more };
 }
@@ -107,7 +107,7 @@ class Guided {
       fault: faultsAtUs.filter((beganAtUs) => beganAtUs < atUs).length,
     });
     const events = outcome.verdict === "pass" && trace !== undefined ? traceOf(outcome, trace).events : undefined;
-    const breaches = events === undefined ? [] : breachesIn(events);
+    const breaches = events === undefined ? [] : brokenRulesIn(events);
     const name = { lab, scenario, seed, edits };
     this.guide.learn(name, situations, {
       branches: times.flatMap((atUs, branch) => (atUs === NEVER ? [] : [at(branch, atUs)])),

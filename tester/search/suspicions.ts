@@ -15,7 +15,7 @@ export interface Suspicion extends Pick<Broken, "rule" | "words" | "source" | "w
  * Returns the first certain violation of each diagnosis rule. Returns none in a bug hunt, where finding them is the student's
  * task.
  */
-export function breachesIn(events: readonly TraceEvent[]): Broken[] {
+export function brokenRulesIn(events: readonly TraceEvent[]): Broken[] {
   if ((events[0] as EventOf<"run">).facts.isHunt) return [];
   const certain = brokenRules(events).filter(({ isHint }) => !isHint);
   return certain.filter(({ rule }, i) => certain.findIndex((other) => other.rule === rule) === i);

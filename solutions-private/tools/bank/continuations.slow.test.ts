@@ -122,7 +122,7 @@ test.each([
   expect(outcome.verdict).toBe("pass");
   const steps = trace.events.flatMap((event) => (event.kind === "step" ? [event.text] : []));
   expect(steps.at(-1)).not.toMatch(/ends early/);
-  expect(steps).toContain("audit: long outage");
+  expect(steps).toContain("audit: one server is cut off for a long time");
 });
 
 test("a run with groups demands progress", async () => {
@@ -152,7 +152,7 @@ test("a controller that Lab 5B has cut off never comes back", async () => {
 
 test("after another continuation, the bare majority of a group can still elect", async () => {
   const { events } = (await (await passing(VERSIONED, "5a/join")).play(["second-reign", "loss"])).trace;
-  const cut = events.findIndex((event) => event.kind === "step" && event.text.startsWith("audit: the power of"));
+  const cut = events.findIndex((event) => event.kind === "step" && /^audit: \S+ loses power/.test(event.text));
   const healed = events.findIndex((event, n) => n > cut && event.kind === "fault" && event.verb === "heal");
   const alone = events.slice(cut, healed);
   const members = alone.flatMap((event) => (event.kind === "boot" ? [event.server] : []));

@@ -53,10 +53,10 @@ const KNOWN_MISSES: readonly KnownMisses[] = [
       "A gap, probably because a leader that refuses pre-votes can't be replaced while only one other server is up. " +
       "The commit in log-ends-at-snapshot needs that election. Why heartbeat-only and unhurried miss is not known.",
     misses: {
-      "2b/cut-log-asks-for-votes: the wanted server is elected": "prevote heartbeat-only signals unhurried",
-      "2d/installed-snapshot-outlives-crash: the wanted server is elected": "prevote signals",
+      "2b/cut-log-asks-for-votes: the chosen server is elected": "prevote heartbeat-only signals unhurried",
+      "2d/installed-snapshot-outlives-crash: the chosen server is elected": "prevote signals",
       "2d/log-ends-at-snapshot: the leader commits the command": "prevote signals",
-      "2d/snapshot-of-an-older-term: the wanted server is elected": "prevote signals",
+      "2d/snapshot-of-an-older-term: the chosen server is elected": "prevote signals",
     },
   },
   {

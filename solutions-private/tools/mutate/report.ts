@@ -73,7 +73,7 @@ function placesText(places: readonly Place[]): string {
 export function saidLines({ token, law, what, class: best, rule, sentence, facts, often }: Said): string[] {
   return [
     `${token} ${law}: ${what}`,
-    ...(rule === undefined ? [] : [`${best === "certain" ? "Certain" : "Perhaps"} ${rule}: ${sentence}`]),
+    ...(rule === undefined ? [] : [`${best === "certain" ? "Certain" : "Possibly broken"} ${rule}: ${sentence}`]),
     ...facts.map(({ kind, text }) => `Fact ${kind}: ${text}`),
     ...(often === "" ? [] : [often]),
   ];

@@ -3,7 +3,7 @@ import { UsageError } from "../../base/usage-error";
 import { checkLab } from "../../course/choose-tests";
 import { checkValue } from "../../course/definition";
 import { lab, type LabPart } from "../../course/lab-part";
-import { cardOf, defaultProtocol, labPart } from "../../course/registry";
+import { inheritedFields, defaultProtocol, labPart } from "../../course/registry";
 import { isScenario, type Scenario, type ScenarioDefinition } from "../../course/scenario";
 import { parseToken } from "../../course/token";
 import { buildInOtherLanguage } from "../../run/gate/compile-in-child";
@@ -39,7 +39,7 @@ function given(test: ScenarioDefinition, part: string | LabPart = lab({ title: "
   if (typeof part === "string") checkLab(part);
   const [name, own] = typeof part === "string" ? [part, labPart(part)] : [SCRIPT, part];
   const protocol = own.protocol === "raft" ? defaultProtocol() : chooseProtocol(own.protocol)!;
-  return { scenario: { ...test, ...cardOf(name, SCRIPT, own) }, protocol, seed: 1, edits: "" };
+  return { scenario: { ...test, ...inheritedFields(name, SCRIPT, own) }, protocol, seed: 1, edits: "" };
 }
 
 async function play(submission: string, { scenario, protocol, seed, edits }: Asked): Promise<RunResult> {

@@ -57,7 +57,7 @@ export async function tortureLive(asked: TortureAsked): Promise<number> {
     await session.start(0);
     guard = new Guard(session.cluster, data);
     const options = { seed: facts.seed, clients, forMs: minutes * 60_000, bearable, guard, progress };
-    if (await torture(session, options)) say(line`A law was broken, so the torture test stopped early.`);
+    if (await torture(session, options)) say(line`A law was violated, so the torture test stopped early.`);
   } finally {
     guard?.end();
     await session.stop();

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { chooseScenarios } from "../../course/choose-tests";
-import { carriedFrom } from "../../course/lab-part";
+import { fieldsFromPart } from "../../course/lab-part";
 import { labPart } from "../../course/registry";
 import { seedsFor } from "../../course/tiers";
 import { follow, recipeIn } from "../../dev/docs/recipe";
@@ -60,7 +60,7 @@ test("a file gives the same trace as its story does without a file, and its own 
   });
   const direct = await runOnce(
     reference,
-    { ...definition, ...carriedFrom(labPart("2b")), lab: "2b", name: "my-x" },
+    { ...definition, ...fieldsFromPart(labPart("2b")), lab: "2b", name: "my-x" },
     7,
     "",
   );

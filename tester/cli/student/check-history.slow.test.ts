@@ -77,9 +77,7 @@ test("a register", async () => {
 test("a budget that runs out is unknown, and says what to do", async () => {
   const { stdout, code } = await raftlab(["check-history", `${SAMPLES}/c10-ok.txt`, "--budget", "1"]);
   expect(code).toBe(2);
-  expect(stdout).toMatch(
-    /\nUnknown: no verdict after 1 steps? of the search, on key "\d"\.\n {2}Use a larger --budget /,
-  );
+  expect(stdout).toMatch(/\nUnknown: no verdict after 1 step of the search, on key "\d"\.\n {2}Use a larger --budget /);
 });
 
 test("a history that makes no sense is neither right nor wrong", async () => {

@@ -3,7 +3,7 @@ import { DEFAULT_IMPL } from "../../report/run-commands";
 import { labTitle } from "../../report/terminal/test-lines";
 import { fitted, hung } from "../../report/terminal/fitted";
 import { widthOf } from "../../report/terminal/width";
-import { isTakenBy, numbersIn } from "../../course/editions";
+import { isInEdition, numbersIn } from "../../course/editions";
 import { allLabsAbout, defaultProtocol, labNames, scenariosOf, testsBeyond } from "../../course/registry";
 import { DEFAULT_SEEDS } from "../../course/tiers";
 import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
@@ -45,7 +45,7 @@ export function list(what: readonly string[], impl = DEFAULT_IMPL): number {
   const edition = editionAt(impl);
   if (edition !== undefined) checkLabsSupported(what, impl, edition);
   const all = edition === undefined ? labNames() : allLabsAbout(defaultProtocol());
-  const chosen = chooseScenarios(what.length === 0 ? all.filter((lab) => isTakenBy(edition, lab)) : what);
+  const chosen = chooseScenarios(what.length === 0 ? all.filter((lab) => isInEdition(edition, lab)) : what);
   const width = widthOf(process.stdout, process.env);
   for (const [i, lab] of [...new Set(chosen.map((each) => each.lab))].entries()) {
     if (i > 0) say(line``);

@@ -21,7 +21,7 @@ import { labName, labTitle, type Numbers } from "../../report/terminal/test-line
 import { widthOf } from "../../report/terminal/width";
 import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { chooseProtocol, labsFor } from "../choose";
-import { isTakenBy, numbersIn } from "../../course/editions";
+import { isInEdition, numbersIn } from "../../course/editions";
 import { editionAt } from "../course-numbers";
 import { checkImpl, starterFor } from "../submission";
 import { latestResults } from "../latest-results";
@@ -110,7 +110,7 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
   const paint = paintOfOutput();
   const edition = editionAt(given);
   const usual = edition === undefined ? labNames() : labsAbout(defaultProtocol());
-  const labs = (asked === undefined ? usual : labsFor(asked)).filter((lab) => isTakenBy(edition, lab));
+  const labs = (asked === undefined ? usual : labsFor(asked)).filter((lab) => isInEdition(edition, lab));
   const programs = new CurrentPrograms();
   const all = await Promise.all(
     labsInOrder(labs, asked).map((lab) => {

@@ -6,7 +6,7 @@ import { shown, type Shown } from "../../base/text/shown";
 import { chooseSeed, chooseSeeds, protocolFor } from "../choose";
 import { beyondIn } from "../choose-scope";
 import { checkLabsSupported, editionAt } from "../course-numbers";
-import { isTakenBy } from "../../course/editions";
+import { isInEdition } from "../../course/editions";
 import { defaultLabs } from "../../course/registry";
 import { filterScenarios, type Scenario } from "../../course/choose-tests";
 import { chooseTests, isMine } from "../own/own-files";
@@ -83,7 +83,7 @@ function howToRun({ jobs, keepGoing = false, first, all, verbose, json, shrink }
 export function testsAskedFor(what: readonly string[], { name, beyond, impl }: TestOptions): Scenario[] {
   const edition = editionAt(impl);
   if (edition !== undefined) checkLabsSupported(what, impl, edition);
-  const tests = chooseTests(what.length > 0 ? what : defaultLabs().filter((lab) => isTakenBy(edition, lab)));
+  const tests = chooseTests(what.length > 0 ? what : defaultLabs().filter((lab) => isInEdition(edition, lab)));
   const named = beyond ? beyondIn(tests) : tests;
   return name === undefined ? named : filterScenarios(named, name);
 }

@@ -4,7 +4,7 @@ import type { OperationSignature, ServiceInterface } from "../realm/entries";
 import type { EventIn } from "../realm/mailbox";
 import type { NodeId } from "../trace/event";
 import { isJson } from "../trace/json-text";
-import { resultOf, tellCall, type ClerkAnswer, type ClerkRequest } from "../trace/operations";
+import { resultOf, formatCall, type ClerkAnswer, type ClerkRequest } from "../trace/operations";
 
 /** The name of a service, and the operations that its clerks offer. */
 type ClerkService = Pick<ServiceInterface, "name" | "operations">;
@@ -32,7 +32,7 @@ export class Clerk {
 
   /** Describes the most recent operation, such as `C0's get("x")`. @internal */
   tell(names: { name(node: NodeId): string }): string {
-    return `${names.name(this.id)}'s ${tellCall(this.last!)}`;
+    return `${names.name(this.id)}'s ${formatCall(this.last!)}`;
   }
 
   /** Short for `ask("get", key)`. */

@@ -43,7 +43,7 @@ test("every fault of the network is in the trace, in words", async () => {
     "reconnect: reconnect S2",
     "partition: partition {S0, S1} | {S2, S3}",
     "cut: cut S1 → S3",
-    "mend: mend S1 → S3",
+    "mend: restore S1 → S3",
     "network: the network becomes unreliable",
     "hold: hold replies from S1",
     "release: release 0 replies from S1",

@@ -656,7 +656,7 @@ export class ClusterEngine implements Cluster {
     if (!this.isUp(id)) return;
     this.injectFault(() => {
       if (this.isDispensable(id)) this.host.crash(id);
-      else this.step(`${this.name(id)} doesn't crash: too few servers would remember the log`);
+      else this.step(`${this.name(id)} isn't crashed, because too few servers would still have the log`);
     });
   }
 
@@ -686,7 +686,7 @@ export class ClusterEngine implements Cluster {
 
   /** Makes the service above this server's replica fall behind. It reads nothing for `forMs`, and only then calls `snapshot`. */
   slowDown(id: NodeId, forMs: number): void {
-    this.step(`the service at ${this.name(id)} is slow for ${forMs} ms`);
+    this.step(`the service on ${this.name(id)} is slow for ${forMs} ms`);
     this.host.servers[id].slowUntilUs = this.nowUs + forMs * 1_000;
   }
 

@@ -303,7 +303,7 @@ test("applied: a leader that is elected meanwhile gets a command", async () => {
   };
   expect(await unmet(LED, story)).toMatchObject({ expected: expect.stringContaining("everything up to index 2") });
   const deposed = { ...LED, 0: [...LED[0], [900, state(2, false)]], 1: [[900, state(2, true)]] } as typeof LED;
-  expect(await unmet(deposed, story)).toMatchObject({ expected: expect.stringContaining("after an election") });
+  expect(await unmet(deposed, story)).toMatchObject({ expected: expect.stringContaining("set post_election") });
 });
 
 test("notCommitted: nobody applies at or above an index", async () => {

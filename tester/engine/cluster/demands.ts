@@ -176,7 +176,8 @@ export class Demands {
     const command = options.command ?? cluster.command(label, options.sizeBytes);
     const needed = options.by === "majority" ? Math.min(cluster.majority, members.length) : members.length;
     if (cluster.edits.next("command") === undefined) return cluster.accepted;
-    cluster.step(`agree on ${JSON.stringify(label)}, by ${options.by ?? "everyone"}`);
+    const whoApplies = options.by === "majority" ? "a majority applies" : "all healthy servers apply";
+    cluster.step(`submit ${JSON.stringify(label)} and wait until ${whoApplies} it`);
     const limitMs = this.agreeWithinMs();
     const endsAtMs = cluster.nowMs + limitMs;
     // Use whole microseconds. A remainder that rounded to zero would make the loop spin without advancing the clock.
@@ -213,7 +214,7 @@ export class Demands {
       Math.max(-1, ...members.map((id) => cluster.server(id)).map(({ isLeader, term }) => (isLeader ? term : -1)));
     const before = ledTerm();
     if (await cluster.until(() => behind().length === 0 || isExcused(), limitMs)) return;
-    if (before >= 0 && ledTerm() > before) return void (await this.agree("after an election"));
+    if (before >= 0 && ledTerm() > before) return void (await this.agree("set post_election"));
     const expected = `${cluster.name(...members)} apply everything up to index ${index} within ${limitMs} ms`;
     cluster.unmet("agreement", behind(), expected, this.progress(members));
   }

@@ -8,7 +8,7 @@ function recovering(afterMs?: number): Behaviour {
     ({ kind, fields }) => {
       if (kind === "boot" && me === 0) return [state(0, true)];
       if (kind === "boot" && me === 1 && ++boots > 1 && afterMs !== undefined) return [["arm", 1, afterMs * 1_000]];
-      if (kind === "fire") return [apply(1, "after a restart 1")];
+      if (kind === "fire") return [apply(1, "set restart_seq 1")];
       return kind === "start" ? [started(1, 0), apply(1, JSON.parse(fields[0]))] : [];
     };
 }

@@ -102,7 +102,7 @@ export class Recoveries {
     const withinMs = cluster.patience * RECOVERY_WITHIN_MS;
     const isOver = (): boolean => this.remembers(id) || this.leadershipKey(id) !== leadership;
     if (await cluster.until(isOver, PROBE_AFTER_MS)) return false;
-    const probe = this.takesCommands ? await cluster.startAgain(leader, cluster.command("after a restart")) : undefined;
+    const probe = this.takesCommands ? await cluster.startAgain(leader, cluster.command("set restart_seq")) : undefined;
     const before = cluster.server(leader).applied;
     if ((await cluster.until(isOver, withinMs)) || isOver()) return false;
     const owed = Math.min(cluster.server(leader).applied, Math.max(before, probe?.index ?? 0));

@@ -57,7 +57,7 @@ test("a server that stands still or has restarted is not handed an old one; nor 
   expect(texts(covered)).toEqual([]);
 });
 
-test("after a restart a server's state is that of the snapshot which it has saved", async () => {
+test("set restart_seq a server's state is that of the snapshot which it has saved", async () => {
   const lone = new LoneCluster(
     ({ snapshot }) =>
       ({ kind, fields }) =>

@@ -8,12 +8,12 @@ import type { Cluster } from "../cluster/verbs";
  * together, or one at a time if the protocol keeps its log only in memory.
  */
 export async function everyoneRestarts({ cluster, demands }: { cluster: Cluster; demands: Demands }): Promise<void> {
-  const command = cluster.command("before the end");
-  const index = await demands.agree("before the end", { command });
+  const command = cluster.command("set before_end");
+  const index = await demands.agree("set before_end", { command });
   for (const group of engineOf(cluster).crashGroups) {
     for (const id of group) cluster.crash(id);
     await cluster.restart(...group);
   }
-  await demands.agree("after it");
+  await demands.agree("set next");
   demands.holds(index, command);
 }

@@ -46,7 +46,7 @@ export async function elect(cluster: Cluster, wanted: NodeId): Promise<boolean> 
     await (isPreVote ? electWithPreVote(cluster, wanted) : cluster.waitUpTo(SAVED_MS, leads));
   }
   await cluster.sleep(5);
-  return cluster.mark("the wanted server is elected", leads());
+  return cluster.mark("the chosen server is elected", leads());
 }
 
 /**
@@ -71,7 +71,7 @@ export async function untilNotDeposed(cluster: Cluster, id: NodeId): Promise<voi
     cluster.server(id).isLeader &&
     cluster.server(id).term === term &&
     cluster.servers.some((other) => cluster.server(other).term > term);
-  await cluster.reach("the server is no deposed leader", () => !isDeposed(), SETTLE_MS);
+  await cluster.reach("the server steps down if it was deposed", () => !isDeposed(), SETTLE_MS);
 }
 
 /** Waits until the server's election timer expires. From then on, it no longer follows any leader. */

@@ -16,8 +16,17 @@ export interface SwarmOptions {
 }
 
 /** The kinds of fault that a swarm chooses from. */
-const KINDS = ["leader away", "server away", "partition", "one way", "pause", "clog", "old requests", "heal"] as const;
-const CRASHES = ["crash", "crash within", "crash after commit", "all crash"] as const;
+const KINDS = [
+  "disconnect leader",
+  "disconnect server",
+  "partition",
+  "one-way cut",
+  "pause",
+  "hold messages",
+  "old requests",
+  "heal",
+] as const;
+const CRASHES = ["crash", "crash mid-event", "crash after commit", "crash all"] as const;
 type Kind = (typeof KINDS)[number] | (typeof CRASHES)[number];
 
 /** The faults that `swarm` causes without crashes, for a scenario's `promises`. */
@@ -90,7 +99,7 @@ function drawKinds({ dice }: ClusterEngine, { crashes = false }: SwarmOptions): 
 export function drawProfile({ dice }: ClusterEngine): NetworkProfile {
   const maybe = (ppm: number): number => (dice.chance(500_000) ? dice.int(0, ppm) : 0);
   return {
-    name: "a drawn one",
+    name: "randomized",
     minUs: reliable.minUs,
     maxUs: dice.chance(500_000) ? dice.int(2_000, 60_000) : reliable.maxUs,
     losePpm: maybe(200_000),
@@ -106,7 +115,7 @@ async function startSome(cluster: ClusterEngine): Promise<void> {
   for (const id of cluster.servers) {
     // Followers occasionally get commands too, to check that they don't claim to be leader.
     if (dice.chance(cluster.server(id).isLeader ? 700_000 : 100_000)) {
-      for (let i = dice.int(1, 3); i > 0; i--) await cluster.start(id, cluster.command("random"));
+      for (let i = dice.int(1, 3); i > 0; i--) await cluster.start(id, cluster.command("set id"));
     }
   }
 }
@@ -135,17 +144,17 @@ async function inject(
   const { dice } = cluster;
   const leader = cluster.claimant();
   switch (kind) {
-    case "leader away":
+    case "disconnect leader":
       if (leader !== undefined) return away(cluster, leader);
       return;
-    case "server away":
+    case "disconnect server":
       return away(cluster, dice.pick(cluster.servers));
     case "partition": {
       const order = dice.shuffle(cluster.servers);
       const split = dice.int(1, cluster.size - 1);
       return cluster.partition(order.slice(0, split), order.slice(split));
     }
-    case "one way": {
+    case "one-way cut": {
       const [from, to] = dice.sample(cluster.servers, 2);
       return dice.chance(600_000) ? cluster.cut(from, to) : cluster.mend(from, to);
     }
@@ -155,7 +164,7 @@ async function inject(
       await cluster.sleep(dice.int(10, 1_500));
       return cluster.resume(id);
     }
-    case "clog": {
+    case "hold messages": {
       const from = leader !== undefined && dice.chance(500_000) ? leader : dice.pick(cluster.servers);
       const hold = cluster.hold(dice.pick([{ from }, { to: from, part: "answer" }, { to: from }]));
       await cluster.sleep(dice.int(10, 1_500));
@@ -167,9 +176,9 @@ async function inject(
       return cluster.heal();
     case "crash":
       return cluster.crash(victim(cluster, leader));
-    case "crash within":
+    case "crash mid-event":
       return cluster.crashWithin(victim(cluster, leader), drawCrash(dice));
-    case "all crash": {
+    case "crash all": {
       for (const id of cluster.servers) cluster.crash(id);
       const back = dice.sample(cluster.servers, dice.int(1, cluster.size));
       await cluster.sleep(dice.int(0, 100));
@@ -191,7 +200,7 @@ async function crashAfterCommit(cluster: ClusterEngine, { commands }: SwarmOptio
   const leader = cluster.claimant();
   if (leader === undefined) return;
   const { applied } = cluster.server(leader);
-  if (commands) await cluster.start(leader, cluster.command("random"));
+  if (commands) await cluster.start(leader, cluster.command("set id"));
   await cluster.reach(
     "the leader commits before it crashes",
     () => cluster.server(leader).applied > applied,

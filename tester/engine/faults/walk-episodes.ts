@@ -28,22 +28,22 @@ interface Episode {
 
 const EPISODES: readonly Episode[] = [
   { title: "each leader reaches only some servers", play: partlyConnectedLeaders, weights: [3, 2] },
-  { title: "faults in a row", play: ({ wander }) => wander(12), weights: [1, 1] },
-  { title: "a leader loses the lead and regains it", play: regainedLead, weights: [1, 3], needs: "commands" },
-  { title: "a candidate is heard late", play: lateCandidate, weights: [1, 0] },
-  { title: "clerks miss their answers", play: lostAnswers, weights: [0, 2] },
-  { title: "a leader hears answers late", play: lateAnswers, weights: [1, 0] },
-  { title: "a deposed leader is asked to read", play: deposedReader, weights: [0, 2] },
+  { title: "several random faults in a row", play: ({ wander }) => wander(12), weights: [1, 1] },
+  { title: "a leader is deposed and elected again", play: regainedLead, weights: [1, 3], needs: "commands" },
+  { title: "a candidate's requests arrive late", play: lateCandidate, weights: [1, 0] },
+  { title: "replies to clerks are lost", play: lostAnswers, weights: [0, 2] },
+  { title: "replies to a leader arrive late", play: lateAnswers, weights: [1, 0] },
+  { title: "a deposed leader receives a read", play: deposedReader, weights: [0, 2] },
   {
-    title: "a leader hears answers of its earlier term",
+    title: "a leader receives replies from its earlier term",
     play: answersOfAnEarlierLead,
     weights: [1, 0],
     needs: "commands",
   },
   { title: "a follower's snapshot is ahead of the leader", play: snapshotAhead, weights: [2, 1], needs: "snapshots" },
-  { title: "a link fails for a moment", play: badLink, weights: [1, 1] },
+  { title: "a link fails briefly", play: badLink, weights: [1, 1] },
   { title: "a bare majority commits", play: bareMajority, weights: [1, 1], needs: "commands" },
-  { title: "votes of earlier elections arrive", play: oldVotes, weights: [1, 0] },
+  { title: "votes from earlier elections arrive", play: oldVotes, weights: [1, 0] },
   { title: "a server catches up", play: catchingUp, weights: [1, 1] },
   { title: "leaders change quickly", play: shortTerms, weights: [1, 0] },
 ];
@@ -98,7 +98,7 @@ async function lateAnswers(stage: Stage): Promise<void> {
   const others = cluster.except(leader);
   const late = cluster.hold({ from: others, to: leader, part: "answer" });
   await busy(stage, dice.int(0, 3));
-  await cluster.reachEditable("an answer to the leader is held", () => late.caught.length > 0, HEARTBEAT_MS);
+  await cluster.reachEditable("a reply to the leader is held", () => late.caught.length > 0, HEARTBEAT_MS);
   late.close();
   cluster.partition([leader], others);
   if (dice.chance(300_000)) cluster.pause(leader);
@@ -162,7 +162,7 @@ async function catchingUp(stage: Stage): Promise<void> {
   if (mayCrash && dice.chance(300_000)) await walker.make("crash within", absent);
   const answers = cluster.capture({ from: absent, part: "answer" });
   const wanted = dice.int(1, 5);
-  await cluster.reachEditable("the returning server answers", () => answers.seen.length >= wanted, 2 * HEARTBEAT_MS);
+  await cluster.reachEditable("the returning server replies", () => answers.seen.length >= wanted, 2 * HEARTBEAT_MS);
   answers.close();
   await strike(absent);
   await wander(dice.int(0, 2));

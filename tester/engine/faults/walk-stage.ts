@@ -45,7 +45,7 @@ function laterLeader(cluster: ClusterEngine): () => boolean {
 }
 
 export async function nextLeader(cluster: ClusterEngine, isElected = laterLeader(cluster)): Promise<void> {
-  await cluster.reachEditable("a later leader is elected", isElected, 2 * ELECTION_MS);
+  await cluster.reachEditable("a new leader is elected", isElected, 2 * ELECTION_MS);
   cluster.beginRandomFault();
 }
 
@@ -55,7 +55,11 @@ export async function nextApply(
   id: NodeId,
   applied = cluster.server(id).applied,
 ): Promise<void> {
-  await cluster.reachEditable("a server applies more", () => cluster.server(id).applied > applied, HEARTBEAT_MS);
+  await cluster.reachEditable(
+    "a server applies another entry",
+    () => cluster.server(id).applied > applied,
+    HEARTBEAT_MS,
+  );
 }
 
 /** Connects the servers of `group` to each other, and isolates every other server. */
@@ -70,7 +74,7 @@ export async function campaign(cluster: ClusterEngine, id: NodeId, waiting: read
   if (server.isLeader) await cluster.reachEditable("an old leader steps down", () => !server.isLeader, HEARTBEAT_MS);
   for (const other of waiting) cluster.pause(other);
   const asked = cluster.capture({ from: id, to: cluster.except(id), where: isUnasked });
-  await cluster.reachEditable("the wanted server campaigns", () => asked.seen.length > 0, 2 * ELECTION_MS);
+  await cluster.reachEditable("the chosen server starts an election", () => asked.seen.length > 0, 2 * ELECTION_MS);
   asked.close();
   if (waiting.length > 0) await cluster.sleep(ROUND_TRIP_MS / 2);
   for (const other of waiting) cluster.resume(other);

@@ -71,7 +71,7 @@ export async function regainedLead(stage: Stage): Promise<void> {
   cluster.heal();
   for (const id of unheard) cluster.cut(id, next);
   const answers = cluster.capture({ from: leader, to: next, part: "answer" });
-  await cluster.reachEditable("the old leader hears the new one", () => answers.seen.length > 0, 2 * HEARTBEAT_MS);
+  await cluster.reachEditable("the old leader hears from the new one", () => answers.seen.length > 0, 2 * HEARTBEAT_MS);
   answers.close();
   const last = await handOver(cluster, next, leader);
   await offer(last, 1);

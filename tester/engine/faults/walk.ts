@@ -100,7 +100,7 @@ function drawPriorities({ dice, servers }: ClusterEngine): NetworkProfile {
   const links = servers.flatMap((from) => servers.map((to) => `${from}>${to}`));
   const paced = (paceUs: number): NetworkProfile => ({ ...reliable, minUs: paceUs, maxUs: paceUs });
   const paces = links.map((link) => [link, paced(dice.int(reliable.minUs, unreliable.maxUs))] as const);
-  return { ...reliable, name: "one with fast and slow links", links: Object.fromEntries(paces) };
+  return { ...reliable, name: "a mix of fast and slow links", links: Object.fromEntries(paces) };
 }
 
 /** Waits until a server's state changes. Returns that server, or a random one if nothing changed. */

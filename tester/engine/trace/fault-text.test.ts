@@ -3,13 +3,13 @@ import { recordedFault } from "./fault-text";
 import { runEvent } from "./run-event.fixture";
 import { Trace } from "./trace";
 
-/** The examples assume three servers. Stored traces contain these texts, so they must not change. */
+/** The examples assume three servers. Stored traces contain these texts, so the reader must always accept them. */
 const FAULTS: [Fault, string][] = [
   [{ verb: "disconnect", nodes: [0, 4] }, "disconnect S0, C1"],
   [{ verb: "disconnect", nodes: [] }, "disconnect "],
   [{ verb: "reconnect", nodes: [2] }, "reconnect S2"],
   [{ verb: "cut", link: [3, 1] }, "cut C0 → S1"],
-  [{ verb: "mend", link: [1, 0] }, "mend S1 → S0"],
+  [{ verb: "mend", link: [1, 0] }, "restore S1 → S0"],
   [{ verb: "partition", sides: [[0, 3], [], [2, 1]] }, "partition {S0, C0} | {} | {S2, S1}"],
   [{ verb: "heal" }, "heal all links"],
   [{ verb: "network", profile: "long reordering" }, "the network becomes long reordering"],
@@ -36,6 +36,12 @@ test.each(FAULTS)("%j is stored as its text alone, and read back whole", (fault,
   const stored = JSON.stringify({ n: 1, atUs: 5, kind: "fault", verb: fault.verb, fault: 7, text });
   expect(trace.jsonl().split("\n")[1]).toBe(stored);
   expect(Trace.parse(trace.jsonl()).events[1]).toEqual(trace.events[1]);
+});
+
+test("a restored link is also read from the wording of older traces", () => {
+  const jsonl = traceWith({ verb: "mend", link: [1, 0] }).jsonl();
+  const { events } = Trace.parse(jsonl.replace("restore S1", "mend S1"));
+  expect(events[1]).toMatchObject({ verb: "mend", link: [1, 0], text: "mend S1 → S0" });
 });
 
 test("a fault that can't be read is refused, and not left out of the picture", () => {

@@ -18,7 +18,7 @@ function textOf(fault: Fault, names: (nodes: readonly NodeId[]) => string): stri
       return `${fault.verb} ${names(fault.nodes)}`;
     case "cut":
     case "mend":
-      return `${fault.verb} ${names([fault.link[0]])} → ${names([fault.link[1]])}`;
+      return `${fault.verb === "cut" ? "cut" : "restore"} ${names([fault.link[0]])} → ${names([fault.link[1]])}`;
     case "partition":
       return `partition ${fault.sides.map((side) => `{${names(side)}}`).join(" | ")}`;
     case "heal":

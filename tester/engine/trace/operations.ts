@@ -29,12 +29,12 @@ export function isWrite(request: ClerkRequest): boolean {
 }
 
 /** Formats an operation as a call, such as `put("x", "1")`. `shorten` is applied to each argument. */
-export function tellCall(request: ClerkRequest, shorten = (text: string): string => text): string {
+export function formatCall(request: ClerkRequest, shorten = (text: string): string => text): string {
   const args = argumentsOf(request).map((each) => shorten(JSON.stringify(each)));
   return `${request.op}(${args.join(", ")})`;
 }
 
 /** Returns the result as JSON, or undefined if the operation has none. */
-export function tellResult({ value, reply }: ClerkAnswer): string | undefined {
+export function formatResult({ value, reply }: ClerkAnswer): string | undefined {
   return reply ?? (value === undefined ? undefined : JSON.stringify(value));
 }

@@ -1,7 +1,7 @@
 /** Adds service-level facts and events to an explanation, because messages between replicas don't explain what a client saw. */
 import { brief } from "../../engine/trace/brief";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
-import { isIdle, Teller } from "../../engine/trace/teller";
+import { isIdle, EventDescriber } from "../../engine/trace/event-describer";
 import type { Violation } from "../../laws/violation";
 import { protocolIn } from "../../protocols/protocols";
 import type { Explanation, StoryLine } from "../diagnosis";
@@ -54,7 +54,7 @@ function clientsPart(run: ServiceRun, subject: Operation, { what, n }: Violation
   const isNamed = ({ invoke }: Operation): boolean =>
     invoke.key === subject.invoke.key && !!invoke.value && what.includes(JSON.stringify(invoke.value));
   const write = run.operations.find(isNamed) ?? run.missedBy(subject) ?? subject;
-  const { index: word } = new Teller([], run.view.servers, protocolIn(run.events).words).numbers;
+  const { index: word } = new EventDescriber([], run.view.servers, protocolIn(run.events).words).numbers;
   const entries = write.entries.filter((each) => each.n <= n).filter((_, i, all) => i === 0 || i === all.length - 1);
   const applies = entries.map((at) =>
     lineAt(at, `${run.name(at.server)} applies ${run.tell(write)} at ${word} ${at.index}`),
@@ -101,21 +101,21 @@ function atOnce(events: readonly TraceEvent[]): TraceEvent[][] {
  * Describes the last faults and the last leader change since event `from`. If no fault is that recent, describes the last one.
  */
 function faultsSince({ events, view }: ServiceRun, from: number, { n }: Violation): StoryLine[] {
-  const teller = new Teller([], view.servers, protocolIn(events).words);
+  const describer = new EventDescriber([], view.servers, protocolIn(events).words);
   const past = events.slice(0, n + 1);
   const isFault = (event: TraceEvent): boolean =>
     event.kind === "fault"
       ? !isIdle(event) && !["network", "release", "mend"].includes(event.verb)
       : ["crash", "boot", "pause", "resume", "kill"].includes(event.kind);
-  const told = past.filter((event) => isFault(event) && teller.sentence(event) !== undefined);
+  const told = past.filter((event) => isFault(event) && describer.sentence(event) !== undefined);
   const faults = atOnce(told).map((same) => {
-    const names = same.flatMap((event) => ("server" in event ? [teller.name(event.server)] : [])).join(", ");
-    return lineAt(same[0], new Teller([], view.servers, {}, () => names).sentence(same[0])!);
+    const names = same.flatMap((event) => ("server" in event ? [describer.name(event.server)] : [])).join(", ");
+    return lineAt(same[0], new EventDescriber([], view.servers, {}, () => names).sentence(same[0])!);
   });
   const recent = faults.filter((line, i) => line.n > from || i === faults.length - 1).slice(-FAULTS_MAX);
   const elections = past.filter((event): event is EventOf<"state"> => event.kind === "state" && event.isLeader);
   const elected = elections
     .filter((event) => event.n > from && elections.some((other) => other.term < event.term))
     .slice(-1);
-  return [...recent, ...elected.map((event) => lineAt(event, teller.sentence(event)!))];
+  return [...recent, ...elected.map((event) => lineAt(event, describer.sentence(event)!))];
 }

@@ -3,7 +3,7 @@ import { someNames } from "../intake/open-submissions";
 import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
 import { line, shown } from "../../base/text/shown";
-import { isTakenBy } from "../../course/editions";
+import { isInEdition } from "../../course/editions";
 import { currentScope } from "../../course/registry";
 import { languageOfFiles } from "../../submission/languages";
 import { filesIn, languageIn } from "../../submission/sources";
@@ -22,7 +22,7 @@ export function noteEditions(candidates: readonly Candidate[], labs: readonly st
     const language = languageOfFiles(files);
     if (language === undefined) return [];
     const edition = language.editionOf(files);
-    const left = labs.filter((lab) => !isTakenBy(edition, lab));
+    const left = labs.filter((lab) => !isInEdition(edition, lab));
     const taken = labs.filter((lab) => !left.includes(lab));
     const takes = `raftlab can grade ${listOf(taken) || "none of these lab parts"}.`;
     return `in ${language.name} (edition of ${edition.years}): ${takes}${left.length === 0 ? "" : ` No grade for ${listOf(left)}.`}`;

@@ -1,5 +1,14 @@
 import fc from "fast-check";
-import { FULL_GRADE, gradeWith, labWith, MIXED_GRADE, testWith, THREW_TEST, UNJUDGED_GRADE } from "../grade.fixture";
+import {
+  FAULT_LAB,
+  FULL_GRADE,
+  gradeWith,
+  labWith,
+  MIXED_GRADE,
+  testWith,
+  THREW_TEST,
+  UNJUDGED_GRADE,
+} from "../grade.fixture";
 import { forStudents } from "../hidden-run";
 import { pointsOf } from "../result";
 import { anyGrade } from "./any-grade.fixture";
@@ -19,6 +28,12 @@ test.each([
   const text = gradescope(grade, options);
   expect(text).toBe(golden(file, text));
   expect(errorsIn(text)).toEqual([]);
+});
+
+test("the summary doesn't promise that grading again will test an unsupported lab part", () => {
+  const { output } = JSON.parse(gradescope(gradeWith([{ ...FAULT_LAB, isUnsupported: true }]), {}));
+  expect(output).toContain("raftlab can't test Lab 2C in this submission");
+  expect(output).not.toContain("graded again");
 });
 
 test("any grade is what the schema says, and its tests add up to its score", () => {

@@ -105,9 +105,18 @@ function summary(grade: Grade, what: "all" | "open"): Shown {
   const { earned, points } = pointsOf(grade);
   const sums = grade.labs.map((lab) => line`${labName(lab.lab)}: ${lab.earned} of ${lab.points} points`);
   const total = grade.labs.length > 1 ? [line`Total: ${earned} of ${points} points`] : [];
-  const again = itemsOf(grade).some(({ status }) => status === "unjudged")
+  const unsupported = grade.labs
+    .filter(({ isUnsupported }) => isUnsupported)
+    .map(({ lab }) => line`raftlab can't test ${labName(lab)} in this submission, so it counts as 0 here.`);
+  const testable = grade.labs.filter(({ isUnsupported }) => !isUnsupported);
+  const again = itemsOf({ labs: testable }).some(({ status }) => status === "unjudged")
     ? [line`Some tests have no verdict yet. They count as 0 until the submission is graded again.`]
     : [];
   const later = line`The total and the results of hidden seeds and hidden tests will be shown later.`;
-  return paragraph([...displayed(grade.notes), ...(what === "all" ? [...sums, ...total] : [later]), ...again]);
+  return paragraph([
+    ...displayed(grade.notes),
+    ...(what === "all" ? [...sums, ...total] : [later]),
+    ...unsupported,
+    ...again,
+  ]);
 }

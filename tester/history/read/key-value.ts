@@ -1,5 +1,5 @@
 /** Interprets a history's events as operations on a key/value store. */
-import { keyValueStore, keyValueStoreInsight, tellKeyValue } from "../../laws/linearizability/key-value";
+import { keyValueStore, keyValueStoreInsight, formatKeyValue } from "../../laws/linearizability/key-value";
 import { type KeyValueInput, type KeyValueOutput } from "../../laws/linearizability/model-operations";
 import type { Operation } from "../../laws/linearizability/operation";
 import type { HistoryEvent } from "./event";
@@ -31,7 +31,7 @@ function outputOf({ value }: HistoryEvent, { op, value: asked }: KeyValueInput):
 /** The operations of Lab 3's clerks: get, put and append. Unlike in Lab 3, a put may have any value. */
 export const keyValueWords: Vocabulary<KeyValueInput, KeyValueOutput> = {
   name: "key-value",
-  model: { ...keyValueStore(TEXT_MARK), tell: (input, output) => tellKeyValue(input, output, spellHeld) },
+  model: { ...keyValueStore(TEXT_MARK), tell: (input, output) => formatKeyValue(input, output, spellHeld) },
   insightOf(operations) {
     const hasOnlyTexts = operations.every(({ input }) => input.op !== "put" || textHeld(input.value) !== undefined);
     return keyValueStoreInsight(TEXT_MARK, hasOnlyTexts);

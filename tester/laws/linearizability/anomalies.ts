@@ -36,27 +36,27 @@ export function anomalyOf(operations: readonly KeyValueOperation[], instantOf: I
   const writes = operations.filter(({ input }) => input.op !== "get");
   const writers = Writers.of(writes);
   if (writers === undefined) return undefined;
-  const tell = new Teller(instantOf);
+  const describe = new AnomalyDescriber(instantOf);
   const gets = operations.filter(({ input, output }) => input.op === "get" && output !== undefined);
   const readings: Reading[] = [];
   for (const get of gets.sort((a, b) => a.returnedAt! - b.returnedAt!)) {
     const shows = writers.in(get.output!);
-    if (!Array.isArray(shows)) return tell.unwritten(get, shows.rest);
-    const twice = firstTwice(shows);
-    if (twice !== undefined) return tell.duplicated(get, twice);
+    if (!Array.isArray(shows)) return describe.unwritten(get, shows.rest);
+    const twice = firstRepeated(shows);
+    if (twice !== undefined) return describe.duplicated(get, twice);
     const early = shows.find(({ invokedAt }) => invokedAt > get.returnedAt!);
-    if (early !== undefined) return tell.early(get, early);
+    if (early !== undefined) return describe.early(get, early);
     readings.push({ get, shows, base: shows[0]?.input.op === "put" ? shows[0] : undefined });
   }
   const missing = firstMissing(readings, writes);
   if (missing === undefined) return undefined;
   const { get, seen } = missing;
-  if (seen.length === 0) return tell.lost(missing);
-  return tell.stale(missing, seen.find(({ returnedAt }) => returnedAt! < get.invokedAt) ?? seen[0]);
+  if (seen.length === 0) return describe.lost(missing);
+  return describe.stale(missing, seen.find(({ returnedAt }) => returnedAt! < get.invokedAt) ?? seen[0]);
 }
 
 /** Returns the first write that repeats an earlier one in the list. */
-function firstTwice(shows: readonly KeyValueOperation[]): KeyValueOperation | undefined {
+function firstRepeated(shows: readonly KeyValueOperation[]): KeyValueOperation | undefined {
   const before = new Set<KeyValueOperation>();
   return shows.find((write) => before.size === before.add(write).size);
 }
@@ -65,23 +65,23 @@ function firstTwice(shows: readonly KeyValueOperation[]): KeyValueOperation | un
 const BRIEF_MAX = 100;
 
 /** Builds the description of each kind of anomaly. */
-class Teller {
+class AnomalyDescriber {
   constructor(private readonly instantOf: InstantOf) {}
 
   lost({ get, write, mayBeHidden }: Missing): Anomaly {
     const what = `${this.wrote(write)}, but ${this.get(get)} didn't see it, and neither did any other get.`;
-    return this.anomaly("lost write", get, [write, get], what, withIt(write, mayBeHidden));
+    return this.anomaly("lost write", get, [write, get], what, expectedAnswer(write, mayBeHidden));
   }
 
   stale({ get, write, mayBeHidden }: Missing, seenBy: KeyValueOperation): Anomaly {
     const what = `${this.wrote(write)}, and ${this.get(seenBy)} saw it, but ${this.get(get)} didn't.`;
-    return this.anomaly("stale read", get, [write, seenBy, get], what, withIt(write, mayBeHidden));
+    return this.anomaly("stale read", get, [write, seenBy, get], what, expectedAnswer(write, mayBeHidden));
   }
 
   duplicated(get: KeyValueOperation, write: KeyValueOperation): Anomaly {
     const what = `${this.wrote(write)}, but ${this.get(get)} saw it more than once.`;
     const found = this.anomaly("duplicated write", get, [write, get], what, `${quoted(write)} once`);
-    return { ...found, got: aroundTwice(get.output!, write.input.value) };
+    return { ...found, got: aroundBothOccurrences(get.output!, write.input.value) };
   }
 
   early(get: KeyValueOperation, write: KeyValueOperation): Anomaly {
@@ -118,7 +118,7 @@ class Teller {
   }
 }
 
-function withIt(write: KeyValueOperation, mayBeHidden: boolean): string {
+function expectedAnswer(write: KeyValueOperation, mayBeHidden: boolean): string {
   return `an answer with ${quoted(write)}${mayBeHidden ? ", or with the value of a later put" : ""}`;
 }
 
@@ -127,7 +127,7 @@ function quoted({ input }: KeyValueOperation): string {
 }
 
 /** Shortens a long value so that both occurrences of `part` stay visible. */
-function aroundTwice(text: string, part: string): string {
+function aroundBothOccurrences(text: string, part: string): string {
   if (text.length <= BRIEF_MAX) return brief(text);
   const first = text.indexOf(part);
   const places = [first, text.indexOf(part, first + part.length)];

@@ -51,7 +51,7 @@ export function check<Input, Output, State extends string | number>(
     spent.steps += search.steps;
     if (found === "none") return violation(name, part, search, budget, spent);
     if (found === "order") parts.push({ part: name, order: search.found().map((i) => part.operations[i]) });
-    else unknown ??= { kind: "unknown", part: name, why: whyOf(found, budget) };
+    else unknown ??= { kind: "unknown", part: name, why: noVerdictReason(found, budget) };
   }
   return unknown ?? { kind: "linearizable", parts };
 }
@@ -71,8 +71,9 @@ function partsOf<Input, Output>(
   return parts;
 }
 
-function whyOf(found: Found, { steps, memoryBytes }: Budget): string {
-  if (found === "out of steps") return `no verdict after ${steps.toLocaleString("en-US")} steps of the search`;
+function noVerdictReason(found: Found, { steps, memoryBytes }: Budget): string {
+  const unit = steps === 1 ? "step" : "steps";
+  if (found === "out of steps") return `no verdict after ${steps.toLocaleString("en-US")} ${unit} of the search`;
   return `no verdict within ${Math.round(memoryBytes / 1024 / 1024)} MiB of memory`;
 }
 

@@ -4,9 +4,9 @@ import { imul, scramble } from "./hash";
 const SIZES = [8, 4, 2, 1];
 const FACTOR = 31;
 /** The filter's bits per character of text, so that at most one bit in 16 is set. */
-const BITS_A_SIGN = 16;
-const LEAST_BITS = 1 << 10;
-const MOST_BITS = 1 << 27;
+const BITS_PER_CHAR = 16;
+const BITS_MIN = 1 << 10;
+const BITS_MAX = 1 << 27;
 
 /** An n-gram index that quickly rules out most strings that aren't a substring of any of the given texts. */
 export class Grams {
@@ -44,8 +44,8 @@ class Filter {
   ) {
     this.leaving = Array.from({ length: size }).reduce<number>((product) => imul(product, FACTOR), 1);
     const signs = texts.reduce((sum, text) => sum + text.length, 0);
-    let bits = LEAST_BITS;
-    while (bits < signs * BITS_A_SIGN && bits < MOST_BITS) bits *= 2;
+    let bits = BITS_MIN;
+    while (bits < signs * BITS_PER_CHAR && bits < BITS_MAX) bits *= 2;
     this.bits = new Int32Array(bits >> 5);
     for (const text of texts) this.hasAll(text, true);
   }

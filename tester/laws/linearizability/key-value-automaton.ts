@@ -8,7 +8,7 @@ const LOST_TEXT = -2;
 const LOST_OTHER = -3;
 /** Marks a put whose node hasn't been looked up yet. */
 const UNKNOWN = -4;
-const BYTES_AN_OPERATION = 4;
+const BYTES_PER_OPERATION = 4;
 
 /**
  * The states of one key. Each prefix of a value that a get returned is a state (a node of {@link Answers}). All other strings
@@ -34,7 +34,7 @@ export class KeyValueAutomaton implements Automaton {
   }
 
   get bytes(): number {
-    return this.answers.bytes + this.nodes.length * BYTES_AN_OPERATION;
+    return this.answers.bytes + this.nodes.length * BYTES_PER_OPERATION;
   }
 
   next(state: number, operation: number): number {

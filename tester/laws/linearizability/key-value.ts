@@ -7,7 +7,7 @@ import type { KeyValueInput, KeyValueOutput } from "./model-operations";
 const quoted = (text: string): string => JSON.stringify(text);
 
 /** Formats an operation, such as `get("x") → "ab"`. `show` formats a stored value. */
-export function tellKeyValue(
+export function formatKeyValue(
   { op, key, value }: KeyValueInput,
   output: KeyValueOutput | undefined,
   show: (held: string) => string = quoted,
@@ -32,7 +32,7 @@ export function keyValueStore(mark: string): Model<KeyValueInput, KeyValueOutput
       const isRight = output === undefined || output === state || (state === "" && output === mark);
       return isRight ? state : undefined;
     },
-    tell: tellKeyValue,
+    tell: formatKeyValue,
   };
 }
 

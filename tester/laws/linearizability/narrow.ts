@@ -4,14 +4,14 @@ import type { Operation } from "./operation";
 import type { Part } from "./part";
 import { OrderFinder } from "./search";
 
-type Asked = Operation<unknown, unknown>;
+type AnyOperation = Operation<unknown, unknown>;
 type AnyPart = Part<unknown, unknown, string | number>;
 
 /** A subset of a part's operations that still isn't linearizable. */
 export interface Narrowed {
   part: AnyPart;
   /** Maps an operation of the subset back to the original one. */
-  originalOf(operation: Asked): Asked;
+  originalOf(operation: AnyOperation): AnyOperation;
 }
 
 /** Parts up to this size are small enough to minimize without narrowing. */
@@ -19,7 +19,7 @@ const SHORT = 1_000;
 /** The number of operations in the first window. Each further window is twice as large. */
 const FIRST_TRY = 32;
 /** The maximum number of earlier writes to keep. They show where a returned value came from. */
-const SOURCES_MOST = 100;
+const SOURCES_MAX = 100;
 
 /**
  * Looks for a short window of a long part that still isn't linearizable, so that minimizing needn't consider 100,000 operations.
@@ -28,7 +28,7 @@ const SOURCES_MOST = 100;
  * @param spent accumulates the steps of these searches
  */
 export function narrowed(part: AnyPart, search: OrderFinder, budget: Budget, spent: { steps: number }): Narrowed {
-  const whole = { part, originalOf: (operation: Asked) => operation };
+  const whole = { part, originalOf: (operation: AnyOperation) => operation };
   if (part.insight === undefined || part.operations.length <= SHORT) return whole;
   const until = search.horizon;
   let end = part.returned;
@@ -42,7 +42,7 @@ export function narrowed(part: AnyPart, search: OrderFinder, budget: Budget, spe
     return found === "none";
   };
   for (let back = FIRST_TRY; back < end && stepsLeft > 0; back *= 2) {
-    const first = lastThatForgets(part, end - back);
+    const first = lastOverwrite(part, end - back);
     if (first === undefined) break;
     const cut = new Cut(part, until, first);
     if (isWrong(cut)) return cut.withSources();
@@ -50,7 +50,7 @@ export function narrowed(part: AnyPart, search: OrderFinder, budget: Budget, spe
   return whole;
 }
 
-function lastThatForgets(part: AnyPart, from: number): number | undefined {
+function lastOverwrite(part: AnyPart, from: number): number | undefined {
   for (let i = from; i >= 0; i--) if (part.forgets(i)) return i;
   return undefined;
 }
@@ -61,8 +61,8 @@ function lastThatForgets(part: AnyPart, from: number): number | undefined {
  * the first write may have come before it, so its result isn't checked.
  */
 export class Cut {
-  readonly kept: Asked[] = [];
-  private readonly originals = new Map<Asked, Asked>();
+  readonly kept: AnyOperation[] = [];
+  private readonly originals = new Map<AnyOperation, AnyOperation>();
 
   constructor(
     private readonly part: AnyPart,
@@ -87,7 +87,7 @@ export class Cut {
     const { operations, returned, returnedAt, invokedAt, insight } = this.part;
     const answers = this.kept.filter(({ input, returnedAt: at }) => at !== undefined && !insight!.isAlwaysRight(input));
     const seen = new Set<string>();
-    for (let i = returned - 1; i >= 0 && seen.size < SOURCES_MOST; i--) {
+    for (let i = returned - 1; i >= 0 && seen.size < SOURCES_MAX; i--) {
       const { input } = operations[i];
       if (returnedAt[i] > invokedAt[this.first] || !insight!.isAlwaysRight(input)) continue;
       if (!answers.some((each) => insight!.mayMatter(input, each.input, each.output))) continue;
@@ -98,7 +98,7 @@ export class Cut {
     return { part: this.part.of(this.kept), originalOf: (made) => this.originals.get(made)! };
   }
 
-  private keep(operation: Asked, made: Asked): void {
+  private keep(operation: AnyOperation, made: AnyOperation): void {
     this.originals.set(made, operation);
     this.kept.push(made);
   }

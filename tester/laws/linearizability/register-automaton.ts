@@ -12,7 +12,7 @@ const enum Op {
 
 /** Marks an unknown result, which is always valid. */
 const UNSEEN = -2;
-const BYTES_AN_OPERATION = 16;
+const BYTES_PER_OPERATION = 16;
 
 /**
  * The states of a register. Each value that a read returned or a compare-and-set expected is a state. All other values share one
@@ -43,7 +43,7 @@ export class RegisterAutomaton implements Automaton {
     this.ops = new Uint8Array(operations.length);
     [this.from, this.to, this.found] = [0, 1, 2].map(() => new Int32Array(operations.length).fill(UNSEEN));
     operations.forEach((operation, i) => this.put(i, operation));
-    this.bytes = operations.length * BYTES_AN_OPERATION;
+    this.bytes = operations.length * BYTES_PER_OPERATION;
   }
 
   next(state: number, operation: number): number {

@@ -25,11 +25,11 @@ export function register(initial: string = NIL): Model<RegisterInput, RegisterOu
         }
       }
     },
-    tell: tellRegister,
+    tell: formatRegister,
   };
 }
 
-function tellRegister(input: RegisterInput, output: RegisterOutput | undefined): string {
+function formatRegister(input: RegisterInput, output: RegisterOutput | undefined): string {
   switch (input.op) {
     case "read":
       return `read → ${output ?? "?"}`;
@@ -46,17 +46,17 @@ function writtenBy(input: RegisterInput): string | undefined {
 }
 
 /** Whether a read or a failed compare-and-set gives this result in this state. */
-function isRight(state: string, input: RegisterInput, output: RegisterOutput): boolean {
+function givesResult(state: string, input: RegisterInput, output: RegisterOutput): boolean {
   return input.op === "cas" ? state !== input.from : state === output;
 }
 
 export const registerInsight: Insight<RegisterInput, RegisterOutput, string> = {
   observes: ({ op }, output) => op === "read" || (op === "cas" && output === false),
-  canReach: isRight,
+  canReach: givesResult,
   mayReopen: ({ op }) => op !== "read",
   reopens(write, input, output) {
     const written = writtenBy(write);
-    return written !== undefined && isRight(written, input, output);
+    return written !== undefined && givesResult(written, input, output);
   },
   isAlwaysRight: ({ op }) => op === "write",
   forgets: ({ op }) => op === "write",

@@ -15,7 +15,7 @@ interface NumberedPart {
 }
 
 /** The maximum number of operations to examine for one write. Beyond that, the write's relevance is unknown. */
-const LOOKED_AT_MOST = 1_000;
+const EXAMINED_MAX = 1_000;
 
 /** The indices of the operations whose results a write can affect. */
 type Answers = readonly number[];
@@ -89,8 +89,8 @@ export class Relevance {
     const until = this.forgottenAt(part.returnedAt[write]);
     if (this.open.some((other) => part.invokedAt[other] < until && this.mayMatter(write, other))) return undefined;
     const found: number[] = [];
-    const last = write + LOOKED_AT_MOST;
-    if (underWay.size > LOOKED_AT_MOST || (last < part.returned && part.invokedAt[last] < until)) return undefined;
+    const last = write + EXAMINED_MAX;
+    if (underWay.size > EXAMINED_MAX || (last < part.returned && part.invokedAt[last] < until)) return undefined;
     for (const other of underWay) if (this.mayMatter(write, other)) found.push(other);
     for (let other = write + 1; other < part.returned && part.invokedAt[other] < until; other++) {
       if (this.mayMatter(write, other)) found.push(other);

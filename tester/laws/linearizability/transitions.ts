@@ -6,7 +6,7 @@ import type { Operation } from "./operation";
 
 /** The estimated overhead of a state. Its string takes at most two more bytes per character. */
 const STATE_BYTES = 64;
-const SIGN_BYTES = 2;
+const CHAR_BYTES = 2;
 /** The size of one cached transition: its key and its value. */
 const STEP_BYTES = 12;
 
@@ -52,7 +52,7 @@ export class Transitions<Input, Output, State extends string | number> implement
     if (id === undefined) {
       id = this.states.push(state) - 1;
       this.ids.set(state, id);
-      this.bytes += STATE_BYTES + (typeof state === "string" ? state.length * SIGN_BYTES : 0);
+      this.bytes += STATE_BYTES + (typeof state === "string" ? state.length * CHAR_BYTES : 0);
     }
     return id;
   }

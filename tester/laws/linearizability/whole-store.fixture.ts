@@ -1,6 +1,6 @@
 import { imul } from "./hash";
 import type { Insight } from "./insight";
-import { keyValue, keyValueInsight, tellKeyValue } from "./key-value";
+import { keyValue, keyValueInsight, formatKeyValue } from "./key-value";
 import { type KeyValueInput, type KeyValueOutput } from "./model-operations";
 import type { Model } from "./model";
 
@@ -14,7 +14,7 @@ type Row = Int32Array;
 export class WholeStore implements Model<KeyValueInput, KeyValueOutput, number> {
   readonly name = "key/value store, unpartitioned";
   readonly initial = 0;
-  readonly tell = tellKeyValue;
+  readonly tell = formatKeyValue;
   private readonly keys: ReadonlyMap<string, number>;
   private readonly values: string[] = [""];
   private readonly valueIds = new Map<string, number>([["", 0]]);

@@ -8,7 +8,7 @@ import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import type { Scenario } from "../../course/scenario";
 import type { Delivery } from "../../run/debugger/deliveries";
-import { cardOf, findScenario } from "../../course/registry";
+import { inheritedFields, findScenario } from "../../course/registry";
 import { firstEvent } from "../../run/playthrough";
 import { printedBefore, storyOf } from "../../run/story";
 import { verdictOfBreach } from "../../run/verdict";
@@ -22,7 +22,7 @@ type RunHead = Pick<RecordedHead, "facts" | "program">;
 
 /** Returns a placeholder scenario for a run that had none. */
 function placeholderScenario({ lab, maxRaftState }: LiveFacts): ScenarioInfo {
-  const card = { title: "real processes", points: 0, ...cardOf(lab, "live") };
+  const card = { title: "real processes", points: 0, ...inheritedFields(lab, "live") };
   return { ...card, shows: [], maxRaftState: maxRaftState < 0 ? undefined : maxRaftState };
 }
 

@@ -2,7 +2,7 @@
 import { allowedMoves, byHandName } from "../../course/hand-rules";
 import { byHandIn, handRulesOf, handSettingOf } from "../../course/by-hand";
 import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
-import { cardOf, labPart, protocolOfLab } from "../../course/registry";
+import { inheritedFields, labPart, protocolOfLab } from "../../course/registry";
 import { QuickJSProgram } from "../../engine/realm/quickjs";
 import type { Inspected } from "../../engine/trace/inspected";
 import { printEdits } from "../../engine/trace/edit";
@@ -51,7 +51,7 @@ async function run(
   const name = title === undefined ? byHandName(servers) : `${OWN_PREFIX}${nameFor(title)}`;
   const edits = title === undefined && moves.length > 0 ? printEdits([{ kind: "moves", moves }]) : "";
   const states: Inspected[] = [];
-  const { outcome, trace } = await runOnce(loaded, { ...story, ...cardOf(lab, name) }, seed, edits, {
+  const { outcome, trace } = await runOnce(loaded, { ...story, ...inheritedFields(lab, name) }, seed, edits, {
     states,
   });
   if (title === undefined) return { outcome, events: trace.events, states };

@@ -2,8 +2,8 @@
 import { abridged } from "../../base/text/abridged";
 import { brief } from "../../engine/trace/brief";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import { tellCall } from "../../engine/trace/operations";
-import { isIdle, Teller } from "../../engine/trace/teller";
+import { formatCall } from "../../engine/trace/operations";
+import { isIdle, EventDescriber } from "../../engine/trace/event-describer";
 import type { Film, Group } from "./film";
 import { titleOf } from "./moment";
 import { firstFrom } from "../../base/first-from";
@@ -46,7 +46,7 @@ export function deedOf(event: TraceEvent, name: Film["name"]): string | undefine
 
 /** Returns a client's operation, short enough for a caption. */
 export function callOf(request: EventOf<"invoke">): string {
-  return abridged(tellCall(request), ({ length }) => length <= CALL_MAX);
+  return abridged(formatCall(request), ({ length }) => length <= CALL_MAX);
 }
 
 function faultOf(fault: EventOf<"fault">, name: Film["name"]): string {
@@ -79,12 +79,12 @@ function faultOf(fault: EventOf<"fault">, name: Film["name"]): string {
 /** Describes the change that an event made, or returns undefined if there is none. */
 function newsOf(film: Film, place: number): string | undefined {
   const event = film.events[place];
-  const teller = new Teller([], film.servers, film.picture);
-  const { term, index } = teller.numbers;
+  const describer = new EventDescriber([], film.servers, film.picture);
+  const { term, index } = describer.numbers;
   const deed = deedOf(event, film.name);
   if (deed !== undefined || !("server" in event)) return deed;
   const who = film.name(event.server);
-  if (event.kind === "throw" || event.kind === "overrun") return `${who} ${teller.label(event)!.slice(2)}`;
+  if (event.kind === "throw" || event.kind === "overrun") return `${who} ${describer.label(event)!.slice(2)}`;
   // A service's commands are long and rarely informative.
   if (event.kind === "apply" && event.command.length > COMMAND_MAX) return `${who} applies ${index} ${event.index}`;
   if (event.kind === "state") {
@@ -94,7 +94,7 @@ function newsOf(film: Film, place: number): string | undefined {
       : `${who} is ${titleOf(film, state)} in ${term} ${event.term}${groupNote(film.groups.last, event.server)}`;
   }
   const isMessage = event.kind === "send" || event.kind === "answer";
-  return (isMessage ? undefined : teller.sentence(event)) ?? logNews(film, place, index);
+  return (isMessage ? undefined : describer.sentence(event)) ?? logNews(film, place, index);
 }
 
 /** Returns ` (G1)` for a server in a group, and "" otherwise. Each group counts its own terms. */

@@ -1,6 +1,6 @@
 /** Computes everything that the view draws at one cursor position, without any geometry. */
 import type { EventOf, NodeId } from "../../engine/trace/event";
-import { tellCall, tellResult } from "../../engine/trace/operations";
+import { formatCall, formatResult } from "../../engine/trace/operations";
 import { roleWord, type Progress } from "../../explain/picture";
 import type { Entry, Role, ServerState } from "../../explain/server-state";
 import type { Applied } from "./applied";
@@ -204,8 +204,8 @@ function clerksOf({ clerks, events }: Film, place: number): ClerkLook[] {
     if (operation === undefined) return { id, call: "", result: "", place: -1 };
     const { invoked, returned } = operation;
     const end = returned === undefined ? undefined : events[returned];
-    const result = end && (end.kind === "ok" ? (tellResult(end) ?? "ok") : CRASHED);
-    return { id, call: tellCall(events[invoked] as EventOf<"invoke">), result, place: returned ?? invoked };
+    const result = end && (end.kind === "ok" ? (formatResult(end) ?? "ok") : CRASHED);
+    return { id, call: formatCall(events[invoked] as EventOf<"invoke">), result, place: returned ?? invoked };
   });
   return looks.sort((a, b) => a.id - b.id);
 }

@@ -1,8 +1,8 @@
 /** Chooses the events that the page marks. For a failure, they form a short story from the cause to the violation. */
 import { brief } from "../../engine/trace/brief";
 import { secondsOf, type DemandName, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
-import { isWrite, tellResult } from "../../engine/trace/operations";
-import { isIdle, Teller } from "../../engine/trace/teller";
+import { isWrite, formatResult } from "../../engine/trace/operations";
+import { isIdle, EventDescriber } from "../../engine/trace/event-describer";
 import type { Account, Failure } from "../../explain/account";
 import { protocolIn } from "../../protocols/protocols";
 import { groupsIn } from "../../engine/trace/groups";
@@ -157,25 +157,25 @@ function shortened(story: readonly Mark[], needed: readonly Mark[], most: number
 
 /** Describes events for captions. A caption is read alone, so it always names the clerk's operation. */
 class Narrator {
-  private readonly teller: Teller;
+  private readonly describer: EventDescriber;
 
   constructor(
     private readonly events: readonly TraceEvent[],
     private readonly servers: number,
   ) {
-    this.teller = new Teller(events, servers, protocolIn(events).words);
+    this.describer = new EventDescriber(events, servers, protocolIn(events).words);
   }
 
   sentence(event: TraceEvent): string | undefined {
     const [run] = this.events;
-    const said = this.ownSentence(event) ?? this.teller.sentence(event);
+    const said = this.ownSentence(event) ?? this.describer.sentence(event);
     return event.kind === "state" && run.kind === "run" ? `${said}${groupNote(groupsIn(run), event.server)}` : said;
   }
 
   /** Describes a reply to a client by the client's operation. Returns undefined for other events. */
   replyToClient(event: TraceEvent): string | undefined {
     if (event.kind !== "answer") return undefined;
-    const [{ name }, request] = [this.teller, this.requestOf(event.to, event.n)];
+    const [{ name }, request] = [this.describer, this.requestOf(event.to, event.n)];
     return request && `${name(event.server)} replies to ${name(event.to)}'s ${callOf(request)}`;
   }
 
@@ -193,14 +193,14 @@ class Narrator {
   }
 
   private ownSentence(event: TraceEvent): string | undefined {
-    const { name } = this.teller;
+    const { name } = this.describer;
     if (!("server" in event) || event.server < this.servers) return deedOf(event, name);
     const request = this.requestOf(event.server, event.n);
     if (request === undefined) return undefined;
     const call = callOf(request);
     if (event.kind === "send") return `${name(event.server)} sends its ${call} to ${name(event.to)}`;
     if (event.kind !== "ok") return deedOf(event, name);
-    const result = tellResult(event);
+    const result = formatResult(event);
     return `${name(event.server)}'s ${call} ${result === undefined ? "completes" : `returns ${brief(result)}`}`;
   }
 

@@ -2,8 +2,8 @@
 import type { ServerState } from "../../explain/server-state";
 import type { TraceEvent } from "../../engine/trace/event";
 import { perMethod } from "../../engine/trace/method-calls";
-import { tellCall, tellResult } from "../../engine/trace/operations";
-import type { Teller } from "../../engine/trace/teller";
+import { formatCall, formatResult } from "../../engine/trace/operations";
+import type { EventDescriber } from "../../engine/trace/event-describer";
 
 /** A short text beside a node's lane. */
 export interface Note {
@@ -39,30 +39,30 @@ const LOOKS: { readonly [K in TraceEvent["kind"]]?: Note["kind"] } = {
   log: "print",
 };
 
-function shortOf(event: TraceEvent, { numbers }: Teller): string | undefined {
+function shortOf(event: TraceEvent, { numbers }: EventDescriber): string | undefined {
   if (event.kind === "state") return `${event.isLeader ? "★ " : ""}${numbers.term[0]}${event.term}`;
   if (event.kind === "applySnapshot") return `●▤ ${event.index}`;
   if (event.kind === "save") return event.snapshotBytes === undefined ? "▪" : "▪▤";
   return undefined;
 }
 
-/** Returns the full text of labels that `Teller` would cut inside a value. The page abridges them to fit. */
+/** Returns the full text of labels that `EventDescriber` would cut inside a value. The page abridges them to fit. */
 function wholeLabel(event: TraceEvent): string | undefined {
-  if (event.kind === "invoke") return tellCall(event);
-  if (event.kind === "ok") return `= ${tellResult(event) ?? "ok"}`;
+  if (event.kind === "invoke") return formatCall(event);
+  if (event.kind === "ok") return `= ${formatResult(event) ?? "ok"}`;
   return event.kind === "start" ? `start(${event.command})` : undefined;
 }
 
-function noteOf(event: TraceEvent, teller: Teller): Note | undefined {
-  const text = wholeLabel(event) ?? teller.label(event);
+function noteOf(event: TraceEvent, describer: EventDescriber): Note | undefined {
+  const text = wholeLabel(event) ?? describer.label(event);
   const look = event.kind === "boot" && event.incarnation > 1 ? "trouble" : LOOKS[event.kind];
-  return text === undefined || look === undefined ? undefined : { kind: look, text, short: shortOf(event, teller) };
+  return text === undefined || look === undefined ? undefined : { kind: look, text, short: shortOf(event, describer) };
 }
 
 /** Returns the notes for one turn of a node. `before` and `after` are its states, if it is a server. */
 export function notesOf(
   events: readonly TraceEvent[],
-  teller: Teller,
+  describer: EventDescriber,
   before?: ServerState,
   after?: ServerState,
 ): Note[] {
@@ -74,7 +74,7 @@ export function notesOf(
     // A candidate's note already includes its new term.
     if (event.kind === "state" && !event.isLeader && (isNewRole || event.term === 0)) continue;
     if (event.kind === "save" && notes.some(({ kind }) => kind === "save")) continue;
-    const note = noteOf(event, teller);
+    const note = noteOf(event, describer);
     if (note !== undefined) notes.push(note);
   }
   return [...notes, ...progressNotes(events, before, after)];

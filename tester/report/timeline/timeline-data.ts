@@ -26,7 +26,7 @@ export interface Mark {
   text: string;
   /** The nodes that the mark is about, besides the node of its event. */
   nodes?: NodeId[];
-  /** The failure's line that starts with `Broken first:` or `Perhaps:`. */
+  /** The failure's line that starts with `Broken first:` or `Possibly broken:`. */
   rule?: string;
   /** The log that the server had saved, if its mistake is about saving. */
   disk?: Disk | undefined;

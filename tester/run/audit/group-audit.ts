@@ -59,7 +59,7 @@ export async function auditGroup(
   const group = cluster.groups!.find(({ servers, isPlain }) => !isPlain && servers.includes(audit.members[0]));
   if (group === undefined) return;
   const members = group.servers.filter((id) => audit.members.includes(id));
-  cluster.step(`audit: the power of ${group.name} fails, and ${cluster.name(...members)} come back`);
+  cluster.step(`audit: ${group.name} loses power, and the tester restarts ${cluster.name(...members)}`);
   cluster.become(reliable);
   for (const id of group.servers) cluster.crash(id);
   await cluster.restart(...members);

@@ -47,7 +47,7 @@ export class AuditStory {
     this.clients = new Clients(cluster, this.demands);
   }
 
-  async tell(): Promise<void> {
+  async play(): Promise<void> {
     const { cluster, audit } = this;
     const { dice } = cluster;
     dice.restart(audit.n, 0);
@@ -56,8 +56,8 @@ export class AuditStory {
     const names = cluster.name(...members);
     cluster.step(
       audit.kind === "powerCut"
-        ? `audit: the power fails, and only ${names} ${members.length === 1 ? "comes" : "come"} back`
-        : this.goOn(members),
+        ? `audit: all servers lose power, and only ${names} ${members.length === 1 ? "restarts" : "restart"}`
+        : this.onlyRunningText(members),
     );
     cluster.become(reliable);
     await this.runOnly(members);
@@ -65,17 +65,17 @@ export class AuditStory {
     if (dice.chance(300_000)) {
       const followers = members.filter((id) => id !== cluster.claimant(members));
       const next = this.majorityWith([...dice.shuffle(others), ...dice.shuffle(followers)]);
-      cluster.step(this.goOn(next));
+      cluster.step(this.onlyRunningText(next));
       await this.runOnly(next);
     }
-    cluster.step("audit: everybody is back");
+    cluster.step("audit: all servers are back");
     cluster.heal();
     await this.wake(cluster.servers);
     await this.demandProgress();
   }
 
-  private goOn(members: readonly NodeId[]): string {
-    return `audit: only ${this.cluster.name(...members)} ${members.length === 1 ? "goes" : "go"} on`;
+  private onlyRunningText(members: readonly NodeId[]): string {
+    return `audit: only ${this.cluster.name(...members)} ${members.length === 1 ? "keeps" : "keep"} running`;
   }
 
   /** Returns an exact majority: the first of `wanted`, filled up with other servers if needed. */
@@ -117,14 +117,14 @@ export class AuditStory {
     const able = (cluster.healthy() ?? []).filter((id) => cluster.remembers(id));
     if (!cluster.majorityOf().isMadeBy(able)) await cluster.waitUpTo(UNASKED_MS, () => false);
     else if (walk !== undefined) await this.demandAnswers(walk);
-    else if (mayStart) await demands.agree(`audit ${this.audit.n}`);
+    else if (mayStart) await demands.agree(`audit_${this.audit.n}`);
     else await demands.leader();
   }
 
   private async demandAnswers(walk: Walk): Promise<void> {
     const [op, ...args] = walk.read;
     const keys = this.clerk === undefined && args.length === 1 ? this.lastKeys() : [];
-    await this.ask(walk.write(this.cluster.command(`audit ${this.audit.n}`)));
+    await this.ask(walk.write(this.cluster.command(`audit_${this.audit.n}`)));
     for (const key of keys) await this.ask([op, key]);
     if (!keys.includes(args[0])) await this.ask(walk.read);
   }

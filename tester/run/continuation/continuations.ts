@@ -19,8 +19,10 @@ import { slowService } from "./slow-service";
 import { Stage, type Past } from "./stage";
 
 interface Continuation {
+  /** The text that the trace records when the continuation starts. It must be unique. */
+  title: string;
   /** Describes the continuation, completing a sentence that starts with "The tester". */
-  deed: string;
+  summary: string;
   /** Plays the continuation. It may start in any state, and may leave faults in place. */
   play: (stage: Stage) => Promise<void>;
   /** The continuations that may follow, each repeated according to its weight. A run's last continuation requires progress. */
@@ -28,38 +30,64 @@ interface Continuation {
 }
 
 export const CONTINUATIONS: Readonly<Record<ContinuationName, Continuation>> = {
-  loss: { deed: "kept only a bare majority running", play: loss, next: [] },
-  silence: { deed: "ended all faults and waited before sending new work", play: silence, next: [] },
+  loss: { title: "some servers fail", summary: "kept only a bare majority running", play: loss, next: [] },
+  silence: {
+    title: "faults end, and the cluster is idle",
+    summary: "ended all faults and waited before sending new work",
+    play: silence,
+    next: [],
+  },
   "second-reign": {
-    deed: "made one server leader or candidate twice, with another leader in between",
+    title: "one server runs for leader twice",
+    summary: "made one server leader or candidate twice, with another leader in between",
     play: secondReign,
     next: ["silence", "silence", "loss", "second-reign", "old-messages"],
   },
   "late-rival": {
-    deed: "let two candidates run in the same term and delivered the loser's requests late",
+    title: "a losing candidate's requests arrive late",
+    summary: "let two candidates run in the same term and delivered the loser's requests late",
     play: lateRival,
     next: ["silence", "loss"],
   },
-  "old-messages": { deed: "delivered old messages again", play: oldMessages, next: ["loss"] },
+  "old-messages": {
+    title: "old messages arrive again",
+    summary: "delivered old messages again",
+    play: oldMessages,
+    next: ["loss"],
+  },
   "late-answers": {
-    deed: "delivered replies long after their requests",
+    title: "replies arrive late",
+    summary: "delivered replies long after their requests",
     play: lateAnswers,
     next: ["loss", "loss", "silence"],
   },
-  "old-requests": { deed: "delivered old client requests again", play: oldRequests, next: ["silence"] },
+  "old-requests": {
+    title: "old client requests arrive again",
+    summary: "delivered old client requests again",
+    play: oldRequests,
+    next: ["silence"],
+  },
   "caught-up": {
-    deed: "cut one server off and then let it start an election",
+    title: "one server is cut off and then starts an election",
+    summary: "cut one server off and then let it start an election",
     play: caughtUp,
     next: ["old-requests", "old-requests", "old-requests", "silence", "old-messages"],
   },
   "half-caught-up": {
-    deed: "cut one server off and then briefly connected it to a leader",
+    title: "one server is cut off and briefly reconnected",
+    summary: "cut one server off and then briefly connected it to a leader",
     play: halfCaughtUp,
     next: ["loss", "loss", "silence"],
   },
-  "long-outage": { deed: "isolated one server for a long time", play: longOutage, next: [] },
+  "long-outage": {
+    title: "one server is cut off for a long time",
+    summary: "isolated one server for a long time",
+    play: longOutage,
+    next: [],
+  },
   "slow-service": {
-    deed: "let the service on one server fall behind",
+    title: "the service on one server falls behind",
+    summary: "let the service on one server fall behind",
     play: slowService,
     next: ["silence", "silence", "loss"],
   },
@@ -104,5 +132,5 @@ export function begunIn(events: readonly TraceEvent[], sequel: Sequel): Sequel {
 }
 
 function stepOf(name: ContinuationName): string {
-  return `audit: ${name.replaceAll("-", " ")}`;
+  return `audit: ${CONTINUATIONS[name].title}`;
 }

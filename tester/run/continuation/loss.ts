@@ -13,7 +13,7 @@ export function playLoss(
   { scenario, events }: Omit<Past, "requests">,
 ): Promise<void> {
   if (cluster.groups !== undefined) return auditGroup(cluster, audit, scenario.service!, events);
-  return new AuditStory(cluster, audit, scenario.abilities, [...events]).tell();
+  return new AuditStory(cluster, audit, scenario.abilities, [...events]).play();
 }
 
 /** Plays a loss that keeps the servers that have applied the fewest entries. */

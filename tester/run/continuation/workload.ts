@@ -14,7 +14,7 @@ import { Demands } from "../../engine/cluster/demands";
 import { Groups, type GroupDemands } from "../../engine/cluster/groups";
 import { HEARTBEAT_MS } from "../../engine/faults/walk-moves";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import { tellCall } from "../../engine/trace/operations";
+import { formatCall } from "../../engine/trace/operations";
 import { lastKeys, readOf } from "../audit/group-audit";
 import { UNAPPLIED_MAX } from "../audit/story";
 import { Operations } from "./operations";
@@ -182,7 +182,7 @@ class ClerkWorkload implements Workload {
       const taken = steps();
       if (await cluster.until(() => open().length < count || steps() > taken, limitMs)) continue;
       const [late] = open();
-      const expected = `an answer to ${cluster.name(late.server)}'s ${tellCall(late)} within ${limitMs} ms`;
+      const expected = `an answer to ${cluster.name(late.server)}'s ${formatCall(late)} within ${limitMs} ms`;
       const standing = new Demands(cluster).standing(this.servers);
       return cluster.unmet("operation", [late.server, ...this.servers], expected, standing);
     }

@@ -2,7 +2,7 @@
 import { format } from "node:util";
 import { sha256 } from "../../base/platform/sha256";
 import { addOwnTest } from "../../course/own-scenario";
-import { cardOf } from "../../course/registry";
+import { inheritedFields } from "../../course/registry";
 import type { OwnScript, Scenario, ScenarioContext } from "../../course/scenario";
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import type { RunReply, RunRequest } from "../child/child-messages";
@@ -42,7 +42,7 @@ async function play(script: OwnScript, stage: ScenarioContext): Promise<void> {
 export function loadOwnTest(lab: string, name: string, script: OwnScript, noticed?: (thrown: unknown) => void) {
   try {
     const definition: Partial<Scenario> = definitionIn(script, { nowUs: () => 0, print: () => undefined });
-    const carried = cardOf(lab, name);
+    const carried = inheritedFields(lab, name);
     if (carried.service?.hasGroups && definition.groups === undefined)
       throw new Error(
         `A scenario of Lab ${lab.toUpperCase()} needs the "groups" setting. See docs/students/own-tests.md.`,

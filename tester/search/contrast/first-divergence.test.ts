@@ -1,6 +1,6 @@
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
-import { partingOf } from "./first-divergence";
+import { divergenceOf } from "./first-divergence";
 
 const [YES, NO] = ['{"voteGranted":true}', '{"voteGranted":false}'];
 
@@ -15,16 +15,16 @@ function runWith(reply: string, { atUs = 1_000, leader = 1, args = '{"term":3}' 
 }
 
 test("two runs part where a server answers the same request otherwise, whenever that is", () => {
-  const parting = partingOf(runWith(NO).events, runWith(YES, { atUs: 7_000, leader: 2 }).events);
+  const parting = divergenceOf(runWith(NO).events, runWith(YES, { atUs: 7_000, leader: 2 }).events);
   expect(parting).toEqual({ n: 3, atUs: 1_000, what: "S2 answers S0's requestVote with", here: NO, there: YES });
 });
 
 test("leaders count where no answer differs; another request is another situation", () => {
   const other = runWith(YES, { leader: 2, args: '{"term":4}' });
-  expect(partingOf(runWith(NO).events, other.events)).toMatchObject({
+  expect(divergenceOf(runWith(NO).events, other.events)).toMatchObject({
     what: "the leader of term 2 is",
     here: "S1",
     there: "S2",
   });
-  expect(partingOf(runWith(NO).events, runWith(NO).events)).toBeUndefined();
+  expect(divergenceOf(runWith(NO).events, runWith(NO).events)).toBeUndefined();
 });

@@ -1,5 +1,5 @@
 /** Finds where a failing run diverges from a passing one: the first time a server acts differently in the same situation. */
-import type { Parting } from "../../run/result";
+import type { Divergence } from "../../run/result";
 import { brief } from "../../engine/trace/brief";
 import { methodName, nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 
@@ -17,15 +17,15 @@ interface Decision {
 type Weight = "strong" | "weak";
 
 /** Returns the first event at which the runs diverge, if any. A different leader counts only if nothing else differs. */
-export function partingOf(failing: readonly TraceEvent[], passing: readonly TraceEvent[]): Parting | undefined {
-  return firstParting(failing, passing, "strong") ?? firstParting(failing, passing, "weak");
+export function divergenceOf(failing: readonly TraceEvent[], passing: readonly TraceEvent[]): Divergence | undefined {
+  return firstDivergence(failing, passing, "strong") ?? firstDivergence(failing, passing, "weak");
 }
 
-function firstParting(
+function firstDivergence(
   failing: readonly TraceEvent[],
   passing: readonly TraceEvent[],
   weight: Weight,
-): Parting | undefined {
+): Divergence | undefined {
   const there = new Map<string, Decision[]>();
   for (const decision of decisionsIn(passing, weight)) {
     const known = there.get(decision.situation);

@@ -8,14 +8,14 @@ import type { RunName } from "../../course/run-name";
 import { nameOf, type TraceEvent } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
 import { shortText } from "../shrink/edit-list";
-import { partingOf } from "./first-divergence";
+import { divergenceOf } from "./first-divergence";
 
 /** The number of faults to try removing, one per run. The last ones are tried, because they are the likeliest cause. */
 const FAULTS_MAX = 10;
 /** The number of neighboring seeds to try. */
 const SEEDS_MAX = 4;
 /** The number of concurrent runs. The first passing run in request order wins, whichever finishes first. */
-const AT_A_TIME = 2;
+const CONCURRENT_RUNS = 2;
 
 /** Returns the most similar passing run and the point of divergence, or undefined if none was found in time. */
 export async function contrastTo(name: RunName, plan: SearchPlan): Promise<Contrast | undefined> {
@@ -27,7 +27,7 @@ export async function contrastTo(name: RunName, plan: SearchPlan): Promise<Contr
     if (failed?.trace === undefined || failed.extent === undefined || parseEdits(name.edits).some(isAudit)) return;
     ({ events } = Trace.parse(failed.trace));
     const near = [withOneFaultLess(name, failed.extent, events), otherSeeds(name)];
-    for (const some of near.flatMap((names) => [...batchesOf(names, AT_A_TIME)])) {
+    for (const some of near.flatMap((names) => [...batchesOf(names, CONCURRENT_RUNS)])) {
       const replies = yield some.map((each) => ({ ...each, trace: "always" }));
       found = replies.find((reply) => reply?.outcome.verdict === "pass");
       if (found !== undefined) return;
@@ -36,7 +36,7 @@ export async function contrastTo(name: RunName, plan: SearchPlan): Promise<Contr
   await search(strategy(), { ...plan, excuses: () => events.length > 0 });
   if (found?.trace === undefined) return undefined;
   const passing = Trace.parse(found.trace).events;
-  const parting = partingOf(events, passing);
+  const parting = divergenceOf(events, passing);
   const isSameSeed = found.outcome.seed === name.seed;
   const without = isSameSeed ? faultMissingIn(events, passing) : undefined;
   if (parting === undefined && without === undefined) return undefined;

@@ -44,7 +44,7 @@ export interface Programs {
 }
 
 /** The number of concurrent runs. It is constant, so that the answer doesn't depend on the machine. */
-const AT_A_TIME = 4;
+const CONCURRENT_RUNS = 4;
 
 /** @param smaller a shrunk version of the failed run @throws GivenUp if the runs were canceled */
 export async function checkFix(
@@ -60,12 +60,12 @@ export async function checkFix(
   if (!isJudged(now)) return { why: "not judged", run: now };
   // If the original run passes now, `now` is a different audit of it.
   const answer = now.edits === failed.edits ? "unchanged" : "masked";
-  if (isAlike(failed, now)) return { answer, failed, now, shows: now, runs: 1 };
+  if (isSameViolation(failed, now)) return { answer, failed, now, shows: now, runs: 1 };
   const runs = [now];
   const ends = (run: RunOutcome): boolean =>
-    isAlike(failed, run) || (run.verdict === "fail" && isStuck({ shown: run }));
+    isSameViolation(failed, run) || (run.verdict === "fail" && isStuck({ shown: run }));
   function* near(): Strategy {
-    for (const some of batchesOf(neighboursOf(name, old.extent, smaller), AT_A_TIME)) {
+    for (const some of batchesOf(neighboursOf(name, old.extent, smaller), CONCURRENT_RUNS)) {
       if (runs.some(ends)) return;
       const replies = yield some.map((each) => ({ ...request, ...each }));
       runs.push(...replies.flatMap((reply) => reply?.outcome ?? []).filter(({ verdict }) => verdict !== "unknown"));
@@ -88,7 +88,7 @@ export async function checkFix(
 /** Only a passing run shows that the law holds. A run that ends early may not have got far enough to violate it. */
 function answerFrom(failed: RunOutcome, runs: readonly RunOutcome[]): Finding | NoAnswer {
   const facts = { failed, now: runs[0], runs: runs.length };
-  const alike = runs.find((run) => isAlike(failed, run));
+  const alike = runs.find((run) => isSameViolation(failed, run));
   if (alike !== undefined) return { ...facts, answer: "masked", shows: alike };
   const other = runs.find(({ verdict }) => verdict === "fail");
   if (other !== undefined) return { ...facts, answer: "broken elsewhere", shows: other };
@@ -101,7 +101,7 @@ function isJudged({ verdict }: RunOutcome): boolean {
 }
 
 /** Whether two runs violate the same law. Exceptions are compared without their numbers, because every edit moves lines. */
-function isAlike({ violation: a }: RunOutcome, { violation: b, verdict }: RunOutcome): boolean {
+function isSameViolation({ violation: a }: RunOutcome, { violation: b, verdict }: RunOutcome): boolean {
   if (a === undefined || b === undefined || verdict !== "fail" || a.law !== b.law) return false;
   return a.frames.length === 0 || a.what.replace(/\d+/g, "0") === b.what.replace(/\d+/g, "0");
 }

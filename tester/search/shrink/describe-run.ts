@@ -1,7 +1,7 @@
 import { counted } from "../../base/text/counted";
 import { nameOf, secondsOf, type TraceEvent } from "../../engine/trace/event";
 import type { Extent } from "../../run/extent";
-import { tellCall } from "../../engine/trace/operations";
+import { formatCall } from "../../engine/trace/operations";
 
 /** The maximum number of lines in the description of a shrunk run. */
 const LINES_MAX = 20;
@@ -12,11 +12,11 @@ export function extentInWords({ faults, commands, delivered }: Extent): string {
 }
 
 /** Lists the faults and commands that remain in a run, one per line with its time. */
-export function storyLeft(events: readonly TraceEvent[], servers: number): string[] {
+export function remainingSteps(events: readonly TraceEvent[], servers: number): string[] {
   const lines: string[] = [];
   let last: { text: string; times: number } | undefined;
   for (const event of events) {
-    const text = deed(event, servers);
+    const text = actionText(event, servers);
     if (text === undefined) continue;
     if (last !== undefined && last.text === text) {
       last.times++;
@@ -30,7 +30,7 @@ export function storyLeft(events: readonly TraceEvent[], servers: number): strin
   return more <= 0 ? lines : [...lines.slice(0, LINES_MAX), `and ${counted(more, "more line")}`];
 }
 
-function deed(event: TraceEvent, servers: number): string | undefined {
+function actionText(event: TraceEvent, servers: number): string | undefined {
   switch (event.kind) {
     case "fault":
       return event.text;
@@ -45,7 +45,7 @@ function deed(event: TraceEvent, servers: number): string | undefined {
     case "start":
       return `a command for ${nameOf(event.server, servers)}`;
     case "invoke":
-      return `${nameOf(event.server, servers)} asks for ${tellCall(event)}`.slice(0, 100);
+      return `${nameOf(event.server, servers)} asks for ${formatCall(event)}`.slice(0, 100);
     case "lose":
       return event.why === "lost"
         ? `a ${event.part} from ${nameOf(event.from, servers)} to ${nameOf(event.to, servers)} is lost`

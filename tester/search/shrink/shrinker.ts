@@ -41,7 +41,7 @@ const SEEDS = 8;
 const STARTS = 3;
 
 /** The number of concurrent runs. The first smaller run in request order wins, so every machine finds the same token. */
-const AT_A_TIME = 2;
+const CONCURRENT_RUNS = 2;
 
 /** Returns the size of a run, for comparisons. A fault or a command weighs as much as three messages. */
 function weightOf({ faults, commands, delivered, servers, lengthUs }: Extent): number {
@@ -49,7 +49,7 @@ function weightOf({ faults, commands, delivered, servers, lengthUs }: Extent): n
 }
 
 /** The sets of step kinds that the shrinker tries to remove entirely, in this order. */
-const AT_ONCE: readonly (readonly Edit["kind"][])[] = [
+const REMOVED_WHOLE: readonly (readonly Edit["kind"][])[] = [
   ["fault", "command", "wait", "pardon"],
   ["fault", "wait"],
   ["command", "wait"],
@@ -60,7 +60,7 @@ const AT_ONCE: readonly (readonly Edit["kind"][])[] = [
 ];
 
 /** The sets of step kinds that it removes in chunks of decreasing size, in this order. */
-const BY_HALVES: typeof AT_ONCE = [["node"], AT_ONCE[0], ["command"], ["fault"], ["wait"]];
+const REMOVED_IN_CHUNKS: typeof REMOVED_WHOLE = [["node"], REMOVED_WHOLE[0], ["command"], ["fault"], ["wait"]];
 
 /** Shrinks a run. If the search stops early, it returns the smallest run so far, or undefined if the first run was canceled. */
 export async function shrinkRun(
@@ -152,14 +152,14 @@ class Shrinker {
       before = this.best;
       yield* this.takeBack();
       yield* this.coarse();
-      for (const kinds of BY_HALVES) yield* this.halving(() => ofKind(this.best.extent.dispensable, ...kinds));
+      for (const kinds of REMOVED_IN_CHUNKS) yield* this.halving(() => ofKind(this.best.extent.dispensable, ...kinds));
       yield* this.halving(() => this.best.extent.halvable);
     }
   }
 
   /** Undoes each edit that removes no step, if the failure doesn't need it. */
   private *takeBack(): Strategy {
-    for (const edit of this.bestEditsBut("shorten", ...AT_ONCE[0]))
+    for (const edit of this.bestEditsBut("shorten", ...REMOVED_WHOLE[0]))
       yield* this.tryFirst([this.best.edits.filter((each) => !isSameEdit(each, edit))]);
   }
 
@@ -173,7 +173,7 @@ class Shrinker {
     }
     for (let server = 0; server < this.best.extent.servers; server++)
       yield* this.tryFirst([editsWith(this.best.edits, [{ kind: "node", range: [server] }])]);
-    for (const kinds of AT_ONCE)
+    for (const kinds of REMOVED_WHOLE)
       yield* this.tryFirst([editsWith(this.best.edits, ofKind(this.best.extent.dispensable, ...kinds))]);
   }
 
@@ -191,11 +191,13 @@ class Shrinker {
   private *stretches(some: () => readonly Edit[], length: number): Strategy {
     for (let at = 0; at < some().length;) {
       const all = some();
-      const starts = Array.from({ length: AT_A_TIME }, (_, i) => at + i * length).filter((start) => start < all.length);
+      const starts = Array.from({ length: CONCURRENT_RUNS }, (_, i) => at + i * length).filter(
+        (start) => start < all.length,
+      );
       const candidates = starts.map((start) => editsWith(this.best.edits, all.slice(start, start + length)));
       const found = yield* this.tryFirst(candidates);
       // Continue at the same position, because a removal doesn't change the run before that chunk.
-      at = found === undefined ? at + AT_A_TIME * length : starts[found];
+      at = found === undefined ? at + CONCURRENT_RUNS * length : starts[found];
     }
   }
 

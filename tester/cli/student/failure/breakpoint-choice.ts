@@ -3,7 +3,7 @@ import type { ChooseDelivery } from "../../../run/debugger/in-process";
 import { deliveryOf, type Delivery } from "../../../run/debugger/deliveries";
 import { nameOf, secondsOf, type TraceEvent } from "../../../engine/trace/event";
 import { line, shown } from "../../../base/text/shown";
-import { Teller } from "../../../engine/trace/teller";
+import { EventDescriber } from "../../../engine/trace/event-describer";
 import type { Trace } from "../../../engine/trace/trace";
 import { sayAside } from "../../say";
 import { UsageError } from "../../../base/usage-error";
@@ -53,7 +53,7 @@ function announce(chosen: Delivery, events: readonly TraceEvent[]): Delivery {
   const cause =
     chosen.cause === undefined
       ? ""
-      : line`, event ${chosen.cause}: ${shown(new Teller(events, servers).line(events[chosen.cause]))}`;
+      : line`, event ${chosen.cause}: ${shown(new EventDescriber(events, servers).line(events[chosen.cause]))}`;
   sayAside(line`tester: the debugger stops in ${where}${cause}`);
   return chosen;
 }

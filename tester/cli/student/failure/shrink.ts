@@ -1,6 +1,6 @@
 import { counted } from "../../../base/text/counted";
 import { shrinkRun, type Shrunk } from "../../../search/shrink/shrinker";
-import { extentInWords, storyLeft } from "../../../search/shrink/describe-run";
+import { extentInWords, remainingSteps } from "../../../search/shrink/describe-run";
 import { replayCommand } from "../../../report/run-commands";
 import { accountOf } from "../../../explain/account";
 import { failureText } from "../../../report/failure";
@@ -86,7 +86,7 @@ function report(shrunk: Shrunk, context: ReportContext): number {
     failureText(accountOf(best.reply.outcome), { impl, paint }),
     line``,
     line`  The smaller run, with ${counted(best.extent.servers, "server")}:`,
-    ...storyLeft(events, best.extent.servers).map((each) => line`    ${shown(each)}`),
+    ...remainingSteps(events, best.extent.servers).map((each) => line`    ${shown(each)}`),
     line``,
     summaryOf(shrunk, context),
   ];

@@ -16,7 +16,7 @@ import { doneSchema } from "../../result";
 import { faultGrade, withoutGrade } from "../unit";
 import type { QueueAddress } from "./address";
 import { queueName, type GradingJob } from "./job";
-import { briefly, connect, packages, refusalTeller, type Tell } from "./redis";
+import { briefly, connect, packages, refusalReporter, type Tell } from "./redis";
 import { versionsIn, type GraderKit } from "../grader-kit";
 
 /** How often the grader polls the queue. */
@@ -62,7 +62,7 @@ export class QueueExecutor {
     private readonly signal: AbortSignal,
     private readonly tell: Tell,
   ) {
-    this.refused = refusalTeller(address, tell);
+    this.refused = refusalReporter(address, tell);
     // The connection already reports its errors.
     queue.on("error", () => undefined);
     this.timers = [

@@ -32,7 +32,7 @@ export function packages(): { bull: typeof import("bullmq"); redis: typeof impor
 export async function connect(address: QueueAddress, tell: Tell): Promise<Redis> {
   await tryOnce(address);
   const redis = client(address, { maxRetriesPerRequest: null, retryStrategy: () => RETRY_MS });
-  const refused = refusalTeller(address, tell);
+  const refused = refusalReporter(address, tell);
   let isAway = false;
   redis.on("error", refused);
   redis.on("reconnecting", () => {
@@ -47,7 +47,7 @@ export async function connect(address: QueueAddress, tell: Tell): Promise<Redis>
 }
 
 /** Returns a listener that reports each kind of Redis error once, such as running out of memory. */
-export function refusalTeller(address: QueueAddress, tell: Tell): (error: unknown) => void {
+export function refusalReporter(address: QueueAddress, tell: Tell): (error: unknown) => void {
   const told = new Set<string>();
   return (error) => {
     if (!isRefusal(error)) return;

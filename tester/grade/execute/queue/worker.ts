@@ -9,7 +9,7 @@ import type { LocalExecutor } from "../local";
 import { stage } from "../../intake/staging";
 import type { QueueAddress } from "./address";
 import { queuesOf, type GradingJob } from "./job";
-import { briefly, connect, packages, refusalTeller, type Tell } from "./redis";
+import { briefly, connect, packages, refusalReporter, type Tell } from "./redis";
 import type { GraderKit } from "../grader-kit";
 
 /** A worker that is silent for this long is presumed dead, and another worker gets its job. */
@@ -49,7 +49,7 @@ export async function work(address: QueueAddress, means: WorkerMeans): Promise<v
     const workers = queuesOf(means.kit).map(
       (name) => new (packages().bull.Worker)<GradingJob, Done>(name, (job, token) => shift.take(job, token), options),
     );
-    const refused = refusalTeller(address, means.tell);
+    const refused = refusalReporter(address, means.tell);
     for (const worker of workers) worker.on("error", refused);
     means.tell(`Waiting for lab parts from ${address.shown}, ${means.atOnce} at a time. Press Ctrl-C to stop.`);
     await shift.ended();

@@ -12,7 +12,7 @@ interface Standing {
 }
 
 /** Records how a server entered a term. */
-interface Coming {
+interface TermArrival {
   server: NodeId;
   epoch: number;
   /** True if the server neither learned of the term from another server nor has sent a request since. */
@@ -20,13 +20,13 @@ interface Coming {
 }
 
 /** Tracks how servers enter terms: by learning of them from others, or as candidates that request votes. */
-class Comings {
-  private readonly byTerm = new Map<number, Coming[]>();
-  private readonly latest = new Map<NodeId, Coming>();
+class TermArrivals {
+  private readonly byTerm = new Map<number, TermArrival[]>();
+  private readonly latest = new Map<NodeId, TermArrival>();
   /** The servers that have reported no state since their restart. The crash may have hidden how they entered their term. */
   private readonly restarted = new Set<NodeId>();
   /** The turns that a crash interrupted. Other servers may have learned of any term from them. */
-  private readonly cut: Pick<Coming, "server" | "epoch">[] = [];
+  private readonly cut: Pick<TermArrival, "server" | "epoch">[] = [];
 
   constructor(private readonly before: HappenedBefore) {}
 
@@ -39,8 +39,8 @@ class Comings {
   }
 
   ask(server: NodeId): void {
-    const coming = this.latest.get(server);
-    if (coming !== undefined) coming.isSilent = false;
+    const arrival = this.latest.get(server);
+    if (arrival !== undefined) arrival.isSilent = false;
   }
 
   /** Records that a server reports a term. */
@@ -52,15 +52,15 @@ class Comings {
     const isTold = [...others, ...this.cut].some((each) => {
       return each.server !== server && this.before.reached(server, each.server, each.epoch).includes(server);
     });
-    const coming = { server, epoch, isSilent: !isHidden && !isTold && !this.before.isAsking(server) };
-    this.byTerm.set(term, [...others, coming]);
-    this.latest.set(server, coming);
+    const arrival = { server, epoch, isSilent: !isHidden && !isTold && !this.before.isAsking(server) };
+    this.byTerm.set(term, [...others, arrival]);
+    this.latest.set(server, arrival);
   }
 
   /** A candidate may crash before it saves its term or sends a request. It may then vote in that term. */
   private forgetAfter(server: NodeId, savedTerm: number): void {
-    for (const [term, comings] of this.byTerm)
-      for (const coming of comings) if (term > savedTerm && coming.server === server) coming.isSilent = false;
+    for (const [term, arrivals] of this.byTerm)
+      for (const arrival of arrivals) if (term > savedTerm && arrival.server === server) arrival.isSilent = false;
   }
 
   /** Whether the server can have voted in the term. */
@@ -88,30 +88,30 @@ export const electedByAMajority: Law = {
     const standings = new Map<NodeId, Standing>();
     /** The epochs of turns that a crash interrupted before they reported a term. */
     const cut = new Map<NodeId, number>();
-    const comings = new Comings(before);
+    const arrivals = new TermArrivals(before);
     /** The terms that had a leader, split by whether a majority had learned of the term or campaigned in it. */
     const elected = new Set<number>();
     const unelected = new Map<number, Finding>();
     return (event) => {
-      if (event.kind === "send") return void comings.ask(event.server);
+      if (event.kind === "send") return void arrivals.ask(event.server);
       if (event.kind === "end") return isTheRule(unelected.size, elected.size) ? [...unelected.values()][0] : undefined;
-      if (event.kind === "boot" && event.incarnation > 1) comings.restart(event.server);
+      if (event.kind === "boot" && event.incarnation > 1) arrivals.restart(event.server);
       if (event.kind === "crash" && event.cut > 0) {
         cut.set(event.server, before.epochOf(event.server));
-        comings.crash(event.server, before.epochOf(event.server));
+        arrivals.crash(event.server, before.epochOf(event.server));
       }
       if (event.kind !== "state") return undefined;
       const { server, term, isLeader } = event;
       const epoch = cut.get(server) ?? before.epochOf(server);
       cut.delete(server);
       if (standings.get(server)?.term !== term) standings.set(server, { term, epoch });
-      comings.see(server, standings.get(server)!);
+      arrivals.see(server, standings.get(server)!);
       if (!isLeader) return undefined;
       const voters = before.reached(server, server, standings.get(server)!.epoch).filter((id) => id !== server);
-      if (!majority.isMadeBy([server, ...voters])) return lonely(event, voters, majority, servers);
-      const free = voters.filter((id) => comings.canVote(id, term));
+      if (!majority.isMadeBy([server, ...voters])) return tooFewVoters(event, voters, majority, servers);
+      const free = voters.filter((id) => arrivals.canVote(id, term));
       if (majority.isMadeBy([server, ...free])) elected.add(term);
-      else unelected.set(term, clockwork(event, majority, servers));
+      else unelected.set(term, termEnteredWithoutElection(event, majority, servers));
       return undefined;
     };
   },
@@ -121,7 +121,7 @@ function isTheRule(times: number, exceptions: number): boolean {
   return times > 1 && times > exceptions;
 }
 
-function clockwork({ server, term }: EventOf<"state">, majority: Majority, servers: number): Finding {
+function termEnteredWithoutElection({ server, term }: EventOf<"state">, majority: Majority, servers: number): Finding {
   const name = nameOf(server, servers);
   return {
     servers: [server],
@@ -131,7 +131,7 @@ function clockwork({ server, term }: EventOf<"state">, majority: Majority, serve
   };
 }
 
-function lonely(
+function tooFewVoters(
   { server, term }: EventOf<"state">,
   voters: readonly NodeId[],
   majority: Majority,

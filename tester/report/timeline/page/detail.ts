@@ -53,7 +53,7 @@ export class Detail {
     const event = this.run.events[place];
     const node = nodeOf(event);
     const who = node === ALL ? "tester" : this.run.name(node);
-    return `${secondsOf(event.atUs)}, ${who}: ${shown(this.run.teller.line(event)).slice(0, 200)}`;
+    return `${secondsOf(event.atUs)}, ${who}: ${shown(this.run.describer.line(event)).slice(0, 200)}`;
   }
 
   private list(first: number, last: number, chosen: number): HTMLElement {
@@ -72,7 +72,7 @@ export class Detail {
 
   private line(event: TraceEvent): string {
     // The message's contents are shown separately below.
-    const text = this.run.teller.line(event.kind === "send" ? { ...event, args: "" } : event);
+    const text = this.run.describer.line(event.kind === "send" ? { ...event, args: "" } : event);
     return brief(shown(text).trimEnd(), 160);
   }
 

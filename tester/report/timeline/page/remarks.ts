@@ -60,7 +60,7 @@ export class Remarks {
     const { pen, view, run } = this;
     const event = run.events[run.turns[turn].first];
     const y = view.y(turn);
-    const text = run.teller.label(event) ?? event.kind;
+    const text = run.describer.label(event) ?? event.kind;
     pen.strokeStyle = colours.faint;
     pen.lineWidth = event.kind === "fault" ? 2 : 1;
     line(pen, GUTTER_PX - 8, y, view.widthPx, y);
@@ -91,7 +91,7 @@ export class Remarks {
     pen.arc(x, y, 3.5, 0, 2 * Math.PI);
     pen.fill();
     pen.stroke();
-    const notes = notesOf(events, run.teller, before, after);
+    const notes = notesOf(events, run.describer, before, after);
     if (notes.length > 0) this.notes(notes, x, y + 3, colourOfTerm(colours, after?.term.value), colours);
   }
 

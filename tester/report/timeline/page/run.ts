@@ -2,7 +2,7 @@ import type { Fact, Picture } from "../../../explain/picture";
 import { pictureOf } from "../../../explain/pictures";
 import type { ServerState } from "../../../explain/server-state";
 import { methodName, nameOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
-import { Teller } from "../../../engine/trace/teller";
+import { EventDescriber } from "../../../engine/trace/event-describer";
 import { spansOf, type Span } from "../../../engine/trace/turns";
 import type { ListedLine } from "../../branches/ran-line";
 import { messagesOf, type Message } from "../../cluster-view/messages";
@@ -10,7 +10,7 @@ import { Film } from "../../cluster-view/film";
 import type { StatesOverTime } from "../../cluster-view/states";
 import { stepsOf } from "../steps";
 import type { Mark, TimelineData } from "../timeline-data";
-import { tellCall } from "../../../engine/trace/operations";
+import { formatCall } from "../../../engine/trace/operations";
 
 /** A message, and the turns in which it starts and ends. */
 export interface Flight extends Message {
@@ -41,7 +41,7 @@ export class Run {
   readonly turnOf: Int32Array;
   readonly flights: readonly Flight[];
   readonly picture: Picture;
-  readonly teller: Teller;
+  readonly describer: EventDescriber;
   readonly film: Film;
   readonly history: StatesOverTime;
   readonly operations: readonly Operation[];
@@ -60,7 +60,7 @@ export class Run {
     this.servers = data.servers;
     this.marks = data.marks;
     this.steps = stepsOf(data);
-    this.teller = new Teller(this.events, this.servers, this.picture);
+    this.describer = new EventDescriber(this.events, this.servers, this.picture);
     this.turns = spansOf(this.events);
     this.turnOf = new Int32Array(this.events.length);
     this.turns.forEach(({ first, last }, turn) => this.turnOf.fill(turn, first, last + 1));
@@ -157,7 +157,7 @@ export class Run {
     this.events.forEach((event, place) => {
       if (event.kind === "invoke") {
         const [fromTurn, toTurn] = [this.turnOf[place], this.turns.length - 1];
-        const made = { node: event.server, fromTurn, toTurn, isOpen: true, label: tellCall(event) };
+        const made = { node: event.server, fromTurn, toTurn, isOpen: true, label: formatCall(event) };
         open.set(event.operation, made);
         found.push(made);
       } else if (event.kind === "ok") {

@@ -168,7 +168,7 @@ export class View {
   }
 
   private hasTerm(json: string, term: number): boolean {
-    return new RegExp(`"${this.run.teller.numbers.term}":${term}\\b`).test(json);
+    return new RegExp(`"${this.run.describer.numbers.term}":${term}\\b`).test(json);
   }
 
   private isShown({ node, first, last }: Span): boolean {

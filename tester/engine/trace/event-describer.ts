@@ -15,7 +15,7 @@ import {
 } from "./event";
 import { perMethod, formatMethodCall } from "./method-calls";
 import { RAFT_NUMBERS, type Numbers } from "./numbers";
-import { argumentsOf, tellCall, tellResult } from "./operations";
+import { argumentsOf, formatCall, formatResult } from "./operations";
 import type { MethodCalled } from "./replica-methods";
 
 /** Whether a fault affects no node or message, such as `release 0 requests from S2`. */
@@ -40,11 +40,11 @@ export interface MessageWords {
 /** The descriptions of one kind of event. If a form is missing, views that use that form don't show the event. */
 interface Words<Event> {
   /** A short label next to a node's lane in a diagram, such as `= index 4`. */
-  label?: (event: Event, teller: Teller) => string;
+  label?: (event: Event, describer: EventDescriber) => string;
   /** A line in the node's column of a log. It has the event's full content, but not the node's name. */
-  line: (event: Event, teller: Teller) => string;
+  line: (event: Event, describer: EventDescriber) => string;
   /** A self-contained sentence, such as `S0 accepts a command at index 4 in term 1`. */
-  sentence?: (event: Event, teller: Teller) => string | undefined;
+  sentence?: (event: Event, describer: EventDescriber) => string | undefined;
 }
 
 type Vocabulary = { readonly [K in Happening["kind"]]: Words<EventOf<K>> };
@@ -160,17 +160,17 @@ const VOCABULARY: Vocabulary = {
   invoke: {
     label: (event) => {
       const { op, key, value } = event;
-      if (event.args !== undefined) return tellCall(event, (text) => brief(text, 16));
+      if (event.args !== undefined) return formatCall(event, (text) => brief(text, 16));
       return `${op}(${value === undefined ? key : `${key}, ${brief(value, 16)}`})`;
     },
-    line: (event) => `${tellCall(event)} ?`,
+    line: (event) => `${formatCall(event)} ?`,
     sentence: (event, { name }) => `${name(event.server)} calls ${event.op}(${brief(listOf(argumentsOf(event)))})`,
   },
   ok: {
-    label: (event) => `= ${brief(tellResult(event) ?? "ok", 24)}`,
-    line: (event) => `= ${tellResult(event) ?? "ok"}`,
+    label: (event) => `= ${brief(formatResult(event) ?? "ok", 24)}`,
+    line: (event) => `= ${formatResult(event) ?? "ok"}`,
     sentence: (event, { name }) => {
-      const result = tellResult(event);
+      const result = formatResult(event);
       return `${name(event.server)} gets a reply${result === undefined ? "" : `: ${brief(result)}`}`;
     },
   },
@@ -188,8 +188,8 @@ const VOCABULARY: Vocabulary = {
     },
   },
   deliver: {
-    line: ({ from, call, copy }, teller) =>
-      `<- ${teller.name(from)} ${teller.method(call)} #${call}${copy === 0 ? "" : " (a copy)"}`,
+    line: ({ from, call, copy }, describer) =>
+      `<- ${describer.name(from)} ${describer.method(call)} #${call}${copy === 0 ? "" : " (a copy)"}`,
   },
   answer: {
     line: ({ to, call, reply }, { name }) => `-> ${name(to)} reply #${call} ${reply}`,
@@ -203,10 +203,10 @@ const VOCABULARY: Vocabulary = {
   return: { line: ({ from, call }, { name }) => `<- ${name(from)} reply #${call}` },
   noreply: {
     label: () => "no reply",
-    line: ({ to, call }, teller) => `no reply from ${teller.name(to)} to ${teller.method(call)} #${call}`,
+    line: ({ to, call }, describer) => `no reply from ${describer.name(to)} to ${describer.method(call)} #${call}`,
   },
-  lose: { line: (event, teller) => `x ${teller.message(event)}: ${event.why}` },
-  held: { line: (event, teller) => `held: ${teller.message(event)}` },
+  lose: { line: (event, describer) => `x ${describer.message(event)}: ${event.why}` },
+  held: { line: (event, describer) => `held: ${describer.message(event)}` },
 };
 
 function listOf(args: readonly unknown[]): string {
@@ -214,7 +214,7 @@ function listOf(args: readonly unknown[]): string {
 }
 
 /** Describes the events of one run. */
-export class Teller {
+export class EventDescriber {
   /** The request of each RPC, by call number. */
   readonly sent = new Map<number, EventOf<"send">>();
 
