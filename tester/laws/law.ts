@@ -22,7 +22,7 @@ export interface Law {
   kinds?: readonly TraceEvent["kind"][] | undefined;
   /**
    * Creates the checker for one run. The checker receives each event in order, and returns a violation if it finds one. `before`
-   * has already processed that event.
+   * tracks what each node can know, and has already processed that event.
    * @internal
    */
   fold(run: EventOf<"run">, before: HappenedBefore, majority: Majority): (event: TraceEvent) => Finding | undefined;

@@ -86,7 +86,7 @@ export interface ClassOptions {
 export interface SubmissionGrade {
   /** The name of the submission's folder or zip. */
   submission: string;
-  /** The total points. Undefined if there is no grade yet because of a machine problem or a time limit. */
+  /** The total points. Undefined if there is no grade: the machine failed, time ran out, or raftlab can't test a lab part. */
   earned: number | undefined;
   /** The highest possible total. */
   points: number;

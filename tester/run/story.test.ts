@@ -65,7 +65,7 @@ test("commands that a leader takes at once are one line, whatever it sends meanw
     trace.record(1_000_000, { kind: "start", server: 0, command: "1" });
     trace.record(1_000_000, { kind: "started", server: 0, index, term: 2, isLeader: true });
   }
-  expect(storyOf(trace, violation(5, 0), 3)).toEqual(["1.000 s  S0 accepts commands at indexes 4 to 6 in term 2"]);
+  expect(storyOf(trace, violation(5, 0), 3)).toEqual(["1.000 s  S0 accepts commands at indices 4 to 6 in term 2"]);
 });
 
 test("entries that are applied at once are one line, and snapshots that the service hands down are told", () => {

@@ -53,7 +53,7 @@ function burstWords(first: TraceEvent, last: TraceEvent, servers: number): strin
   if (first.kind === "apply" && last.kind === "apply")
     return `${nameOf(last.server, servers)} applies index ${first.index} to ${last.index}`;
   if (first.kind !== "started" || last.kind !== "started") return undefined;
-  return `${nameOf(last.server, servers)} accepts commands at indexes ${first.index} to ${last.index} in term ${last.term}`;
+  return `${nameOf(last.server, servers)} accepts commands at indices ${first.index} to ${last.index} in term ${last.term}`;
 }
 
 /** Returns the last lines that the servers printed. */

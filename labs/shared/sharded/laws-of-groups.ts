@@ -33,7 +33,7 @@ export const onlyOwnersAnswer = lawOnMessages("A group answers only for the shar
     const isNew =
       group !== FIRST_GROUP && installs.every(({ call }) => call.delivered.length + call.answers.length === 0);
     if (!isNew && (frozen === undefined || frozen.answer.n > answer.delivered.n)) return undefined;
-    const why = isNew ? "has never owned" : `had frozen for configuration ${frozen!.step.num}`;
+    const why = isNew ? "has never received" : `had frozen for configuration ${frozen!.step.num}`;
     const asked = `${history.run.nameOf(answer.server)} served a ${call.method.slice(-3)} of ${show(key)}`;
     const what = `${asked} from shard ${shard}, which ${group} ${why}.${isNew ? whereabouts(history, key).sentence : ""}`;
     const line = history.lineOfCall(call);

@@ -9,7 +9,7 @@ const ASKED_MS = 10;
  * can't take part. In one round it also briefly reaches the replica that has the operation, while the third is in a view change.
  */
 export default scenario(
-  "a majority has lost a committed operation",
+  "a majority lacks a committed operation",
   {
     points: 8,
     shows: ["recovery"],

@@ -22,7 +22,7 @@ test.each([
   [
     "waits-for-its-saved-view",
     "vr-2/view-outlives-a-crash",
-    /^S1 restarts in view 1 and keeps sending requests, although the others reply from view 0$/,
+    /^S1 restarts, is now in view 1, and keeps sending requests, although the others reply from view 0$/,
   ],
 ])("%s in %s", async (name, test, text) => {
   const mutant = vr.mutants.find((each) => each.name === name)!;

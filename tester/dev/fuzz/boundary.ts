@@ -30,7 +30,8 @@ export interface Judged {
 }
 
 /** Matches a stack frame in the kit or in Node. A submission's own frames have no folder. */
-const KIT_STACK = /raftlab's own|node:internal|(\.raftlab|tester|node_modules)[\\/][\w\\/.-]+\.[cm]?[jt]s:\d+/;
+const KIT_STACK =
+  /an error in raftlab, not in your code|node:internal|(\.raftlab|tester|node_modules)[\\/][\w\\/.-]+\.[cm]?[jt]s:\d+/;
 
 /** Runs `work`, and captures what it prints to stdout and stderr. */
 async function printedBy(work: () => Promise<void>): Promise<string> {

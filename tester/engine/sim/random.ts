@@ -12,7 +12,7 @@ const WORD = 0x1_0000_0000;
 
 /**
  * All random streams by name, each with the numbers that distinguish streams of that name. A random value depends only on its own
- * stream, so removing one fault doesn't change any other fault.
+ * stream, so removing one fault doesn't change the values of any other stream.
  */
 export interface Streams {
   /** The boot times of the servers. */

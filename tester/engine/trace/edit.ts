@@ -90,7 +90,7 @@ export type Edit =
   | { kind: "lose" | "delay" | "double"; from: NodeId; to: NodeId; number: number }
   /** The server crashes before that effect, or that timer expires at once. */
   | { kind: "crash" | "expire"; server: NodeId; number: number }
-  /** A random priority-based schedule: its seed, the number of links that get demoted, and the window of messages for that. */
+  /** A random priority-based schedule: its seed, and the window of messages in which it demotes `depth` − 1 links. */
   | { kind: "priorities"; draw: number; depth: number; within: number }
   /** Regenerates this random fault and all later ones from `draw`. */
   | { kind: "redraw"; fault: number; draw: number }

@@ -79,7 +79,7 @@ export class StallHints {
     if (views.length === 0 || Math.max(...views) >= own)
       return tell(" and keeps sending requests, but never executes anything");
     return tell(
-      ` in view ${own} and keeps sending requests, although the others reply from view ${Math.max(...views)}`,
+      `, is now in view ${own}, and keeps sending requests, although the others reply from view ${Math.max(...views)}`,
     );
   }
 

@@ -7,7 +7,7 @@ import { packed } from "./packing";
 import type { TimelineReport } from "./timeline-data";
 
 const KEYS: readonly [keys: string, what: string][] = [
-  ["n, p", "next or previous step of the story"],
+  ["n, p", "next or previous key event"],
   ["c, v", "go to the cause or the violation"],
   ["s", "play the story"],
   ["Space", "play or pause"],
@@ -45,7 +45,7 @@ const SIGNS: readonly [sign: string, what: string][] = [
   ["‖ ⁞ ⁞", "paused: shaded and dotted"],
   ["▨", "down: hatched"],
   ["○ ●", "commits; applies"],
-  ["◆ ▲ ✕", "a step of the story; the cause; the violation"],
+  ["◆ ▲ ✕", "a key event; the cause; the violation"],
   ["~ ?", "inferred from messages; unknown"],
 ];
 
@@ -104,7 +104,7 @@ function main(numbers: Numbers, isFailure: boolean): string {
 ${controls(numbers)}
 <div id="chart">
 <div id="top"><div id="heads"></div></div>
-<div id="frame" tabindex="0" role="application" aria-label="The timeline. The arrow keys move between events, n and p move through the story, and ? lists all keys." aria-describedby="said"><div id="space"><canvas id="canvas"></canvas></div></div>
+<div id="frame" tabindex="0" role="application" aria-label="The timeline. The arrow keys move between events, n and p move between key events, and ? lists all keys." aria-describedby="said"><div id="space"><canvas id="canvas"></canvas></div></div>
 </div>
 <canvas id="overview" aria-hidden="true"></canvas>
 </section>

@@ -51,7 +51,7 @@ const saidBy = ({ stderr }: Pick<Printed, "stderr">): string[] => stderr.match(/
 /** Expects a one-sentence message without a stack trace. */
 function expectSentence(printed: Printed, code: number, sentence: RegExp): void {
   expect({ code: printed.code, said: saidBy(printed) }).toEqual({ code, said: [expect.stringMatching(sentence)] });
-  expect(printed.stdout + printed.stderr).not.toMatch(/^\s+at .*:\d+:\d+\)?$|raftlab's own|node:internal/m);
+  expect(printed.stdout + printed.stderr).not.toMatch(/^\s+at .*:\d+:\d+\)?$|an error in raftlab|node:internal/m);
 }
 
 /** Runs raftlab in a shell after `command`, which sets a limit or a umask. */

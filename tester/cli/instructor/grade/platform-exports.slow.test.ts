@@ -117,6 +117,9 @@ test.each(sampleOf(Object.entries(EXPORTS), 4))("%s", async (platform, { files, 
     ...more,
     ...(more.length === 0 ? [] : [csv]),
   ]);
-  expect({ code, stdout }).toEqual({ code: 0, stdout: expect.not.stringMatching(/nobody's|no submission/) });
+  expect({ code, stdout }).toEqual({
+    code: 0,
+    stdout: expect.not.stringMatching(/matches no student|no (confirmed )?submission/),
+  });
   expect(readFileSync(join(out, "gradebook.csv"), "utf8")).toBe(book.replaceAll(/_(?=\d)/g, ""));
 });

@@ -42,7 +42,9 @@ function ownEntry(end: Ending, follower: Seen, { prevLogIndex: prev, prevLogTerm
   if (own === undefined) return `. Its saved log ends at index ${lastIndex(disk)}${lostSnapshot(end, follower)}`;
   if (own !== prevLogTerm) return `. Its saved entry at that index has term ${own}`;
   if (prev === disk.base) return ". That is the last entry of its saved snapshot";
-  return `. It has saved exactly that entry${incarnation > 1 && !hasSaved ? ", but not since its restart" : ""}`;
+  return incarnation > 1 && !hasSaved
+    ? ". It saved exactly that entry before its restart"
+    : ". It has saved exactly that entry";
 }
 
 /** Mentions the last snapshot that a follower received, if its saved log ends before that snapshot. */

@@ -26,7 +26,7 @@ interface Context {
 export function causesSection(clusters: readonly Cluster[], context: Context): string {
   const shown = clusters.slice(0, CAUSES_SHOWN);
   const rest = clusters.length - shown.length;
-  const more = rest === 0 ? "" : `\n<p>The list leaves out the ${counted(rest, "least common cause")}.</p>`;
+  const more = rest === 0 ? "" : `\n<p>The list leaves out ${counted(rest, "more mistake")}.</p>`;
   const introduction = clusters.length === 0 ? "No test failed." : INTRODUCTION;
   return `<section id="causes">
 <h2>What the class got wrong</h2>

@@ -61,8 +61,8 @@ export class Controls {
   constructor(commands: Commands) {
     this.playStory = iconButton("play", "Play the story", () => commands.toggle("story"), "cv-worded");
     this.storyButtons.append(
-      iconButton("previous", "Previous step of the story", () => commands.stepStory(-1)),
-      iconButton("next", "Next step of the story", () => commands.stepStory(1)),
+      iconButton("previous", "Previous key event", () => commands.stepStory(-1)),
+      iconButton("next", "Next key event", () => commands.stepStory(1)),
       this.playStory,
     );
     this.caption.append(this.heading, this.storyButtons, this.sentence);
