@@ -70,7 +70,7 @@ const LABS = "lab parts, separated by commas: 2a,2b (default: those in raftlab.c
 const CREDIT =
   "how a test earns points: all (every seed must pass) or fraction (in proportion to the seeds that pass) (default: raftlab.config.ts)";
 
-const SAFETY_CAP = "maximum points for a lab part that breaks a safety law, or none (default: raftlab.config.ts)";
+const SAFETY_CAP = "maximum points for a lab part that violates a safety law, or none (default: raftlab.config.ts)";
 
 const REPLICA = "run the students' services on this Raft (a file or a package folder), which they never see";
 

@@ -7,7 +7,7 @@ const STEP_NAMES: Readonly<Record<Step["kind"], string>> = {
   cause: "▲ The cause",
   suspect: "▲ Possible cause",
   stall: "▲ Progress stops here",
-  violation: "✕ Broken law",
+  violation: "✕ Law violated",
 };
 
 /** The heading doesn't mention shorter jumps. */

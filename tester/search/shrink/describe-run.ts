@@ -45,7 +45,7 @@ function actionText(event: TraceEvent, servers: number): string | undefined {
     case "start":
       return `a command for ${nameOf(event.server, servers)}`;
     case "invoke":
-      return `${nameOf(event.server, servers)} asks for ${formatCall(event)}`.slice(0, 100);
+      return `${nameOf(event.server, servers)} calls ${formatCall(event)}`.slice(0, 100);
     case "lose":
       return event.why === "lost"
         ? `a ${event.part} from ${nameOf(event.from, servers)} to ${nameOf(event.to, servers)} is lost`
