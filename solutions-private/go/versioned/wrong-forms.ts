@@ -70,7 +70,7 @@ const OF_THE_LOCK: readonly ExplainedForm[] = [
   {
     name: "lock-waits-for-itself",
     lab: "1b",
-    sin: "Acquire goes on only after OK, so after ErrMaybe it waits forever for the lock that it holds.",
+    sin: "Acquire continues only after OK, so after ErrMaybe it waits forever for a lock that it already holds.",
     caughtBy: { token: "1b/lost-reply-of-acquire/1", law: PROGRESS },
     changes: trusting("err == rpc.OK"),
   },
@@ -223,7 +223,7 @@ const OF_CONTROLLERS: readonly ExplainedForm[] = [
   {
     name: "maybe-is-a-defeat",
     lab: "5b",
-    sin: "The controller takes ErrMaybe from its claim for a defeat, so the claim stands and the change isn't made.",
+    sin: "The controller treats ErrMaybe from its claim as a defeat, so the claim remains and the change isn't made.",
     caughtBy: { token: "5b/lost-replies-of-the-store/1", law: "a-controller-returns-when-its-change-is-finished" },
     changes: [controller(READ_BACK, "return false")],
   },
@@ -247,7 +247,7 @@ const OF_CONTROLLERS: readonly ExplainedForm[] = [
   {
     name: "late-controller-publishes",
     lab: "5c",
-    sin: "The controller reads the version anew before it publishes, so a late one brings an old configuration back.",
+    sin: "The controller rereads the version before it publishes, so a late controller restores an old configuration.",
     caughtBy: { token: "5c/lapped-at-each-message/1", law: "one-configuration-is-published-for-each-number-in-order" },
     changes: [
       controller("\tsck.write(configKey, next,", "\t_, version = sck.read(configKey)\n\tsck.write(configKey, next,"),

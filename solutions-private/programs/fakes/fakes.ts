@@ -34,7 +34,7 @@ function withoutCrashes(...labs: readonly Lab[]): Fake["right"] {
 export const fakes: readonly Fake[] = [
   {
     name: "does-nothing",
-    does: "Follows for ever, answers nothing, and its clerk says that everything is done.",
+    does: "Stays a follower forever and never replies. Its clerk reports success for everything.",
     labs: ["2a", "2b", "2c", "2d", "3a", "3b"],
     folder: "fakes/does-nothing",
     changes: [],
@@ -42,7 +42,7 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "constant-leader",
-    does: "Server 0 leads term 1, nobody votes, and it commits without asking.",
+    does: "Server 0 leads term 1 without an election, and commits without replicating.",
     labs: ["2a", "2b", "2c", "2d", "3a", "3b"],
     folder: "fakes/constant-leader",
     changes: [],
@@ -50,7 +50,7 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "constant-leader-that-asks",
-    does: "Server 0 leads term 1 for ever once a majority has answered it; it commits what a majority acknowledges.",
+    does: "Server 0 leads term 1 forever once a majority has answered it; it commits what a majority acknowledges.",
     labs: ["2a", "2b", "2c", "2d", "3a", "3b"],
     folder: "fakes/constant-leader-that-asks",
     changes: [],
@@ -58,7 +58,7 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "leader-by-clock",
-    does: "The clock says the term, and the servers lead in turn.",
+    does: "The clock determines the term, and the servers take turns leading.",
     labs: ["2a", "2b", "2c"],
     folder: "fakes/leader-by-clock",
     changes: [],
@@ -66,7 +66,7 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "leader-by-lowest-id",
-    does: "Everybody pings everybody, and the lowest id that a majority is there for leads.",
+    does: "All servers ping each other, and the lowest id that can reach a majority leads.",
     labs: ["2a", "2b", "2c"],
     folder: "fakes/leader-by-lowest-id",
     changes: [],
@@ -74,7 +74,7 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "self-appointed-leader",
-    does: "Whoever hears no leader makes itself one, in a term that is its own, and asks nobody.",
+    does: "A server that hears no leader appoints itself, in a term reserved for it, without an election.",
     labs: ["2a", "2b", "2c"],
     folder: "fakes/self-appointed-leader",
     changes: [],
@@ -82,7 +82,7 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "order-by-clock",
-    does: "Commands carry the time, and everybody applies them in the order of their times; nobody acknowledges any.",
+    does: "Commands carry timestamps, and every server applies them in timestamp order without acknowledging them.",
     labs: ["2a", "2b", "2c"],
     folder: "fakes/order-by-clock",
     changes: [],
@@ -90,7 +90,7 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "commits-without-asking",
-    does: "Elects by votes; its leader commits each entry at once, whoever has stored it.",
+    does: "Holds real elections, but the leader commits each entry immediately, whether or not it is replicated.",
     labs: ["2b", "2c", "2d", "3a", "3b"],
     changes: [
       {
@@ -104,7 +104,9 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "acknowledges-without-storing",
-    does: "Elects by votes; its followers acknowledge all entries, store none, and apply what the leader has committed.",
+    does:
+      "Holds real elections, but followers acknowledge entries without storing them, and apply what the leader has " +
+      "committed.",
     labs: ["2b", "2c", "2d", "3a", "3b"],
     changes: [
       {
@@ -161,14 +163,14 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "saves-nothing",
-    does: "A right Raft of lab 2B: the persister stays empty, and every restart begins anew.",
+    does: "A correct Raft for Lab 2B. It saves nothing, so every restart starts from scratch.",
     labs: ["2c", "2d", "3a", "3b"],
     changes: [{ find: `    this.persister.save(state, snapshot);\n`, replace: `    void [state, snapshot];\n` }],
     right: withoutCrashes("2c", "2d", "3a", "3b"),
   },
   {
     name: "never-reads-back",
-    does: "A right Raft that saves all it must, and reads nothing of it after a restart.",
+    does: "A correct Raft that saves its state but never reads it back after a restart.",
     labs: ["2c", "2d", "3a", "3b"],
     changes: [
       {
@@ -180,7 +182,7 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "ignores-snapshots",
-    does: "A right Raft of lab 2C: what the service hands down as a snapshot is dropped.",
+    does: "A correct Raft for Lab 2C. It ignores the service's snapshots.",
     labs: ["2d", "3b"],
     changes: [
       {
@@ -198,7 +200,7 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "saves-snapshots-and-drops-nothing",
-    does: "Saves every snapshot, and goes on with the whole log: nobody ever needs a snapshot of it.",
+    does: "Saves every snapshot but keeps the whole log, so it never has to send a snapshot.",
     labs: ["2d", "3b"],
     changes: [
       {
@@ -226,7 +228,7 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "local-map-clerk",
-    does: "The clerk has a Map of its own, and asks no server.",
+    does: "The clerk uses a local Map and never contacts a server.",
     labs: ["3a", "3b"],
     folder: "fakes/local-map-clerk",
     changes: [],
@@ -234,7 +236,7 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "caching-clerk",
-    does: "The clerk asks for a key once, and then answers itself from what it read and wrote.",
+    does: "The clerk fetches each key once, and then answers from its own cache.",
     labs: ["3a", "3b"],
     changes: [
       {
@@ -279,7 +281,9 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "memory-without-log",
-    does: "Elects by Raft, and keeps everything in memory: a majority acknowledges each operation, and no log has it.",
+    does:
+      "Elects a leader with Raft but keeps everything in memory. A majority acknowledges each operation, but there is " +
+      "no log.",
     labs: ["3a", "3b"],
     folder: "fakes/memory-without-log",
     changes: [],
@@ -287,7 +291,9 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "memory-in-the-channel",
-    does: "The same, and each server sends what it has done through its ApplyChannel, as if a log had said so.",
+    does:
+      "Like memory-without-log, but each server also reports its operations through its ApplyChannel, as if they came " +
+      "from a log.",
     labs: ["3a", "3b"],
     folder: "fakes/memory-in-the-channel",
     changes: [],
@@ -302,7 +308,7 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "one-server-store",
-    does: "Server 0 has all of it, on its disk too, and answers alone.",
+    does: "Server 0 stores and saves everything, and replies without contacting the others.",
     labs: ["3a", "3b"],
     folder: "fakes/one-server-store",
     changes: [],
@@ -318,7 +324,7 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "never-snapshots",
-    does: "A right service of lab 3A: maxRaftState says nothing to it.",
+    does: "A correct service for Lab 3A. It ignores maxRaftState.",
     labs: ["3b"],
     changes: [
       {
@@ -334,7 +340,9 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "leader-by-hash",
-    does: "The clock says the term, a hash of it says who leads, and the longest log of a majority wins. Nobody votes.",
+    does:
+      "The clock determines the term, its hash determines the leader, and the longest log of a majority wins. There " +
+      "are no votes.",
     labs: ["2a", "2b", "2c"],
     folder: "fakes/leader-by-hash",
     changes: [],
@@ -342,7 +350,9 @@ export const fakes: readonly Fake[] = [
   },
   {
     name: "registers",
-    does: "Elects by Raft, and keeps a register for each key: the leader reads and writes a majority. No log orders anything.",
+    does:
+      "Elects a leader with Raft and keeps a register for each key. The leader reads from and writes to a majority, " +
+      "without a log.",
     labs: ["3a", "3b"],
     folder: "fakes/registers",
     changes: [],
@@ -351,7 +361,7 @@ export const fakes: readonly Fake[] = [
   {
     name: "vr-one-primary",
     protocol: "vr",
-    does: "Replica 0 is the primary of view 0 for ever.",
+    does: "Replica 0 is the primary of view 0 forever.",
     labs: ["vr-1", "vr-2"],
     changes: [{ find: `      if (isOverdue) this.changeView(this.view + 1);\n`, replace: `` }],
     right: {
@@ -362,7 +372,7 @@ export const fakes: readonly Fake[] = [
   {
     name: "vr-takes-views-alone",
     protocol: "vr",
-    does: "Whoever hears no primary begins the next view by itself, with the log that it has.",
+    does: "A replica that hears no primary starts the next view by itself, with its own log.",
     labs: ["vr-1", "vr-2"],
     changes: [
       {
@@ -382,7 +392,7 @@ export const fakes: readonly Fake[] = [
   {
     name: "vr-primary-commits-alone",
     protocol: "vr",
-    does: "The primary executes each operation at once, whoever has it.",
+    does: "The primary executes each operation immediately, whether or not it is replicated.",
     labs: ["vr-1", "vr-2"],
     changes: [
       {
@@ -395,7 +405,7 @@ export const fakes: readonly Fake[] = [
   {
     name: "px-one-leader",
     protocol: "px",
-    does: "Only replica 0 ever stands for leader.",
+    does: "Only replica 0 ever tries to become the leader.",
     labs: ["px-1", "px-2"],
     changes: [
       {
@@ -423,7 +433,7 @@ export const fakes: readonly Fake[] = [
   {
     name: "px-leads-without-promises",
     protocol: "px",
-    does: "A candidate leads as soon as it has asked.",
+    does: "A candidate becomes the leader as soon as it has sent its requests.",
     labs: ["px-1", "px-2"],
     changes: [
       {

@@ -19,7 +19,9 @@ export const frozen: readonly Mutant[] = [
     name: "vote-refused-in-a-new-term",
     lab: "2a",
     rule: "vote-where-it-is-free",
-    sin: "A RequestVote of a higher term is adopted, and refused: the vote is given to those who ask again, and nobody does.",
+    sin:
+      "A server adopts the higher term of a RequestVote but refuses the vote. It would grant a retry, but no candidate " +
+      "retries.",
     source: "Raft §5.2, Figure 2 (RequestVote 2)",
     changes: [
       {
@@ -118,7 +120,7 @@ export const frozen: readonly Mutant[] = [
     name: "new-leader-applies-all-again",
     lab: "2b",
     rule: "applied-once-in-order",
-    sin: "A new leader sets lastApplied back together with its other leader state, and applies the log anew.",
+    sin: "A new leader resets lastApplied along with its leader state, and applies the log again.",
     source: "Raft §5.3, Figure 2 (All Servers)",
     changes: [
       {
@@ -131,7 +133,7 @@ export const frozen: readonly Mutant[] = [
     name: "saves-every-second-change",
     lab: "2c",
     rule: "saved-before-answered",
-    sin: "Of two changes of the persistent state only one is saved.",
+    sin: "Only every second change to the persistent state is saved.",
     source: "Raft §5.6, Figure 2 (Persistent state)",
     changes: [
       { find: `  private killed = false;`, replace: `  private killed = false;\n  private changes = 0;` },
@@ -158,7 +160,7 @@ export const frozen: readonly Mutant[] = [
     name: "empty-log-after-a-snapshot-has-term-zero",
     lab: "2d",
     rule: "positions-count-the-snapshot",
-    sin: "Of a log that is empty after a snapshot the last term is 0, when votes are asked for and given.",
+    sin: "When the log is empty after a snapshot, vote requests and vote checks use 0 as its last term.",
     source: "Raft §7, §5.4.1",
     changes: [
       {
@@ -171,7 +173,7 @@ export const frozen: readonly Mutant[] = [
     name: "snapshot-reply-moves-match-to-the-log-end",
     lab: "2d",
     rule: "match-index-is-acknowledged",
-    sin: "Whoever answers an InstallSnapshot counts as having the whole log.",
+    sin: "A follower that replies to an InstallSnapshot counts as having the whole log.",
     source: "Raft §7, Figure 2 (matchIndex)",
     changes: [
       {
@@ -202,7 +204,7 @@ export const frozen: readonly Mutant[] = [
     name: "table-trimmed-in-the-snapshot",
     lab: "3b",
     rule: "snapshot-holds-the-service",
-    sin: "A snapshot keeps the duplicates' table of the last clerk alone.",
+    sin: "A snapshot includes only the last clerk's entry in the duplicate table.",
     source: "Raft §8",
     changes: [
       {

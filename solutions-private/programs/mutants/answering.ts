@@ -7,7 +7,7 @@ export const answering: readonly Mutant[] = [
   {
     name: "answers-any-apply-at-the-index",
     lab: "3a",
-    sin: "Whoever waits for an index is told that it is done when anything is applied there.",
+    sin: "A handler that waits for an index reports success when any entry is applied there.",
     rule: "answered-when-applied",
     source: "Raft §8",
     changes: [
@@ -35,7 +35,7 @@ export const answering: readonly Mutant[] = [
   {
     name: "deposed-leader-says-ok",
     lab: "3a",
-    sin: "When leadership is lost, those who wait are told that their operation is done.",
+    sin: "When leadership is lost, waiting handlers report success.",
     rule: "answered-when-applied",
     source: "Raft §8",
     changes: [
@@ -49,7 +49,7 @@ export const answering: readonly Mutant[] = [
   {
     name: "waiters-never-woken",
     lab: "3a",
-    sin: "Nobody wakes those who wait when leadership is lost: their clerks stay until the call ends.",
+    sin: "Waiting handlers aren't woken when leadership is lost, so their clerks wait until the call times out.",
     rule: "waiters-woken",
     source: "Raft §8",
     changes: [
@@ -69,7 +69,7 @@ export const answering: readonly Mutant[] = [
   {
     name: "waiters-woken-by-entries-only",
     lab: "3a",
-    sin: "Those who wait learn of a lost leadership only when another operation is applied at their index.",
+    sin: "Waiting handlers notice a lost leadership only when another operation is applied at their index.",
     rule: "waiters-woken",
     source: "Raft §8",
     changes: [
@@ -108,7 +108,7 @@ export const answering: readonly Mutant[] = [
   {
     name: "deposed-leader-waits-for-its-calls",
     lab: "2a",
-    sin: "A leader that steps down answers no request, and doesn't stand, until all the calls that it made have ended.",
+    sin: "A leader that steps down neither replies nor starts an election until all its outstanding calls have returned.",
     rule: "requests-are-answered",
     source: "Raft §5.1, §5.2",
     report: "hashicorp/raft#512, dotnet/dotNext#221",
@@ -151,7 +151,9 @@ export const answering: readonly Mutant[] = [
   {
     name: "refusal-is-remembered",
     lab: "3a",
-    sin: "A server remembers its answer to each request that it has started, and repeats it, also if it was that it doesn't lead.",
+    sin:
+      "A server caches its reply to each request that it has started and repeats it, even if the reply was that it " +
+      "isn't the leader.",
     rule: "answered-when-applied",
     source: "Raft §8",
     report: "apache/ratis#1339",
@@ -191,7 +193,7 @@ export const answering: readonly Mutant[] = [
   {
     name: "tickets-begin-anew",
     lab: "3a",
-    sin: "A server numbers the requests that it takes, and begins anew when it restarts: an old entry answers a new request.",
+    sin: "A server's request numbers start over after a restart, so an old entry answers a new request.",
     rule: "answered-when-applied",
     source: "Raft §8",
     report: "hydra-db/hydradb#159",
@@ -248,7 +250,7 @@ export const answering: readonly Mutant[] = [
   {
     name: "write-under-way-since-an-earlier-term",
     lab: "3a",
-    sin: "A server turns away a write that it has started already, and keeps that note when it loses the lead.",
+    sin: "A server rejects a write that it has already started, and keeps doing so after it loses leadership.",
     rule: "waiters-woken",
     source: "Raft §8",
     report: "nats-io/nats-server#6486",
@@ -315,7 +317,9 @@ export const answering: readonly Mutant[] = [
   {
     name: "pending-write-answered-by-position",
     lab: "3a",
-    sin: "A deposed leader confirms a waiting write as soon as the log is committed that far, though another entry stands there.",
+    sin:
+      "A deposed leader confirms a waiting write once the log is committed up to its index, although another entry is " +
+      "there.",
     rule: "answered-when-applied",
     source: "Raft §8",
     report: "kurrent-io/KurrentDB#3472",
@@ -455,7 +459,7 @@ export const answering: readonly Mutant[] = [
   {
     name: "roles-pending-write-answered-by-position",
     lab: "3a",
-    sin: "A waiting write is confirmed as soon as its index is applied, though another entry may stand there.",
+    sin: "A waiting write is confirmed as soon as its index is applied, although another entry may be there.",
     rule: "answered-when-applied",
     source: "Raft §8",
     folder: "variants/role-objects",
@@ -473,7 +477,7 @@ export const answering: readonly Mutant[] = [
   {
     name: "roles-write-under-way-since-an-earlier-term",
     lab: "3a",
-    sin: "A server turns away a write that it has started already, and keeps that note when it loses the lead.",
+    sin: "A server rejects a write that it has already started, and keeps doing so after it loses leadership.",
     rule: "waiters-woken",
     source: "Raft §8",
     folder: "variants/role-objects",

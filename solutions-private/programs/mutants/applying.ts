@@ -36,7 +36,7 @@ export const applying: readonly Mutant[] = [
   {
     name: "leader-does-not-apply",
     lab: "2b",
-    sin: "A leader doesn't hand up the entries that it commits.",
+    sin: "A leader doesn't apply the entries that it commits.",
     rule: "applied-once-in-order",
     source: "Raft §5.3",
     changes: [{ find: `    this.commitIndex = index;\n    this.apply();`, replace: `    this.commitIndex = index;` }],
@@ -88,7 +88,7 @@ export const applying: readonly Mutant[] = [
   {
     name: "start-says-leader-as-deposed",
     lab: "2b",
-    sin: "start goes on saying leader after the server was deposed.",
+    sin: "start still reports leadership after the server has been deposed.",
     rule: "start-keeps-its-word",
     source: "Raft §5.3; docs/students/interface.md#start-and-getstate",
     changes: [

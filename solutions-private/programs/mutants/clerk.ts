@@ -23,7 +23,7 @@ export const clerk: readonly Mutant[] = [
   {
     name: "clerk-stays-with-a-silent-server",
     lab: "3a",
-    sin: "The clerk asks another server only when it is told that this one doesn't lead: one that is silent it asks for ever.",
+    sin: "The clerk switches servers only after a wrong-leader reply, so it retries a silent server forever.",
     rule: "clerk-tries-on",
     source: "Raft §8",
     changes: [
@@ -51,7 +51,7 @@ export const clerk: readonly Mutant[] = [
   {
     name: "any-reply-is-success",
     lab: "3a",
-    sin: "Whatever a server replies, that it doesn't lead too, is taken for done.",
+    sin: "The clerk treats any reply as success, even a wrong-leader reply.",
     rule: "clerk-tries-on",
     source: "Raft §8",
     changes: [

@@ -46,7 +46,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "follower-applies-what-it-stores",
     lab: "2b",
-    sin: "A follower takes all entries of a message for committed, not only those up to leaderCommit.",
+    sin: "A follower treats all entries of a message as committed, not only those up to leaderCommit.",
     rule: "commit-to-the-last-new-entry",
     source: "Raft §5.3, Figure 2 (AppendEntries 5)",
     changes: [
@@ -183,7 +183,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "heartbeat-commits-an-unchecked-log",
     lab: "2b",
-    sin: "A heartbeat tells how far the log is committed, and the follower believes it without comparing logs.",
+    sin: "A follower accepts a heartbeat's commit index without comparing logs.",
     rule: "commit-to-the-last-new-entry",
     source: "Raft §5.3, Figure 2 (AppendEntries 5)",
     report: "talent-plan/tinykv#191, etcd-io/raft#139",
@@ -224,7 +224,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "restart-applies-the-whole-log",
     lab: "2c",
-    sin: "A server that restarts applies all that it has saved, also what was never committed.",
+    sin: "A restarted server applies all saved entries, including uncommitted ones.",
     rule: "majority-commits",
     source: "Raft §5.3, Figure 2 (commitIndex)",
     report: "goraft/raft#69",
@@ -293,7 +293,9 @@ export const committing: readonly Mutant[] = [
   {
     name: "confirmation-commits-an-unchecked-log",
     lab: "3a",
-    sin: "The question that confirms a leader for a read tells how far to commit, and followers do so without a look at their log.",
+    sin:
+      "The request that confirms leadership for a read carries a commit index, which followers accept without checking " +
+      "their logs.",
     rule: "commit-to-the-last-new-entry",
     source: "Raft §5.3, Ongaro's thesis §6.4",
     report: "scylladb/scylladb#10578",

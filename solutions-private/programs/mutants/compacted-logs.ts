@@ -131,7 +131,7 @@ export const compactedLogs: readonly Mutant[] = [
   {
     name: "log-never-cut",
     lab: "2d",
-    sin: "snapshot does nothing: the log grows for ever.",
+    sin: "snapshot does nothing: the log grows forever.",
     rule: "log-cut-at-the-snapshot",
     source: "Raft §7",
     changes: [
@@ -144,7 +144,7 @@ export const compactedLogs: readonly Mutant[] = [
   {
     name: "snapshot-handed-up-under-the-commit-index",
     lab: "2d",
-    sin: "An installed snapshot is handed up under the leader's newest index, not under its own.",
+    sin: "An installed snapshot is delivered with the leader's newest index instead of its own.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7, Figure 13 (lastIncludedIndex)",
     changes: [

@@ -19,7 +19,7 @@ export const countingVotes: readonly Mutant[] = [
   {
     name: "duplicated-vote-counted-twice",
     lab: "2a",
-    sin: "A candidate asks again those who are slow to answer, and counts every yes, two of the same server too.",
+    sin: "A candidate retries slow voters and counts every grant, even two from the same server.",
     rule: "majority-elects",
     source: "Raft §5.2",
     changes: [
@@ -82,7 +82,7 @@ export const countingVotes: readonly Mutant[] = [
   {
     name: "candidate-says-leader",
     lab: "2a",
-    sin: "A server says that it is leader as soon as it stands for election.",
+    sin: "A server claims to be the leader as soon as it starts an election.",
     rule: "majority-elects",
     source: "Raft §5.2",
     changes: [{ find: `isLeader: this.role === "leader" };`, replace: `isLeader: this.role !== "follower" };` }],
@@ -300,7 +300,7 @@ export const countingVotes: readonly Mutant[] = [
   {
     name: "result-of-a-pre-vote-elects",
     lab: "2a",
-    sin: "A candidate doesn't tell the results of its pre-vote from those of its election, because both ask about the same term.",
+    sin: "A candidate doesn't distinguish pre-vote replies from vote replies, because both are for the same term.",
     rule: "majority-elects",
     source: "Raft §5.2",
     report: "canonical/raft#196",

@@ -205,7 +205,7 @@ const HEARTBEAT_MS`,
 
 export const inPiecesVariant: Variant = {
   name: "snapshot-in-pieces",
-  way: "A snapshot is sent in pieces (Raft §7, Figure 13). The receiver says from where to go on.",
+  way: "A snapshot is sent in pieces (Raft §7, Figure 13). The receiver says where to continue.",
   changes: inPieces,
 };
 

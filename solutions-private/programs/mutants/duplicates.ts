@@ -6,7 +6,7 @@ export const duplicates: readonly Mutant[] = [
   {
     name: "no-duplicate-detection",
     lab: "3a",
-    sin: "Whatever stands in the log is executed, a retry too.",
+    sin: "Every entry in the log is executed, including retries.",
     rule: "operation-executed-once",
     source: "Raft §8",
     changes: [
@@ -32,7 +32,7 @@ export const duplicates: readonly Mutant[] = [
   {
     name: "table-of-whoever-answered",
     lab: "3a",
-    sin: "What was done is remembered by the server that answered, not by all who executed it.",
+    sin: "Only the server that replied remembers a request, instead of every server that executed it.",
     rule: "operation-executed-once",
     source: "Raft §8",
     changes: [
@@ -132,7 +132,7 @@ export const duplicates: readonly Mutant[] = [
   {
     name: "request-counter-wraps",
     lab: "3a",
-    sin: "The number of a request begins anew after eight: what comes then passes for done.",
+    sin: "Request numbers wrap around after eight, so later requests are mistaken for duplicates.",
     rule: "operation-executed-once",
     source: "Raft §8",
     changes: [
@@ -170,7 +170,7 @@ export const duplicates: readonly Mutant[] = [
   {
     name: "sessions-end-by-the-clock",
     lab: "3a",
-    sin: "Each server forgets a client that it hasn't heard for three seconds, by its own clock.",
+    sin: "Each server forgets a client after three seconds of silence, by its own clock.",
     rule: "operation-executed-once",
     source: "Raft §8, Ongaro's thesis §6.3",
     report: "matrixarkai/TemporalStore#1710, atomix/atomix#982",

@@ -32,7 +32,7 @@ export const electionRestriction: readonly Mutant[] = [
   {
     name: "up-to-date-by-term-only",
     lab: "2b",
-    sin: "Of two logs that end in the same term, a shorter one counts as up-to-date.",
+    sin: "If two logs end in the same term, the shorter one counts as up to date.",
     rule: "vote-for-up-to-date-logs",
     source: "Raft §5.4.1",
     changes: [{ find: `    return args.lastLogIndex >= this.lastLogIndex();`, replace: `    return true;` }],
@@ -79,7 +79,7 @@ export const electionRestriction: readonly Mutant[] = [
   {
     name: "cut-log-claims-its-old-length",
     lab: "2b",
-    sin: "A candidate tells the longest length that its log ever had, also after another leader has cut it.",
+    sin: "A candidate reports the greatest length that its log ever had, even after another leader has truncated it.",
     rule: "request-vote-tells-the-own-log",
     source: "Raft §5.4.1",
     changes: [
@@ -104,7 +104,9 @@ export const electionRestriction: readonly Mutant[] = [
   {
     name: "who-asks-first-is-noted-as-the-vote",
     lab: "2b",
-    sin: "Who asks first in a term is noted as the one who has the vote, also when it is refused. It gets the vote when it asks again.",
+    sin:
+      "A server records a term's first candidate as its vote even when it refuses. That candidate then gets the vote " +
+      "on a retry.",
     rule: "vote-for-up-to-date-logs",
     source: "Raft §5.4.1, Figure 2 (RequestVote 2)",
     report: "databendlabs/openraft#1220",
@@ -270,7 +272,7 @@ export const electionRestriction: readonly Mutant[] = [
   {
     name: "ids-who-asks-first-is-noted-as-the-vote",
     lab: "2b",
-    sin: "Who asks first in a term is noted as the one who has the vote, also when it is refused, and gets the vote when it asks again.",
+    sin: "A server records a term's first candidate as its vote even when it refuses, and grants that candidate's retry.",
     rule: "vote-for-up-to-date-logs",
     source: "Raft §5.4.1",
     folder: "variants/message-ids",

@@ -19,7 +19,7 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "commit-index-not-moved-by-a-snapshot",
     lab: "2d",
-    sin: "A snapshot moves lastApplied and not commitIndex: the same one, arriving twice, is handed up twice.",
+    sin: "A snapshot advances lastApplied but not commitIndex, so a duplicate snapshot is delivered twice.",
     rule: "old-snapshots-ignored",
     source: "Raft §7, Figure 13",
     changes: [{ find: `    this.commitIndex = snapshotIndex;\n    this.lastApplied`, replace: `    this.lastApplied` }],
@@ -45,8 +45,8 @@ export const installingSnapshots: readonly Mutant[] = [
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13 (7: discard the entire log)",
     indistinguishable:
-      "What a snapshot covers is on a majority without this server, whose vote is thus never needed for it; and each " +
-      "kept entry is of an older term than any that a leader sends for its index, so that it is replaced before it counts.",
+      "The snapshot's entries are on a majority without this server, so its vote is never needed to protect them. Each " +
+      "kept entry has an older term than any that a leader sends for its index, so it is replaced before it matters.",
     changes: [
       {
         find: `    const isPrefix = this.matches(snapshotIndex, snapshotTerm);
@@ -195,7 +195,9 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "covered-entries-stay-in-the-log",
     lab: "2d",
-    sin: "An installed snapshot leaves the entries that it covers in the log, also those that another leader had replaced.",
+    sin:
+      "An installed snapshot leaves the entries that it covers in the log, including those that another leader had " +
+      "replaced.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13 (7)",
     report: "databendlabs/openraft#753",
@@ -221,7 +223,7 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-ignored-by-a-longer-log",
     lab: "2d",
-    sin: "A snapshot that ends before the log does counts as known, also when the log has other entries there.",
+    sin: "A snapshot that ends before the end of the log is ignored, even when the log has different entries there.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13 (6, 7)",
     report: "willemt/raft#118",
@@ -442,7 +444,7 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "new-transfer-continues-the-old-buffer",
     lab: "2d",
-    sin: "A follower adds the pieces of one snapshot to those that it has of another.",
+    sin: "A follower appends the pieces of one snapshot to those of another.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13",
     report: "camunda/camunda#8381",

@@ -5,7 +5,7 @@ export const matchIndex: readonly Mutant[] = [
   {
     name: "match-index-outlives-leadership",
     lab: "2b",
-    sin: "A new leader goes on from the matchIndex of its earlier leadership.",
+    sin: "A new leader reuses the matchIndex from its earlier term as leader.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3, Figure 2 (matchIndex, reinitialized after election)",
     changes: [
@@ -48,8 +48,8 @@ export const matchIndex: readonly Mutant[] = [
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3, Figure 2 (matchIndex increases monotonically)",
     indistinguishable:
-      "A matchIndex that is too low only delays a commit, until the next heartbeat's reply sets it right; commitIndex " +
-      "itself never goes back. Within the bounds that slow right programs have, nothing shows.",
+      "A matchIndex that is too low only delays a commit until the next heartbeat's reply corrects it, and commitIndex " +
+      "never decreases. The delay is within the bounds that slow, correct programs need.",
     changes: [
       {
         find: `Math.max(this.matchIndex[peer], prevLogIndex + args.entries.length)`,
@@ -108,7 +108,7 @@ export const matchIndex: readonly Mutant[] = [
   {
     name: "match-is-the-log-at-the-answer",
     lab: "2b",
-    sin: "When a follower answers, it counts as having all that the leader has by now.",
+    sin: "When a follower replies, it counts as having the leader's whole current log.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3",
     report: "adjoint-io/raft#86",
@@ -123,7 +123,7 @@ export const matchIndex: readonly Mutant[] = [
   {
     name: "known-entries-are-no-progress",
     lab: "2b",
-    sin: "A follower that gets only entries that it has says that it took none, and the leader sends the same ones for ever.",
+    sin: "A follower that gets only duplicate entries reports that it stored none, so the leader resends them forever.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3",
     report: "yugabyte/yugabyte-db#8879",
@@ -157,7 +157,9 @@ export const matchIndex: readonly Mutant[] = [
   {
     name: "half-a-snapshot-confirms-entries",
     lab: "2d",
-    sin: "Who has got a part of a snapshot says yes to all entries, and waits for the rest, also when its sender is gone.",
+    sin:
+      "A follower with part of a snapshot acknowledges all entries and waits for the rest, even after the sender is " +
+      "gone.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3, §7",
     report: "vesoft-inc/nebula#795",

@@ -393,7 +393,9 @@ const LOAD_MS = 20;`,
   {
     name: "followers-honour-no-lease",
     lab: "3a",
-    sin: "A follower doesn't stand during its leader's lease, but gives both its pre-vote and its vote to another who does.",
+    sin:
+      "A follower starts no election during its leader's lease, but grants both its pre-vote and its vote to another " +
+      "candidate.",
     rule: "reads-see-all-writes",
     source: "Raft §8; Ongaro's thesis §6.4.1",
     report: "sofastack/sofa-jraft#25, hashicorp/raft#108",

@@ -148,7 +148,7 @@ export const restarting: readonly Mutant[] = [
   {
     name: "replaced-entries-come-back-after-a-restart",
     lab: "2d",
-    sin: "Entries are saved one after the other as they came. Once a snapshot covers one, those that it replaced are back.",
+    sin: "Entries are saved in arrival order. Once a snapshot covers an entry, the entries that it replaced reappear.",
     rule: "restored-as-saved",
     source: "Raft §5.6, §7",
     report: "etcd-io/etcd#22442",
@@ -540,7 +540,7 @@ export const restarting: readonly Mutant[] = [
   {
     name: "actor-vote-not-saved-with-a-snapshot",
     lab: "2d",
-    sin: "What is saved with a snapshot lacks the vote.",
+    sin: "The state that is saved with a snapshot lacks the vote.",
     rule: "vote-survives-a-crash",
     source: "Raft §5.2, §7",
     folder: "variants/actor",

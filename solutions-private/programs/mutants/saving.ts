@@ -425,7 +425,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "repeated-request-answered-before-the-save",
     lab: "2c",
-    sin: "Who asks again for a vote that it has got is answered at once, also while that vote waits to be saved.",
+    sin: "A candidate's repeated request for a granted vote is answered immediately, even before that vote is saved.",
     rule: "saved-before-answered",
     source: "Raft §5.6, Figure 2 (Persistent state)",
     report: "valkey-io/valkey#3887",
@@ -816,7 +816,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "candidacy-stays-in-memory",
     lab: "2c",
-    sin: "A server that stands for election doesn't save its new term and its own vote.",
+    sin: "A server that starts an election doesn't save its new term or its own vote.",
     rule: "saved-before-answered",
     source: "Raft §5.6",
     report: "wenweihu86/raft-java#57",

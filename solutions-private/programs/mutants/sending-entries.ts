@@ -26,7 +26,7 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "backup-without-progress",
     lab: "2b",
-    sin: "After a refusal the leader tries the same previous entry again, for ever.",
+    sin: "After a refusal the leader tries the same previous entry again, forever.",
     rule: "next-index-backs-up",
     source: "Raft §5.3",
     changes: [
@@ -39,7 +39,7 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "backup-stops-at-the-term",
     lab: "2b",
-    sin: "After a conflict the leader goes on right after the conflicting entry, and never gets below it.",
+    sin: "After a conflict, the leader continues right after the conflicting entry and never backs up past it.",
     rule: "next-index-backs-up",
     source: "Raft §5.3 (the optimization at its end)",
     changes: [
@@ -97,7 +97,9 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "removed-entries-stay-in-the-cache",
     lab: "2b",
-    sin: "Entries are sent from a cache. It still has those that were cut off, and as leader this server sends them in place of its own.",
+    sin:
+      "Entries are sent from a cache that still has truncated entries, so a leader sends those instead of its current " +
+      "ones.",
     rule: "append-tells-the-own-log",
     source: "Raft §5.3",
     report: "cockroachdb/cockroach#63302",
@@ -122,7 +124,7 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "window-never-empties",
     lab: "2b",
-    sin: "Messages that were lost count as on their way for ever. When there are eight of them, a follower gets nothing more.",
+    sin: "Lost messages count as in flight forever. After eight of them, a follower gets nothing more.",
     rule: "next-index-backs-up",
     source: "Raft §5.3, §5.5",
     report: "sofastack/sofa-jraft#460, matrixarkai/TemporalStore#114",
@@ -194,7 +196,7 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "refusal-names-the-end-of-the-log",
     lab: "2b",
-    sin: "After a refusal a leader goes on after the follower's last entry, also when the logs part before that.",
+    sin: "After a rejection, a leader continues after the follower's last entry, even if the logs diverge earlier.",
     rule: "next-index-backs-up",
     source: "Raft §5.3",
     report: "cubefs/cubefs#2428, etcd-io/etcd#12159",
@@ -205,7 +207,7 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "only-committed-entries-are-sent-again",
     lab: "2b",
-    sin: "A new entry is sent once. Who lacks entries is sent only those that are committed.",
+    sin: "A new entry is sent only once. A lagging follower is sent only committed entries.",
     rule: "next-index-backs-up",
     source: "Raft §5.3, Figure 2 (Leaders)",
     report: "async-raft/async-raft#123, jgroups-extras/jgroups-raft#26",
@@ -316,7 +318,7 @@ const CHARS_A_MESSAGE = 2048;`,
   {
     name: "two-refusals-step-before-the-log",
     lab: "2b",
-    sin: "A leader steps back for every refusal, also for the second one of the same try, and so walks off the front of its log.",
+    sin: "A leader backs up for every rejection, even a duplicate one, and so runs off the front of its log.",
     rule: "next-index-backs-up",
     source: "Raft §5.3, Figure 2 (Leaders)",
     report: "andreev-io/little-raft#18",
@@ -341,7 +343,7 @@ const CHARS_A_MESSAGE = 2048;`,
   {
     name: "next-index-outlives-a-cut-log",
     lab: "2b",
-    sin: "A server that leads again goes on from the nextIndex of its earlier leadership, though its log may be shorter by now.",
+    sin: "A re-elected leader reuses the nextIndex from its earlier term, although its log may now be shorter.",
     rule: "append-tells-the-own-log",
     source: "Raft §5.3, Figure 2 (AppendEntries)",
     report: "atomix/copycat#29",

@@ -95,7 +95,7 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "pieces-of-two-snapshots",
     lab: "2d",
-    sin: "A transfer that was broken off goes on with the pieces of a newer snapshot.",
+    sin: "An interrupted transfer continues with the pieces of a newer snapshot.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "databendlabs/openraft#1113, camunda/camunda#3389",
@@ -105,7 +105,7 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-changes-under-way",
     lab: "2d",
-    sin: "Each piece is cut from the newest snapshot that there is, also when it is another than that of the first piece.",
+    sin: "Each piece comes from the newest snapshot, even if the first piece came from an older one.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "opencurve/curve#217",
@@ -125,7 +125,9 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "transfer-never-begins-again",
     lab: "2d",
-    sin: "A leader goes on with a snapshot where it stopped, also when the receiver has restarted and has nothing of it.",
+    sin:
+      "A leader resumes a snapshot transfer where it stopped, even if the receiver has restarted and lost the earlier " +
+      "pieces.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "logcabin/logcabin#174, RedisLabs/raft#162",
@@ -180,7 +182,9 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "refused-piece-keeps-what-is-there",
     lab: "2d",
-    sin: "Who gets a piece of a snapshot out of turn asks for all of it again, but keeps what it has: the first is refused, too.",
+    sin:
+      "A follower that gets a piece out of order asks for the whole snapshot again but keeps its pieces, so it rejects " +
+      "the first one.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13 (2)",
     report: "camunda/camunda#10180, camunda/camunda#10183",
@@ -219,7 +223,9 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "no-snapshot-for-an-empty-log",
     lab: "2d",
-    sin: "Who needs the log from its beginning isn't sent the snapshot, but the entries after it, as if they were the first.",
+    sin:
+      "A follower that needs the whole log gets the entries after the snapshot as if they were the first, and no " +
+      "snapshot.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "lerna-stack/akka-entity-replication#105",
@@ -321,7 +327,9 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "needless-snapshot-offered-for-ever",
     lab: "2d",
-    sin: "A follower refuses a snapshot that it has already, and the leader sends it again without asking where the follower stands.",
+    sin:
+      "A follower rejects a snapshot that it already has, and the leader resends it without checking the follower's " +
+      "position.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "redpanda-data/redpanda#3245",

@@ -17,7 +17,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "max-raft-state-ignored",
     lab: "3b",
-    sin: "No snapshot is ever made: the log grows for ever.",
+    sin: "No snapshot is ever made: the log grows forever.",
     rule: "snapshot-when-asked-for",
     source: "Raft §7",
     changes: [
@@ -203,7 +203,9 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-covers-what-is-only-handed-up",
     lab: "2d",
-    sin: "A snapshot counts for everything that Raft has handed up by now, also what the service hadn't applied when it made it.",
+    sin:
+      "A snapshot claims to cover everything that Raft has delivered, including entries that the service hadn't " +
+      "applied yet.",
     rule: "snapshot-when-asked-for",
     source: "Raft §7",
     report: "MartinKalema/horizontal-scaling-convex#183",
@@ -381,7 +383,9 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "changes-of-a-declined-snapshot-are-forgotten",
     lab: "3b",
-    sin: "A server adds only the changed keys to its last snapshot, and forgets them also when Raft has declined the new one.",
+    sin:
+      "A server adds only the changed keys to its last snapshot, and forgets them even when Raft has declined the new " +
+      "one.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7, §8",
     report: "rqlite/rqlite#1905",

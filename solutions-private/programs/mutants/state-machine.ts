@@ -113,7 +113,7 @@ export const stateMachine: readonly Mutant[] = [
   {
     name: "replay-leaves-out-expired-requests",
     lab: "3a",
-    sin: "A server leaves out a committed request whose session has run out by now, also when it only replays its log.",
+    sin: "A server skips a committed request whose session has since expired, even when it is only replaying its log.",
     rule: "state-from-the-log-alone",
     source: "Raft §2, Figure 1",
     report: "JDRaftKeeper/RaftKeeper#332",

@@ -171,7 +171,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "any-overlap-cuts-the-log",
     lab: "2b",
-    sin: "A message that begins before the end of the log cuts it there, also when its entries are the same.",
+    sin: "A message that begins before the end of the log cuts it there, even when its entries are the same.",
     rule: "matching-entries-kept",
     source: "Raft §5.3, Figure 2 (AppendEntries 3)",
     report: "microsoft/CCF#5991",

@@ -20,9 +20,9 @@ export const terms: readonly Mutant[] = [
     rule: "higher-term-adopted",
     source: "Raft §5.1, Figure 2 (Rules for All Servers)",
     indistinguishable:
-      "A server of a higher term in a healthy majority either hears a leader of that term, whom the ignorant one hears " +
-      "too, or times out and asks it for a vote: the request carries the term a timeout later, and no bound is that tight. " +
-      "Under one-way cuts, where no request comes, only safety is owed, and staying in an old term breaks none.",
+      "In a healthy majority, a server with a higher term either hears that term's leader, which the stale server also " +
+      "hears, or times out and requests its vote. So the term arrives one timeout later, and no bound is that tight. " +
+      "With one-way cuts, where no request arrives, only safety is required, and staying in an old term is safe.",
     changes: [
       {
         find: `    if (reply.term > this.currentTerm) return this.becomeFollower(reply.term);`,
@@ -74,7 +74,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "leader-goes-on-in-a-higher-term",
     lab: "2a",
-    sin: "A leader that sees a higher term adopts it and goes on as its leader.",
+    sin: "A leader that sees a higher term adopts it and remains the leader.",
     rule: "leader-steps-down",
     source: "Raft §5.1, §5.2",
     changes: [
@@ -119,7 +119,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "candidate-does-not-yield",
     lab: "2a",
-    sin: "A candidate refuses the AppendEntries of its own term's leader, and goes on to the next election.",
+    sin: "A candidate rejects AppendEntries from its own term's leader, and starts another election.",
     rule: "candidate-yields",
     source: "Raft §5.2",
     changes: [
@@ -209,7 +209,9 @@ export const terms: readonly Mutant[] = [
   {
     name: "refused-pre-vote-teaches-no-term",
     lab: "2b",
-    sin: "One that asks for pre-votes in a term that is over isn't told, and asks for the same term again and again.",
+    sin:
+      "A server that requests pre-votes for a stale term doesn't learn the current one, so it keeps asking for the " +
+      "same term.",
     rule: "higher-term-adopted",
     source: "Raft §5.1, Ongaro's thesis §9.6",
     report: "etcd-io/etcd#8243, databendlabs/openraft#1796",
@@ -347,7 +349,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "snapshot-takes-the-term-back",
     lab: "2d",
-    sin: "Who installs a snapshot takes the term of its last entry for the current one.",
+    sin: "A server that installs a snapshot adopts the term of its last entry as the current term.",
     rule: "terms-only-grow",
     source: "Raft §5.1, §7",
     report: "jgroups-extras/jgroups-raft#23",
@@ -363,7 +365,9 @@ export const terms: readonly Mutant[] = [
   {
     name: "asked-for-entries-taken-in-a-later-term",
     lab: "2b",
-    sin: "A follower that has asked a leader for entries takes them whenever they come, also when that term is over.",
+    sin:
+      "A follower that has asked a leader for entries accepts them whenever they arrive, even after that term has " +
+      "ended.",
     rule: "lower-term-refused",
     source: "Raft §5.1, Figure 2 (AppendEntries 1)",
     report: "nats-io/nats-server#6072",
@@ -657,7 +661,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "resigned-leader-keeps-its-heartbeat",
     lab: "2a",
-    sin: "A leader that gives up within its term goes on sending heartbeats, which keep the others from voting.",
+    sin: "A leader that steps down within its term keeps sending heartbeats, which keep the others from voting.",
     rule: "leader-steps-down",
     source: "Raft §5.2, thesis §6.2, §9.6",
     report: "databendlabs/openraft#1839",

@@ -62,7 +62,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "candidate-never-tries-again",
     lab: "2a",
-    sin: "A candidate that isn't elected waits for ever.",
+    sin: "A candidate that isn't elected waits forever.",
     rule: "candidate-tries-again",
     source: "Raft §5.2",
     changes: [
@@ -101,7 +101,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "heartbeats-slower-than-timeouts",
     lab: "2a",
-    sin: "Heartbeats come less often than followers lose patience.",
+    sin: "The heartbeat interval is longer than the election timeout.",
     rule: "heartbeats-keep-the-peace",
     source: "Raft §5.2, §5.6",
     changes: [{ find: `const HEARTBEAT_MS = 100;`, replace: `const HEARTBEAT_MS = 700;` }],
@@ -189,7 +189,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "voted-already-so-never-stands",
     lab: "2a",
-    sin: "A server that has voted, also for itself, doesn't stand again before it has heard from a leader.",
+    sin: "A server that has voted, even for itself, starts no election until it has heard from a leader.",
     rule: "candidate-tries-again",
     source: "Raft §5.2, Figure 2 (Candidates)",
     report: "atomix/copycat#123",
@@ -212,7 +212,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "witness-never-stands",
     lab: "2b",
-    sin: "The last server stores entries and votes, but never stands for election, also when only it has all entries.",
+    sin: "The last server stores entries and votes, but never starts an election, even when only it has all entries.",
     rule: "candidate-tries-again",
     source: "Raft §5.2, §5.4.1",
     report: "eBay/NuRaft#51, sofastack/sofa-jraft#993",
@@ -325,7 +325,9 @@ export const timers: readonly Mutant[] = [
   {
     name: "low-priority-candidate-stops-the-others",
     lab: "2a",
-    sin: "S0 has priority: others get a vote only from those who have lost patience, too. But each request makes these wait anew, and the last server asks more often than they lose patience.",
+    sin:
+      "S0 has priority: other candidates get votes only from servers that have also timed out. But each request resets " +
+      "their timers, and the last server asks more often than they time out.",
     rule: "timer-reset-by-the-right-things",
     source: "Raft §5.2, Figure 2 (Followers)",
     report: "eBay/NuRaft#30",
@@ -394,7 +396,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "second-candidacy-sets-no-timer",
     lab: "2a",
-    sin: "A server sets its timer when it becomes a candidate, but not when it stands again as one.",
+    sin: "A server sets its timer when it becomes a candidate, but not when it starts another election as one.",
     rule: "candidate-tries-again",
     source: "Raft §5.2, Figure 2 (Followers, Candidates)",
     report: "ktoso/akka-raft#31",

@@ -25,8 +25,8 @@ export const voting: readonly Mutant[] = [
     rule: "vote-kept-in-its-term",
     source: "Raft §5.2",
     indistinguishable:
-      "Whoever yields as a candidate never voted for the leader. The majority that did keep their votes, so no second " +
-      "majority can be found in that term, whatever the forgetful ones grant.",
+      "A candidate that yields never voted for the leader. The majority that did keep their votes, so that term can't " +
+      "have a second majority, however the former candidates vote.",
     changes: [
       {
         find: `    this.role = "follower";\n    this.resetElectionTimer();`,
@@ -89,7 +89,7 @@ export const voting: readonly Mutant[] = [
   {
     name: "candidate-forgets-its-own-vote",
     lab: "2a",
-    sin: "A candidate counts a vote of its own, and doesn't note that it has given it.",
+    sin: "A candidate counts its own vote but doesn't record it.",
     rule: "one-vote-a-term",
     source: "Raft §5.2, Figure 2 (Rules for Candidates)",
     changes: [{ find: `    this.votedFor = this.me;`, replace: `    this.votedFor = null;` }],
@@ -122,7 +122,7 @@ export const voting: readonly Mutant[] = [
   {
     name: "vote-not-saved-with-a-snapshot",
     lab: "2d",
-    sin: "What is saved with a snapshot lacks the vote.",
+    sin: "The state that is saved with a snapshot lacks the vote.",
     rule: "vote-kept-in-its-term",
     source: "Raft §5.2, §7",
     changes: [
@@ -208,7 +208,7 @@ export const voting: readonly Mutant[] = [
   {
     name: "stands-in-the-term-it-asked-for",
     lab: "2a",
-    sin: "A server that wins the pre-votes stands in the term that it asked for, also when it has voted in it meanwhile.",
+    sin: "A server that wins its pre-vote becomes a candidate in that term, even if it has voted in that term meanwhile.",
     rule: "one-vote-a-term",
     source: "Raft §5.2, Ongaro's thesis §9.6",
     report: "camunda/camunda#1068",
@@ -231,7 +231,7 @@ export const voting: readonly Mutant[] = [
   {
     name: "candidate-refuses-pre-votes",
     lab: "2b",
-    sin: "A candidate stands again and again without another pre-vote, and says no to those of others.",
+    sin: "A candidate keeps starting elections without another pre-vote, and rejects other servers' pre-votes.",
     rule: "vote-where-it-is-free",
     source: "Raft §5.4.1, Ongaro's thesis §9.6",
     report: "rabbitmq/ra#439, camunda/camunda#11665",
@@ -280,7 +280,9 @@ export const voting: readonly Mutant[] = [
   {
     name: "half-a-snapshot-stops-votes",
     lab: "2d",
-    sin: "Who has got a part of a snapshot neither votes nor stands until it has the rest, also when its sender is gone.",
+    sin:
+      "A follower with part of a snapshot neither votes nor campaigns until it has the rest, even after the sender is " +
+      "gone.",
     rule: "vote-where-it-is-free",
     source: "Raft §5.2, §7",
     report: "seaweedfs/seaweedfs#6067, goraft/raft#80",
@@ -304,7 +306,7 @@ export const voting: readonly Mutant[] = [
   {
     name: "former-leader-gets-no-pre-vote",
     lab: "2b",
-    sin: "A server refuses a pre-vote to the one that it has followed in its present term.",
+    sin: "A server refuses a pre-vote to the server that it has followed in its current term.",
     rule: "vote-where-it-is-free",
     source: "Raft §5.2, Figure 2 (RequestVote 2)",
     report: "hashicorp/raft#605",

@@ -24,7 +24,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "promise-tells-the-last-slot-alone",
     lab: "px-1",
-    sin: "A promise tells only of the last slot in which something was accepted.",
+    sin: "A promise reports only the last slot with an accepted command.",
     rule: "promise-tells-what-was-accepted",
     changes: [
       {
@@ -36,7 +36,9 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "promise-hides-decisions",
     lab: "px-1",
-    sin: "A promise tells what was accepted after the acceptor's last decision, and not the decisions that the candidate lacks.",
+    sin:
+      "A promise reports the commands accepted after the acceptor's last decision, but not the decisions that the " +
+      "candidate lacks.",
     rule: "promise-tells-what-was-accepted",
     changes: [
       { find: "decisions: this.decisionsFrom(from), accepted", replace: "decisions: { from, commands: [] }, accepted" },
@@ -161,7 +163,7 @@ export const mutants: readonly WrongReplica[] = [
     rule: "pre-empted-leader-steps-down",
     changes: [{ find: "    if (promised > ballot) this.resign();\n", replace: "" }],
     indistinguishable:
-      "The acceptor that refuses it hears no leader, and soon runs with a higher ballot of its own. That costs one timeout.",
+      "The acceptor that rejects it hears no leader, and soon tries a higher ballot of its own. That costs one timeout.",
   },
 
   // ---- phase 2 ----
@@ -177,7 +179,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "accepting-promises-nothing",
     lab: "px-1",
-    sin: "An acceptor that accepts a higher ballot than it has promised goes on to accept lower ones.",
+    sin: "An acceptor that accepts a ballot above its promise still accepts lower ones afterward.",
     rule: "accept-at-the-promise-or-above",
     changes: [
       {
@@ -289,7 +291,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "laggards-learn-nothing",
     lab: "px-1",
-    sin: "A server that has missed decisions is never told them.",
+    sin: "A server that has missed decisions never receives them.",
     rule: "decisions-reach-everybody",
     changes: [
       {
@@ -322,7 +324,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "accepted-not-saved",
     lab: "px-2",
-    sin: "What is accepted is saved only with the next promise.",
+    sin: "Accepted commands are saved only with the next promise.",
     rule: "saved-before-answered",
     changes: [{ find: "      if (news.length > 0) this.persist();\n      // A ballot", replace: "      // A ballot" }],
   },
@@ -365,7 +367,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "no-snapshot-for-laggards",
     lab: "px-2",
-    sin: "A server that needs forgotten slots is told only what follows them.",
+    sin: "A server that needs discarded slots is sent only the slots after them.",
     rule: "decisions-reach-everybody",
     changes: [
       {

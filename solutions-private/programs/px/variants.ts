@@ -5,7 +5,9 @@ export const variants: readonly Variant[] = [
   { name: "reference", way: "The reference itself.", changes: [] },
   {
     name: "lease",
-    way: "While a server hears its leader, it promises nobody else a ballot. A server that only missed a few heartbeats can't take the lead away.",
+    way:
+      "While a server hears its leader, it makes no promise to another server. So a server that only missed a few " +
+      "heartbeats can't take over.",
     changes: [
       { find: "  private nextSlot = 1;", replace: "  private nextSlot = 1;\n  private heardLeaderMs = -Infinity;" },
       {
@@ -21,7 +23,9 @@ export const variants: readonly Variant[] = [
   },
   {
     name: "no-op-first",
-    way: "A new leader proposes a no-op of its own after what it has taken over, as some systems do to learn what is decided.",
+    way:
+      "A new leader proposes a no-op after the commands that it has taken over, as some systems do to learn what is " +
+      "decided.",
     changes: [
       {
         find: "    this.nextSlot = last + 1;\n",
@@ -31,7 +35,7 @@ export const variants: readonly Variant[] = [
   },
   {
     name: "one-message-at-a-time",
-    way: "A leader has one proposal under way to each peer. Later ones wait for the answer, or for the next heartbeat.",
+    way: "A leader has one proposal in flight to each peer. Later ones wait for the reply or for the next heartbeat.",
     changes: [
       {
         find: "  private nextSlot = 1;",
@@ -93,7 +97,7 @@ export const variants: readonly Variant[] = [
   },
   {
     name: "decisions-told-at-once",
-    way: "A leader doesn't wait for its next heartbeat to tell how far things are decided.",
+    way: "A leader announces decisions immediately instead of with its next heartbeat.",
     changes: [
       {
         find: "    for (const slot of slots) this.acceptors.get(slot)?.add(peer);\n    this.countAcceptors();",
@@ -106,7 +110,7 @@ export const variants: readonly Variant[] = [
   },
   {
     name: "one-way-answers",
-    way: "Promises and acceptances travel as calls of their own, and handlers answer nothing.",
+    way: "Promises and acceptances are sent as separate calls, and handlers return nothing.",
     changes: [
       {
         find: `    const reply = (await this.peers[peer].call("Replica.prepare", args)) as PrepareReply | undefined;

@@ -26,7 +26,7 @@ const sentinels: readonly Style[] = [
 const bases: readonly Style[] = [
   {
     name: "base-is-an-entry",
-    way: "The snapshot's last entry stays at log[0], with its command where this server has had it.",
+    way: "The snapshot's last entry stays at log[0], with its command if this server had it.",
     labs: LAB_2,
     changes: diskText(`
 interface State {
@@ -53,7 +53,7 @@ function fromDisk(text: string): string {
   },
   {
     name: "base-of-another-name",
-    way: "How far the snapshot reaches is saved as offset and offsetTerm.",
+    way: "The snapshot's last index and term are saved as offset and offsetTerm.",
     labs: LAB_2,
     changes: onDisk({
       written: `{ currentTerm, votedFor, log, offset: lastIncludedIndex, offsetTerm: lastIncludedTerm }`,
@@ -62,7 +62,7 @@ function fromDisk(text: string): string {
   },
   {
     name: "base-in-the-sentinel",
-    way: "Saved entries bear their index. How far the snapshot reaches is told by the one at log[0] alone.",
+    way: "Saved entries include their index. Only the entry at log[0] shows where the snapshot ends.",
     labs: LAB_2,
     changes: onDisk({
       written: `{
@@ -107,7 +107,7 @@ const forms: readonly Style[] = [
   },
   {
     name: "disk-of-other-names",
-    way: "Other names on the disk: t, vote, and entries of an epoch and an op.",
+    way: "The saved fields have different names: t, vote, and entries with an epoch and an op.",
     labs: LAB_2,
     changes: onDisk({
       written: `{
@@ -122,7 +122,7 @@ const forms: readonly Style[] = [
   },
   {
     name: "base64",
-    way: "What is saved is JSON in base64.",
+    way: "The state is saved as base64-encoded JSON.",
     labs: LAB_2,
     changes: diskText(`
 const DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";

@@ -11,7 +11,7 @@ const known: readonly Style[] = variants
 export const structureStyles: readonly Style[] = [
   {
     name: "ticker",
-    way: "A ticker looks every 15 ms whether an election or a heartbeat is due.",
+    way: "A ticker checks every 15 ms whether an election or a heartbeat is due.",
     labs: LAB_2,
     changes: [
       beforeClass(`
@@ -45,7 +45,7 @@ function clearTimeout(id: number | undefined): void {
   },
   {
     name: "no-classes",
-    way: "What a server knows lies in closures: the object that the kit holds has methods, and no other fields.",
+    way: "A server's state is in closures. The object that the kit holds has only methods.",
     labs: LAB_2,
     changes: [
       beforeClass(`

@@ -168,7 +168,7 @@ function received(values: Message): Message {
 const ways: readonly Style[] = [
   {
     name: "one-way-messages",
-    way: "Messages go one way: an answer is a call of its own, and one that doesn't come in time counts as lost.",
+    way: "Messages are one-way. A reply is a separate call, and a late one counts as lost.",
     labs: LAB_2,
     changes: [
       beforeClass(`
@@ -218,7 +218,7 @@ interface Asker {
   },
   {
     name: "heartbeat-rpc",
-    way: "Heartbeats are an RPC of their own, without entries.",
+    way: "Heartbeats are a separate RPC without entries.",
     labs: LAB_2,
     changes: [
       ...throughAsk(`

@@ -9,7 +9,7 @@ const SNAPSHOT_AFTER_APPLY = `    if (this.maxRaftState !== -1 && this.persister
 export const serviceVariants: readonly Variant[] = [
   {
     name: "broadcasting-clerk",
-    way: "The clerk asks all servers at once, and takes the first that has done it: the servers know a request when they see it again.",
+    way: "The clerk sends to all servers at once and uses the first success. The servers detect the duplicates.",
     changes: [
       {
         file: "client.ts",
@@ -41,7 +41,7 @@ export const serviceVariants: readonly Variant[] = [
   },
   {
     name: "clerk-without-clock",
-    way: "The clerk has no patience of its own: it waits for each call to end, 7 s at most.",
+    way: "The clerk has no timeout. It waits for each call to return, which takes at most 7 s.",
     changes: [
       {
         file: "client.ts",
@@ -57,7 +57,7 @@ export const serviceVariants: readonly Variant[] = [
   },
   {
     name: "restless-clerk",
-    way: "The clerk makes no pause when all servers were asked in vain: it goes round and round.",
+    way: "The clerk doesn't pause after all servers have failed, and retries immediately.",
     changes: [
       {
         file: "client.ts",
@@ -74,7 +74,7 @@ export const serviceVariants: readonly Variant[] = [
   },
   {
     name: "leadership-looked-at-now-and-then",
-    way: "Those who wait learn of a lost leadership by a look at getState every 200 ms.",
+    way: "Waiting handlers detect a lost leadership by polling getState every 200 ms.",
     changes: [
       { file: "server.ts", find: `const LEADERSHIP_CHECK_MS = 50;`, replace: `const LEADERSHIP_CHECK_MS = 200;` },
     ],
@@ -82,8 +82,8 @@ export const serviceVariants: readonly Variant[] = [
   {
     name: "read-index",
     way:
-      "Reads don't go through the log: a leader that has committed in its term asks a majority whether it still leads, " +
-      "and answers from its state (Ongaro's thesis §6.4). A new leader starts an entry that does nothing.",
+      "Reads bypass the log. A leader that has committed in its term confirms its leadership with a majority, and " +
+      "answers from its state (Ongaro's thesis §6.4). A new leader starts a no-op.",
     changes: [
       {
         find: `  private others(): number[] {`,
@@ -153,7 +153,7 @@ export const serviceVariants: readonly Variant[] = [
   },
   {
     name: "nothing-first",
-    way: "The service of a new leader starts an entry that does nothing: with it all older ones are committed (Raft §8).",
+    way: "A new leader's service starts a no-op, which commits all older entries (Raft §8).",
     changes: [
       {
         file: "server.ts",
@@ -180,7 +180,7 @@ export const serviceVariants: readonly Variant[] = [
   },
   {
     name: "answers-remembered",
-    way: "Of each clerk the last request is remembered with its answer, a get's too: a retry is told what was told before.",
+    way: "Each clerk's last request is stored with its reply, even for a get, so a retry gets the same reply.",
     changes: [
       {
         file: "server.ts",
@@ -234,7 +234,7 @@ export const serviceVariants: readonly Variant[] = [
   },
   {
     name: "eager-snapshots",
-    way: "A snapshot is made when Raft's state is a quarter of what it may be.",
+    way: "The service takes a snapshot when Raft's state reaches a quarter of the limit.",
     changes: [
       {
         file: "server.ts",
@@ -245,7 +245,7 @@ export const serviceVariants: readonly Variant[] = [
   },
   {
     name: "lazy-snapshots",
-    way: "Whether a snapshot is due is looked at every 200 ms.",
+    way: "The service checks every 200 ms whether a snapshot is due.",
     changes: [
       { file: "server.ts", find: SNAPSHOT_AFTER_APPLY, replace: `    this.applied = msg.index;\n` },
       {
@@ -275,7 +275,7 @@ export const serviceVariants: readonly Variant[] = [
   },
   {
     name: "applies-in-batches",
-    way: "What is committed is gathered for up to 5 ms, and then executed together.",
+    way: "Committed entries are collected for up to 5 ms, and then executed together.",
     changes: [
       {
         file: "server.ts",

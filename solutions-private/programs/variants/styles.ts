@@ -6,48 +6,48 @@ export const styles: readonly Variant[] = [
   {
     name: "deadlines",
     way:
-      "One deadline says when an election is due, and nobody moves it while a server leads: whoever is deposed after a long " +
-      "reign stands for election at once. Figure 2 doesn't say when a leader's election timer began.",
+      "The election deadline doesn't advance while a server leads, so a leader that is deposed after a long time " +
+      "starts an election immediately. Figure 2 doesn't say when a leader's election timer starts.",
     folder: "variants/deadlines",
     changes: [],
   },
   {
     name: "peer-loops",
     way:
-      "Loops that sleep and are woken: one for elections, which sleeps and then looks whether it was told anything; one " +
-      "for each peer, with one message at a time; one that applies, apart from those that commit.",
+      "Built from loops: one for elections, which sleeps and then checks whether a message arrived; one for each peer, " +
+      "with one message at a time; and a separate one that applies entries.",
     folder: "variants/peer-loops",
     changes: [],
   },
   {
     name: "group-commit",
     way:
-      "What changes within 2 ms is saved at one go, and every answer waits for it. A leader sends entries that it hasn't " +
-      "saved yet, and counts itself once it has (Ongaro's thesis §10.2.1).",
+      "Changes within 2 ms share one save, and every reply waits for it. A leader sends entries that it hasn't saved " +
+      "yet, and counts itself once it has (Ongaro's thesis §10.2.1).",
     folder: "variants/group-commit",
     changes: [],
   },
   {
     name: "lease-reads",
     way:
-      "Pre-votes, a leader that steps down when it is alone, and reads that need no log entry: by a lease or by asking a " +
-      "majority, at any server (Ongaro's thesis §6.4, §9.6).",
+      "Pre-votes, a leader that steps down when it is isolated, and reads that bypass the log. Any server can serve a " +
+      "read, using a lease or a majority check (Ongaro's thesis §6.4, §9.6).",
     folder: "variants/lease-reads",
     changes: [],
   },
   {
     name: "background-saves",
     way:
-      "Entries are saved in the background while more of them are sent, several messages at a time. Answers are messages " +
-      "of their own, and tell what is on the disk.",
+      "Entries are saved in the background while more are sent, with several messages in flight. Replies are separate " +
+      "messages that report what is on disk.",
     folder: "variants/background-saves",
     changes: [],
   },
   {
     name: "sessions-and-pieces",
     way:
-      "A loop for each follower with heartbeats beside it, snapshots that go in pieces and leave a few entries before " +
-      "them, and clients that open a session first (Ongaro's thesis §6.3).",
+      "A loop for each follower with separate heartbeats, snapshots that are sent in pieces and keep a few earlier " +
+      "entries, and clients that open a session first (Ongaro's thesis §6.3).",
     folder: "variants/sessions-and-pieces",
     changes: [],
   },
@@ -70,7 +70,7 @@ export const styles: readonly Variant[] = [
   {
     name: "actor",
     way:
-      "One loop empties a mailbox, and a slow disk works off a queue of writes. Elections after 150 to 300 ms, " +
+      "One loop drains a mailbox, and a slow disk processes a queue of writes. Elections after 150 to 300 ms, " +
       "pre-votes, pipelining, ReadIndex in rounds, and snapshots in chunks.",
     folder: "variants/actor",
     changes: [],
@@ -109,7 +109,7 @@ export const styles: readonly Variant[] = [
   },
   {
     name: "saves-at-end-of-event",
-    way: "What an event changes is saved once, at its end, and the answer waits for that.",
+    way: "An event's changes are saved once, at its end, and the reply waits for that save.",
     folder: "variants/group-commit",
     changes: [
       { find: `const SAVE_AFTER_MS = 2;\n`, replace: `` },
@@ -124,28 +124,30 @@ export const styles: readonly Variant[] = [
   {
     name: "outbox",
     way:
-      "A pure function of state and event makes the next state and an outbox, done after the save. Servers answer each " +
-      "other by messages of their own through one single RPC: every reply is null.",
+      "A pure function maps state and event to the next state and an outbox, which is processed after the save. All " +
+      "messages use a single RPC, whose reply is always null.",
     folder: "variants/outbox",
     changes: [],
   },
   {
     name: "closures",
-    way: "No classes: state in closures, and a leader's in those of its reign. Refusals carry the conflicting term and index.",
+    way: "No classes: all state is in closures. Rejections carry the conflicting term and index.",
     folder: "variants/closures",
     changes: [],
   },
   {
     name: "own-words",
     way:
-      "RPCs of other names whose arguments and replies are arrays, the log as a column of terms and one of commands, a " +
-      "saved state that is not JSON, snapshots sent in pieces: nothing of it is fixed.",
+      "Renamed RPCs with arrays as arguments and replies, a log stored as two columns, saved state that isn't JSON, " +
+      "and snapshots in pieces. The handouts specify none of these.",
     folder: "variants/own-words",
     changes: [],
   },
   {
     name: "calls-itself",
-    way: "A candidate asks itself for its vote and a leader sends itself its entries, over the loopback like all others.",
+    way:
+      "A candidate requests its own vote and a leader sends itself its entries, over the loopback link like any other " +
+      "message.",
     changes: [
       {
         find: `    this.matchIndex[this.me] = this.lastLogIndex();
@@ -177,7 +179,9 @@ export const styles: readonly Variant[] = [
   },
   {
     name: "votes-by-promise",
-    way: "An election is a promise that a majority of promised votes fulfils; the leader begins a little after the last.",
+    way:
+      "An election is a promise that resolves when a majority has voted. The leader starts slightly after the last " +
+      "vote.",
     changes: [
       {
         find: `    const votes = new Set([this.me]);
@@ -268,9 +272,7 @@ export const styles: readonly Variant[] = [
   },
   {
     name: "keeps-a-tail",
-    way:
-      "Up to five entries that the snapshot covers stay in the log, for followers who lag a little: they need no snapshot " +
-      "then.",
+    way: "Up to five entries that the snapshot covers stay in the log, so slightly lagging followers need no snapshot.",
     changes: [
       {
         find: `const HEARTBEAT_MS = 100;`,
@@ -342,7 +344,7 @@ export const styles: readonly Variant[] = [
   {
     name: "loyal-voters",
     way:
-      "Who has heard a leader within the least election timeout, or leads, disregards requests for its vote: it neither " +
+      "A leader, or a server that has heard one within the minimum election timeout, ignores vote requests: it neither " +
       "votes nor adopts their term (Raft §6).",
     changes: [
       { find: `  private killed = false;`, replace: `  private killed = false;\n  private heardAtMs = -Infinity;` },
@@ -360,7 +362,7 @@ export const styles: readonly Variant[] = [
   },
   {
     name: "commits-told-at-once",
-    way: "A leader that commits says so at once, instead of with the next entries or heartbeat.",
+    way: "A leader announces a commit immediately, instead of with the next entries or heartbeat.",
     changes: [
       {
         find: `    this.commitIndex = index;\n    this.apply();\n  }`,
@@ -375,8 +377,8 @@ export const styles: readonly Variant[] = [
   {
     name: "unhurried",
     way:
-      "All that may be slow is slow: elections after 500 to 1,000 ms, four heartbeats a second, entries only with them, and " +
-      "one step back a heartbeat after a refusal.",
+      "As slow as the handouts allow: elections after 500 to 1,000 ms, four heartbeats a second, entries only in " +
+      "heartbeats, and one step back per heartbeat after a rejection.",
     exempt: ["3a/speed", "3b/speed"],
     changes: [
       { find: `const HEARTBEAT_MS = 100;`, replace: `const HEARTBEAT_MS = 250;` },
@@ -391,9 +393,9 @@ export const styles: readonly Variant[] = [
   {
     name: "commits-the-term-before-too",
     way:
-      "A leader commits by counting what is of the term right before its own, too. Nobody can supersede that: entries of " +
-      "its own term only it has made, after these; and whoever lacks one of them has a shorter log of the same last term, " +
-      "or an older one, so a majority refuses it. Figure 8 needs a term in between.",
+      "A leader also counts replicas for entries of the immediately preceding term. No server can overwrite those: " +
+      "only this leader creates entries of its term, after them, and a server that lacks one has a shorter log with " +
+      "the same or an older last term, so a majority rejects it. Figure 8 needs a term in between.",
     changes: [
       {
         find: `this.termAt(index) !== this.currentTerm) return;`,

@@ -6,8 +6,8 @@ export const variants: readonly Variant[] = [
   {
     name: "prevote",
     way:
-      "A server asks whether it could win before it raises its term (Ongaro's thesis §9.6). Those who heard a leader " +
-      "within the least timeout say no.",
+      "A server asks whether it could win before it raises its term (Ongaro's thesis §9.6). Servers that have heard a " +
+      "leader within the minimum timeout refuse.",
     changes: [
       { find: `  private killed = false;`, replace: `  private killed = false;\n  private heardAtMs = -Infinity;` },
       {
@@ -58,7 +58,7 @@ export const variants: readonly Variant[] = [
   },
   {
     name: "check-quorum",
-    way: "A leader that hasn't heard from a majority for the longest timeout steps down, in its term and with its vote.",
+    way: "A leader that hasn't heard from a majority for the longest timeout steps down, keeping its term and its vote.",
     changes: [
       { find: `  private killed = false;`, replace: `  private killed = false;\n  private heardAtMs: number[] = [];` },
       {
@@ -101,14 +101,14 @@ export const variants: readonly Variant[] = [
   },
   {
     name: "quick-heartbeats",
-    way: "A heartbeat every 34 ms: hardly any more would be more than the 30 a second that lab 2A allows.",
+    way: "A heartbeat every 34 ms, just under the 30 per second that Lab 2A allows.",
     changes: [{ find: `const HEARTBEAT_MS = 100;`, replace: `const HEARTBEAT_MS = 34;` }],
   },
   {
     name: "heartbeat-only",
     way:
-      "Entries wait for the next heartbeat, and a refusal is followed up by the one after it. Right, and slower than " +
-      "lab 3 asks for.",
+      "Entries wait for the next heartbeat, and so does the retry after a rejection. This is correct, but slower than " +
+      "Lab 3 requires.",
     exempt: ["3a/speed", "3b/speed"],
     changes: [
       {
@@ -147,7 +147,7 @@ export const variants: readonly Variant[] = [
   },
   {
     name: "set-interval-ticker",
-    way: "One setInterval looks every 10 ms whether an election or a heartbeat is due.",
+    way: "One setInterval checks every 10 ms whether an election or a heartbeat is due.",
     changes: [
       {
         find: `  private electionTimer: ReturnType<typeof setTimeout> | undefined;
@@ -189,8 +189,8 @@ export const variants: readonly Variant[] = [
   {
     name: "pipelined",
     way:
-      "New entries go out at once, without waiting for earlier replies, while a follower keeps up; after a refusal or a " +
-      "lost call one probe at a time finds where it stands (as etcd's StateReplicate and StateProbe).",
+      "New entries are sent immediately, without waiting for earlier replies, while a follower keeps up. After a " +
+      "rejection or a lost call, one probe at a time finds its position (like etcd's StateReplicate and StateProbe).",
     changes: [
       { find: `  private killed = false;`, replace: `  private killed = false;\n  private probing: boolean[] = [];` },
       {
@@ -226,7 +226,7 @@ export const variants: readonly Variant[] = [
   },
   {
     name: "figure-2-next-index",
-    way: "nextIndex moves only with an answer, as in Figure 2: until then each message carries all that isn't acknowledged.",
+    way: "nextIndex moves only with a reply, as in Figure 2. Until then, each message carries all unacknowledged entries.",
     changes: [
       {
         find: `    // Assume that sent entries arrive, so that they are resent only after a rejection or a lost call.

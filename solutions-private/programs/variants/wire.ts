@@ -15,6 +15,6 @@ export const wireVariants: readonly Variant[] = [
   {
     ...inStyle(figure2, styleNamed("one-way-messages")),
     name: "one-way-figure-2",
-    way: "Answers are calls of their own, and nextIndex moves only with them.",
+    way: "Replies are separate calls, and only they move nextIndex.",
   },
 ];

@@ -209,7 +209,7 @@ const ofGroups: Mutant[] = [
   wrong({
     name: "freeze-outside-the-log",
     lab: "5a",
-    sin: "The leader freezes a shard in its own memory alone.",
+    sin: "The leader freezes a shard only in its own memory.",
     changes: [
       server(
         `return this.submit({ op: "freeze", ...args });`,
@@ -285,7 +285,7 @@ const ofClerks: Mutant[] = [
     name: "sharded-clerk-always-doubts",
     lab: "5a",
     source: `${NOTES}, L2-001`,
-    sin: "The sharded clerk says ErrMaybe for every refused version.",
+    sin: "The sharded clerk returns ErrMaybe for every rejected version.",
     changes: [clerk(`attempts > 1`, `attempts > 0`)],
   }),
   wrong({
@@ -357,7 +357,7 @@ const ofControllers: Mutant[] = [
     name: "maybe-is-a-defeat",
     lab: "5b",
     source: `${NOTES}, L5-010`,
-    sin: "The controller takes ErrMaybe from its claim for a defeat. The claim stands, and the change isn't made.",
+    sin: "The controller treats ErrMaybe from its claim as a defeat. The claim remains, and the change isn't made.",
     changes: [controller(READ_BACK, `return false;`)],
   }),
   wrong({
@@ -446,7 +446,7 @@ const ofControllers: Mutant[] = [
   wrong({
     name: "late-controller-publishes",
     lab: "5c",
-    sin: "The controller reads the version anew before it publishes, so a late one goes back.",
+    sin: "The controller rereads the version before it publishes, so a late controller restores an old configuration.",
     changes: [
       controller(PUBLISH, PUBLISH.replace("version)", "Math.max(version, (await this.read(CONFIG_KEY)).version))")),
     ],
@@ -454,7 +454,7 @@ const ofControllers: Mutant[] = [
   wrong({
     name: "waits-for-a-group-that-left",
     lab: "5c",
-    sin: "An overtaken controller waits for ever for a group that has been switched off.",
+    sin: "A superseded controller waits forever for a group that has been shut down.",
     changes: [controller(OVERTAKEN, "void num;")],
   }),
 ];

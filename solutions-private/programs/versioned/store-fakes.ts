@@ -31,7 +31,7 @@ const fakes: readonly Fake[] = [
   },
   {
     name: "store-accepts-everything",
-    does: "The store writes whatever the version is.",
+    does: "The store writes regardless of the version.",
     labs: ["1a", "4b", "4c"],
     changes: [
       inFile("table.ts", `if (row !== undefined && version !== row.version) return { status: "ErrVersion" };`, ""),
@@ -40,7 +40,7 @@ const fakes: readonly Fake[] = [
   },
   {
     name: "always-maybe",
-    does: "The clerk sends no put, and says ErrMaybe.",
+    does: "The clerk sends no put, and returns ErrMaybe.",
     labs: ["1a"],
     changes: [inFile("clerk.ts", "for (let isRetry", `if (version >= 0) return "ErrMaybe";\nfor (let isRetry`)],
     right: {},
@@ -61,7 +61,7 @@ const fakes: readonly Fake[] = [
   },
   {
     name: "lock-overwrites-the-holder",
-    does: "An acquire writes its id into the key, whoever is there.",
+    does: "An acquire writes its id into the key, even if another client holds the lock.",
     labs: ["1b"],
     changes: [inFile("lock.ts", "if (value === FREE) await", "if (value !== this.id) await")],
     right: {},
@@ -75,7 +75,7 @@ const fakes: readonly Fake[] = [
   },
   {
     name: "layer-does-not-wait",
-    does: "The leader gives a request to Raft, and carries it out at once. Nobody looks at what is committed.",
+    does: "The leader passes a request to Raft and executes it immediately, ignoring commits.",
     labs: ["4a", "4b", "4c"],
     changes: [
       inFile(

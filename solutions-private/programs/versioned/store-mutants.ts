@@ -14,7 +14,7 @@ const ofStores: Mutant[] = [
     name: "every-refusal-is-a-doubt",
     lab: "1a",
     source: `${NOTES}, L2-001`,
-    sin: "The clerk says ErrMaybe for every refused version, also at the first attempt.",
+    sin: "The clerk returns ErrMaybe for every rejected version, even on the first attempt.",
     changes: [clerk(" && isRetry", "")],
   }),
   wrong({
@@ -130,7 +130,7 @@ const ofLocks: Mutant[] = [
     name: "lock-waits-for-itself",
     lab: "1b",
     source: `${NOTES}, lock.go at 9723afd`,
-    sin: "An acquire goes on only after OK, so after ErrMaybe it waits for itself.",
+    sin: "An acquire continues only after OK, so after ErrMaybe it waits for itself.",
     changes: trusting("OK"),
   }),
   wrong({

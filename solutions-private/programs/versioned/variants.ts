@@ -5,14 +5,19 @@ const designs: readonly Variant[] = [
   { name: "versioned-reference", way: "The reference itself.", changes: [] },
   {
     name: "one-record",
-    way: "One key holds the published and the claimed configuration. All shards move at once, each request goes to all servers of a group, and a leader refuses from its own state what it can. The lock is a queue, and the log holds bare requests.",
+    way:
+      "One key holds both the published and the claimed configuration. All shards move at once, each request goes to " +
+      "all servers of a group, and a leader rejects requests from its own state where it can. The lock is a queue, and " +
+      "the log holds bare requests.",
     folder: "versioned/one-record",
     raftOf: "variants/peer-loops",
     changes: [],
   },
   {
     name: "publishes-early",
-    way: "The controller publishes before it deletes. The clerk remembers nothing, has no time limit of its own, and pauses for long. A submit polls, and gives up after a fixed time.",
+    way:
+      "The controller publishes before it deletes. The clerk caches nothing, has no timeout, and makes long pauses. A " +
+      "submit polls, and gives up after a fixed time.",
     folder: "versioned/publishes-early",
     raftOf: "variants/background-saves",
     changes: [],

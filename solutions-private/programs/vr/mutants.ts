@@ -145,7 +145,7 @@ const viewChanges: readonly Mutant[] = [
   {
     name: "own-log-wins",
     lab: "vr-1",
-    sin: "The new primary goes on with its own log.",
+    sin: "The new primary continues with its own log.",
     rule: "best-log-wins",
     source: "VR §4.2 step 3",
     changes: [
@@ -240,7 +240,7 @@ const recovery: readonly Mutant[] = [
   {
     name: "recovers-and-votes",
     lab: "vr-2",
-    sin: "A replica that recovers takes part in view changes, with the log that it hasn't got.",
+    sin: "A recovering replica takes part in view changes, although it has lost its log.",
     rule: "recovering-takes-no-part",
     source: "VR §4.3",
     changes: [
@@ -253,7 +253,7 @@ const recovery: readonly Mutant[] = [
   {
     name: "recovery-from-too-few",
     lab: "vr-2",
-    sin: "A replica has recovered with one answer too few, and may have heard an old primary alone.",
+    sin: "A replica finishes recovery with one reply too few, so it may have heard only from an old primary.",
     rule: "recovery-hears-the-primary",
     source: "VR §4.3 step 3",
     changes: [{ find: "this.answers.size <= this.others", replace: "this.answers.size < this.others" }],
@@ -313,7 +313,8 @@ const recovery: readonly Mutant[] = [
       { find: "    if (this.starters.size >= this.others) this.sendLog();\n", replace: "    this.sendLog();\n" },
     ],
     indistinguishable:
-      "StartViewChange is there for replicas that forget in a crash which view they asked for. This one has it on its disk.",
+      "StartViewChange exists for replicas that forget in a crash which view they requested. This replica saves its " +
+      "view.",
   },
   {
     name: "log-cut-before-the-answer",
@@ -331,7 +332,7 @@ const recovery: readonly Mutant[] = [
   {
     name: "no-checkpoint-for-laggards",
     lab: "vr-2",
-    sin: "Who needs operations that are dropped gets the later ones alone.",
+    sin: "A replica that needs discarded operations gets only the later ones.",
     rule: "checkpoint-and-log-fit",
     source: "VR §5.1",
     changes: [{ find: ", checkpoint: this.persister.readSnapshot() }", replace: " }" }],
@@ -339,7 +340,7 @@ const recovery: readonly Mutant[] = [
   {
     name: "one-operation-too-many-dropped",
     lab: "vr-2",
-    sin: "With a checkpoint the first operation after it goes, too.",
+    sin: "A checkpoint also drops the first operation after it.",
     rule: "checkpoint-and-log-fit",
     source: "VR §5.1",
     changes: [
@@ -379,7 +380,7 @@ const service: readonly Mutant[] = [
   {
     name: "reads-by-whoever-was-primary",
     lab: "3a",
-    sin: "A primary answers reads from its own state, and one that is cut off answers them, too.",
+    sin: "A primary answers reads from its own state, even when it is cut off.",
     rule: "reads-see-all-writes",
     source: "VR §6.3.1",
     changes: [

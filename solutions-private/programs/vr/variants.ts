@@ -5,19 +5,19 @@ export const variants: readonly Variant[] = [
   { name: "reference", way: "The reference itself.", changes: [] },
   {
     name: "slow-timers",
-    way: "A sign of life four times a second, and a second's patience.",
+    way: "Four heartbeats a second, and a timeout of one second.",
     changes: [{ find: "const TICK_MS = 100;", replace: "const TICK_MS = 250;" }],
   },
   {
     name: "drawn-patience",
-    way: "Each replica has a patience of its own, so that one of them usually asks first.",
+    way: "Each replica has a different timeout, so one of them usually starts the view change first.",
     changes: [
       { find: "const PATIENCE_TICKS = 4;", replace: "const PATIENCE_TICKS = 3 + Math.floor(Math.random() * 4);" },
     ],
   },
   {
     name: "one-way-answers",
-    way: "PrepareOK is a message of its own, as in the paper, and the reply of the call says nothing.",
+    way: "PrepareOK is a separate message, as in the paper, and the call's reply is empty.",
     changes: [
       {
         find: "    const ok = (await this.peers[backup].call(method, message)) as PrepareOk | undefined;\n    if (!ok || ok.view",
@@ -67,7 +67,7 @@ export const variants: readonly Variant[] = [
   },
   {
     name: "commits-told-at-once",
-    way: "The primary tells a commit at once, and doesn't wait for its next sign of life.",
+    way: "The primary announces a commit immediately instead of with its next heartbeat.",
     changes: [
       {
         find: "    this.commitUpTo(committed);\n",
