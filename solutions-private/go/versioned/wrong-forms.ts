@@ -240,7 +240,7 @@ const OF_CONTROLLERS: readonly ExplainedForm[] = [
   {
     name: "maybe-is-a-victory",
     lab: "5c",
-    sin: "The controller takes ErrMaybe from its claim for a victory, so two configurations move shards with one number.",
+    sin: "The controller treats ErrMaybe from its claim as a victory, so two configurations move shards with one number.",
     caughtBy: { token: "5c/two-claims/1", law: PROGRESS },
     changes: [controller(READ_BACK, "return true")],
   },
