@@ -98,7 +98,7 @@ export const noOps = dialect({
     },
     {
       file: "docs/students/interface.md",
-      find: "Raft itself adds no no-op entries. (Your k/v server may `start` one.)",
+      find: "Raft itself adds no no-op entries. (Your service may `start` one.)",
       replace: "In your course, a leader begins its term with a no-op: an entry with the command `null`.",
     },
     {
