@@ -35,5 +35,6 @@ test.each(["2a", "3b", "px-2"])("with only lab %s, no page links to another lab 
     [...markup.matchAll(/href="(?!https?:)([^"#]+)/g)].map(([, link]) => posix.join(posix.dirname(path), link)),
   );
   expect(links).toContain("docs/students/interface.html");
+  expect(links).toContain("docs/students/glossary.html");
   expect(links.filter((link) => link.startsWith("labs/") && !link.startsWith(`labs/${lab}/`))).toEqual([]);
 });

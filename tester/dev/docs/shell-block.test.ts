@@ -32,7 +32,7 @@ const FAILURE = /^ {2}Broken first: [\s\S]*?^ {2}Timeline: .*$/m;
 test("labs/2a/README.md explains the failure of docs/students/running-tests.md line by line", () => {
   const [printed] = FAILURE.exec(read("docs/students/running-tests.md"))!;
   const [explained] = FAILURE.exec(read("labs/2a/README.md"))!;
-  const column = explained.split("\n")[0].indexOf("the rule");
+  const column = explained.split("\n")[0].indexOf("the first mistake");
   const shown = explained.split("\n").map((line) => line.slice(0, column).trimEnd());
   const missing = shown.filter((line) => !printed.split("\n").some((each) => isShown(line, each)));
   expect(missing.filter((line) => line.trim() !== "…")).toEqual([]);
