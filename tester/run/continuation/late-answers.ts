@@ -43,7 +43,7 @@ async function heldAnswers({ cluster, servers }: Stage, asker: NodeId, begin: ()
 async function campaigns(stage: Stage, id: NodeId, leader: NodeId): Promise<void> {
   const members = stage.majorityWith([id], leader);
   stage.split(members);
-  await stage.startElection(members);
+  await stage.triggerElection(members);
 }
 
 /** Lets the others continue without the server, which then reconnects. */

@@ -44,7 +44,7 @@ async function heldCampaign(stage: Stage, id: NodeId, voters: readonly NodeId[])
   const { term } = server;
   stage.split([id, ...voters]);
   const first = cluster.hold({ from: id, part: "request" });
-  await stage.startElection([id, ...voters]);
+  await stage.triggerElection([id, ...voters]);
   // With PreVote, the first requests are only a poll.
   const requests = server.term > term ? first : await afterPoll(stage, id, first);
   cluster.pause(id);

@@ -37,7 +37,7 @@ async function repeatAtWeakServer(stage: Stage, leader: NodeId, old: readonly Me
   const restarts = stage.mayCrash && dice.chance(750_000);
   stage.split();
   for (const id of others) cluster.pause(id);
-  if (!restarts || dice.chance(300_000)) await stage.startElection([weak]);
+  if (!restarts || dice.chance(300_000)) await stage.triggerElection([weak]);
   if (restarts) cluster.crash(weak);
   await cluster.boot(weak);
   cluster.heal();

@@ -16,7 +16,7 @@ export async function secondReign(stage: Stage): Promise<void> {
   stage.split(minority, rest);
   const isLate = !isOnlyCandidate && minority.length > 1 && dice.chance(500_000);
   const late = isLate ? cluster.hold({ from: minority.slice(1), to: first, part: "answer" }) : undefined;
-  if (isOnlyCandidate) await stage.startElection(minority);
+  if (isOnlyCandidate) await stage.triggerElection(minority);
   else await workload.offer(first, doomedCommands(stage));
   await cluster.sleep(2 * ROUND_TRIP_MS);
   late?.close();

@@ -92,7 +92,7 @@ export class Stage {
   /** Connects only these servers, lets the first one start an election, and returns their leader. */
   async elect(members: readonly NodeId[]): Promise<NodeId> {
     this.split(members);
-    await this.startElection(members);
+    await this.triggerElection(members);
     return this.leaderOf(members);
   }
 
@@ -108,7 +108,7 @@ export class Stage {
   }
 
   /** Pauses the other servers until the first one requests votes. */
-  startElection([candidate, ...voters]: readonly NodeId[]): Promise<void> {
+  triggerElection([candidate, ...voters]: readonly NodeId[]): Promise<void> {
     return campaign(this.cluster, candidate, voters);
   }
 
