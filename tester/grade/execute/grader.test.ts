@@ -5,7 +5,8 @@ import { gradeAll, type Means } from "./grader";
 import { type Candidate } from "../intake/candidate";
 import { GradeJournal } from "./journal";
 import { planLabs, type Plan } from "../plan";
-import { isGraded } from "../result";
+import { isGraded, unsupportedLabs } from "../result";
+import { unsupportedGrade } from "./unit";
 import { FAILED_TEST, labWith, LOST_TEST, testWith } from "../grade.fixture";
 
 let folder: string;
@@ -122,6 +123,18 @@ test("a lab that stands on one with a fault has a fault too, and no points that 
     status: "fault",
     because: "Lab 2A has no grade, and this lab part depends on it.",
   });
+  expect(unsupportedLabs(grade!)).toEqual([]);
+});
+
+test("a lab part that depends on an unsupported one is unsupported too, so nobody is told to retry", async () => {
+  const unsupported = means({
+    execute: async (_, lab) => ({
+      result: unsupportedGrade(lab, "the kit can't link this code"),
+      cost: { cpuMs: 0, wallMs: 0, attempts: 1 },
+    }),
+  });
+  const [grade] = await gradeAll([candidate("ada")], PLAN, unsupported);
+  expect(unsupportedLabs(grade!)).toEqual(["2A", "2B"]);
 });
 
 test("a grade stands where only the copy of its files is missing", async () => {

@@ -4,7 +4,7 @@ import pLimit from "p-limit";
 import type { GradeJournal } from "./journal";
 import { failedNeeds, planFor, planHash, type LabPlan, type Plan } from "../plan";
 import { isGraded, type Grade, type LabGrade, type Unit } from "../result";
-import { faultGrade, ungraded, withoutGrade } from "./unit";
+import { faultGrade, ungraded, unsupportedGrade, withoutGrade } from "./unit";
 import type { ByLanguage } from "../../submission/languages";
 import type { Candidate } from "../intake/candidate";
 import { groundOf, versionsIn, type GraderKit } from "./grader-kit";
@@ -74,7 +74,7 @@ class Grading {
   /** The share of its points that each lab part has earned. */
   private readonly earned = new Map<string, number>();
   /** The lab parts that have no grade because of a fault. */
-  private readonly faults = new Set<string>();
+  private readonly faults = new Map<string, LabGrade>();
 
   /** @param fresh the results from this command, which may be reused even if it regrades everything */
   constructor(
@@ -92,7 +92,7 @@ class Grading {
       if (result === undefined) return undefined;
       labs.push(result);
       this.earned.set(lab.lab, result.points === 0 ? 1 : result.earned / result.points);
-      if (result.status === "fault") this.faults.add(lab.lab);
+      if (result.status === "fault") this.faults.set(lab.lab, result);
     }
     return { submission, submissionHash, notes, labs };
   }
@@ -101,8 +101,11 @@ class Grading {
     const { journal, counts, signal, done, kit } = this.means;
     const needs = failedNeeds(lab.lab, this.plan, this.earned);
     const without = needs.filter((need) => this.faults.has(need));
-    if (without.length > 0)
-      return faultGrade(lab, `Lab ${inTitles(without)} has no grade, and this lab part depends on it.`);
+    if (without.length > 0) {
+      const because = `Lab ${inTitles(without)} has no grade, and this lab part depends on it.`;
+      const isUnsupported = without.some((need) => this.faults.get(need)!.isUnsupported);
+      return isUnsupported ? unsupportedGrade(lab, because) : faultGrade(lab, because);
+    }
     if (needs.length > 0)
       return ungraded(lab, "not-run", `Lab ${inTitles(needs)} failed, and this lab part depends on it.`);
     const { name: submission, hash: submissionHash } = this.candidate;
