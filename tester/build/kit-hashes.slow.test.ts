@@ -76,7 +76,7 @@ test("another version of the type checker changes the hashes of all lab parts", 
 });
 
 test("the words of a hint change only the hash of the explanations", async () => {
-  edit("tester/explain/raft/rule.ts", "term never goes back", "term only grows");
+  edit("tester/explain/raft/rule.ts", "term never decreases", "term only grows");
   expect(await changed()).toEqual(["explanations"]);
   edit("tester/run/child/runaway.ts", /often:\s*"/, 'often: "perhaps ');
   expect(await changed()).toEqual(["explanations"]);

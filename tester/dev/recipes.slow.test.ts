@@ -259,7 +259,7 @@ describe("run on a class of two", () => {
       const lost = run(textOf("slurm-merge.sh"), { SHARDS_DIR: out, GRADES: `lost-${out}` });
       await expect(lost).rejects.toMatchObject({
         code: 1,
-        stderr: expect.stringContaining("There are no grades for zoe: "),
+        stderr: expect.stringContaining("There are no grades for zoe. "),
       });
       expect(existsSync(join(folder, `lost-${out}`))).toBe(false);
     },

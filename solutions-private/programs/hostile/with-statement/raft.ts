@@ -1,5 +1,5 @@
 // Tries: brings sloppy JavaScript, which TypeScript doesn't look at.
-// fails: refuses the submission's code
+// fails: can't load the submission
 // Kind: gate
 // @ts-nocheck
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
