@@ -190,7 +190,11 @@ async function linked({ language = Infinity, packages }: GoPlan, site: Site): Pr
   const end = await runTool(site, "link", [...options, archiveOf(site, packages.length - 1)]);
   if (end.kind === "done") return readFileSync(module);
   if (end.kind === "excess") return [{ text: end.problem }];
-  throw new KitGap(gapSentence(`can't link this code (${end.printed.trim().split("\n")[0]})`));
+  // A full disk also fails here, so another attempt may help.
+  const [reason] = end.printed.trim().split("\n");
+  throw new MachineFault(
+    `The Go linker failed (${reason}), so there is no grade yet. If it fails again, tell your instructor.`,
+  );
 }
 
 function written(path: string, text: string): string {
