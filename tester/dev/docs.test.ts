@@ -28,14 +28,22 @@ describe.each(pagesOf(root))("%s", (page) => {
   });
 });
 
-test("docs/internals/decisions says of each dependency why it is one", () => {
+test("docs/internals/decisions lists each dependency with its kind", () => {
   const page = readFileSync(join(root, "docs", "internals", "decisions", "README.md"), "utf8");
   const table = page.slice(page.indexOf("## Dependencies"), page.indexOf("## Records"));
   const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as Record<string, object | undefined>;
-  const kinds = ["dependencies", "optionalDependencies", "devDependencies", "overrides"];
-  const names = kinds.flatMap((kind) => Object.keys(manifest[kind] ?? {}));
-  const isSaid = (name: string): boolean => new RegExp(`[|,] ${name.replace(/^@types\/.*/, "@types/…")} `).test(table);
-  expect(names.filter((name) => !isSaid(name))).toEqual([]);
+  const kinds = {
+    dependencies: "runtime",
+    optionalDependencies: "optional",
+    devDependencies: "development",
+    overrides: "override",
+  };
+  const missing = Object.entries(kinds).flatMap(([section, kind]) => {
+    const isListed = (name: string): boolean =>
+      new RegExp(`[|,] ${name.replace(/^@types\/(?!node$).*/, "@types/…")} [^|]*\\| ${kind} `).test(table);
+    return Object.keys(manifest[section] ?? {}).filter((name) => !isListed(name));
+  });
+  expect(missing).toEqual([]);
 });
 
 test("decisions are numbered, dated and listed, and say what would change them", () => {
@@ -47,8 +55,22 @@ test("decisions are numbered, dated and listed, and say what would change them",
     const number = String(i + 1).padStart(4, "0");
     expect(name.startsWith(`${number}-`)).toBe(true);
     expect(list).toContain(`[${number}](${name})`);
-    const parts = `^# ${number}\\. .+\n\nDate: \\d{4}-\\d\\d-\\d\\d\n\n(Superseded by .+\n\n)?## Context\n[^]+\n## Decision\n[^]+\n## What would change it\n\n.`;
+    const parts = `^# ${number}\\. .+\n\nDate: \\d{4}-\\d\\d-\\d\\d\n\nStatus: .+\n\n## Context\n[^]+\n## Decision\n[^]+\n## What would change it\n\n.`;
     expect(readFileSync(join(folder, name), "utf8")).toMatch(new RegExp(parts));
+  }
+});
+
+test("each decision has a status that links only to later records, and the list shows the same status", () => {
+  const folder = join(root, "docs", "internals", "decisions");
+  const rows = readFileSync(join(folder, "README.md"), "utf8").split("\n");
+  const records = readdirSync(folder).filter((name) => name !== "README.md");
+  for (const name of records) {
+    const status = /^Status: (.+)$/m.exec(readFileSync(join(folder, name), "utf8"))?.[1] ?? "";
+    expect(`${name}: ${status}`).toMatch(/: (accepted$|(amended|superseded) by \[\d{4}\]\()/);
+    for (const [, later] of status.matchAll(/\]\((.+?)\)/g))
+      expect(records.filter((other) => other > name)).toContain(later);
+    const row = rows.find((each) => each.startsWith(`| [${name.slice(0, 4)}]`));
+    expect([name, row?.split("|").at(-2)?.trim()]).toEqual([name, status.replace(/\[(\d+)\]\(.+?\)/g, "$1")]);
   }
 });
 
