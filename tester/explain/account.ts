@@ -10,7 +10,7 @@ import { nameOf, secondsOf } from "../engine/trace/event";
 
 /** The first rule that was broken, or is suspected to have been broken. */
 interface Origin {
-  /** Whether the run's events prove it. If not, it is only a hint. */
+  /** Whether the run's events prove that the rule was broken. If not, the finding is only a hint. */
   isCertain: boolean;
   /** The number and the time of the event that shows the mistake. */
   n: number;

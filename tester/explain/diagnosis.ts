@@ -26,11 +26,11 @@ export interface Broken extends Rule {
   what: string;
   /** Set if this is a guess: it is consistent with how the run ended, but the trace doesn't prove it. */
   isHint?: true | undefined;
-  /** The events whose turns support the finding, most relevant first. Defaults to event `n`. */
+  /** The events whose turns (runs of the server's code) support the finding, most relevant first. Defaults to event `n`. */
   ranAt?: number[] | undefined;
 }
 
-/** Something that was counted in the trace. It blames no rule, so it is true regardless of the bug. */
+/** A statistic from the trace. It blames no rule, so it is true regardless of the bug. */
 export interface Fact {
   kind: string;
   /** A whole sentence: `No server ever asked for a vote.` */

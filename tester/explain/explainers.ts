@@ -1,4 +1,4 @@
-/** Finds the explainer of a run's protocol. An explainer says why a run failed, and never whether it did. */
+/** Finds the explainer for a run's protocol. An explainer describes why a run failed; it never decides the verdict. */
 import type { Violation } from "../laws/violation";
 import type { Broken, Explanation, Explainer } from "./diagnosis";
 import { viewOf } from "./run-view";
@@ -14,7 +14,7 @@ import * as vr from "./vr/diagnose";
 
 const EXPLAINERS: Readonly<Partial<Record<string, Explainer>>> = { raft, vr, px };
 
-/** The fallback for a protocol without an explainer. It lists what happened, and names no rule. */
+/** The fallback for a protocol without an explainer. It lists what happened but names no rule. */
 const PLAIN: Explainer = {
   diagnose: (events, violation) => ({
     broken: [],

@@ -3,8 +3,7 @@ import { nameOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import type { Broken, Rule as RuleWords } from "./diagnosis";
 
 /**
- * A broken rule, identified by its name in the protocol's table. A hint alone proves nothing: a correct program may occasionally
- * cause one.
+ * A broken rule, identified by its name in the protocol's table. A hint proves nothing, since a correct program may trigger one.
  */
 export interface Finding<Rule extends string = string> extends Omit<Broken, "words" | "source"> {
   rule: Rule;
@@ -28,8 +27,7 @@ export function brokenFrom<Rule extends string>(
 }
 
 /**
- * A server may break a rule many times, often harmlessly. For each rule and server, we keep only this many of the first and of
- * the last findings.
+ * A server may break a rule many times, often harmlessly, so we keep only the first and last few findings per rule and server.
  */
 const FIRST_MAX = 25;
 const LAST_MAX = 25;

@@ -9,7 +9,7 @@ import type { ExplainedResult } from "./explain";
 const LOOK_AHEAD = 10;
 
 /**
- * Returns the first test that fails or reaches a `todo`, or a test soon after it that proves what the first only suggests.
+ * Returns the first test that fails or reaches a `todo`. If its cause is only suspected, prefers a nearby test that proves it.
  * @param results the results of one lab part, in order
  * @param isAll whether all results are in. If not, returns undefined while later results could change the choice.
  */
@@ -21,7 +21,7 @@ export function firstToFix(results: readonly ExplainedResult[], isAll = true): E
   return later.find((each) => explains(each, first)) ?? (isAll || later.length === LOOK_AHEAD ? first : undefined);
 }
 
-/** Whether a failure has no evidence for its cause, but has a suspected rule or a safety law that another failure could share. */
+/** Whether a failure's cause is unproven, but another failure could prove it by sharing its suspected rule or its safety law. */
 function isInDoubt({ account, shown }: ExplainedResult): boolean {
   if (account?.failure === undefined) return false;
   const { violation, origin, facts, storm } = account.failure;

@@ -1,4 +1,4 @@
-/** Blames the sender when a server saves or delivers a string that isn't a real snapshot, but that another server sent to it. */
+/** Blames the sender when a server saves or delivers a bogus snapshot that it received from another server. */
 import { brief } from "../engine/trace/brief";
 import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trace/event";
 import { isTurn } from "../engine/trace/turns";
@@ -9,7 +9,9 @@ import type { RunView } from "./run-view";
 /** A hint without its rule, because each protocol has its own name for that rule. */
 type SentText = Omit<Finding, "rule">;
 
-/** Returns a hint about the message that carried the string, if its sender had saved a snapshot and sent something else. */
+/**
+ * Returns a hint about the message that carried the bogus snapshot, if its sender had saved a snapshot but sent something else.
+ */
 export function sentForeignSnapshot(run: RunView, { law, n }: Violation): SentText | undefined {
   const last = run.events[n];
   const text = last?.kind === "save" || last?.kind === "applySnapshot" ? last.snapshot : undefined;

@@ -8,7 +8,7 @@ import type { RunView } from "./run-view";
 
 const RECENT_US = 2_000_000;
 
-/** The requests whose handlers in the starter return nothing. */
+/** The requests whose handlers return nothing in the starter code. */
 const UNANSWERED: readonly string[] = ["commit", "startViewChange", "doViewChange"];
 
 export function messageFacts(run: RunView, violation: Violation): Fact[] {

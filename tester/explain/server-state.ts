@@ -1,7 +1,7 @@
 /** The protocol-independent state that a picture shows for one server at one point in time. */
 import type { JsonText } from "../engine/trace/event";
 
-/** A server's role. Each protocol maps its own roles to these, and the timeline draws them as a line, a ladder and a band. */
+/** A server's role. Each protocol maps its own roles to these three, which the timeline draws as a line, a ladder and a band. */
 export type Role = "follower" | "candidate" | "leader";
 
 /** A value that was observed or inferred. If `value` is absent, it is unknown. */

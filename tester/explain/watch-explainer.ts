@@ -21,7 +21,7 @@ interface Watching<Name extends string> {
 interface Watched<Name extends string, Watch extends Watching<Name>> {
   rules: Readonly<Record<Name, Rule>>;
   words: MessageWords;
-  /** @param others the number of other servers that one server needs for a majority */
+  /** @param others the number of peers that a server needs for a majority */
   Watch: new (servers: number, others: number) => Watch;
   /** Returns guesses: rules that the run suggests were broken, but doesn't prove. */
   hints(run: RunView, violation: Violation, watch: Watch): Finding<Name>[];
@@ -69,9 +69,9 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
 interface LastLife {
   /** The server's events, starting with the boot. */
   events: TraceEvent[];
-  /** The last event that changed its term, its role or whether it is up. */
+  /** The last event that changed the server's term, role or up/down status. */
   change: EventOf<"boot" | "crash" | "state"> | undefined;
-  /** The last index that it applied, or 0. */
+  /** The last index that the server applied, or 0. */
   applied: number;
 }
 

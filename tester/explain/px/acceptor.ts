@@ -8,7 +8,10 @@ interface Moment {
   n: number;
 }
 
-/** A command that a server accepted. A leader reveals this only by deciding the command with one reply short of a majority. */
+/**
+ * A command that a server accepted. A leader reveals its own acceptance only by deciding a command while one reply short of a
+ * majority.
+ */
 export interface Acceptance extends Moment {
   ballot: number;
   command: JsonText;

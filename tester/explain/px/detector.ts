@@ -11,9 +11,11 @@ import type { RuleName } from "./rule";
 interface Call {
   send: EventOf<"send">;
   request: PaxosRequest;
-  /** There are several if the network duplicated the request. Any of them may be the reply that the sender received. */
+  /** The replies. A duplicated request has several, and the sender may have received any of them. */
   answers: Reply[];
-  /** The events at which the request arrived. A handler may reply later, so only promises made before the arrival bind it. */
+  /**
+   * The events at which the request arrived. A handler may reply later, so it is bound only by promises made before the arrival.
+   */
   arrivals: number[];
 }
 
@@ -259,7 +261,7 @@ export class Watch {
     const { acceptor, incarnation } = this.seen[server];
     const others = [...this.acceptorsOf(ballot, slot)].filter((id) => id !== server).length;
     const { needed } = this;
-    // With one reply short of a majority, the leader must have counted itself.
+    // If the replies are one short of a majority, the leader must have counted itself.
     if (others === needed)
       acceptor.accepts(ballot, [{ slot, command: canonical(event.command) }], { incarnation, n, verb: "decided" });
     if (others >= needed || this.unread > 0 || this.hasMajority(event)) return;
@@ -267,7 +269,7 @@ export class Watch {
     this.findings.add("majority-decides", event, [server], what, { index: slot });
   }
 
-  /** Reports two servers that apply different commands. This is only a hint, because a leader may have misled the wrong one. */
+  /** Reports two servers that apply different commands. This is only a hint, because the real culprit may be a leader. */
   private differ(first: EventOf<"apply">, second: EventOf<"apply">): void {
     const [isFirst, isSecond] = [first, second].map((event) => this.hasMajority(event));
     if (isFirst === isSecond) return;

@@ -30,7 +30,7 @@ const COMMAND_DEMANDS: readonly string[] = ["agreement", "operation", "longest-w
 
 /** The time span at the end of a run that we examine for a stall. */
 const RECENT_US = 2_000_000;
-/** This many ballots within RECENT_US, with no lasting leader, indicate dueling proposers. */
+/** Dueling proposers are suspected when this many ballots occur within RECENT_US with no lasting leader. */
 const DUEL = 5;
 
 type Prepare = EventOf<"send">;

@@ -72,7 +72,7 @@ export const RULES = {
     "start accepts a command only on the leader, and returns the slot and ballot of its proposal",
   ),
 
-  // The disk
+  // Persistence
   "saved-before-answered": rule(
     `${SIMPLE} §2.5`,
     "an acceptor saves its promises and accepted commands before it replies",

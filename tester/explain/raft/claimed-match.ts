@@ -45,7 +45,9 @@ export function claimOf(
   });
 }
 
-/** Whether the leader's next AppendEntries starts after the claimed index. If not, the number may mean something else. */
+/**
+ * Whether the leader's next AppendEntries starts after the claimed index. If not, the reply's number may not be an index at all.
+ */
 export function isBelieved(world: World, { at: { server, to }, heard, upTo }: Claim): boolean {
   for (let n = heard; n < world.events.length; n++) {
     const event = world.events[n];

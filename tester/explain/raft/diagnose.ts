@@ -61,7 +61,7 @@ function afterKill({ events }: World, { law, n, atUs, servers, what }: Violation
 
 /** The rule that governs when elections start. */
 const ELECTION_TIMING_RULE: RuleName = "timer-reset-by-the-right-things";
-/** More time than a healthy majority needs to elect a leader. */
+/** A generous upper bound on the time that a healthy majority needs to elect a leader. */
 const ELECTION_US = 5_000_000;
 /** The rules that affect only liveness. Breaking them can't violate a safety law. */
 const LIVENESS_RULES: readonly RuleName[] = [ELECTION_TIMING_RULE, "requests-are-answered"];

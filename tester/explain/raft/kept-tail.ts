@@ -6,7 +6,7 @@ import type { World } from "./world";
 /**
  * Whether the saved log starts before the end of the snapshot saved with it. A bug may cause this once, so it must hold for every
  * snapshot from the service. Snapshots from a leader are ignored.
- * @returns undefined if the run has no snapshot that shows the answer
+ * @returns undefined if no snapshot in the run settles the question
  */
 export function keepsTail(world: World): boolean | undefined {
   let isSeen: true | undefined;

@@ -28,7 +28,7 @@ export type RaftRequest =
       prevLogIndex: number;
       prevLogTerm: number;
       entries: SeenEntry[];
-      /** Null if other messages carry the commit index. Undefined if it can't be read from this one. */
+      /** Null if other messages carry the commit index. Undefined if this message's commit index can't be read. */
       leaderCommit: number | null | undefined;
     }
   /** A leader's message with no log position. `isLoaded` means that it may carry entries or a snapshot that can't be read. */

@@ -17,8 +17,8 @@ const TERM_RULES: readonly RuleName[] = [
 const ONE_VOTE_RULES: readonly RuleName[] = ["one-vote-a-term", "vote-kept-in-its-term", "vote-survives-a-crash"];
 
 /**
- * Laws that a second vote can't explain. A second vote does harm only by electing a second leader, which would have ended the run
- * earlier.
+ * Laws whose violation a double vote can't explain. A double vote is harmful only if it elects a second leader, which would have
+ * ended the run earlier.
  */
 const AFTER_ELECTIONS = [
   "same-command-same-index",

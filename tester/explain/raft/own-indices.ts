@@ -38,7 +38,8 @@ export function comparable(found: readonly Finding[], isRenumbered: boolean): Fi
 }
 
 /**
- * Whether the log has an entry that is never applied, and a command whose log index is always above the index the service sees.
+ * Whether the program hides entries from the service: some entry is never applied, and some command's log index is always higher
+ * than the index that the service sees.
  */
 export function hasOwnIndices(world: World): boolean {
   const told = toldIndices(world);
@@ -47,7 +48,7 @@ export function hasOwnIndices(world: World): boolean {
     for (const [i, { command = "null" }] of entries.entries())
       earliest.set(command, Math.min(before + i + 1, earliest.get(command) ?? Infinity));
   const found = [...earliest].map(([command, index]) => ({ index, indices: told.get(canonical(command)) }));
-  // In Lab 3 the tester doesn't see what was started, so any entry that wasn't applied may be a no-op.
+  // In Lab 3 the tester doesn't see the calls to `start`, so any entry that wasn't applied may be a no-op.
   return (
     found.some(({ indices }) => indices === undefined) &&
     found.some(({ index, indices }) => indices !== undefined && indices.size > 0 && Math.max(...indices) < index)
@@ -73,7 +74,8 @@ function toldIndices({ events }: World): Map<string, Set<number>> {
 type Stretch = [before: number, entries: readonly SeenEntry[]];
 
 /**
- * Returns the entries that were sent or, if none were, each server's last saved log. Each list has the index before its start.
+ * Returns the entries that were sent or, if none were, each server's last saved log. Each list comes with the index that precedes
+ * it.
  */
 function logsIn(world: World): Stretch[] {
   const sent: Stretch[] = [];

@@ -1,4 +1,4 @@
-/** Reads messages by the field names of Figure 2, ignoring case, because programs for the Go labs write `VoteGranted`. */
+/** Reads messages using the field names of Figure 2. Case is ignored, because some programs write `VoteGranted`. */
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { Fields } from "./reading/json";
 

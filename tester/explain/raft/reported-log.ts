@@ -14,7 +14,10 @@ export class ReportedLog {
   witness: number | undefined;
   /** Entries from this index on may be gone: a correct follower may remove conflicting entries when it rejects a request. */
   private doubtFrom = Infinity;
-  /** Set if the server accepted a conflict-free message that ended before its log did. Such a message must not remove entries. */
+  /**
+   * Set if the server accepted a conflict-free message that stopped short of the end of its log. Such a message must not remove
+   * entries.
+   */
   short: { end: number } | undefined;
 
   /** Marks the log as unknown from now on. */

@@ -10,7 +10,7 @@ import { World } from "./world";
 
 const COMMAND_MAX = 120;
 
-/** Returns the states. If the picture needs it, adds a `savedLog` field at each save that changes a log. */
+/** Returns the inspected states. If the picture needs it, adds a `savedLog` field at each save that changes a log. */
 export function withSavedLogs(events: readonly TraceEvent[], states: readonly Inspected[]): readonly Inspected[] {
   const has = (name: string): boolean => states.some(({ fields }) => fields.includes(`"${name}":`));
   const hasSnapshots = events.some(({ kind }) => kind === "snapshot" || kind === "applySnapshot");

@@ -49,7 +49,7 @@ export interface Delivery {
 export interface Seen extends ServerSummary {
   id: NodeId;
   incarnation: number;
-  /** The number of its last boot event. */
+  /** The event number of the server's last boot. */
   bootAt: number;
   isUp: boolean;
   /** The saved state at the last boot, and whether anything was saved since. */
@@ -59,11 +59,11 @@ export interface Seen extends ServerSummary {
   applied: number;
   /** The number of requests received in this incarnation. */
   heard: number;
-  /** The requests that it hasn't replied to, and that may have changed its log in memory. */
+  /** The requests that the server hasn't replied to, and that may have changed its log in memory. */
   pending: Set<number>;
-  /** The last command that it accepted but that no save has shown yet, and the number of saves since. */
+  /** The last accepted command that hasn't appeared in a save yet, and the number of saves since it was accepted. */
   taken: { index: number; saves: number } | undefined;
-  /** The lowest index after which an AppendEntries may have truncated its log in this incarnation. */
+  /** The lowest index after which an AppendEntries may have truncated the log in this incarnation. */
   cutAfter: number;
   /** The last save, and the snapshot on disk. */
   save?: EventOf<"save">;
@@ -72,21 +72,23 @@ export interface Seen extends ServerSummary {
   savesNothing: boolean;
   /** Whether the tester has called `kill`. */
   isKilled: boolean;
-  /** Whether it received a message in this incarnation that can't be fully read. If so, its commit index is unknown. */
+  /** Whether the server received a partly unreadable message in this incarnation. If so, its commit index is unknown. */
   hasUnread: boolean;
-  /** The last term in which it received an unreadable message as leader. That message may have been an acknowledgment. */
+  /** The last term in which the server received an unreadable message as leader. That message may have been an acknowledgment. */
   unreadAsLeader: number;
-  /** The last term in which it received an unreadable message while not leader. That message may have been a vote. */
+  /** The last term in which the server received an unreadable message while not leader. That message may have been a vote. */
   unreadCandidacy: number;
-  /** Its log, as its own messages report it. */
+  /** The server's log, as reported by its own messages. */
   told: ReportedLog;
-  /** The terms in which it was a candidate in this incarnation. */
+  /** The terms in which the server was a candidate in this incarnation. */
   stood: Set<number>;
-  /** The terms in which it was leader in this incarnation. */
+  /** The terms in which the server was leader in this incarnation. */
   led: Set<number>;
 }
 
-/** Whether a server's saved log matches its log in memory: no command or request, except call `but`, may still be unsaved. */
+/**
+ * Whether a server's saved log matches its log in memory: no command or request is waiting to be saved, ignoring the call `but`.
+ */
 export function isSettled({ pending, taken, savesNothing }: Seen, but?: number): boolean {
   return (
     !savesNothing &&

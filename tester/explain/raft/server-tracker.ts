@@ -32,7 +32,7 @@ export interface SavedLog {
 
 /** Bookkeeping for one server, in addition to its displayed state. */
 interface Bookkeeping {
-  /** The latest inspected fields of its Raft object in this incarnation. */
+  /** The latest inspected fields of the server's Raft object in this incarnation. */
   fields: Fields;
   entries: Entry[];
   /** Whether the log starts with a dummy entry, such as one for index 0. */

@@ -135,7 +135,7 @@ export class World {
   private play(turn: Turn, all: readonly Observer[]): void {
     const now = this.server(turn.server);
     const { trigger } = turn;
-    // The detectors skip a killed server. If it still acts, it breaks one of the tester's laws, not a rule of Raft.
+    // The detectors skip a killed server. If it keeps running, that violates one of the tester's laws rather than a rule of Raft.
     now.isKilled ||= trigger.kind === "kill";
     const detectors = now.isKilled ? [] : all;
     if (trigger.kind === "boot") this.boot(now, trigger);
@@ -188,7 +188,7 @@ export class World {
     this.noteUnknowns(call, now);
   }
 
-  /** Records what a request may change in a server without the trace showing it. */
+  /** Records the changes that a request may make to a server without leaving any sign in the trace. */
   private noteUnknowns({ request, send }: SeenCall, now: Seen): void {
     // A message in the submission's own format may do anything. It may even be a reply sent as a separate message.
     const isUnknown = mayCarryMore(request) && send.server < this.servers;
@@ -294,7 +294,7 @@ export class World {
     else told.forget();
   }
 
-  /** Forgets the reported log if entries got no reply in their turn, because they may still have changed the log. */
+  /** Forgets the reported log if an AppendEntries got no reply in its turn, because it may still have changed the log. */
   private forgetIfUnanswered({ trigger, waited }: Turn, { told }: Seen): void {
     const calls = [trigger, ...waited].map((each) => (each.kind === "deliver" ? this.calls.get(each.call) : undefined));
     const isOpen = calls.some((call) => {

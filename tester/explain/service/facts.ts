@@ -1,4 +1,4 @@
-/** Counts what happened to the failed operation. A fact assigns no blame, so it is true regardless of the bug. */
+/** Collects statistics about the failed operation. A fact assigns no blame, so it is true regardless of the bug. */
 import { counted } from "../../base/text/counted";
 import { brief } from "../../engine/trace/brief";
 import { secondsOf, type EventOf } from "../../engine/trace/event";
@@ -71,7 +71,8 @@ function retries(run: ServiceRun, { invoke, attempts }: Operation): string | und
 }
 
 /**
- * Reports a client that stopped sending. It mentions "this test's" servers because an RPC to a nonexistent one leaves no event.
+ * Reports a client that stopped sending. The text says "this test's" servers, because an RPC to a nonexistent server leaves no
+ * event.
  */
 function silence(run: ServiceRun, { invoke, ok }: Operation, { atUs }: Violation): string | undefined {
   const last = run.between(invoke.server, invoke.n).findLast(({ kind }) => kind === "send") ?? invoke;

@@ -89,8 +89,8 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
   const broken = brokenRules(events)
     .filter(({ n }) => n <= violation.n)
     .slice(0, 1);
-  // Programs with their own message formats usually have several bugs, and the laws that would expose the service's bug can't
-  // read them.
+  // A program with its own message format usually has several bugs, and the laws that would expose a service bug can't read its
+  // messages.
   if (broken.length > 0 && (events[0] as EventOf<"run">).facts.hasOwnMessages)
     return {
       ...plain,

@@ -140,7 +140,7 @@ export class Watch {
     else this.add("log-kept-until-replaced", event, what);
   }
 
-  /** Checks where a DoViewChange goes. Broadcasting it is legal, so we report only a repeat to one backup and to no one else. */
+  /** Checks the recipient of a DoViewChange. Broadcasting is legal, so we report only repeated sends to a single backup. */
   private directs(event: EventOf<"send">, replica: ReplicaSeen, view: number): void {
     const primary = view % this.servers;
     const sent = replica.logSentTo.get(view) ?? [];

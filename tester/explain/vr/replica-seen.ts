@@ -6,56 +6,57 @@ import type { DescribedLog } from "./view-change-logs";
 export class ReplicaSeen {
   incarnation = 0;
   bootedAt = 0;
-  /** The time at which its last pause ended. At that time it handles all queued messages, one after another. */
+  /** The time at which the replica's last pause ended. It then handles all queued messages, one after another. */
   resumedUs = -1;
   /** The view that `getState` reports, and whether the replica is its primary. */
   view = 0;
   isPrimary = false;
-  /** The highest view for which it sent StartViewChange or DoViewChange, with the incarnation and event number. */
+  /** The highest view for which the replica sent StartViewChange or DoViewChange, with the incarnation and event number. */
   asked = { view: 0, incarnation: 1, n: 0 };
-  /** Whether it has received a message since `asked` that may have returned its status to normal. */
+  /** Whether the replica has received a message since `asked` that may have returned its status to normal. */
   mayBeNormal = true;
-  /** A lower bound on its op-number, from its own messages. Reset to 0 when a message may have replaced its log. */
+  /** A lower bound on the replica's op-number, from its own messages. Reset to 0 when a message may have replaced its log. */
   opNumber = 0;
-  /** An upper bound on its op-number. */
+  /** An upper bound on the replica's op-number. */
   opNumberAtMost = 0;
-  /** `opNumber` at its latest checkpoint. */
+  /** The value of `opNumber` at the latest checkpoint. */
   checkpointed = -1;
-  /** The last operation that it has executed; unknown after a restart, until it executes one. */
+  /** The last operation that the replica executed. After a restart, this is unknown until it executes another. */
   applied: number | undefined = 0;
-  /** The last view in which its status was certainly normal. */
+  /** The last view in which the replica's status was certainly normal. */
   normalIn = 0;
-  /** The highest view in which its status may have been normal, in any incarnation. */
+  /** The highest view in which the replica's status may have been normal, in any incarnation. */
   normalAtMost = 0;
-  /** The view that it is to be primary of, if a view change message for that view has just arrived. Otherwise 0. */
+  /** The view that the replica is about to lead, if a view change message for that view has just arrived. Otherwise 0. */
   forming = 0;
-  /** The highest commit-number that it has received in this incarnation. */
+  /** The highest commit-number received in this incarnation. */
   committed = 0;
-  /** The highest operation that it has executed in any incarnation. It may have saved that number. */
+  /** The highest op-number executed in any incarnation. The replica may have saved that number. */
   committedBefore = 0;
   /**
-   * The latest view whose log it may have received in this incarnation, and the longest log in a StartView for its newest view.
+   * The latest view whose log the replica may have received in this incarnation, and the longest log in a StartView for its
+   * newest view.
    */
   heard = -1;
   longestStart = 0;
   private startedView = -1;
-  /** The last view in which `getState` reported it as primary, in any incarnation. */
+  /** The last view in which `getState` reported the replica as primary, in any incarnation. */
   ledIn = -1;
-  /** Undefined until it sends Recovery in this incarnation, and false once enough replicas have replied. */
+  /** Undefined until the replica sends Recovery in this incarnation, and false once enough replicas have replied. */
   isRecovering: boolean | undefined;
   helpers: { from: NodeId; view: number; n: number }[] = [];
-  /** The views for which it received a message that the tester can't read. */
+  /** The views for which the replica received a message that the tester can't read. */
   readonly unread = new Set<number>();
   /** While `start` is running: its command, and the op-number of the Prepare that it sent. */
   starting: { command: string; prepared?: number | undefined } | undefined;
-  /** The recipients of its DoViewChange for each view, in this incarnation. */
+  /** The recipients of the replica's DoViewChange for each view, in this incarnation. */
   readonly logSentTo = new Map<number, NodeId[]>();
-  /** For each view: the replicas whose view change messages it received, and the logs that they sent. */
+  /** For each view: the senders of the view change messages received, and the logs that they sent. */
   readonly starters = new Map<number, Set<NodeId>>();
   readonly logs = new Map<number, Map<NodeId, DescribedLog | undefined>>();
   /** As primary: the highest op-number that each backup has acknowledged, keyed by `view server`. */
   readonly prepared = new Map<string, number>();
-  /** The commands that it accepted as primary of `view`. */
+  /** The commands that the replica accepted as primary of `view`. */
   readonly started = new Set<string>();
 
   /** Notes a DoViewChange. If a replica sends two different logs for one view, its log is unknown. */

@@ -35,7 +35,7 @@ export abstract class Detector implements Observer {
     return this.findings.name(node);
   }
 
-  /** Records a broken rule. List the server that broke it first. */
+  /** Records a broken rule. The offending server must come first in the list of servers. */
   protected report(...finding: Parameters<Findings["add"]>): void {
     this.findings.add(...finding);
   }

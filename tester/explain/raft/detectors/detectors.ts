@@ -32,7 +32,7 @@ import { LowerTerm } from "./terms/lower-term";
 import { ReportedTerm } from "./terms/reported-term";
 import { TermsGrow } from "./terms/terms-grow";
 
-/** Creates the detectors for one run. If two report the same event, the earlier one in this list ranks first. */
+/** Creates the detectors for one run. If two report the same event, the one listed earlier takes priority. */
 export function detectorsFor(findings: Findings): Detector[] {
   const oneVote = new OneVote(findings);
   const appendSuccess = new AppendSuccess(findings);

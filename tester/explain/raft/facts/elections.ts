@@ -9,7 +9,7 @@ import type { Seen, SeenCall } from "../seen";
 import { REPEATS_MIN, fact, LATELY, ms, type Ending } from "./ending";
 import { timersSince } from "./timers";
 
-/** This many elections with identical timing are not a coincidence, even if a coarse ticker measures the timeouts. */
+/** The number of identically timed elections that rules out a coincidence, even if a coarse ticker measures the timeouts. */
 const ELECTIONS = 6;
 const TIMEOUT_MIN_US = 150_000;
 /** Timers fire up to a millisecond late. */

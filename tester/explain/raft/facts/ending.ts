@@ -5,10 +5,10 @@ import type { Fact } from "../../diagnosis";
 import type { Seen, SeenCall } from "../seen";
 import type { World } from "../world";
 
-/** Most facts consider only this last part of a run. */
+/** The length of the final stretch of a run that most facts consider. */
 const TAIL_US = 2_000_000;
 export const LATELY = "in the last 2 s";
-/** This many attempts at the same thing are not a coincidence. */
+/** The number of repetitions that rules out a coincidence. */
 export const REPEATS_MIN = 3;
 
 export class Ending {

@@ -1,4 +1,4 @@
-/** Collects facts about excess: too many messages, or too many entries in a saved log. */
+/** Collects facts about exceeded limits: too many messages, or too many entries in a saved log. */
 import { groupBy } from "../../../base/group-by";
 import { counted } from "../../../base/text/counted";
 import type { Fact } from "../../diagnosis";

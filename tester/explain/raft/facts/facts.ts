@@ -54,7 +54,7 @@ export function factsOf(world: World, violation: Violation, isRenumbered: boolea
   return facts.filter(({ kind }) => !isRenumbered || !INDEX_FACTS.includes(kind));
 }
 
-/** Returns facts about elections, but only if the leader is still changing at the end or there is no leader. */
+/** Returns facts about elections, but only if the run ends with no leader or with leadership still changing. */
 function unsettled(end: Ending): Fact[] {
   if (end.eventsOf("state").some((state) => state.isLeader && end.isLate(state))) return lostLeaderFacts(end);
   const top = Math.max(...end.up.map(({ id, term }) => (end.violation.servers.includes(id) ? term : 0)));

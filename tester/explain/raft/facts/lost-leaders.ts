@@ -96,7 +96,7 @@ function openCall(end: Ending, leader: NodeId, lost: State): Fact[] {
 function oldTimer(end: Ending, fire: EventOf<"fire">, { delivery }: SeenCall): Fact[] {
   const pending = pendingTimers(end, fire.server, fire.n);
   const timer = pending.find((each) => each.timer === fire.timer);
-  // A shorter timer only polls for whether an election is due.
+  // A shorter timer is just polling to see whether an election is due.
   if (timer === undefined || timer.delayUs < GAP_US || timer.n > delivery!.at.n) return [];
   const alike = pending.filter(({ delayUs }) => delayUs >= GAP_US).length;
   // A loop that sleeps and then checks a flag has one such timer and never clears it, which is correct.

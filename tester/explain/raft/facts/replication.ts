@@ -76,7 +76,7 @@ function sameSnapshot(end: Ending, { leader, follower, lately }: Link): Fact[] {
   );
 }
 
-/** Reports a leader whose last accepted command is in none of its messages. */
+/** Reports a leader that never sent the last command it accepted. */
 function notSent(end: Ending, { id, term }: Seen, links: readonly Link[]): Fact[] {
   const started = end.eventsOf("started", id).findLast((each) => each.isLeader && each.term === term);
   const start = end.eventsOf("start", id).findLast(({ n }) => n < (started?.n ?? 0));
@@ -163,7 +163,9 @@ function followerBehind(end: Ending, { follower, lately }: Link): Fact[] {
   );
 }
 
-/** Returns the maximum, or NaN if any number can't be read. Comparisons with NaN are false, so no fact mentions it. */
+/**
+ * Returns the maximum, or NaN if any number can't be read. Comparisons with NaN are false, so no fact is reported in that case.
+ */
 function highest(calls: readonly SeenCall[], numberOf: (call: SeenCall) => number): number {
   return calls.reduce((most, call) => Math.max(most, numberOf(call)), 0);
 }

@@ -15,21 +15,22 @@ interface Candidate {
   form: string;
   /** The message's integers, by JSON path. */
   numbers: ReadonlyMap<string, number>;
-  /** For each path whose number is the last index of one of the leader's requests: that request's call number. */
+  /** Maps a JSON path to a call number, if the number at that path equals the last index of that call's request. */
   ends: ReadonlyMap<string, number>;
   /** The leader's request with the highest last index. */
   last: { end: number; call: number };
 }
 
-/** The path at which a message form holds the last index that its sender has from the leader. */
+/** The JSON path at which one form of message reports the last index received from the leader. */
 interface Reading {
   form: string;
   path: string;
 }
 
 /**
- * Returns the trace with each acknowledgment replacing the empty reply to the last request that ends at its index. A message form
- * is an acknowledgment if its number is usually the end of a request, and leaders commit up to that number on receiving it.
+ * Returns the trace with acknowledgments turned into replies: each one replaces the empty reply to the last request that ends at
+ * its index. A message form counts as an acknowledgment if its number is usually a request's last index, and leaders commit up to
+ * that number when they receive it.
  */
 export function withAcknowledgements(
   events: readonly TraceEvent[],
@@ -122,7 +123,7 @@ function readingsOf(events: readonly TraceEvent[], candidates: ReadonlyMap<numbe
   });
 }
 
-/** Returns the highest index that a server applies on receiving each candidate message. */
+/** Returns the highest index that a server applies when it receives each possible acknowledgment. */
 function commitsOn(
   events: readonly TraceEvent[],
   candidates: ReadonlyMap<number, Candidate>,

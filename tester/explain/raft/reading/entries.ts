@@ -46,7 +46,7 @@ export function entryShapeOf(lists: readonly List[], evidence: Evidence): EntryS
   return { command, term, code: isRead ? undefined : proven.length > 0 ? "text" : "unknown" };
 }
 
-/** Chooses the field that holds an entry's term, from those that don't hold its command. */
+/** Chooses the field that holds an entry's term, from the fields that don't hold its command. */
 function termFieldOf(others: readonly string[], proven: readonly Proven[], evidence: Evidence): string | undefined {
   const isTerm = (name: string): boolean => {
     const told = proven.flatMap(({ item, command: value, index }) => {
@@ -91,7 +91,7 @@ export function commandOf(item: unknown, { command, code }: EntryShape): unknown
   return code === "text" ? decoded(value) : value;
 }
 
-/** Finds the field whose values are all started commands, with at least two distinct values. */
+/** Finds the field whose values were all passed to `start`. It must have at least two distinct values. */
 function startedIn(items: readonly unknown[], names: ReadonlySet<string>, evidence: Evidence): string | undefined {
   const found = [...names].filter((name) => {
     const values = items.map((item) => valueAt(item, name));
@@ -121,8 +121,8 @@ export function shiftOf({ items }: List, shape: EntryShape, evidence: Evidence):
 }
 
 /**
- * Whether at least half of the known commands in these rows are at the indices that the run shows. Every inferred layout must
- * pass this check. It is lenient because a buggy program may misplace a few commands.
+ * Whether at least half of the known commands in these rows are at their expected indices. Every inferred layout must pass this
+ * check. It is lenient because a buggy program may misplace a few commands.
  */
 export function isSupported(
   rows: readonly { first: number; entries: readonly SeenEntry[] }[],

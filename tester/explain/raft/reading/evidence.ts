@@ -2,7 +2,9 @@ import { canonical, canonicalOf } from "../../../engine/trace/canonical";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
 
-/** An inferred layout must explain this fraction of the evidence. A buggy program may occasionally contradict the true layout. */
+/**
+ * The fraction of the evidence that an inferred layout must explain. A buggy program may occasionally contradict its own layout.
+ */
 export const MOST = 0.8;
 
 /** The minimum length of a recognizable command. Shorter values, such as `0`, appear in too many places to prove anything. */
@@ -32,7 +34,7 @@ export class Evidence {
   private readonly leaders = new Set<number>();
   /** The events of all turns in which a server's term increased. */
   private readonly risen = new Set<number>();
-  /** The messages that were sent to a server while the sender was handling a request from that server. */
+  /** The messages that may be replies, because the sender was handling a request from the recipient at the time. */
   private readonly answering = new Set<number>();
   /** For each send event, the highest index that the sender had applied before and after that turn. */
   private readonly applied = new Map<number, { before: number; after: number }>();

@@ -10,7 +10,7 @@ export class Ids {
   private readonly nodes = new Map<string, NodeId>();
   private readonly areNumbers: boolean;
 
-  /** @param told the ID that a server used for itself, once for each use */
+  /** @param told an (ID, node) pair for each time that a server identified itself */
   constructor(told: readonly (readonly [id: unknown, node: NodeId])[]) {
     for (const [key, uses] of groupBy(told, ([id]) => JSON.stringify(id)))
       this.nodes.set(key, commonest(uses.map(([, node]) => node))!.value);

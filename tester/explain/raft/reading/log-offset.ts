@@ -23,8 +23,8 @@ export interface Sample {
 }
 
 /**
- * The mapping from an item's position to its log index: add `add`, plus the number at `path` if there is one. A state that lacks
- * this number was saved before the first snapshot, and for that we add `whole` instead.
+ * The mapping from an item's position to its log index: position + `add` + the number at `path`, if there is a path. A state that
+ * lacks this number was saved before the first snapshot, and its index is position + `whole`.
  */
 export interface Place {
   path?: string;
@@ -56,7 +56,7 @@ export function shiftIn(root: unknown, list: List, place: Place): number {
   return told === undefined || isBeforeFirstCut(root, list, place) ? whole : add + told;
 }
 
-/** Whether a log that changes its numbering at the first compaction has not been compacted yet. */
+/** Whether a log is still uncompacted, for programs whose numbering changes at the first compaction. */
 export function isBeforeFirstCut(root: unknown, list: List, { path, changesNumbering }: Place): boolean {
   return changesNumbering === true && (numberAt(root, list, path!) ?? 0) <= 0;
 }

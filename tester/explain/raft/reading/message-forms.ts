@@ -3,15 +3,15 @@ import { groupBy } from "../../../base/group-by";
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import { isInteger, nameAt, scalarsIn, valueAt } from "./json";
 
-/** The depth to search, because the kind may be in an envelope around the message. */
+/** The nesting depth to search for the kind field, which may be in an envelope around the message. */
 const DEPTH = 2;
 /** The maximum number of distinct values in a field that names a message's kind. */
 const KINDS_MAX = 8;
 const WORD = /^(?=.*\p{L})[^"{}[\]]{1,30}$/u;
-/** Matches the names of fields that give the kind. A message may have several: `{ callType: "request", procedure: "vote" }`. */
+/** Matches the names of fields that give the message kind. There may be several: `{ callType: "request", procedure: "vote" }`. */
 export const KIND = /type|kind|method|procedure|action|rpc/i;
 
-/** Finds, for each method, the fields that name the kind of a message: `{ type: "vote", … }`. */
+/** Finds, for each method, the fields that give the message kind, as in `{ type: "vote", … }`. */
 export class Forms {
   private readonly paths = new Map<string, readonly string[]>();
 
@@ -32,8 +32,8 @@ export class Forms {
 }
 
 /**
- * Returns the paths of the fields that name a kind: words or numeric codes that every message has, with few distinct values. A
- * word that is constant between two servers may be a server's name, so its field name must then match KIND.
+ * Returns the paths of the fields that give the message kind: words or numeric codes that every message has, with few distinct
+ * values. A word that never changes between two servers may be a server's name, so in that case the field's name must match KIND.
  */
 function kindPaths(
   sends: readonly { send: EventOf<"send">; root: unknown }[],

@@ -167,9 +167,7 @@ export class Messages {
   }
 }
 
-/**
- * In a run with only one term, several fields may equal the term. Returns the one name among them that all request forms share.
- */
+/** Returns the term field's name that all request forms share. In a run with only one term, several fields may equal the term. */
 function commonTermName(readers: readonly (readonly [form: string, reader: RequestReader])[]): string | undefined {
   const [first = [], ...others] = readers.map(([, reader]) => reader.termNames());
   const common = [...new Set(first)].filter((name) => others.every((names) => names.includes(name)));

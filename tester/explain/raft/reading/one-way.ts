@@ -42,7 +42,7 @@ export function withAnswers(events: readonly TraceEvent[], servers: number): rea
 
 /**
  * Returns the trace with each call in `answered` turned into the reply to its request. If a request form gets one-way replies,
- * the empty replies to all requests of that form are neutralized.
+ * the empty replies to all requests of that form are replaced with no-op events.
  */
 export function answeredBy(
   events: readonly TraceEvent[],
@@ -144,14 +144,14 @@ function translated(
   const { n, atUs } = event;
   const request = answered.get(event.call);
   if (request === undefined && !empty.has(event.call)) return event;
-  // An empty reply carries no information, so replace both its sending and its arrival with neutral events.
+  // An empty reply carries no information, so replace both its send and its arrival with no-op events.
   if (event.kind === "answer") return { n, atUs, kind: "log", server: event.server, level: "debug", text: "" };
   if (event.kind === "return" || event.kind === "noreply")
     return { n, atUs, kind: "fire", server: event.server, timer: NO_TIMER };
   if (request === undefined) return event;
   switch (event.kind) {
     case "send": {
-      // The method name may be the result, as with `granted` and `refused`. It means nothing if the request has the same method.
+      // The method name may carry the result, as with `granted` and `refused`, unless it is the same as the request's method.
       const reply = event.method === methods.get(request) ? event.args : withMethod(event);
       return { n, atUs, kind: "answer", server: event.server, to: event.to, call: request, reply };
     }

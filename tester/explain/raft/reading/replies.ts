@@ -8,7 +8,7 @@ import type { Messages } from "./messages";
 import { IS_NO, NAMES, pathBy } from "./request-reader";
 import { provenAnswersIn } from "./proven-answers";
 
-/** Matches the words that mean no, once another value of the same field is proven to mean yes. */
+/** Matches words that mean no. It is used only after another value of the same field is proven to mean yes. */
 const NO_WORD =
   /^"(no|nope|false|nack|ko|.*(refus|reject|declin|den[iy]|fail|conflict|mismatch|stale|behind|old).*)"$/i;
 /** The maximum number of distinct values of a verdict. A field with more is an index or a term. */
@@ -29,7 +29,10 @@ interface Shape {
   term?: string | undefined;
   /** The path of the verdict, and whether each of its values (as JSON) means yes. */
   verdict?: { path: string; values: ReadonlyMap<string, boolean> } | undefined;
-  /** The paths of numbers that aren't flags, whatever their names: they have values other than 0 and 1, or were 0 in a yes. */
+  /**
+   * The paths of numbers that aren't flags, whatever their names: they have values other than 0 and 1, or were 0 in a positive
+   * reply.
+   */
   numbers?: ReadonlySet<string> | undefined;
   /** The path of the ID that the server voted for, and that ID's offset from the node's number. */
   voted?: { path: string; above: number } | undefined;
@@ -193,8 +196,8 @@ function upToIn(all: readonly ReadReply[], shape: Shape): Shape["upTo"] {
 }
 
 /**
- * Drops the numbers that seemed to mean yes. A backtracking hint has the same default value in a success as in a rejection from a
- * later term.
+ * Drops the numbers that only seemed to mean yes. A backtracking hint has the same default value on success as when a server in a
+ * later term rejects the request.
  */
 function certain(shape: Shape): Shape {
   if (shape.verdict === undefined) return shape;
@@ -237,7 +240,7 @@ function shapeOf(all: readonly ReadReply[]): Shape {
   const telling = paths.filter((path) => path !== term && !isNameOfServer(path, all));
   const verdicts = telling
     .flatMap((path) => verdictAt(path, all) ?? [])
-    // A string that never changes is the verdict only if there is no other candidate.
+    // A string that never changes is the verdict only if no other field qualifies.
     .filter(
       ({ path, values }) => values.size > 1 || typeof all[0].scalars.get(path) !== "string" || telling.length === 1,
     );
@@ -247,8 +250,8 @@ function shapeOf(all: readonly ReadReply[]): Shape {
 }
 
 /**
- * Whether a field may be the replying server's ID, which matters because IDs 0 and 1 look like no and yes. It may be if it is
- * named like an ID, or if it is constant for each server and differs between servers.
+ * Whether a field may be the replying server's ID, which matters because IDs 0 and 1 look like no and yes. A field qualifies if
+ * it is named like an ID, or if it is constant for each server but differs between servers.
  */
 function isNameOfServer(path: string, all: readonly ReadReply[]): boolean {
   if (pathBy([path], NAMES.sender) !== undefined) return true;
@@ -278,7 +281,7 @@ function verdictAt(path: string, all: readonly ReadReply[]): Verdict | undefined
   if (!isOfFlags && [...counts.keys()].some((value) => /^-?\d/.test(value))) return undefined;
   // A follower with an empty log may also report index 0.
   const mayBeIndex = counts.has("0") && all.every(({ scalars, end }) => scalars.get(path) !== 0 || end === 0);
-  // If a field has two flag values, one means yes and the other no. With two words, a third one may not have appeared yet.
+  // If a flag has two values, one means yes and the other no. That isn't safe for words, since a third may not have appeared yet.
   const isBinary = counts.size === 2 && isOfFlags && !mayBeIndex;
   const noes = [...counts.keys()].filter((value) => !values.has(value) && (isBinary || NO_WORD.test(value)));
   for (const value of noes) values.set(value, false);

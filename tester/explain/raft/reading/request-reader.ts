@@ -362,7 +362,7 @@ export class RequestReader {
   private heartbeat(term: string): Shape | undefined {
     if (!IS_APPEND.test(this.name) && !this.isByLeaders()) return undefined;
     const others = this.withoutNames(this.integers).filter((path) => path !== term);
-    // If the message has another number, the follower may learn more from it than the commit index alone shows.
+    // If the message has a second number, it may tell the follower more than just the commit index.
     const commit = others.length === 1 ? this.commitPath(others) : undefined;
     return { kind: "heartbeat", term, commit, shift: 0, commitShift: 0 };
   }

@@ -196,7 +196,7 @@ function dropsSentinel(samples: readonly Sample[], log: string, place: Place, { 
     const first = list === undefined || list.isKeyed ? 0 : shiftIn(root, list, place);
     return first > 0 ? [{ first, isEmpty: list!.items.length === 0 }] : [];
   });
-  // If snapshots end at both indices, only an empty list is conclusive.
+  // If snapshots end at both `first` and the index before it, only an empty list is conclusive.
   const telling = cut.filter(({ first, isEmpty }) => isEmpty || !snapshots.has(first) || !snapshots.has(first - 1));
   const after = telling.filter(({ first }) => snapshots.has(first - 1));
   return after.length > 0 && after.length >= MOST * telling.length;
@@ -313,14 +313,14 @@ function logIn(root: unknown, { path, entry, place, hasSentinel, baseTerm }: Log
 }
 
 /**
- * Returns the snapshot's term. If a dummy entry has term 0 and there is also a field for that term, the program may use only the
+ * Returns the snapshot's term. If the dummy entry has term 0 and a separate field holds that term, the program may use only the
  * field.
  */
 function termInUse(ofSentinel: number | undefined, ofField: unknown): unknown {
   return ofSentinel === undefined || (ofSentinel === 0 && isInteger(ofField)) ? ofField : ofSentinel;
 }
 
-/** Returns the index of the log's first item. An empty keyed log doesn't show it, so we use the saved snapshot index. */
+/** Returns the index of the log's first item. An empty keyed log has no keys to show it, so we use the saved snapshot index. */
 function firstIn(root: unknown, { items, isKeyed }: List, shift: number): number {
   if (items.length > 0 || !isKeyed) return (items[0]?.[0] ?? 0) + shift;
   const named = [...scalarsIn(root)].find(([path]) => BASE.test(nameAt(path)));

@@ -22,7 +22,7 @@ class Tally {
     return [...(this.leaders.get(leader)?.get(term) ?? [])];
   }
 
-  /** Returns the indices of the other servers, the highest first. */
+  /** Returns the other servers' acknowledged indices, highest first. */
   indices(leader: NodeId, term: number): number[] {
     const others = this.of(leader, term).filter(([server]) => server !== leader);
     return others.map(([, index]) => index).sort((a, b) => b - a);
@@ -41,9 +41,9 @@ class Tally {
 }
 
 export class Acknowledgements {
-  /** The entries that followers were sent and have accepted. */
+  /** The entries that followers received and accepted. */
   readonly confirmed = new Tally();
-  /** Like `confirmed`, but also counts entries that followers claim to have although they weren't sent. */
+  /** Like `confirmed`, but also counts entries that followers claim to have but were never sent. */
   readonly claimed = new Tally();
 
   /** Records an RPC whose reply has reached the leader. */
@@ -64,7 +64,10 @@ export class Acknowledgements {
   }
 }
 
-/** Returns the index that a heartbeat's reply confirms. If duplicates got different replies, assumes the follower's whole log. */
+/**
+ * Returns the index that a heartbeat reply confirms. If duplicates got different replies, assumes the follower's whole log is
+ * confirmed.
+ */
 function confirmedBy({ send, reply }: SeenCall, world: World): number {
   if (reply === undefined || reply.upTo !== undefined || reply.term !== undefined) return reply?.upTo ?? 0;
   return lastIndex(world.server(send.to).disk ?? NOTHING);

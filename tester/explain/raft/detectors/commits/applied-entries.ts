@@ -11,7 +11,9 @@ export class AppliedEntries extends Detector {
   private readonly knowledge = new Map<NodeId, CommitKnowledge>();
   /** The event in which each server last applied an entry or a snapshot. */
   private readonly appliedAt = new Map<NodeId, number>();
-  /** The last snapshot that each server received. In the Go labs' services, the trace doesn't show whether Raft delivers an old one. */
+  /**
+   * The last snapshot that each server received. Some services don't reveal in the trace whether Raft delivers an old snapshot.
+   */
   private readonly installs = new Map<NodeId, { n: number; index: number }>();
 
   constructor(
@@ -30,7 +32,7 @@ export class AppliedEntries extends Detector {
       this.installs.set(now.id, { n: turn.trigger.n, index: call.request.lastIncludedIndex });
     if (turn.trigger.kind !== "return") return;
     this.leaders.acknowledgements.hear(call, now, world);
-    // A leader may apply anything that it can commit now at a later time, even after it becomes a follower.
+    // Once a leader can commit an entry, it may apply that entry at any later time, even after it becomes a follower.
     known.raise(this.leaders.committable(now, world));
   }
 
@@ -89,7 +91,10 @@ export class AppliedEntries extends Detector {
     this.report("commit-to-the-last-new-entry", apply, [now.id], what, more);
   }
 
-  /** Reports an entry applied despite a log mismatch. If that happens after the request's turn, the turn contains no reply. */
+  /**
+   * Reports an entry that was applied despite a log mismatch. If it is applied in a later turn than the request, there is no
+   * reply to cite.
+   */
   private reportMismatch(apply: EventOf<"apply">, lacking: { index: number; from: NodeId }, scene: Scene): void {
     const { now, turn, world } = scene;
     const from = this.name(lacking.from);

@@ -12,13 +12,13 @@ export class CommitKnowledge {
   /** For that term: the last index at which its log matches the leader's, and the highest leaderCommit received. */
   matched = 0;
   told = 0;
-  /** Set if the log lacks the previous entry of the newest AppendEntries. */
+  /** Set if the log lacks the entry at the newest AppendEntries' prevLogIndex. */
   lacking: { index: number; from: NodeId } | undefined;
 
   /** @param commit the highest index that the server may apply */
   constructor(public commit: number) {}
 
-  /** Returns the knowledge after a restart. Entries that matched the leader's log are on disk, so they still match. */
+  /** Returns what the server can know after a restart. Entries that matched the leader's log are on disk, so they still match. */
   restarted(snapshotIndex: number): CommitKnowledge {
     return Object.assign(new CommitKnowledge(snapshotIndex), { term: this.term, matched: this.matched });
   }

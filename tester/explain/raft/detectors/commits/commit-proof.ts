@@ -1,4 +1,4 @@
-/** Decides whether it is certain that an entry was committed too early. */
+/** Decides whether an entry was provably committed too early. */
 import type { NodeId } from "../../../../engine/trace/event";
 import type { Finding } from "../../findings";
 import { mayCarryMore } from "../../message";

@@ -1,6 +1,6 @@
 /**
- * Checks that a leader commits an entry only when a majority has acknowledged one from its term (Raft §5.3, §5.4.2). We observe a
- * commit when the leader applies the entry.
+ * Checks that a leader commits only after a majority has acknowledged an entry from its own term (Raft §5.3, §5.4.2). We observe
+ * a commit when the leader applies the entry.
  */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { claimOf, isBelieved, type Claim } from "../../claimed-match";
@@ -39,7 +39,7 @@ export class LeaderCommits extends Detector {
     return lastIndex(disk) < index || (termOfEntry(disk, index) ?? 0) < term - 1 ? 0 : index;
   }
 
-  /** Checks an entry that a leader applies, and that wasn't known to be committed. */
+  /** Checks a leader that applies an entry not yet known to be committed. */
   check(apply: EventOf<"apply">, scene: Scene): void {
     const { now, before, world } = scene;
     const isVisible = (world.hasSuccesses && world.sees.append) || world.servers === 1;
@@ -50,7 +50,7 @@ export class LeaderCommits extends Detector {
     const byMajority = world.majority.size === 1 ? Infinity : world.reachedWith(indices);
     if (byMajority >= apply.index) {
       if ((indices[world.majority.size - 1] ?? 0) < apply.index) this.checkOwnCopy(apply, now, world);
-      // The leader may be relying on a follower's claim, which may reach an entry from the leader's term.
+      // The leader may be relying on a follower's claim, which may extend to an entry from the leader's term.
       const counted = Math.max(byMajority, world.reachedWith(claimed.indices(now.id, term)));
       return this.checkTerm(apply, now, counted, term);
     }
@@ -76,8 +76,8 @@ export class LeaderCommits extends Detector {
   }
 
   /**
-   * Checks that a leader counts replicas only for an entry from its term. The term just before is also safe, because no other
-   * leader came in between.
+   * Checks that a leader counts replicas only for an entry from its own term. The immediately preceding term is also safe,
+   * because no other leader came in between.
    */
   private checkTerm(apply: EventOf<"apply">, now: Seen, counted: number, term: number): void {
     const { id, disk, savesNothing, told } = now;
@@ -127,7 +127,7 @@ export class LeaderCommits extends Detector {
   }
 }
 
-/** Returns the replies in which followers claimed to have the index although it wasn't sent to them. */
+/** Returns the replies in which followers claimed to have an index that was never sent to them. */
 function claimsOn({ apply: { server: leader, index, n }, term }: EarlyCommit, world: World): Claim[] {
   const followers = [...Array(world.servers).keys()].filter((id) => id !== leader);
   return followers.flatMap((follower) => claimOf(world, { leader, term, follower, index }, n) ?? []);

@@ -5,9 +5,9 @@ import type { SeenCall } from "../../seen";
 import type { World } from "../../world";
 import { Detector } from "../detector";
 
-/** This many requests without any reply are not a coincidence. */
+/** The number of unanswered requests that rules out a coincidence. */
 const REPEATS_MIN = 3;
-/** A handler may wait for something, but not for this long. */
+/** The longest that a handler may reasonably block. */
 const WAIT_MAX_US = 1_000_000;
 
 export class SilentHandlers extends Detector {

@@ -11,7 +11,7 @@ interface Elected {
   term: number;
   incarnation: number;
   voters: NodeId[];
-  /** The event in which it requested these votes. */
+  /** The event in which the candidate requested these votes. */
   stoodAt: number;
 }
 
@@ -88,7 +88,7 @@ export class VoteCount extends Detector {
   /** Checks that the leader has saved its own vote when that vote is needed for the majority. */
   private checkOwnVoteSaved(state: EventOf<"state">, { id, disk }: Seen): void {
     if (disk === undefined || this.savedOwnVote.get(id) === state.term) return;
-    // The saved vote can't be read in a run in which no server has sent a vote request.
+    // We can't read the saved vote unless some server has sent a vote request during the run.
     const isOwn = disk.votedFor === undefined || disk.votedFor === id;
     if (disk.term > state.term || (disk.term === state.term && isOwn)) return;
     const what = `${this.name(id)} needs its own vote to lead term ${state.term}, but hasn't saved that vote`;
@@ -110,7 +110,7 @@ export class VoteCount extends Detector {
   }
 }
 
-/** Whether getState reports the leadership later. A server that is holding its lock can't report it immediately. */
+/** Whether getState later reports the server as leader. A server that is holding its lock can't report that immediately. */
 function leadsLater({ events }: World, { at, term }: Elected): boolean {
   return events.some(
     (each) => each.kind === "state" && each.server === at.server && each.isLeader && each.term === term,

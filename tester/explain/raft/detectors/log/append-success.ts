@@ -1,4 +1,6 @@
-/** Checks that a follower that replies with success has saved the previous entry, and the new entries as sent (Raft §5.3). */
+/**
+ * Checks that a follower replies with success only after saving the previous entry and the new entries, unaltered (Raft §5.3).
+ */
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { SeenEntry } from "../../message";
@@ -60,7 +62,7 @@ export class AppendSuccess extends AppendDetector {
     this.blame("previous-entry-checked", success, did, prev);
   }
 
-  /** Reports the first entry that isn't on disk as it was sent. */
+  /** Reports the first sent entry that is missing or different on disk. */
   private checkEntries(success: Success, scene: Scene): void {
     const { request, has } = success;
     for (const [nth, sent] of request.entries.entries()) {

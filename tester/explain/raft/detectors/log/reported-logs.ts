@@ -1,6 +1,6 @@
 /**
- * Checks the rules of the log (Raft §5.3) against the entries that a server has confirmed. This is for programs that
- * save nothing, or whose saved state can't be read.
+ * Checks the log rules (Raft §5.3) against the entries that a server has confirmed. This is for programs that save nothing, or
+ * whose saved state can't be read.
  */
 import type { EventOf } from "../../../../engine/trace/event";
 import { isOfTurn, type Seen } from "../../seen";

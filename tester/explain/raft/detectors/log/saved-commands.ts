@@ -1,4 +1,6 @@
-/** Checks that a saved command never changes, and that a command started once appears in a log only once (Raft §5.3). */
+/**
+ * Checks that a saved command never changes, and that a command passed to `start` once appears only once in a log (Raft §5.3).
+ */
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, JsonText } from "../../../../engine/trace/event";
 import { parseJson } from "../../../../engine/trace/json-text";
@@ -15,7 +17,9 @@ export class SavedCommands extends Detector {
     this.checkOnce(save, log, world);
   }
 
-  /** A leader only appends to its log. So if a saved command changes to one that was never started, its object was modified. */
+  /**
+   * A leader only appends. So if a saved command turns into one that was never passed to `start`, the command object was mutated.
+   */
   private checkUnchanged(save: EventOf<"save">, had: Saved, has: Saved, world: World): void {
     for (const [i, { term, command }] of has.entries.entries()) {
       const index = has.base + 1 + i;

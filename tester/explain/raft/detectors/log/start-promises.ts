@@ -6,9 +6,9 @@ import type { Scene } from "../../world";
 import { Detector, firstIn } from "../detector";
 
 export class StartPromises extends Detector {
-  /** The result of `start` on a leader, for each command that was started only once. */
+  /** The result of `start` on a leader, for each command that was passed to `start` only once. */
   private readonly returned = new Map<JsonText, EventOf<"started">>();
-  /** The results of `start` for the commands that no save has shown yet, by server and command. */
+  /** The results of `start` for commands that haven't appeared in a save yet, by server and command. */
   private readonly promises = new Map<NodeId, Map<JsonText, EventOf<"started">>>();
 
   protected override onSave(save: EventOf<"save">, { now, world, turn }: Scene): void {
@@ -19,7 +19,7 @@ export class StartPromises extends Detector {
       const at = log.entries.findIndex((entry) => entry.command === command);
       if (at < 0) continue;
       own.delete(command);
-      // Compare only the term. The index proves nothing, because the log may have lost earlier entries since.
+      // Compare only the term. The index proves nothing, because the log may have lost earlier entries in the meantime.
       if (log.entries[at].term === term || turn.waited.length > 0) continue;
       const what = `${this.name(now.id)} accepted ${brief(command)} at index ${index} in term ${term}, but saves it at index ${log.base + 1 + at} with term ${log.entries[at].term}`;
       this.report("start-keeps-its-word", save, [now.id], what, { index, ranAt: [n] });

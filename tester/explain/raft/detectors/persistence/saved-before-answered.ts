@@ -1,4 +1,6 @@
-/** Checks that a server saves its term, its vote and a leader's snapshot before it replies (Raft §5.6). log/ checks entries. */
+/**
+ * Checks that a server saves its term, its vote and a leader's snapshot before it replies (Raft §5.6). For log entries, see log/.
+ */
 import type { EventOf } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
 import { lastIndex } from "../../saved-state";

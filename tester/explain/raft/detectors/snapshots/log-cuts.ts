@@ -50,7 +50,8 @@ function isOwnSnapshot({ turn: { trigger, waited }, now, call }: Scene, had: Sav
 }
 
 /**
- * Whether a matching snapshot queued up during a pause. Other queued messages can't have removed entries of that leader's term.
+ * Whether a matching snapshot was queued during a pause. Other queued messages can't have removed entries from that leader's
+ * term.
  */
 function isInstalledInPause({ turn, world }: Scene, had: Saved, has: Saved): boolean {
   return turn.waited.some((each) => {

@@ -48,7 +48,8 @@ export class SavedSnapshots extends SnapshotDetector {
   }
 
   /**
-   * Checks a save whose log starts at the same index. No covered entry may reappear, and an old snapshot must not trim it again.
+   * Checks a save whose log starts at the same index as before. Compacted entries must not reappear, and an old snapshot must not
+   * trim the log again.
    */
   private checkUncut(save: EventOf<"save">, had: Saved, has: Saved, { now, turn: { trigger } }: Scene): void {
     const at = has.entries.findIndex(

@@ -4,7 +4,9 @@ import type { Scene } from "../../world";
 import { SnapshotDetector } from "./known-snapshots";
 
 export class UnsavedSnapshots extends SnapshotDetector {
-  /** Each server's save that left out a snapshot it had just received. Another save at the same time may still include it. */
+  /**
+   * For each server, a save that omitted a snapshot it had just received. Another save at the same instant may still include it.
+   */
   private readonly unsaved = new Map<NodeId, { at: EventOf<"save">; index: number }>();
 
   protected override onSave(save: EventOf<"save">, { turn: { trigger }, now }: Scene): void {

@@ -16,9 +16,12 @@ interface HigherTermReply {
 }
 
 export class HigherTerm extends Detector {
-  /** `server candidate term` for each request received. Leaders count too, because a server may record its leader as its vote. */
+  /**
+   * A `server candidate term` key for each request received. Leaders count too, because a server may record its leader as its
+   * vote.
+   */
   private readonly asked = new Set<string>();
-  /** Replies to check at the leader's next turn at a later time, because it may handle simultaneous replies together. */
+  /** Replies to check at the leader's first turn after this instant, because it may handle simultaneous replies together. */
   private readonly replies = new Map<NodeId, HigherTermReply>();
 
   override begin({ turn, now, call }: Scene): void {
@@ -76,7 +79,10 @@ export class HigherTerm extends Detector {
   }
 }
 
-/** Whether a server's vote for itself may be starting an election. It isn't if the term came from the message being handled. */
+/**
+ * Whether a server that votes for itself may be starting an election. That is ruled out if the term came from the current
+ * message.
+ */
 function mayBeCandidate(scene: Scene, term: number): boolean {
   const { turn, call, now } = scene;
   const isOwnRequest = turn.trigger.kind === "return" && call?.request?.term === term;

@@ -8,7 +8,7 @@ import { Detector } from "../detector";
 export const PATIENCE_US = 100_000;
 
 export class Leadership extends Detector {
-  /** The time of the last reply that a server received from another, keyed by `server other`. */
+  /** The time of the last reply that a server received from a peer, keyed by `server other`. */
   private readonly answeredUs = new Map<string, number>();
   /** The turn in which each server last changed its term or role. */
   private readonly changedAt = new Map<NodeId, number>();
@@ -26,7 +26,7 @@ export class Leadership extends Detector {
     if (now.term !== before.term || now.isLeader !== before.isLeader) this.changedAt.set(now.id, turn.trigger.n);
   }
 
-  /** Checks a leader that steps down on a timer. That is allowed if it gets no replies from a majority. */
+  /** Checks a leader that steps down when a timer fires. That is allowed if it isn't hearing from a majority. */
   private checkGivingUp({ turn: { trigger }, now, world }: Scene): void {
     const sinceUs = trigger.atUs - PATIENCE_US;
     const near = [...world.seen.keys()].filter((id) => (this.answeredUs.get(`${now.id} ${id}`) ?? -Infinity) > sinceUs);
