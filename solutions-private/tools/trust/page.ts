@@ -37,7 +37,7 @@ function defectsText(evidence: Evidence): string {
 function firstSightText({ method, sets }: FirstSight): string {
   const [bugs, caught] = [sum(sets.map((set) => set.bugs)), sum(sets.map((set) => set.caught))];
   const bySet = sets.map((set) => `${set.caught} of ${set.bugs} ${set.about}`).join(", and ");
-  return `The tests were improved until they caught the bank's bugs, so the table says little about new ones. In a separate measurement,
+  return `The tests were improved until they caught the bank's bugs, so the table says little about new bugs. In a separate measurement,
 **the tests caught ${caught} of ${bugs} unfamiliar bugs (${Math.round((100 * caught) / bugs)} %)**: ${bySet}.
 With 95 % confidence, they miss at most ${boundText(upperBound(bugs - caught, bugs))} of such bugs.
 
@@ -61,7 +61,7 @@ programs from correct ones, so those are skipped. All programs are model-written
 
 ## Results
 
-The measurement took ${minutes} ${minutes === 1 ? "minute" : "minutes"} on kit ${kit}, and finished on ${day}.
+The measurement took ${minutes} ${minutes === 1 ? "minute" : "minutes"} and finished on ${day}. It used the version of raftlab whose hash is \`${kit}\`.
 
 ${table(["Error", "Observed", "Upper bound (95 %)"], rowsOf(evidence))}
 
@@ -71,10 +71,11 @@ ${defectsText(evidence)}
 - **Bounds.** These are one-sided Clopper-Pearson bounds. They apply to programs like those in the bank, and your class may differ.
 - **Correct programs.** The runs come from ${correctPrograms} correct programs. The rate is per run, and a grade takes hundreds of runs. If a correct
   program fails in your class, that is a bug in the kit: please report the failure's token.
-- **Fakes** deserve a few points. For example, a single server needs no messages. The table counts only the other points.
-- **The diagnosis** explains a failure, and never changes a grade. Here it examines passing runs, in which it should find nothing.
+- **Fakes** pass a few tests legitimately. For example, a single-server cluster works without any messages. Points from those tests are
+  deserved, so the table doesn't count them.
+- **The diagnosis** explains a failure, and never changes a grade. For this table, it examines passing runs, where it should find no mistakes.
   [Mechanical mutants](../internals/bank.md#mutate) measure how well it explains failures.
-- **The oracle** is a small specification of Raft's safety that shares no code with the laws. Both check the same traces.
+- **The oracle** is a small specification of Raft's safety that shares no code with the laws. The oracle and the laws check the same traces.
 
 ## Bugs that are new to the tests
 

@@ -20,7 +20,7 @@ export const PROMISES: readonly Limit[] = [
   { file: "labs/px-1/README.md", after: /If messages are lost, you have/, bound: "leaderUnderLossWithinMs" },
   { file: "labs/vr-1/README.md", after: /Where Raft has/, bound: "leaderWithinMs" },
   { file: "labs/vr-1/README.md", after: /you have/, bound: "leaderWithinMs" },
-  { file: "labs/vr-1/README.md", after: /for each replica that may be away, and/, bound: "agreeWithinMs" },
+  { file: "labs/vr-1/README.md", after: /for each replica that can be down, plus another/, bound: "agreeWithinMs" },
   { file: "labs/vr-1/README.md", after: /at most/, bound: "quietMessagesASecond" },
   { file: "docs/students/limits.md", after: /\| there is a leader \|/, bound: "leaderWithinMs" },
   { file: "docs/students/limits.md", after: /\| there is a leader \| [^|]+\|/, bound: "leaderUnderLossWithinMs" },
