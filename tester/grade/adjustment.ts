@@ -11,13 +11,13 @@ export const adjustmentSchema = z.object({
 
 export type Adjustment = z.infer<typeof adjustmentSchema>;
 
-/** Returns a total after its adjustments. It may exceed the points of the labs, and is never negative. */
+/** Returns a total after its adjustments. The result may exceed the labs' maximum points, but is never negative. */
 export function adjustedTotal(earned: number, adjustments: readonly Adjustment[]): number {
   const total = adjustments.reduce((sum, { kind, points }) => (kind === "add" ? sum + points : points), earned);
   return Math.max(0, total);
 }
 
-/** Returns a sentence for the student. */
+/** Describes the adjustment in a sentence for the student. */
 export function adjustmentInWords({ kind, points, reason }: Adjustment): string {
   const amount = `${Math.abs(points)} ${Math.abs(points) === 1 ? "point" : "points"}`;
   const what = kind === "total" ? `set the total to ${amount}` : points < 0 ? `took off ${amount}` : `added ${amount}`;

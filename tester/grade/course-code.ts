@@ -1,4 +1,4 @@
-/** Loads a course's own code, and reports an error in it with file, line and one sentence. */
+/** Loads a course's own code, and reports any error in it as a file, a line and a one-sentence message. */
 import { createRequire, SourceMap, type SourceMapPayload, type SourceMapping } from "node:module";
 import { join, posix } from "node:path";
 import { compileFunction } from "node:vm";
@@ -7,7 +7,7 @@ import { mistakeAt, mistakeIn } from "../base/mistake";
 import { BUILT } from "../base/outputs";
 import { isUsageError, UsageError } from "../base/usage-error";
 
-/** The bundler options for course code. The source map leads from an exception to the course's own line. */
+/** The bundler options for course code. The source map traces an exception back to the line in the course's source. */
 export const MAPPED = { sourcemap: "inline", sourcesContent: false, logLevel: "silent" } satisfies BuildOptions;
 
 /** The bundle's file name in stack traces. */
@@ -27,7 +27,7 @@ function placeIn(stack: string, code: string): { file: string; line: number } | 
 }
 
 /**
- * Runs a bundle that was made with {@link MAPPED} for the built folder of `root`, and returns its exports.
+ * Runs a bundle that was built with {@link MAPPED} for the build output folder of `root`, and returns its exports.
  * @throws UsageError if the course's code throws
  */
 export function exportsOf(code: string, root: string): Record<string, unknown> {

@@ -12,7 +12,7 @@ const SECRET = "said-by-the-submission";
 /** The ways in which a program could encode the seed. */
 const SPELLINGS = [...Array.from({ length: 35 }, (_, i) => SEED.toString(i + 2)), SECRET, "raft.ts", "777777"];
 
-/** Returns a failed test in which every text from the submission contains the seed. */
+/** Returns a failed test in which every string from the submission contains the seed. */
 function failedOn(seed: number, changes: Partial<typeof VIOLATION> = {}): TestGrade {
   const said = `h-${seed.toString(36)}-h ${seed} ${SECRET}`;
   const violation = {

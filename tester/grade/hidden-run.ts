@@ -11,8 +11,8 @@ export const HIDDEN_TOKEN = "hidden";
 const WHY = "This run's seed is hidden, and so is everything that the program printed and threw.";
 
 /**
- * Returns whether a test failed on a hidden seed. Open seeds count from 1 up to at most the number planned. A hidden seed that
- * happens to fall in that range reveals no more than an open one.
+ * Returns whether a test failed on a hidden seed. Open seeds start at 1 and never exceed the number of planned seeds. A hidden
+ * seed that happens to fall in that range reveals no more than an open one.
  */
 export function failedOnHiddenSeed({ failure, seedsPlanned }: Pick<TestGrade, "failure" | "seedsPlanned">): boolean {
   if (failure === undefined) return false;
@@ -43,7 +43,7 @@ export function withholdRuns<T extends Pick<Grade, "labs">>(grade: T, isWithheld
   return { ...grade, labs };
 }
 
-/** Hides the token of the run that caps a lab part, unless it is the run shown. It may have a hidden seed. */
+/** Hides the token of the run that caps a lab part, since it may contain a hidden seed, unless that run is the one shown. */
 function withoutOtherToken(test: TestGrade): TestGrade {
   const { cappedBy, failure } = test;
   if (cappedBy === undefined || cappedBy.token === failure?.token) return test;
@@ -53,7 +53,8 @@ function withoutOtherToken(test: TestGrade): TestGrade {
 function withheld({ violation, outline, cause }: Failure): Failure {
   const left = outlineOf(violation);
   const text = outline ?? left.title;
-  // The cause is either a rule's text or the law's title. The title came from the run's process, so use the trusted one.
+  // The cause is either a rule's text or the law's title. The stored title came from the untrusted child process, so use the
+  // kit's own.
   return {
     token: HIDDEN_TOKEN,
     violation: left,

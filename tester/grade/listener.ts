@@ -7,11 +7,11 @@ import type { Unit } from "./result";
 export interface Listener {
   /** Reports an outcome, such as the number of grades, a missing grade, or the path of an output file. */
   result(sentence: Shown): void;
-  /** Reports a detail along the way, such as what was read, ignored or replaced. */
+  /** Reports a minor detail, such as what was read, ignored or replaced. */
   note(sentence: Shown): void;
-  /** Is called when a long step starts. The step reports its progress to the returned object. */
+  /** Called when a long step starts. The step reports its progress to the returned object. */
   progress(what: "lab parts" | "timelines"): Progress;
-  /** Is called when a lab part has been graded. `done` includes the parts that were already in the journal. */
+  /** Called when a lab part has been graded. `done` includes the parts that were already in the journal. */
   graded(unit: Unit, done: number, total: number): void;
 }
 

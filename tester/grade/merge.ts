@@ -11,17 +11,17 @@ export type Share = Omit<GradesFile, "format"> & { folder: string };
 export interface Merged {
   /** Sorted by name. */
   grades: Grade[];
-  /** Absent if the shards have no provenance. */
+  /** Absent if the shards have no provenance data. */
   provenance?: Provenance | undefined;
   absent: Student[] | undefined;
-  /** The submissions of the class that no shard has graded. Empty without a provenance, which lists the class. */
+  /** The submissions that no shard has graded. Empty if there is no provenance data, since that is what lists the class. */
   missing: string[];
 }
 
 /** The maximum number of missing submissions that a message names. */
 const MISSING_SHOWN = 20;
 
-/** Merges the shards, or returns why they don't belong together, as a sentence without its period. */
+/** Merges the shards, or returns why they can't be merged, as a sentence without a final period. */
 export function mergeGrades(shares: readonly Share[]): Merged | { conflict: string } {
   // All shards are compared with this one, so prefer a shard that names a compiler version.
   const first = shares.find(({ provenance }) => versionsIn(provenance?.kit ?? {}).length > 0) ?? shares[0];
@@ -52,7 +52,7 @@ function strangeness(first: Share, share: Share): string | undefined {
   return difference && `${share.folder} can't be merged with ${first.folder}: it was graded with ${difference}`;
 }
 
-/** Without a provenance, only the grades themselves can show that the shards used different options. */
+/** Without provenance data, only the grades themselves can show that the shards used different options. */
 function otherTestsAmong(all: readonly { grade: Grade; folder: string }[]): string | undefined {
   const firstSeen = new Map<string, { value: string; folder: string }>();
   for (const { grade, folder } of all) {

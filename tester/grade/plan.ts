@@ -9,7 +9,7 @@ export type Credit = "all" | "fraction";
 
 /** A test, with its seeds in the order in which they run. */
 export interface PlannedTest extends Planned {
-  /** Students don't get this test at all. This is separate from hidden seeds, which any test may have. */
+  /** True if students never receive this test. This is separate from hidden seeds, which any test may have. */
   isHidden?: true;
   seeds: readonly number[];
 }
@@ -19,7 +19,10 @@ export interface LabPlan {
   lab: string;
   tests: readonly PlannedTest[];
   credit: Credit;
-  /** The cap, in percent of the part's points. Without a cap, a failed audit or walk costs the test's points. */
+  /**
+   * The safety cap, as a percentage of the part's points. Without a cap, a failed audit or random walk forfeits the test's
+   * points.
+   */
   safetyCap?: number | undefined;
   /** The submission's protocol, if it differs from the lab part's default. */
   protocol?: string | undefined;
@@ -34,13 +37,13 @@ export interface Plan {
   salt?: string | undefined;
 }
 
-/** The share of its points that a lab part needs for dependent parts to run. One failed test must not block them all. */
+/** The fraction of its points that a lab part must earn for dependent parts to run. One failed test must not block them all. */
 const GROUND_SHARE = 0.5;
 
 /**
- * Returns the failed lab parts that this one depends on. A key/value service without a working log fails every test, and that
- * says nothing new.
- * @param earned the share of the points for each lab part graded so far; other parts count as passed
+ * Returns the failed lab parts that this one depends on. A key/value service without a working log fails every test, which tells
+ * us nothing new.
+ * @param earned the fraction of its points that each graded lab part earned; other parts count as passed
  */
 export function failedNeeds(lab: string, plan: Plan, earned: ReadonlyMap<string, number>): string[] {
   if (plan.runsAll) return [];
@@ -53,20 +56,20 @@ export interface SeedPlan {
   key?: Buffer | undefined;
   /** A salt that `raftlab salt` didn't generate. It gives the same seeds as in version 0.1, which accepted any text. */
   phrase?: string | undefined;
-  /** The number of seeds per test. The default is the test's number for the grade tier. */
+  /** The number of seeds per test. Defaults to each test's seed count in the grade tier. */
   count?: number | undefined;
 }
 
 /**
  * Derives a seed from the key, the scenario and the position. A token can contain it without revealing the salt. It has 53 bits,
- * so that a submission can't find its own seed by brute force. A phrase gives only 32 bits.
+ * so that a submission can't find its own seed by brute force. A seed derived from a phrase has only 32 bits.
  */
 function hiddenSeed(key: Buffer | string, { lab, name }: Planned, number: number): number {
   const digest = createHmac("sha256", key).update(`${lab}/${name}/${number}`).digest();
   return typeof key === "string" ? digest.readUInt32BE(0) : Number(digest.readBigUInt64BE(0) >> 11n);
 }
 
-/** Returns a test's seeds. The first are the quick tier's, which students also run. With a salt, at least half are hidden. */
+/** Returns a test's seeds, starting with the quick tier's, which students also run. With a salt, at least half are hidden. */
 export function seedsOfGrade(scenario: Planned, { key, phrase, count }: SeedPlan): number[] {
   const all = count ?? scenario.grade ?? DEFAULT_SEEDS.grade;
   const open = Math.min(Math.floor(all / 2), scenario.quick ?? DEFAULT_SEEDS.quick);
@@ -75,7 +78,7 @@ export function seedsOfGrade(scenario: Planned, { key, phrase, count }: SeedPlan
   );
 }
 
-/** Returns whether a seed was derived from the salt. Open seeds count from 1. */
+/** Returns whether a seed was derived from the salt. Open seeds are 1, 2, 3, and so on. */
 export function isHiddenSeed({ seeds }: PlannedTest, seed: number): boolean {
   return seed !== seeds.indexOf(seed) + 1;
 }

@@ -1,4 +1,6 @@
-/** Records how a set of grades was made. Two sets belong to the same class only if their provenances agree. */
+/**
+ * Records how a set of grades was produced (its provenance). Two sets can be treated as one class only if these records match.
+ */
 import { sumBy } from "../base/sum";
 import { sha256 } from "../base/platform/sha256";
 import * as z from "zod";
@@ -18,10 +20,10 @@ const labSchema = z.strictObject({
   lab: z.string(),
   points: count,
   tests: count,
-  /** The total over all tests. */
+  /** The total number of seeds across all tests. */
   seeds: count,
   credit: z.enum(["all", "fraction"]),
-  /** Absent without a cap. */
+  /** Absent if there is no safety cap. */
   safetyCap: count.optional(),
   /** The SHA-256 of the tests, points and seeds, in hex. */
   hash: z.string(),

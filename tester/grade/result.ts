@@ -32,10 +32,10 @@ const plainTestSchema = z.strictObject({
   hidden: z.literal(true).optional(),
   points: count,
   earned: z.number().nonnegative(),
-  /** `not-run` means that a lab part that this one depends on failed. */
+  /** `not-run` means that a prerequisite lab part failed. */
   verdict: z.enum(["pass", "fail", "unknown", "not-started", "not-run"]),
   seedsPlanned: count,
-  /** The runs stop at the first seed that costs the test its points, unless each seed earns a share. */
+  /** A test stops at the first seed that loses its points, unless each seed earns partial credit. */
   seedsRun: count,
   /** With a safety cap, a seed counts as passed if only its audit or walk failed. The verdict is still `fail`. */
   seedsPassed: count,
@@ -48,7 +48,7 @@ const plainTestSchema = z.strictObject({
   failure: failureSchema.optional(),
   /** An additional remark in one sentence, such as that the result depends on the machine. */
   note: z.string().optional(),
-  /** The SHA-256 of the runs' trace hashes, in hex. Two gradings have the same hash exactly if their runs were identical. */
+  /** The SHA-256 of the runs' trace hashes, in hex. Two gradings have the same hash if and only if their runs were identical. */
   hash: z.string(),
 });
 
@@ -78,7 +78,7 @@ const testSchema = plainTestSchema.superRefine((test, context) => object(objecti
 /** One lab part of one submission. */
 const plainLabSchema = z.strictObject({
   lab: z.string(),
-  /** `rejected` comes with `problems`. `fault` is an error of the machine or the kit, and gives no grade. */
+  /** A `rejected` part has `problems`. `fault` means a machine or kit error, so there is no grade. */
   status: z.enum(["graded", "not-run", "rejected", "fault"]),
   points: count,
   earned: z.number().nonnegative(),
@@ -88,7 +88,7 @@ const plainLabSchema = z.strictObject({
   because: z.string().optional(),
   /** Set on a fault if the lab part has hidden tests, which `because` may quote. */
   hasHiddenTests: z.literal(true).optional(),
-  /** The fault is that the kit can't test this lab part in this submission, so grading again won't help. */
+  /** Set on a fault if the kit can't test this lab part in this submission, so grading again won't help. */
   isUnsupported: z.literal(true).optional(),
   problems: z.array(problemSchema),
   tests: z.array(testSchema),
@@ -116,7 +116,7 @@ function object(
   if (message !== undefined) context.addIssue({ code: "custom", message });
 }
 
-/** Returns a schema's first complaint, with the path of the field. */
+/** Returns the first validation error, with the path of the field. */
 export function objectionIn({ issues: [first] }: z.ZodError): string {
   const where = first.path.length === 0 ? "" : `${first.path.join(".")}: `;
   return `${where}${first.message}`;
@@ -193,7 +193,10 @@ export function unsupportedLabs({ labs }: Pick<Grade, "labs">): string[] {
 /** The fields that determine a total. */
 type Counted = Pick<Grade, "labs" | "lateness" | "worth" | "adjustments">;
 
-/** Returns the total and its maximum. The total is the weighted sum of the lab parts, less the late penalty, then adjusted. */
+/**
+ * Returns the total and its maximum. The total is the weighted sum of the lab parts, minus the late penalty, with adjustments
+ * applied last.
+ */
 export function pointsOf({ labs, lateness, worth = {}, adjustments = [] }: Counted): {
   earned: number;
   points: number;

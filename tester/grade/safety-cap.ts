@@ -7,7 +7,7 @@ export function takenByCap({ earned, tests }: LabGrade): number {
   return rounded(tests.reduce((sum, test) => sum + test.earned, 0) - earned);
 }
 
-/** Returns the sentence that explains a lab part's cap, or undefined if the cap takes nothing away. */
+/** Returns the sentence that explains a lab part's cap, or undefined if the cap doesn't lower the score. */
 export function capInWords(lab: LabGrade): string | undefined {
   const taken = takenByCap(lab);
   if (taken <= 0) return undefined;

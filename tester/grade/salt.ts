@@ -21,13 +21,13 @@ export function isSalt(text: string): boolean {
   return secret.length === 2 * SECRET_BYTES && text.endsWith(checkOf(secret));
 }
 
-/** The possible problems of a salt that {@link newSalt} didn't generate. */
+/** The possible problems with a salt that {@link newSalt} didn't generate. */
 export type Weakness = "guessable" | "mistyped";
 
-/** The minimum length of a random text: 96 bits in hex. */
+/** The minimum length of a random salt: 96 bits in hex. */
 const RANDOM_CHARS = 24;
 
-/** Returns whether a text looks like random hex or base64. Words and dates rarely switch between kinds of characters. */
+/** Returns whether a string looks like random hex or base64. Words and dates rarely switch between character classes. */
 function looksRandom(text: string): boolean {
   const runs = text.match(/\d+|[A-Z]?[a-z]+|[A-Z]+/g) ?? [];
   const isVaried = new Set(text).size >= 10 && runs.length >= text.length / 4;

@@ -25,7 +25,7 @@ export interface Settings {
   raft: RaftRules;
   /** Absent in settings from an earlier version. */
   scope?: Scope | undefined;
-  /** False if absent. */
+  /** Defaults to false. */
   continuations?: boolean | undefined;
   tests: Readonly<Record<string, TestSettings>>;
   grading: Grading;
@@ -70,13 +70,13 @@ const settingsSchema = z.object({
   ]),
 }) satisfies z.ZodType<Settings>;
 
-/** Returns a phrase about the first invalid deadline. The class's time zone decides what `CST` means. */
+/** Describes the first invalid deadline, if any. The class's time zone determines what `CST` means. */
 function strangeTime({ grading }: Settings, zone?: Zone): string | undefined {
   const [lab] = Object.entries(grading.late.due).find(([, due]) => momentFrom(due, { zone }) === undefined) ?? [];
   return lab && `grading.late.due.${lab}: must be a time such as 2026-12-07 23:59`;
 }
 
-/** Returns a phrase about the first unknown test or lab part in the settings. */
+/** Describes the first unknown test or lab part in the settings, if any. */
 function strangeName({ tests, grading }: Settings): string | undefined {
   const known = labNames().flatMap((lab) => everyTestOf(lab).map(({ name }) => `${lab}/${name}`));
   const test = Object.keys(tests).find((name) => !known.includes(name));
@@ -125,7 +125,8 @@ export function courseSettings(zone?: Zone): Settings {
   const settings = createRequire(built)(built) as Settings;
   if (hasChanged({ ...settings }))
     throw new UsageError(`${SETTINGS_FILE} has changed. Run make build to apply the change.`);
-  // A bundle's settings were checked when it was built. They could fail here, because it may lack the hidden tests' points.
+  // A bundle's settings were checked when it was built. The check could fail here, because a bundle may lack the hidden tests'
+  // points.
   const objection = existsSync(join(kitRoot(), SETTINGS_FILE)) ? objectionToSettings(settings, zone) : undefined;
   if (objection !== undefined)
     throw new UsageError(`${SETTINGS_FILE} is invalid: ${objection.replace(/[^?]$/, "$&.")}`);

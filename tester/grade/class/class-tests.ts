@@ -1,4 +1,4 @@
-/** Runs the tests of a class that aren't in the journal yet, and reports the progress. */
+/** Runs a class's tests that have no result in the journal yet, and reports progress. */
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";
 import type { Again } from "../folder/regrading";
@@ -69,7 +69,7 @@ function isWantedAgain(name: string, lab: LabGrade, { force = false, failed = fa
   return force || (failed ? lab.earned < lab.points : only !== undefined);
 }
 
-/** Grades a sample again without the journal. @returns whether it finished and every result was the same */
+/** Regrades a sample of the class without the journal. @returns whether the regrading finished and every result matched */
 export async function verified(
   all: readonly Candidate[],
   grades: readonly Grade[],

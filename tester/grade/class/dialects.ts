@@ -15,7 +15,8 @@ export function dialectNamed(name: string): Dialect {
 }
 
 /**
- * Returns the submissions, each with its student's dialect from the roster. A team uses the first member's that is set.
+ * Returns the submissions, each with its student's dialect from the roster. A team uses the dialect of the first member who has
+ * one.
  * @param held the platform's information about the submissions' authors
  */
 export function withDialects(

@@ -1,4 +1,4 @@
-/** Draws the timelines of a grading, and reports the outcome. */
+/** Draws the timelines of a class's failed runs, and reports the outcome. */
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";

@@ -42,7 +42,7 @@ import { drawTimelines } from "./draw-timelines";
 import { nearest, UsageError } from "../../base/usage-error";
 import { noListener, type Listener } from "../listener";
 
-/** The options of `raftlab grade`. Missing ones come from the folder's earlier grading or from the course's settings. */
+/** The options of `raftlab grade`. Omitted options default to those that the folder remembers, or to the course's settings. */
 export interface GradeOptions extends ExecutorOptions, MemoryAsked {
   confined: Confined;
   force?: boolean;
@@ -55,7 +55,7 @@ export interface GradeOptions extends ExecutorOptions, MemoryAsked {
 export interface GradedClass {
   /** The contents of grades.json, or undefined if the grading was stopped before all submissions were tested. */
   graded: GradesFile | undefined;
-  /** 0 if every submission has a grade, 2 if some have none yet, 3 after an error of the kit or the machine. */
+  /** 0 if every submission has a grade, 2 if some have none yet, 3 after a kit or machine error. */
   exitCode: number;
 }
 
@@ -87,7 +87,7 @@ export async function gradeClass(
 
 type CheckedInput = ReturnType<typeof checkedInput>;
 
-/** Reads all options and files, so that a mistake in one shows before anything is graded or written. @throws UsageError */
+/** Reads all options and files, so that mistakes are caught before anything is graded or written. @throws UsageError */
 function checkedInput(found: readonly HandedIn[], typed: GradeOptions, listener: Listener) {
   const past = pastOf(typed.out, listener, [...(typed.forget ?? []), ...Object.keys(choicesAmong(typed))]);
   const recall = new Recall(typed, past, listener);
@@ -148,7 +148,8 @@ async function gradeInto(input: CheckedInput, copies: Copies, testing: Testing):
   noteEditions(all, labs, listener);
   noteOwnReplicas(all, listener);
   noteOpenScope(all, listener);
-  // Save the options now, so that an interrupted first grading resumes with them. Later they are saved with the grades.
+  // Save the options now, so that a first grading can resume with them if it is interrupted. Later gradings save them with the
+  // grades.
   if (!hasGrades(out)) writeWholeFile(join(out, MEMORY_FILE), memoryText(wanted.memory, out));
   const tested = await testClass(part, testing, input.again);
   if (tested === undefined) return { graded: undefined, exitCode: EXIT.unknown };
@@ -198,7 +199,7 @@ function submissionsNamed(name: string, list: ClassList, part: readonly HandedIn
   throw new UsageError(`--only "${name}" is in another shard of the class.`);
 }
 
-/** Returns the worst exit code, in the order 3, 1, 2, 0. */
+/** Returns the worst exit code. From worst to best, the codes are 3, 1, 2 and 0. */
 function worstOf(codes: readonly number[]): number {
   const order = [EXIT.testerError, EXIT.fail, EXIT.unknown];
   return order.find((each) => codes.includes(each)) ?? EXIT.pass;

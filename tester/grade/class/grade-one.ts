@@ -45,7 +45,7 @@ export interface Target {
 
 export interface GradedOne {
   grade: Grade;
-  /** The texts of the formats that were asked for on standard output. */
+  /** The output of each format whose destination is standard output. */
   printed: string[];
   exitCode: number;
 }
@@ -76,7 +76,7 @@ function nameOf(path: string): string {
   return statSync(path).isFile() ? name.slice(0, -".zip".length) : name;
 }
 
-/** The grading of one submission. It rewrites the files after each test, because a platform may kill it at any time. */
+/** Grades one submission. Rewrites the result files after each test, because a platform may kill the process at any time. */
 class Session {
   private readonly beganAtMs = performance.now();
   private readonly draft: Draft;

@@ -7,7 +7,7 @@ import type { Roster } from "../roster/roster";
 
 /**
  * Returns the submissions with their `--match` assignments. A remembered match may name a submission that no longer exists.
- * @param options the typed and the remembered options together
+ * @param options the command-line and remembered options combined
  * @throws UsageError
  */
 export function withMatches(submissions: readonly HandedIn[], typed: Choices, options: Choices): HandedIn[] {

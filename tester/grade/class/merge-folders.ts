@@ -65,7 +65,7 @@ function classListOf({ grades, missing, absent }: Merged): ClassList {
   return new ClassList([...graded, ...missing.map((submission) => ({ submission, students: [] }))], absent);
 }
 
-/** Returns the output options of one shard, so that the merged folder has the same outputs and remembers the same options. */
+/** Returns the output options of one shard, so that the merged folder writes the same files and remembers the same options. */
 function wantedBy(shard: string, options: MergeOptions, listener: Listener): Omit<Wanted, "out" | "timelines"> {
   const { showHiddenRuns: showHidden = false, env = {} } = options;
   const memory = pastOf(shard, listener).memory!;
@@ -102,7 +102,7 @@ function merged(folders: readonly string[], { allowMissing = false }: MergeOptio
   return found;
 }
 
-/** Version 0.1 merged any folders without checks, so these are only warnings. */
+/** Version 0.1 merged folders without checking them, so these problems are only warnings. */
 function warnOfOlder(ungraded: string, listener: Listener): void {
   listener.note(
     line`These grades don't record how they were made, so raftlab can't check that all shards used the same salt and kit.`,

@@ -89,7 +89,7 @@ export class Publication {
       this.listener.note(line`The old gradebook was removed, because this grading has no --gradebook.`);
   }
 
-  /** Writes the pages again, with links to the timelines that were drawn since. */
+  /** Rewrites the pages to link to the newly drawn timelines. */
   linkTimelines(): void {
     this.replace();
   }

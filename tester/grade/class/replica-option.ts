@@ -1,4 +1,4 @@
-/** Reads `--replica`: the course's own Raft, on which the students' services are graded. */
+/** Reads `--replica`: the course's own Raft, which the students' services run on during grading. */
 import { typedText } from "../../base/typed-path";
 import { UsageError } from "../../base/usage-error";
 import { labPart, protocolOfLab } from "../../course/registry";

@@ -21,15 +21,15 @@ export interface ControlConditions {
   signal: AbortSignal;
   /** The folder in which submissions are staged. The control program is staged there too, and removed afterward. */
   staging: string;
-  /** The run verifies a timeout, so it must finish with time to spare. */
+  /** True if the control run is checking a submission's timeout, and so must finish with time to spare. */
   isAboutTime?: boolean;
-  /** The language of the submission that the run vouches for. The control's trace then depends on the compiler. */
+  /** The language of the submission that the run vouches for. If set, the control's trace depends on that language's compiler. */
   language?: Language | undefined;
 }
 
 /**
- * The share of the compile time limit that the control may use when it verifies a timeout. Correct programs need up to twice the
- * control's time, so on a slower machine they could time out too.
+ * The fraction of the compile time limit that the control may use when it checks a timeout. Correct programs need up to twice as
+ * long as the control, so they could time out on a machine that exceeds this.
  */
 const WITNESS_SHARE = 1 / 2;
 

@@ -9,7 +9,7 @@ import type { ScenarioResult } from "../../run/result";
 import { failureOf } from "./failure";
 import type { TestGrade } from "../result";
 
-/** A trace with fewer characters takes only a few milliseconds to explain, so it isn't worth a thread. */
+/** A trace with fewer characters than this takes only milliseconds to explain, so it isn't worth a thread. */
 const LONG_TRACE = 50_000;
 
 /** Idle threads don't keep the process alive. There is at most one for each lab part that is graded in parallel. */

@@ -4,8 +4,8 @@ import type { KitIdentity } from "../../run/result";
 import { LANGUAGES, type ByLanguage } from "../../submission/languages";
 
 /**
- * The hashes in `labs` include the hidden tests. Grades from an older kit have neither `labs` nor `explanations`. The kit also
- * records the compiler version of each other language that a submission uses.
+ * The hashes in `labs` include the hidden tests. Grades from an older kit have neither `labs` nor `explanations`. Also holds the
+ * compiler version of each language besides TypeScript that a submission uses.
  */
 export interface GraderKit extends KitIdentity, ByLanguage<string> {
   /** The SHA-256 of the code that explains and draws failures, in hex. */

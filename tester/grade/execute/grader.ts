@@ -11,7 +11,7 @@ import { groundOf, versionsIn, type GraderKit } from "./grader-kit";
 import { failingRuns, withMessages } from "./new-messages";
 import type { Earlier } from "./reuse";
 
-/** Returns a text such as `2A and 2B`. */
+/** Formats a list of lab parts, such as `2A and 2B`. */
 function inTitles(labs: readonly string[]): string {
   return labs.map((lab) => lab.toUpperCase()).join(" and ");
 }
@@ -19,7 +19,7 @@ function inTitles(labs: readonly string[]): string {
 /** The outcome of grading one lab part. */
 export type Done = Pick<Unit, "result" | "cost" | "program">;
 
-/** The resources for grading a class. */
+/** The limits and callbacks needed to grade a class. */
 export interface Means {
   kit: GraderKit;
   journal: GradeJournal;
@@ -30,11 +30,11 @@ export interface Means {
   /**
    * Grades one lab part, locally or remotely. Returns undefined if it was canceled.
    * @param key identifies all inputs of the result
-   * @param earlier results for the same plan, the newest first; one for the same program saves the runs
+   * @param earlier results for the same plan, newest first; a result for the same program is reused instead of running the tests
    */
   execute(candidate: Candidate, lab: LabPlan, key: string, earlier: readonly Earlier[]): Promise<Done | undefined>;
   signal: AbortSignal;
-  /** Is called when a lab part is done. `isOld` means that the result came from the journal. */
+  /** Called when a lab part is done. `isOld` means that the result came from the journal. */
   done(unit: Unit, isOld: boolean): void;
 }
 
@@ -69,9 +69,9 @@ export function doneBefore(
   return known.filter(({ submission, result }) => counts(submission, result)).length;
 }
 
-/** The grading of one submission. */
+/** Grades one submission. */
 class Grading {
-  /** The share of its points that each lab part has earned. */
+  /** The fraction of its maximum points that each lab part has earned. */
   private readonly earned = new Map<string, number>();
   /** The lab parts that have no grade because of a fault. */
   private readonly faults = new Map<string, LabGrade>();
@@ -112,7 +112,7 @@ class Grading {
     const groundHash = groundHashOf(kit, lab, this.candidate);
     const known = journal.get({ submission, submissionHash, groundHash, lab: lab.lab });
     const { fault } = this.candidate;
-    // Unreadable files have the same hash as no files. Only a result with test runs is sure to be for the real files.
+    // Unreadable files hash like an empty submission, so a stored result is known to match the real files only if its tests ran.
     const isOfTheseFiles = fault === undefined || known?.result.status === "graded";
     if (known !== undefined && isOfTheseFiles && counts(submission, known.result)) {
       const unit = await this.explained(known, lab);
@@ -132,7 +132,7 @@ class Grading {
     return unit.result;
   }
 
-  /** Returns the earlier results that may be for the same program, the newest first. */
+  /** Returns the earlier results that may be for the same program, newest first. */
   private earlier(groundHash: string): Earlier[] {
     const { journal, counts, kit } = this.means;
     const { name, hash } = this.candidate;

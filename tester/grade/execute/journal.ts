@@ -21,11 +21,11 @@ function textOf({ submission, submissionHash, groundHash, lab }: UnitKey): strin
   return JSON.stringify([submission, lab, submissionHash, groundHash]);
 }
 
-/** An invalid line stops the grading, because skipping it could bring back an older grade. */
+/** The journal of results. An invalid line stops the grading, because skipping it could bring back an older grade. */
 export class GradeJournal {
   private readonly units: Journal<Unit>;
 
-  /** @throws MachineFault that names the invalid line */
+  /** @throws MachineFault if a line is invalid; the message identifies the line */
   constructor(file: string, ground?: Ground) {
     this.units = new Journal(file, {
       keyOf: (unit) => textOf({ ...unit, lab: unit.result.lab }),

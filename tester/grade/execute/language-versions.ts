@@ -7,7 +7,7 @@ import type { Candidate } from "../intake/candidate";
 
 type Installed = ByLanguage<string> & Pick<Candidate, "fault">;
 
-/** Returns the version of this machine's compiler, or why it has none. */
+/** Returns the version of this machine's compiler, or the reason why it isn't available. */
 export function installed(language: Language): Promise<Installed> {
   return language.version().then(
     (version) => ({ [language.id]: version }),

@@ -27,7 +27,7 @@ const RAFT = toyRaft(`if (peers.length > 1) throw new Error("too many"); // a se
   "{ term: 1, isLeader: true };",
 );
 
-/** Submits the files, and grades them with the named journal. */
+/** Submits the files and grades them, using the named journal. */
 async function graded(
   journal: string,
   name: string,

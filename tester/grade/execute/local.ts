@@ -19,7 +19,9 @@ import { doubtAboutProblems, Witness } from "./witness";
 
 type LabPart = ReturnType<typeof labPart>;
 
-/** The size of the cache of compiled programs: far more than are graded at once, but bounded for a long-running worker. */
+/**
+ * The maximum number of cached compiled programs. Far more than are graded at once, but it bounds a long-running worker's cache.
+ */
 const GATES_KEPT = 64;
 
 const NO_COST: Done["cost"] = { cpuMs: 0, wallMs: 0, attempts: 1 };
@@ -42,7 +44,7 @@ export class LocalExecutor {
   }
 
   /**
-   * Checks with a control run in `staging` that this machine can grade. {@link execute} calls this automatically.
+   * Checks that this machine can grade, using a control run in `staging`. {@link execute} calls this automatically.
    * @throws MachineFault
    */
   check(staging = tmpdir()): Promise<void> {
@@ -54,7 +56,8 @@ export class LocalExecutor {
   }
 
   /**
-   * @param earlier results for the same plan. One for the same program is reused, once the submission has compiled.
+   * @param earlier results for the same plan; if the submission compiles to the same program as one of them, that result is
+   * reused
    * @returns undefined if it was canceled
    * @throws MachineFault if any control run fails
    */
@@ -100,7 +103,7 @@ export class LocalExecutor {
     }
   }
 
-  /** Compiles and checks a submission, with a cache. Errors aren't cached, because the machine may recover. */
+  /** Compiles and checks a submission, and caches the result. Errors aren't cached, because the machine may recover. */
   private gate(candidate: Candidate, { role }: LabPart, protocol: string): Promise<Gated> {
     const key = `${role} ${protocol} ${candidate.hash}`;
     const known = this.gates.get(key) ?? this.witnessed(candidate, role, protocol);

@@ -30,7 +30,7 @@ function testObjection(
   if (test.hidden !== isHidden) return isHidden ? "it should be marked as hidden" : "it shouldn't be marked as hidden";
   if (test.points !== points) return `its maximum is ${test.points} points instead of ${points}`;
   if (test.seedsPlanned !== seeds.length) return `it has ${test.seedsPlanned} seeds instead of ${seeds.length}`;
-  // A test that depends on the machine earns nothing.
+  // A test with a machine-dependent result earns no points.
   const earned = test.note === undefined ? earnedBySeeds(test, credit) : 0;
   return test.earned === earned ? undefined : `its ${test.earned} points don't match its seeds`;
 }

@@ -23,7 +23,7 @@ export const REPEATED_RUNS = 3;
 const LAW = "same-run-same-events";
 const WHAT =
   "This run gave a different result when it was repeated in a fresh process, so the program depends on the machine.";
-/** The note on a test that isn't repeatable. Students see it, so it names no run. */
+/** The note attached to a test that isn't repeatable. Students see the note, so it doesn't identify the run. */
 export const NOTE =
   "The program depends on the machine: a run of this test gave a different result when it was repeated in a fresh process.";
 
@@ -38,7 +38,7 @@ export interface Repetition {
   otherwise: ReadonlyMap<string, RunOutcome>;
   /** The scenarios with a repeated run that didn't finish. */
   unfinished: ReadonlySet<string>;
-  /** The total for all repeated runs. */
+  /** The total CPU time of all repeated runs. */
   cpuMs: number;
 }
 

@@ -1,4 +1,4 @@
-/** Avoids grading a program twice: an earlier result also holds for other files that compile to the same program. */
+/** Avoids grading a program twice: an earlier result is also valid for other files that compile to the same program. */
 import type { Program } from "../../engine/realm/program";
 import { compiledHash } from "../../run/gate/compiled-hash";
 import type { LabPlan } from "../plan";
@@ -11,11 +11,13 @@ type Kept = Pick<Unit, "result" | "program">;
 export interface Earlier extends Kept {
   /** The result is for this submission or for identical files. A student must never see another student's failures. */
   isOwn: boolean;
-  /** This kit would write the same failure messages. */
+  /** True if the stored failure messages are the ones that this kit would write. */
   hasThisKitsWords: boolean;
 }
 
-/** Identifies the program that a result holds for. Returns undefined if the machine or a timeout may have affected it. */
+/**
+ * Identifies the program that a result is valid for. Returns undefined if the machine or a timeout may have affected the result.
+ */
 export function programOf({ result, doubt, logsLines }: UnitRun, program: Program): Unit["program"] {
   const isFinal = doubt === undefined && isGraded({ labs: [result] });
   return isFinal ? { compiled: compiledHash(program), sources: program.hash, logsLines } : undefined;
@@ -48,7 +50,7 @@ export function reuseFor(
   };
 }
 
-/** Replaces stored test results with those that just ran. */
+/** Replaces stored test results with the results of the tests that were just rerun. */
 export function withRest(lab: LabPlan, kept: Kept, { result, program }: Kept): Kept {
   if (result.status !== "graded") return { result: faultGrade(lab, result.because!) };
   return { result: gradeSoFar(lab, [...kept.result.tests, ...result.tests]), program: program && kept.program };

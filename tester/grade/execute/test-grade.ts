@@ -48,7 +48,7 @@ export function testGrade(result: ScenarioResult, plan: LabPlan, failure: TestGr
   };
 }
 
-/** Returns why the test's points aren't known yet: they depend on a run that is missing or has no verdict. */
+/** If the test's points depend on a run that is missing or has no verdict, returns why they aren't known yet. */
 function doubtAbout({ runs, isComplete }: ScenarioResult, seedsPassed: number, credit: Credit): string | undefined {
   const unknown = runs.filter(({ verdict }) => verdict === "unknown");
   const isLost = credit === "all" && seedsPassed + unknown.length < runs.length;

@@ -18,7 +18,7 @@ import { outOfTime, testGrade } from "./test-grade";
 import type { WaitingPools } from "./waiting-pools";
 import { doubtAboutTests, type Doubt } from "./witness";
 
-/** The number of attempts at a lab part before an error of the machine or the kit is reported as a fault. */
+/** The maximum number of attempts at a lab part before a machine or kit error is reported as a fault. */
 const ATTEMPTS_MAX = 3;
 
 /** The conditions under which a lab part runs. */
@@ -30,7 +30,7 @@ export interface UnitConditions {
   /** The sandbox and the limits for child processes. */
   confinement: Confinement;
   signal: AbortSignal;
-  /** Is called as each test finishes, unless its result needs a control run. It is called again if the lab part is retried. */
+  /** Called as each test finishes, unless its result needs a control run. Called again if the lab part is retried. */
   heard?(lab: string, test: TestGrade): void;
 }
 
@@ -39,7 +39,7 @@ export interface UnitRun {
   cost: { cpuMs: number; wallMs: number; attempts: number };
   /** Set if the machine may have caused lost points. The result then counts only after a control run has passed. */
   doubt?: Doubt | undefined;
-  /** A passing run printed a source location. */
+  /** True if a passing run printed a source location. */
   logsLines?: true | undefined;
 }
 
@@ -103,7 +103,7 @@ async function runOnce(
   }
 }
 
-/** Repeats a few runs in fresh processes. It records a machine error in `suite.fault`. */
+/** Repeats a few runs in fresh processes. Any machine error is recorded in `suite.fault`. */
 async function repetitionOf(
   suite: SuiteResult,
   gated: Program,
@@ -145,7 +145,7 @@ export function gradeSoFar(plan: LabPlan, ended: readonly TestGrade[]): LabGrade
   return { lab: plan.lab, status: "graded", ...score, earned: rounded(score.earned), problems: [], tests };
 }
 
-/** Returns the result for an error of the machine or the kit, which gives no grade. */
+/** Returns the ungraded result of a lab part that hit a machine or kit error. */
 export function faultGrade(lab: LabPlan, fault: string): LabGrade {
   const grade = ungraded(lab, "fault", fault.split("\n", 1)[0]);
   return lab.tests.some(({ isHidden }) => isHidden) ? { ...grade, hasHiddenTests: true } : grade;

@@ -48,7 +48,7 @@ function differenceOf(before: LabGrade, after: LabGrade): string | undefined {
   return `${test.scenario} changed from ${test.verdict} (${test.hash.slice(0, 12)}) to ${other?.verdict} (${other?.hash.slice(0, 12)})`;
 }
 
-/** Returns the value as the journal stores it. A test that depends on the machine keeps only its verdict, points and note. */
+/** Returns the value as the journal stores it. A machine-dependent test keeps only its verdict, points and note. */
 function plain(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value), (_, field: unknown) => (isNoted(field) ? cameTo(field) : field));
 }

@@ -3,7 +3,8 @@ import type { Pool } from "../../run/child/pool";
 
 /**
  * A child process that uses more memory than this is stopped between lab parts. After each part, a fresh process repeats some
- * runs, and both must fit in Gradescope's 768 MB with the parent. TypeScript needs about 200 MB, and the Go labs' Lab 5 up to 500.
+ * runs, and both processes plus the parent must fit in Gradescope's 768 MB. TypeScript needs about 200 MB, and the Go labs' Lab 5
+ * needs up to 500 MB.
  */
 const WAITING_MAX_MB = 256;
 
@@ -14,7 +15,9 @@ const WAITING_MAX_MB = 256;
 export class WaitingPools {
   private readonly waiting = new Map<Program, Pool>();
   private inUse = 0;
-  /** The peak number of pools in use, which is also the limit on open pools. The longest idle one is closed first. */
+  /**
+   * The peak number of pools in use, which is also the limit on open pools. The pool that has been idle longest is closed first.
+   */
   private most = 0;
 
   /** @param open starts a pool for a program that has none */

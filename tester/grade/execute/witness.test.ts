@@ -25,7 +25,7 @@ test("every rejection is in doubt", () => {
   expect(doubtAboutProblems([{ file: "raft.ts", line: 1, text }])).toBe("other");
 });
 
-/** Returns a witness whose control runs give these results in order, and a record of which runs verified a timeout. */
+/** Returns a witness whose control runs give these results in order, and a record of which runs were checking a timeout. */
 function witnessWith(...failures: (string | undefined)[]) {
   const runs: (boolean | undefined)[] = [];
   const witness = new Witness({ confinement: UNCONFINED, signal: new AbortController().signal }, async (conditions) => {

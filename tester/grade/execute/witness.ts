@@ -5,15 +5,15 @@ import type { Problem, ScenarioResult } from "../../run/result";
 import { isEndedFromOutside, isTimedOut } from "../../run/child/runaway";
 import { controlFault, runControl, type ControlConditions } from "./control";
 
-/** Why a result needs a control run: a timeout, or another effect of the machine. `none` is for the initial control run. */
+/** Why a result needs a control run: a timeout, or something else that the machine may have caused. `none` is the initial run. */
 export type Doubt = "time" | "other" | "none";
 
-/** A compiler with a missing file blames the code that it compiles, so every rejection needs a control run. */
+/** A broken compiler installation reports errors in the student's code, so every rejection needs a control run. */
 export function doubtAboutProblems(problems: readonly Problem[]): Doubt {
   return problems.some(isOutOfTime) ? "time" : "other";
 }
 
-/** Returns undefined if no run was killed. The laws then decided every verdict, and they are the same on every machine. */
+/** Returns undefined if no run was killed. In that case the laws decided every verdict, which is the same on every machine. */
 export function doubtAboutTests(results: readonly ScenarioResult[]): Doubt | undefined {
   const ended = results.flatMap(({ runs }) => runs).filter(isEndedFromOutside);
   if (ended.length === 0) return undefined;
@@ -23,7 +23,7 @@ export function doubtAboutTests(results: readonly ScenarioResult[]): Doubt | und
 /** The control runs of one grader or worker. Once one has failed, every later call throws the same error. */
 export class Witness {
   private readonly oneAtATime = pLimit(1);
-  /** The control runs that haven't started yet. Callers that arrive in the meantime share them. */
+  /** The control runs that haven't started yet. Callers that arrive before a run starts share that run. */
   private readonly waiting = new Map<Doubt, Promise<void>>();
   private first: Promise<void> | undefined;
   private fault: Error | undefined;

@@ -19,7 +19,7 @@ const POINTS = /^'?([+\-−–]?) ?(\d{1,6}(?:[.,]\d\d?)?)$/;
 
 export class AdjustmentsTable {
   readonly adjustments = new Map<string, Adjustment[]>();
-  /** Sentences that report which parts of the file were used and which were ignored. */
+  /** Messages that report which parts of the file were used and which were ignored. */
   readonly account: readonly string[];
   private readonly table: Table;
   private readonly who: readonly Column[];
@@ -119,7 +119,7 @@ export class AdjustmentsTable {
   }
 }
 
-/** Returns the grades with their adjustments, each of which also becomes a note. New adjustments replace old ones. */
+/** Returns the grades with their adjustments, replacing any old ones. Each adjustment is also added as a note. */
 export function adjusted(grades: readonly Grade[], all: Adjustments): Grade[] {
   return grades.map((grade) => {
     const adjustments = all.get(grade.submission);

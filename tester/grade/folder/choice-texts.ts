@@ -1,4 +1,4 @@
-/** Converts grading options to and from text, which users type and grading.json stores. */
+/** Converts grading options to and from the text form that users type and grading.json stores. */
 import * as z from "zod";
 import { UsageError } from "../../base/usage-error";
 import { FORMAT_NAMES, type FormatName } from "../formats/formats";
@@ -83,7 +83,7 @@ const READERS: { [K in Choice]?: (typed: string) => Choices[K] } = {
   timelines: oneOf("timelines", ["first", "all", "none"]),
 };
 
-/** Returns the options with their texts parsed. @throws UsageError */
+/** Returns the options with their text values parsed. @throws UsageError */
 export function withValues<T extends ChoiceTexts>(options: T): Omit<T, Choice> & Choices {
   const given = Object.entries(options).filter(([, typed]) => typed !== undefined);
   const read = given.map(([name, typed]) => [name, READERS[name as Choice]?.(typed as string) ?? typed]);

@@ -7,7 +7,7 @@ import type { DateOrder } from "../roster/time/day";
 
 /** Options of `raftlab grade`. An unset option is absent, not undefined, so that a spread never overrides a value. */
 export interface Choices {
-  /** Lab parts and single tests. */
+  /** The lab parts and individual tests to grade. */
   labs?: readonly string[];
   seeds?: number | "grade";
   credit?: Credit;
@@ -24,7 +24,7 @@ export interface Choices {
   /** The time zone for reading the roster's times and for counting late days. */
   timeZone?: string;
   dateOrder?: DateOrder;
-  /** In percent per day. */
+  /** The late penalty, in percent per day. */
   latePenalty?: number;
   gradebook?: string;
   gradebookColumn?: string;
@@ -33,7 +33,7 @@ export interface Choices {
   format?: readonly FormatName[];
   hiddenTests?: Visibility;
   timelines?: Grading["pages"]["timelines"];
-  /** Students see runs with hidden seeds in full. */
+  /** Whether students see the full details of runs with hidden seeds. */
   showHiddenRuns?: boolean;
   anonymous?: boolean;
 }
@@ -56,7 +56,7 @@ const DEPENDENT: Readonly<Partial<Record<Choice, readonly Choice[]>>> = {
 /** The placeholder fingerprint for grades that have hidden seeds but don't record their salt. */
 export const SOME_SALT = "unknown";
 
-/** How a folder was graded. */
+/** The options that a folder was last graded with. */
 export interface Memory {
   choices: Choices;
   /** The choices that came from raftlab.config.ts. */
@@ -67,7 +67,7 @@ export interface Memory {
   unnamed?: readonly Choice[];
 }
 
-/** Returns `late-penalty` for `latePenalty`. */
+/** Returns a choice's command-line name, such as `late-penalty` for `latePenalty`. */
 export function optionOf(choice: Choice): string {
   return choice.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }
@@ -103,7 +103,7 @@ export interface SaltGiven {
   isForSome: boolean;
 }
 
-/** Returns why the command must not continue with its salt, or undefined if it may. The text follows the folder's name. */
+/** Returns why the command must not continue with its salt, or undefined if it may. The caller prefixes the folder's name. */
 export function saltObjection(remembered: string | undefined, given: SaltGiven): string | undefined {
   const { fingerprint, isTyped, isForSome } = given;
   if (fingerprint === remembered) return undefined;

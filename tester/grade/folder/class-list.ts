@@ -49,7 +49,7 @@ export class ClassList {
     return [...this.entries.map(({ submission }) => submission), ...own].filter(Boolean);
   }
 
-  /** Returns a warning if a text selects one student's submission but is also another student's full name. */
+  /** Returns a warning if the text selects one student's submission but is also another student's full name. */
   cautionFor(text: string): string[] {
     const meant = this.meantBy(text);
     const entries = "entries" in meant ? meant.entries : [];

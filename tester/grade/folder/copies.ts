@@ -43,7 +43,7 @@ export class Copies {
   }
 }
 
-/** Returns whether `other` has every file of `one`, with the same bytes. */
+/** Returns whether `other` contains an identical copy of every file in `one`. */
 function isContainedIn(one: string, other: string): boolean {
   if (!existsSync(other)) return false;
   const [first, second] = [lstatSync(one), lstatSync(other)];

@@ -13,9 +13,9 @@ afterEach(() => rmSync(join(file, ".."), { recursive: true }));
 
 /** The number of competing processes. */
 const RACERS = 5;
-/** Before every second race, the lock's holder is killed. `make test-long` runs all races. */
+/** The lock's holder is killed before every other race. `make test-long` runs all races. */
 const RACES = sampleOf([0, 1, 2, 3, 4, 5, 6, 7], 3);
-/** The time by which all processes have started. */
+/** The time allowed for all processes to start. */
 const START_MS = 400;
 
 /** A program that tries to take the lock at a given time, prints whether it succeeded, and holds it until it is killed. */

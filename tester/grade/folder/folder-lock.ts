@@ -8,23 +8,23 @@ import { UsageError } from "../../base/usage-error";
 interface Holder {
   pid: number;
   host: string;
-  /** ISO 8601. */
+  /** When the lock was taken, in ISO 8601 format. */
   since: string;
 }
 
 /** The offset of the locked byte. It is past the file's contents, because Windows doesn't allow reading a locked range. */
 const LOCKED_AT = 2 ** 30;
-/** The maximum number of retries. One is needed if the last holder removes the file between our open and our lock. */
+/** The maximum number of retries. We retry if the previous holder removes the file after we open it but before we lock it. */
 const TRIES_MAX = 100;
 /**
- * An operating system lock on a grades folder. Only one process can hold it, and it is released however that process exits. The
+ * An operating system lock on a grades folder. Only one process can hold it, and it is released even if that process crashes. The
  * file's contents only tell users who the holder is.
  */
 export class FolderLock {
   private constructor(
     private readonly file: string,
     private readonly descriptor: number,
-    /** A warning, set if locking isn't available. Nothing then stops a second grader. */
+    /** A warning, set if locking isn't available. In that case nothing stops a second grader. */
     readonly notice?: string,
   ) {}
 

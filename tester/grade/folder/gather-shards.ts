@@ -1,4 +1,4 @@
-/** Copies the shards' submissions, which replays need, and their timelines into the merged folder. */
+/** Copies the shards' timelines and submissions into the merged folder. Replays need the submissions. */
 import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { folderName } from "../intake/folder-name";
@@ -28,7 +28,7 @@ function namesIn(folder: string): string[] {
   return existsSync(folder) ? readdirSync(folder) : [];
 }
 
-/** Copies a file or a folder. On Windows, `cpSync` of Node 22 garbles the name of a folder that isn't ASCII. */
+/** Copies a file or a folder. On Windows, Node 22's `cpSync` garbles non-ASCII folder names. */
 function copyAll(from: string, to: string): void {
   mkdirSync(dirname(to), { recursive: true });
   if (!lstatSync(from).isDirectory()) return copyFileSync(from, to);
@@ -50,7 +50,7 @@ function copyTimelines(from: string, to: string): void {
   }
 }
 
-/** Version 0.1 stored all timelines in `students`. This moves those of hidden runs to the instructor's folder. */
+/** Version 0.1 stored all timelines in `students`. Moves the timelines of hidden runs to the instructor's folder. */
 function gatherOlderTimeline(shard: string, { submission, file, reader }: WantedTimeline, out: string): void {
   const pages = folderWithin(join(shard, "students"), submission);
   const drawn = pages && join(pages, TIMELINES, basename(file));

@@ -1,4 +1,4 @@
-/** Opens a grades folder: reads what earlier commands left, takes the lock, and reads the instructor's adjustments. */
+/** Opens a grades folder: loads the state from earlier commands, takes the lock, and reads the instructor's adjustments. */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { ADJUSTMENTS_FILES, AdjustmentsTable, type Adjustments } from "./adjustments-file";

@@ -22,7 +22,7 @@ function studentsIn(value: unknown, field: string): Known[] {
   }));
 }
 
-/** The list is empty if the folder has no grades yet, or if they are damaged. */
+/** Returns an empty list if the folder has no grades yet, or if grades.json is damaged. */
 export function classListIn(folder: string): ClassList {
   const file = join(folder, "grades.json");
   const stored = existsSync(file) ? parsedJson(readFileSync(file, "utf8")) : undefined;

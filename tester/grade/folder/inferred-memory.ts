@@ -1,4 +1,4 @@
-/** Infers the options of a folder that has no grading.json from its grades and its other files. */
+/** For a folder without grading.json, infers the options from its grades and other files. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isLab, scenariosOf } from "../../course/registry";
@@ -69,7 +69,7 @@ function seedsOf(numbers: readonly number[]): number | undefined {
   return Number.isInteger(first) && first > 0 && numbers.every((each) => each === first) ? first : undefined;
 }
 
-/** Only `--credit fraction` runs a test past a seed that failed, or gives points to a test that didn't pass. */
+/** Only `--credit fraction` continues a test after a seed fails, or gives points to a test that didn't pass. */
 function showsPartialCredit({ verdict, earned, seedsRun, seedsPassed }: TestGrade): boolean {
   return verdict === "fail" && (earned > 0 || seedsRun - seedsPassed > 1);
 }
@@ -100,8 +100,8 @@ function outputChoices(folder: string, outputs: readonly string[]): Choices {
 }
 
 /**
- * Returns whether grades may have used hidden seeds without a sign of it. The oldest grades don't record their salt, so only a
- * failed run reveals a hidden seed.
+ * Returns whether the grades may have used hidden seeds without recording it. The oldest grades don't record their salt, so only
+ * a failed run reveals a hidden seed.
  */
 export function mayHaveHiddenSeeds({ grades, provenance }: GradesFile): boolean {
   const tests = testsIn(grades);

@@ -46,7 +46,7 @@ export function memoryText({ choices, fromSettings, salt, unnamed }: Memory, fol
   });
 }
 
-/** Someone may have edited the file, so each value is validated like a typed option. @throws UsageError */
+/** Someone may have edited the file, so each value is validated like a command-line option. @throws UsageError */
 function storedChoices(texts: Record<string, unknown>, file: string, dropped: readonly string[]): Choices {
   const choices: Choices = {};
   for (const name of CHOICES) {
@@ -81,7 +81,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Memor
     const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
     return path && existsSync(path) ? [[name, path]] : [];
   });
-  // A folder from a kit without the safety cap stays uncapped until the instructor adds --forget safety-cap.
+  // A folder from a kit that predates the safety cap stays uncapped until the instructor passes --forget safety-cap.
   const isBeforeCap = texts.safetyCap === undefined;
   return {
     choices: { safetyCap: "none", ...choices, ...(Object.fromEntries(found) as Choices) },

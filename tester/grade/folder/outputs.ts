@@ -23,7 +23,7 @@ const FORMAT = "raftlab/outputs/1";
 
 export const GRADES_FILE = "grades.json";
 export const GRADEBOOK_FILE = "gradebook.csv";
-/** The gradebook's old file name. A folder that has this file continues to get it. */
+/** The gradebook's old file name. It is still written in folders that already have it. */
 export const CANVAS_FILE = "canvas.csv";
 
 /** The files with the whole class's grades. If one of them changes, all are backed up. */

@@ -36,16 +36,16 @@ export interface MemoryAsked extends Choices {
   only?: string[];
 }
 
-/** The settings that a folder remembers, because its grades depend on them. The others follow raftlab.config.ts. */
+/** The settings that a folder remembers, because its grades depend on them. All others are always read from raftlab.config.ts. */
 const KEPT_SETTINGS = ["labs", "credit", "safetyCap", "due", "latePenalty"] as const;
 
 const SALT = "salt";
 const COLUMNS = 80;
 
-/** Resolves a command's options. Typed options come first, then remembered ones, then the course's settings. */
+/** Resolves a command's options. Command-line options override remembered ones, which override the course's settings. */
 export class Recall<T extends MemoryAsked> {
   options: T & Defaults;
-  /** The class's time zone: the typed one, or else the remembered one, or else the machine's. */
+  /** The class's time zone: from the command line, or else the remembered one, or else the machine's. */
   readonly zone: Zone;
   private readonly zoneName: string;
   private readonly forgotten: readonly (Choice | "salt")[];
@@ -115,7 +115,7 @@ export class Recall<T extends MemoryAsked> {
     return { choices, fromSettings, salt };
   }
 
-  /** Returns the remembered matches together with the typed ones. */
+  /** Returns the remembered matches together with those from the command line. */
   private lists(): Choices {
     const lists = LIST_CHOICES.map(
       (name) => [name, latestOf([this.remembered[name] ?? [], this.typed[name] ?? []].flat())] as const,

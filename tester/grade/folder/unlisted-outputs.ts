@@ -15,7 +15,7 @@ export const JOURNAL_FILE = "journal.jsonl";
 /** Returns whether a file or folder name was derived from a submission's name. */
 export type IsOfSubmission = (name: string) => boolean;
 
-/** Returns a predicate that recognizes every submission that was ever graded into the folder. */
+/** Returns a predicate that matches every submission that was ever graded into the folder. */
 export function submissionsEverIn(folder: string, before: GradesFile | undefined): IsOfSubmission {
   const graded = before?.grades.map(({ submission }) => submission) ?? [];
   const staged = before?.provenance?.submissions.map(({ name }) => name) ?? [];
@@ -54,7 +54,7 @@ export function unlistedOutputs(folder: string, before: GradesFile | undefined, 
     const stems = namesIn(format).flatMap((name) => (name.endsWith(ending) ? [name.slice(0, -ending.length)] : []));
     return stems.filter((stem) => stem === format || isOurs(stem)).map((stem) => `${format}/${stem}${ending}`);
   });
-  // Grades without a provenance come from a version that used the gradebook's old file name.
+  // Grades without provenance data come from a version that used the gradebook's old file name.
   const gradebook = before !== undefined && before.provenance === undefined ? CANVAS_FILE : GRADEBOOK_FILE;
   const anonymous = pages("anonymous/", (name) => /^student-\d+$/.test(name));
   const paths = [GRADES_FILE, "grades.csv", gradebook, ...pages("", isOurs), ...anonymous, ...formats];

@@ -1,4 +1,4 @@
-/** For tests: generates arbitrary grades, with the most awkward names and messages. */
+/** For tests: generates arbitrary grades, with edge-case names and messages. */
 import { labNames } from "../../course/registry";
 import fc from "fast-check";
 import { VIOLATION } from "../../run/result.fixture";

@@ -10,7 +10,7 @@ import { labScores } from "./lab-scores";
  */
 export function autolab(grade: Grade): Shown {
   const hasGrade = grade.labs.map((lab) => isGraded({ labs: [lab] }));
-  // Autolab leaves a score empty if it is null. It would write a 0 if the line with the scores were missing.
+  // Autolab leaves a score empty if it is null. If the line of scores were missing, it would record a 0.
   const scores = Object.fromEntries(
     labScores(grade).map((score, i) => [grade.labs[i].lab, hasGrade[i] ? score : null]),
   );

@@ -11,12 +11,12 @@ export interface Classroom50Context {
   assignment: string;
   assignment_type: "individual" | "group";
   owner: string;
-  /** The tag `submit/…`. */
+  /** The submission's git tag, `submit/…`. */
   submission: string;
   commit: string;
   release: string;
   review: string;
-  /** `2026-11-25T03:04:05Z`. */
+  /** A timestamp such as `2026-11-25T03:04:05Z`. */
   datetime: string;
 }
 
@@ -32,7 +32,7 @@ export function classroom50(grade: Grade, context: Classroom50Context): string {
   return jsonFile({ schema: "classroom50/result/v1", ...context, score, "max-score": sum("max-score"), tests });
 }
 
-/** The format has no field for remarks, so a remark becomes a test without points. It passes only if all real tests pass. */
+/** The format has no field for remarks, so a remark becomes a zero-point test. It passes only if all real tests pass. */
 function remarkOf(sentence: string, passed: boolean): ReturnType<typeof testOf> {
   return { "test-name": shown(sentence), passed, score: 0, "max-score": 0, message: shown(sentence) };
 }

@@ -64,7 +64,7 @@ export function formatted(name: FormatName, grade: Grade, context: FormatContext
   return format.text(seenBy(grade, context), context);
 }
 
-/** Removes what students must not see. They may get to read any of the formats. */
+/** Removes the details that students must not see. Any of the formats may reach a student. */
 function seenBy(grade: Grade, { showsHiddenRuns }: FormatContext): Grade {
   return withoutHiddenTests(showsHiddenRuns ? grade : forStudents(grade));
 }

@@ -32,9 +32,9 @@ export interface GradebookOptions {
   gradebookStudent?: string | undefined;
   /** The values of `--gradebook-match`. */
   gradebookMatch?: readonly string[] | undefined;
-  /** The class's submissions, with what the download and `--match` say about their authors. */
+  /** The class's submissions, with information about their authors from the download and from `--match`. */
   held?: readonly (Clues & { name: string; submittedAtMs?: number | undefined })[] | undefined;
-  /** There is a late penalty, and the roster determines who was late. */
+  /** True if there is a late penalty and the roster determines who was late. */
   hasLateRoster?: boolean | undefined;
   /** The submissions for which the command already suggests a `--match`. */
   undecided?: readonly string[] | undefined;
@@ -42,7 +42,7 @@ export interface GradebookOptions {
 
 export interface Filled {
   csv: string;
-  /** Sentences that report which parts of the file were used and which were ignored. */
+  /** Messages that report which parts of the file were used and which were ignored. */
   account: string[];
   /** Sentences for the instructor, such as who wasn't found and which cells weren't changed. */
   notes: string[];
@@ -55,12 +55,12 @@ export interface Filled {
 /** A student's row, and the grades that were matched to it. */
 interface Entry extends Person {
   row: Row;
-  /** The student's name in messages. */
+  /** The student's name as shown in messages. */
   label: string;
   grades: Grade[];
-  /** A grade may belong to this student, but the instructor must confirm it. */
+  /** True if a grade may belong to this student, but the instructor must confirm it. */
   isCandidate?: true;
-  /** The grade matches no student on the roster, so its late penalty may be missing. */
+  /** True if the grade matches no student on the roster, so its late penalty may be missing. */
   isUntimed?: boolean;
   /** The student's number of submissions, if there are several. Some may be in another shard. */
   submissions?: number | undefined;
@@ -137,7 +137,7 @@ function namesOf(columns: readonly Column[]): string {
   return listOf(columns.map(({ name }) => name).filter(Boolean));
 }
 
-/** Canvas has a column for each assignment. The other platforms have one for the grade. */
+/** Canvas has a column for each assignment. The other platforms have a single grade column. */
 function columnToFill(table: Table, wanted: string | undefined): Column {
   const assignments = table.columns.filter(({ name }) => assignmentIn(name) !== undefined);
   const candidates = assignments.length > 0 ? assignments : table.columnsOf("grade");
@@ -152,7 +152,7 @@ function columnToFill(table: Table, wanted: string | undefined): Column {
   throw new TableError(`${problem}: use --gradebook-column to choose one of ${list}`);
 }
 
-/** Returns a row's entry. Canvas's own rows get none, and neither does its test student, whom an import rejects. */
+/** Returns a row's entry. Skips Canvas's special rows and its test student, since Canvas rejects that student on import. */
 function entryIn(table: Table, row: Row, student: Column | undefined): Entry[] {
   const person = personIn(table, row);
   const hasIdentity = IDENTITY.some((meaning) => table.columnsOf(meaning).length > 0);
@@ -164,7 +164,7 @@ function entryIn(table: Table, row: Row, student: Column | undefined): Entry[] {
 
 /** Returns a student with only one column's value, so that no other column can match. */
 function knownBy({ meaning }: Column, text: string, person: Person | undefined): Person {
-  // Moodle's number alone could also be a team's, so the name must be kept.
+  // Moodle's number alone could also refer to a team, so keep the name.
   if (text === person?.participant) return person;
   return {
     name: meaning === "name" ? text : "",
@@ -224,7 +224,7 @@ function countSubmissions(directory: Directory<Entry>, students: readonly Studen
       entry.submissions = student.submissions;
 }
 
-/** Returns the student whose Canvas or Moodle number ends the submission's name, if there is one. */
+/** Returns the student whose Canvas or Moodle number appears at the end of the submission's name, if any. */
 function holdersOf(directory: Directory<Entry>, submission: string, clues: Clues): Entry[] {
   const own = matchOf(directory, submission, { ...clues, confirmed: undefined });
   const isHolder = (entry: Entry): boolean => submission.endsWith(`_${entry.canvasId || participantNumberOf(entry)}`);
@@ -233,7 +233,7 @@ function holdersOf(directory: Directory<Entry>, submission: string, clues: Clues
 
 /**
  * Finds a grade's students in the gradebook.
- * @param clues its `confirmed` comes from --match
+ * @param clues `clues.confirmed` is the student from --match
  * @param confirmed the student from --gradebook-match
  */
 function matchIn(directory: Directory<Entry>, grade: Grade, clues: Clues, confirmed: string | undefined): Match<Entry> {

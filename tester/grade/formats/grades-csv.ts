@@ -19,7 +19,7 @@ export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" {
   return grade.labs.some(({ status }) => status === "graded") ? "graded" : "rejected";
 }
 
-/** Returns whether all of the submission's students also have another submission, so that this one counts for no one yet. */
+/** Returns whether all of the submission's students also have another submission, so this one isn't anyone's grade yet. */
 function isUnsettled({ students }: Grade): boolean {
   return students?.every(({ submissions }) => submissions !== undefined) ?? false;
 }

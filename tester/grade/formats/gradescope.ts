@@ -21,10 +21,10 @@ export interface GradescopeOptions {
 }
 
 /**
- * Returns results.json, with one Gradescope test per scenario. If hidden seeds are revealed later, each scenario gets two: one
- * shows the result of the open seeds immediately and has no points, and the other has the points and is shown later. The
- * top-level score is then left out, so that Gradescope adds up the tests and shows the sum at the right time. Hidden tests and
- * safety caps are shown only later.
+ * Returns results.json, with one Gradescope test per scenario. If hidden seeds are revealed later, each scenario gets two tests:
+ * one without points, which shows the result of the open seeds immediately, and one with the points, which is shown later. In
+ * that case the top-level score is omitted, so that Gradescope adds up the tests and shows the sum at the right time. Hidden
+ * tests and safety caps are shown only later.
  */
 export function gradescope(grade: Grade, { executionSeconds, hidden, hiddenTests }: GradescopeOptions = {}): string {
   const numbered = numberedItems(grade);
@@ -52,7 +52,7 @@ export function gradescope(grade: Grade, { executionSeconds, hidden, hiddenTests
   return jsonFile(results);
 }
 
-/** `2.3` is the third test of the second lab part. */
+/** Numbers the items. For example, `2.3` is the third test of the second lab part. */
 function numberedItems(grade: Grade): [string, Item][] {
   return grade.labs.flatMap((lab, i) =>
     itemsOf({ labs: [lab] }).map((item, j): [string, Item] => [`${i + 1}.${j + 1}`, item]),

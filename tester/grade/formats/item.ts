@@ -30,7 +30,7 @@ export interface Item {
   token?: Shown;
   /** The result that students may see while the hidden seeds are still secret, if there is one. */
   open?: { status: Status; message: Shown } | undefined;
-  /** The whole test is hidden. */
+  /** True if the whole test is hidden. */
   isHiddenTest?: true;
 }
 
@@ -41,7 +41,7 @@ export function itemsOf({ labs }: Pick<Grade, "labs">): Item[] {
   );
 }
 
-/** Labs are written 2a in a command and 2A in a sentence. */
+/** Formats a lab part's name for prose: `2a` becomes `2A`. */
 export function labName(lab: string): Shown {
   return line`Lab ${upper(lab)}`;
 }
@@ -75,7 +75,7 @@ function withNote({ note }: Displayed<TestGrade>, message: Shown): Shown {
 /** Returns the result of the open seeds alone. It is a pass only if there are open seeds and all of them passed. */
 function openResult(test: Displayed<TestGrade>, whole: NonNullable<Item["open"]>): Item["open"] {
   const { planned, passed } = test.openSeeds ?? openSeedsOfOldGrade(test);
-  // Use only the failure's message. The full message includes the points, which reveal how the hidden seeds went.
+  // Use only the failure's message. The full message includes the points, which reveal the results of the hidden seeds.
   if (test.failure !== undefined && !failedOnHiddenSeed(test))
     return { ...whole, message: withNote(test, test.failure.message) };
   if (planned === 0) return undefined;
@@ -84,7 +84,10 @@ function openResult(test: Displayed<TestGrade>, whole: NonNullable<Item["open"]>
   return { status: "failed", message: line`Not passed with the open seeds. Run the test yourself to see why.` };
 }
 
-/** Older grades don't count their open seeds. With two or more seeds, the first was open, and a test stopped at a failure. */
+/**
+ * Older grades don't record their number of open seeds. In those grades, the first of two or more seeds was open, and a test
+ * stopped at its first failure.
+ */
 function openSeedsOfOldGrade({ seedsPlanned, seedsRun, seedsPassed, verdict }: TestGrade): {
   planned: number;
   passed: number;
@@ -138,7 +141,7 @@ function labItem({ lab, status, points, because = shown(""), problems, isUnsuppo
   const message =
     status === "fault" ? line`Not graded: ${because}\n${again}` : paragraph([because, ...problems.map(problemLine)]);
   const result = { status: LAB_STATUS[status as keyof typeof LAB_STATUS], message };
-  // Showing that a lab part wasn't run could reveal how another part's hidden seeds went.
+  // Showing that a lab part wasn't run could reveal the results of another part's hidden seeds.
   const open = status === "not-run" ? undefined : result;
   return { lab, key: line`lab`, name: labName(lab), earned: 0, points, ...result, open };
 }

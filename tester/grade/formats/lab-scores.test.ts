@@ -4,7 +4,7 @@ import type { Grade } from "../result";
 import { FORMAT_NAMES, formatted, type FormatContext, type FormatName } from "./formats";
 import { labScores } from "./lab-scores";
 
-/** 20 of 40 points, and 20 of 20. */
+/** Two lab parts, which score 20/40 and 20/20. */
 const TESTED = gradeWith([labWith([testWith(), LOST_TEST]), labWith([testWith()], { lab: "2b" })]);
 const LATE: Grade = { ...TESTED, lateness: { days: 1, percent: 10 } };
 const REASON = "no report <b>";

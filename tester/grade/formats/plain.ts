@@ -1,11 +1,11 @@
 import { line, shownLine, shownLines, type Shown } from "../../base/text/shown";
 
-/** Returns a text as one trimmed, printable line. */
+/** Converts text to a single trimmed, printable line. */
 export function oneLine(text: string): Shown {
   return shownLine(text.trim());
 }
 
-/** Truncates a text to `max` characters, and adds how many were cut. */
+/** Truncates text to `max` characters, and appends the number of characters removed. */
 export function cut(text: Shown, max: number): Shown {
   if (text.length <= max) return text;
   // Don't split a surrogate pair.

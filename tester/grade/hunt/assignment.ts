@@ -1,4 +1,4 @@
-/** The two kinds of assignment: ordinary labs, and a bug hunt with its key. */
+/** The two kinds of assignment: ordinary labs, and a bug hunt with its answer key. */
 import { exerciseOf, huntKeySchema, huntOf, rosterOf, type HuntKey } from "./hunt-key";
 import { huntGrade } from "./hunt-grade";
 import type { Candidate } from "../intake/candidate";
@@ -10,7 +10,7 @@ import { typedText } from "../../base/typed-path";
 import { parsedJson } from "../../base/text/json";
 import { UsageError } from "../../base/usage-error";
 
-/** A key holds about 20 KB for each student. */
+/** The size limit for an answer key, which takes about 20 KB per student. */
 const KEY_BYTES_MOST = 256 * 1024 * 1024;
 
 /** Reads the key that `raftlab hunt` wrote. @throws UsageError */

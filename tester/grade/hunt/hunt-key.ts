@@ -1,4 +1,6 @@
-/** The key of a bug hunt records which buggy program each student got. `raftlab hunt` writes it for `raftlab grade`. */
+/**
+ * A bug hunt's answer key, which records each student's buggy program. `raftlab hunt` writes it, and `raftlab grade` reads it.
+ */
 import { sha256 } from "../../base/platform/sha256";
 import { stringify } from "csv-stringify/sync";
 import * as z from "zod";

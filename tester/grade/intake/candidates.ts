@@ -25,7 +25,7 @@ export function candidatesOf(
 const IGNORED_MAX = 50;
 
 /**
- * Copies the files that the labs about `protocol` need from a folder or a zip into `impl`, and returns the candidate.
+ * Copies the files needed by the labs for `protocol` from a folder or a zip into `impl`, and returns the candidate.
  * @param lent the course's own replica, which replaces the student's
  */
 export function candidateOf(
@@ -54,7 +54,7 @@ function onLoan(own: SubmittedFile[], lent: Loan | undefined): { files: Submitte
   return { files: files ?? own, lending: [note] };
 }
 
-/** Returns whether the course's replica (--replica) doesn't fit this submission. */
+/** Returns whether this submission keeps its own replica because it can't use the course's (--replica). */
 export function keepsOwnReplica({ notes }: Candidate): boolean {
   return notes.some((note) => note.startsWith(KEEPS_OWN));
 }

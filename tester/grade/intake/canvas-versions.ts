@@ -1,6 +1,6 @@
 /**
  * Restores the original names of files from Canvas. If a student uploads the same name again, Canvas appends `-1` to `-7`, and
- * after that a UUID. But `figure-8.ts` could be an original name, so the student's imports decide.
+ * after that a UUID. But `figure-8.ts` could be an original name, so we check the student's imports to tell.
  */
 import { decodeText } from "../../base/text/decode";
 import { LooseFiles } from "./loose-files";
@@ -31,7 +31,7 @@ function importsOf(path: string): string[] {
 
 /**
  * Returns the original names of the uploads, in the same order.
- * @param uploads one student's files, the oldest first
+ * @param uploads one student's files, oldest first
  */
 export function ownNames(uploads: readonly { file: string; path: string }[]): string[] {
   const files = uploads.map(({ file }) => file);

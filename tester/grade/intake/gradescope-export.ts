@@ -60,7 +60,7 @@ function linesRead(yaml: string, file: string): Line[] {
     number++;
     const name = key.exec(line)?.[1];
     if (name !== undefined) isRead = name === "submitters" || name === "created_at";
-    // A multi-line string may end in the first column, so only a key there starts the next submission.
+    // A multi-line string may end in the first column, so only a key in that column starts the next submission.
     else if (/^["']?\w[^\n]*:(\s|$)/.test(line)) isRead = true;
     if (isRead && !/^(\.\.\.|---|%YAML)(\s|$)/.test(line)) lines.push([number, line]);
     if (lines.length > LINES_MAX)

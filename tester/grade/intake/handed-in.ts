@@ -1,4 +1,4 @@
-/** Lists a folder of submissions: whose each one is, and which one counts if a student has several. */
+/** Lists a folder of submissions: who owns each one, and which one counts if a student has several. */
 import { readdirSync, type Dirent } from "node:fs";
 import { join } from "node:path";
 import { groupBy } from "../../base/group-by";
@@ -29,7 +29,7 @@ export interface Holdings {
   submissions: HandedIn[];
   /** Files that are ignored because the same student submitted something else. */
   strays: string[];
-  /** Texts and links that were typed into the platform. They don't count as submissions. */
+  /** Text entries and links that were typed into the platform. They don't count as submissions. */
   texts: string[];
   /** Gradescope folders that are missing from its metadata, so their authors are unknown. */
   unlisted: string[];
@@ -38,7 +38,7 @@ export interface Holdings {
 /** System files that aren't submissions. */
 const LITTER = ["__MACOSX", "Thumbs.db", "desktop.ini", METADATA_FILE];
 
-/** One file or subfolder of the folder. */
+/** One file or subfolder in the folder of submissions. */
 interface Entry extends Omit<PlatformName, "platform">, Partial<Omit<Exported, "owner">> {
   platform?: PlatformName["platform"];
   name: string;
@@ -87,7 +87,7 @@ export function handedIn(folder: string): Holdings {
   };
 }
 
-/** Returns the newest folder or zip, or else the separate files that were uploaded after it, the oldest first. */
+/** Returns the newest folder or zip, or else the separate files that were uploaded after it, oldest first. */
 function newestOf(owner: string, entries: readonly Entry[]): Entry[] {
   const inOrder = withoutOtherZips(entries).sort((a, b) => a.order - b.order || (a.name < b.name ? -1 : 1));
   const [whole, other] = inOrder.filter(({ isWhole }) => isWhole).reverse();

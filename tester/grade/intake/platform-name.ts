@@ -10,7 +10,7 @@ export interface PlatformName {
   isLate: boolean;
   /** Increases with each upload. It is 0 if the platform gives no order. */
   order: number;
-  /** The entry is a text or a link that was typed into the platform, not an uploaded file. */
+  /** True if the entry is text or a link that was typed into the platform, rather than an uploaded file. */
   isText: boolean;
 }
 
@@ -41,7 +41,7 @@ function canvasName(pattern: RegExp, name: string): PlatformName | undefined {
   };
 }
 
-/** Returns the possible readings. Three numbers in a row give two: the extra one may end a team's name or start a file's. */
+/** Returns the possible parses. Three numbers in a row are ambiguous: the extra one may end a team's name or start a file's. */
 function readingsOf(name: string): PlatformName[] {
   const [, owner, plugin, file] = MOODLE.exec(name) ?? [];
   if (owner !== undefined)
@@ -54,8 +54,8 @@ function readingsOf(name: string): PlatformName[] {
 }
 
 /**
- * Chooses the reading whose attachment id is closer to the others in the download. If there are no others, a number of up to
- * three digits is assumed to be a team's.
+ * Chooses the parse whose attachment id is closer to the others in the download. If there are no others, a number of up to three
+ * digits is assumed to be part of a team's name.
  */
 function likelier([plain, numbered]: readonly PlatformName[], usualOrder: number | undefined): PlatformName {
   if (usualOrder === undefined) return /_\d{1,3}$/.test(plain.owner) && numbered.order > plain.order ? numbered : plain;

@@ -6,7 +6,7 @@ import { pointsOf, type Grade } from "../result";
 import { withoutNames } from "./anonymous";
 import { writeReports } from "./reports.fixture";
 
-/** A text that would identify the student. */
+/** A string that would identify the student. */
 const SECRET = "lovelace";
 const failure = { ...FAILED_TEST.failure!, message: `console.log("${SECRET}")`, token: `2a/re-election/3141592653` };
 const CLASS: Grade[] = [

@@ -9,7 +9,10 @@ function orderOf({ submission, submissionHash }: Grade): string {
   return createHash("sha256").update(`${submissionHash}\n${submission}`).digest("hex");
 }
 
-/** Returns the same points and verdicts under numbered names, without any text from the submissions. */
+/**
+ * Returns the grades with names replaced by numbers, and without any text from the submissions. Points and verdicts are
+ * unchanged.
+ */
 export function withoutNames(grades: readonly Grade[]): Grade[] {
   const digits = String(grades.length).length;
   const inOrder = [...grades].sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));

@@ -6,7 +6,7 @@ import { uniformInt } from "pure-rand/distribution/uniformInt";
 import { xoroshiro128plus } from "pure-rand/generator/xoroshiro128plus";
 import type { Grade, LabGrade, TestGrade } from "../result";
 
-/** Awkward names that a folder can have. */
+/** Unusual but legal folder names. */
 export const ODD_NAMES = [
   '=HYPERLINK("http://x")',
   "<script>alert(1)</script>",

@@ -22,7 +22,7 @@ import { thoroughnessSection } from "./sections/thoroughness-section";
 export interface ClassPageOptions extends PageParts {
   /** Returns a submission's folder for use in commands, or undefined in an anonymous report. */
   implOf: (submission: string) => string | undefined;
-  /** The report has no names, so anyone may see it. */
+  /** True if the report has no names, so anyone may see it. */
   isAnonymous?: boolean;
   /** The students on the roster who submitted nothing. An anonymous report only counts them. */
   absent?: readonly Student[] | undefined;
@@ -42,8 +42,8 @@ const SECTIONS = {
 };
 
 /**
- * Returns report.html, the instructor's overview. It shows whom to look at, how the points are distributed, and what the class
- * got wrong, in that order. The page is self-contained, and links to the submissions' pages.
+ * Returns report.html, the instructor's overview. It shows who needs attention, how the points are distributed, and what the
+ * class got wrong, in that order. The page is self-contained, and links to the submissions' pages.
  */
 export function classPage(
   grades: readonly Grade[],

@@ -1,6 +1,6 @@
 /** One bar of a histogram of points. */
 export interface Bin {
-  /** `0`, `1–9`, …, `100`. */
+  /** The range of points, such as `0`, `1–9` or `100`. */
   label: string;
   count: number;
 }

@@ -8,7 +8,7 @@ export interface TestCluster {
   title: string;
   /** The indexes of the submissions, in ascending order. */
   submissions: number[];
-  /** A run of the submission with the most points. That submission has the fewest other bugs, so it shows the cause best. */
+  /** An example run from the highest-scoring submission, which has the fewest other bugs and so shows the cause best. */
   example: { submission: number; token: string };
 }
 
@@ -21,7 +21,7 @@ export interface Cluster {
   /** The indexes of all affected submissions, in ascending order and without duplicates. */
   submissions: number[];
   failures: number;
-  /** The test that most submissions failed comes first. */
+  /** Sorted by the number of submissions that failed each test, highest first. */
   tests: TestCluster[];
 }
 
@@ -60,7 +60,7 @@ function unique<T>(all: readonly T[]): T[] {
   return [...new Set(all)];
 }
 
-/** Groups the failures by cause, and then by test. Causes are sorted by the number of submissions, then of failures. */
+/** Groups the failures by cause, and then by test. Causes are sorted by number of submissions, then by number of failures. */
 export function clustersOf(grades: readonly Grade[]): Cluster[] {
   const clusters = [...groupBy(failuresOf(grades), ({ failure }) => failure.cause)].map(([cause, own]): Cluster => ({
     cause,

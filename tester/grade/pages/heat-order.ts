@@ -5,7 +5,7 @@ export function failureRate({ ran, passed }: Pick<TestColumn, "ran" | "passed">)
   return ran === 0 ? 0 : (ran - passed) / ran;
 }
 
-/** Sorts tests by failure rate, the highest first. Ties keep their order. */
+/** Sorts tests by failure rate, highest first. Ties keep their order. */
 export function mostFailedFirst<T extends Pick<TestColumn, "ran" | "passed">>(tests: readonly T[]): T[] {
   return [...tests].sort((a, b) => failureRate(b) - failureRate(a));
 }
@@ -14,7 +14,10 @@ export function mostFailedFirst<T extends Pick<TestColumn, "ran" | "passed">>(te
 export type RowOrder = "points" | "name";
 export type ColumnOrder = "lab" | "rate";
 
-/** Returns the submissions' indexes from top to bottom. Ties keep their order, and ungraded submissions sort last by points. */
+/**
+ * Returns the submissions' indexes from top to bottom. Ties keep their order. When sorting by points, ungraded submissions go
+ * last.
+ */
 export function rowsBy(order: RowOrder, { submissions }: ClassData): number[] {
   const rows = submissions.map((_, i) => i);
   if (order === "name") return rows;

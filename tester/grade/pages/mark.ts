@@ -1,4 +1,4 @@
-/** The possible results of a test. The key appears in the page's data, and the sign and the word appear on the page. */
+/** The possible results of a test. The key is used in the page's data, and the symbol and the word are displayed. */
 export const MARKS = {
   p: { sign: "✓", word: "passed" },
   f: { sign: "✕", word: "failed" },

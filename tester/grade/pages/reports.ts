@@ -13,9 +13,9 @@ import { PAGE_FOLDERS, pageFolder } from "./student-folder";
 import { studentPage } from "./student-page";
 
 export interface ReportOptions {
-  /** Students' pages show runs with hidden seeds in full. */
+  /** Whether students' pages show the full details of runs with hidden seeds. */
   showHidden: boolean;
-  /** The grades have no names, so no page is marked as instructor-only, and no command names a submission. */
+  /** True if the grades have no names. No page is then marked as instructor-only, and no command names a submission. */
   isAnonymous?: boolean;
   /** The students on the roster who submitted nothing. */
   absent?: readonly Student[] | undefined;

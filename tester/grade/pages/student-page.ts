@@ -22,7 +22,7 @@ export interface StudentPageOptions {
   style: string;
   /** The submission's folder for use in commands. Only the instructor's page has it. */
   impl?: string | undefined;
-  /** Show runs with hidden seeds in full. Never set this for students if a later class will use the same salt. */
+  /** Whether to show runs with hidden seeds in full. Never set this for students if a later class will use the same salt. */
   showHidden: boolean;
   /** Returns the link to the timeline of a test's failed run, or undefined if there is none. */
   timelineOf: (test: TestGrade) => string | undefined;

@@ -137,7 +137,7 @@ export function missingTimelines(all: readonly WantedTimeline[], folder: string)
 /** A timeline that couldn't be drawn. */
 export interface MissedTimeline {
   wanted: WantedTimeline;
-  /** The machine error, as a sentence. If it is absent, the run didn't fail in the same way again. */
+  /** The machine error, as a sentence. Absent if the problem was that the failure didn't reproduce. */
   fault?: string;
 }
 

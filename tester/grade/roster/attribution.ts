@@ -38,7 +38,7 @@ export interface Attributed {
 export interface Course {
   late: LateRule;
   roster?: Roster | undefined;
-  /** The weight of each lab part in the total. A part that isn't listed counts with its own points. */
+  /** The weight of each lab part in the total. A part that isn't listed is worth its own points. */
   worth?: Readonly<Record<string, number>>;
 }
 
@@ -99,7 +99,7 @@ function guessesIn(held: readonly HandedIn[], { directory }: Roster): string[] {
   });
 }
 
-/** Finds a submission's students and time. The platform's time comes first, or else the team's latest time on the roster. */
+/** Finds a submission's students and submission time. Uses the platform's time, or else the team's latest time on the roster. */
 function owned(submitted: HandedIn, roster: Roster | undefined): Owned {
   const { owners, candidates } = roster === undefined ? NOBODY : matchOf(roster.directory, submitted.name, submitted);
   const times = owners.flatMap(({ submittedAtMs }) => submittedAtMs ?? []);

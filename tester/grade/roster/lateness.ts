@@ -5,7 +5,7 @@ import type { TimeHabits } from "./parse-date";
 export const latenessSchema = z.object({
   /** The days after the student's individual deadline, rounded up. Absent if the time is unknown. */
   days: z.number().int().positive().optional(),
-  /** The share of the points that this costs, in percent. */
+  /** The penalty, as a percentage of the points. */
   percent: z.number().min(0).max(100),
 });
 
@@ -14,11 +14,11 @@ export type Lateness = z.infer<typeof latenessSchema>;
 /** The deadline and the late penalty. */
 export interface LateRule extends TimeHabits {
   dueMs?: number | undefined;
-  /** The penalty for each day or part of a day, in percent of the points earned. */
+  /** The penalty for each day or part of a day, as a percentage of the points earned. */
   percentADay: number;
 }
 
-/** Returns a sentence for the student. */
+/** Describes the lateness and its penalty in a sentence for the student. */
 export function latenessInWords({ days, percent }: Lateness): string {
   if (days === undefined) return "The submission was late.";
   const cost = percent === 0 ? "" : `, which costs ${percent} % of its points`;

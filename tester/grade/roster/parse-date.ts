@@ -7,7 +7,7 @@ import { deadlineOf, readingsOf, TimeError, type Reading } from "./time/readings
 export interface TimeHabits {
   /** The zone for times without one, and for counting days. The default is the machine's. */
   zone?: Zone | undefined;
-  /** How to read `12/9/2026` if nothing else decides it. */
+  /** How to read an ambiguous date such as `12/9/2026` if there is no other clue. */
   dateOrder?: DateOrder | undefined;
 }
 

@@ -22,7 +22,7 @@ test.each([
   ["lovelaceada_5012", ["al1"]],
   ["hopper-murraygrace_5013", ["gh2"]],
   ["علي حسن_40214", ["ah3"]],
-  // The number belongs to Ali.
+  // The id 203 is another student's, Ali's.
   ["Ada Lovelace_203", []],
   ["Kim Lee_205", ["kl5"]],
   ["Kim Lee_5019", []],

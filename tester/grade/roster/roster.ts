@@ -28,7 +28,7 @@ interface Listed {
 /** The students of a class, who can be looked up by the names of their submissions. */
 export class Roster {
   readonly students: readonly Enrolled[];
-  /** Sentences that report which parts of the file were used and which were ignored. */
+  /** Messages that report which parts of the file were used and which were ignored. */
   readonly account: readonly string[];
   readonly directory: Directory<Enrolled>;
 

@@ -25,7 +25,7 @@ const POLL_EVERY_MS = 250;
 const COUNT_EVERY_MS = 10_000;
 /** How long Redis keeps a result that no grader collects, in seconds. */
 const KEPT_S = 7 * 24 * 3_600;
-/** A job can't carry the results of a whole class, so it gets at most this many of the submission's own. */
+/** The maximum number of a submission's own earlier results that a job carries. The whole class's results wouldn't fit. */
 const EARLIER_MAX = 3;
 
 const JOB_OPTIONS: JobsOptions = {
@@ -83,7 +83,7 @@ export class QueueExecutor {
 
   /**
    * @param key identifies the job, so that a restarted grader can find it again
-   * @param earlier results for the same plan, the newest first
+   * @param earlier results for the same plan, newest first
    * @returns undefined if it was canceled; the job stays in the queue, and the next grader collects its result
    */
   async execute(
@@ -147,7 +147,7 @@ export class QueueExecutor {
       const waiter = this.waiting.get(id);
       const job = waiter && (await this.queue.getJob(id));
       if (waiter === undefined || job?.finishedOn === undefined) continue;
-      // A job that failed for an earlier grader is only removed, so that addMissing queues it again.
+      // If the job failed under an earlier grader, just remove it, so that addMissing queues it again.
       if (waiter.isHandedOut || job.returnvalue !== null) {
         this.waiting.delete(id);
         waiter.settle(resultOf(job, waiter.job.lab));

@@ -21,7 +21,7 @@ export function queueName(kit: GraderKit): string {
   return [name, ...versionsIn(kit).map((version) => version.replace(/[^\w.]/g, "-"))].join("-");
 }
 
-/** Returns the queues that a worker serves. A worker with a compiler also grades classes that don't need it. */
+/** Returns the queues that a worker serves. A worker that has a compiler also serves classes that don't need one. */
 export function queuesOf(kit: GraderKit): string[] {
   const kits = LANGUAGES.reduce((all, { id }) => all.flatMap((each) => [{ ...each, [id]: undefined }, each]), [kit]);
   return [...new Set(kits.map(queueName))];

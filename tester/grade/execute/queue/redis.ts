@@ -9,7 +9,7 @@ const CONNECT_MS = 5_000;
 const RETRY_MS = 500;
 /** How long a closed connection may keep the process alive. */
 const DISCONNECT_MS = 200;
-/** The timeout for a reply that we can do without. */
+/** The timeout for a nonessential reply. */
 const ANSWER_MS = 2_000;
 
 /** Prints a sentence for the user. */

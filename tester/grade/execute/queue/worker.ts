@@ -14,7 +14,7 @@ import type { GraderKit } from "../grader-kit";
 
 /** A worker that is silent for this long is presumed dead, and another worker gets its job. */
 const LOCK_MS = 30_000;
-/** How often a job may lose its worker. The limit is high, so that shutting down machines doesn't cost a grade. */
+/** How many times a job may lose its worker. The limit is high, so that shutting down machines doesn't leave a job ungraded. */
 const STALLED_MAX = 20;
 
 type Executor = Pick<LocalExecutor, "check" | "execute" | "close">;
@@ -53,7 +53,7 @@ export async function work(address: QueueAddress, means: WorkerMeans): Promise<v
     for (const worker of workers) worker.on("error", refused);
     means.tell(`Waiting for lab parts from ${address.shown}, ${means.atOnce} at a time. Press Ctrl-C to stop.`);
     await shift.ended();
-    // A job that isn't returned in time goes back to the queue when its lock expires.
+    // A job that isn't released in time goes back to the queue when its lock expires.
     await briefly(Promise.all(workers.map((worker) => worker.close())));
   } finally {
     shift.executor.close();
@@ -86,7 +86,7 @@ class Shift {
     this.broken.signal.throwIfAborted();
   }
 
-  /** @throws Error, whose message the grader receives after the job's last attempt */
+  /** @throws Error if the job fails; the grader receives the message after the job's last attempt */
   async take(job: Job<GradingJob, Done>, token: string | undefined): Promise<Done> {
     const id = `${job.queueName} ${job.id}`;
     const grading =

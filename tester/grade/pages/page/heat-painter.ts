@@ -177,7 +177,7 @@ export class HeatPainter {
     context.restore();
   }
 
-  /** Shortens a text to fit `roomPx`, and isolates it so that right-to-left text doesn't reorder its surroundings. */
+  /** Shortens text to fit `roomPx`, and isolates it so that right-to-left text doesn't reorder its surroundings. */
   private cut(text: string, roomPx: number): string {
     const isolated = (part: string) => `\u2068${part}\u2069`;
     if (this.context.measureText(text).width <= roomPx) return isolated(text);

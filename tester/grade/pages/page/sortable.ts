@@ -4,7 +4,9 @@ function valueOf(row: HTMLTableRowElement, column: number): string {
   return cell.dataset.value ?? cell.textContent ?? "";
 }
 
-/** Makes the column headers sort the table. Numbers start descending and texts ascending, and a second click reverses that. */
+/**
+ * Makes the column headers sort the table. Numbers first sort descending and text ascending. A second click reverses the order.
+ */
 export function makeSortable(table: HTMLTableElement): void {
   const heads = [...table.tHead!.rows[0].cells];
   for (const [column, head] of heads.entries()) {

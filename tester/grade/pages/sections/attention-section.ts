@@ -1,4 +1,4 @@
-/** The first section of the class report: the students whom the instructor should look at, and why. */
+/** The first section of the class report: the students who need the instructor's attention, and why. */
 import { isolated, table } from "../../../report/markup";
 import { dependsOnMachine } from "../../execute/repetition";
 import { isGraded, pointsOf, unsupportedLabs, type Grade } from "../../result";
@@ -6,7 +6,7 @@ import type { Student } from "../../roster/student";
 import { takenByCap } from "../../safety-cap";
 import { nameLink } from "../name";
 
-/** A reason to look at a submission. */
+/** A reason why a submission needs attention. */
 interface Concern {
   title: string;
   /** Markup that explains the title, or says what to do. */
@@ -60,7 +60,7 @@ const NAMES_SHOWN = 8;
 
 const HEAD = ["why", "who", "note"].map((title) => `<th scope="col">${title}</th>`).join("");
 
-/** @param absent the students without a submission whom the page may name */
+/** @param absent the students who submitted nothing, if the page may name them */
 export function attentionSection(grades: readonly Grade[], absent: readonly Student[]): string {
   const lowestFirst = [...grades].sort((a, b) => pointsOf(a).earned - pointsOf(b).earned);
   const rows = CONCERNS.flatMap((concern) => {

@@ -34,7 +34,7 @@ function panelsOf(grades: readonly Grade[]): Panel[] {
   return total.values.join() === labs[0].values.join() ? labs : [{ ...total, title: "Total" }, ...labs];
 }
 
-/** A smaller class gets no histograms, because the table of submissions is enough. */
+/** A class smaller than this gets no histograms, because the table of submissions is enough. */
 const SUBMISSIONS_MIN = 12;
 
 /** Returns histograms of the total and of each lab part, or "" for a small class. */

@@ -5,7 +5,7 @@ import type { TestColumn } from "../class-data";
 import { failureRate, mostFailedFirst } from "../heat-order";
 import { nameOfTest } from "../test-column";
 
-/** Returns the table of tests, the most failed first, and lists the tests that everyone or no one passed. */
+/** Returns the table of tests, sorted by failure rate, and lists the tests that everyone or no one passed. */
 export function testsSection(tests: readonly TestColumn[]): string {
   if (tests.length === 0) return "";
   const heads = ["points", "run", "passed", "failed", "not started", "unknown"].map((title) =>

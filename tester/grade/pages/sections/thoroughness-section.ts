@@ -1,4 +1,4 @@
-/** The class report's estimate of how thoroughly the passing submissions were tested. A link reveals it. */
+/** The class report's estimate of how thoroughly the passing submissions were tested. It is hidden until a link is clicked. */
 import { escape, table } from "../../../report/markup";
 import { unseenText, type Thoroughness } from "../../../run/thoroughness";
 import type { Grade } from "../../result";

@@ -35,7 +35,7 @@ function handlesOf({ id, login, handles = [id, login] }: Known): readonly string
   return handles;
 }
 
-/** Returns the number of Moodle's `Participant 40213`. */
+/** Returns the number in a Moodle identifier such as `Participant 40213`. */
 export function participantNumberOf({ participant = "" }: Known): string {
   return /(?<!\d)\d+$/.exec(participant)?.[0] ?? "";
 }
@@ -73,24 +73,24 @@ export class Directory<T extends Known> {
     this.hasCanvasIds = people.some(({ canvasId }) => canvasId);
   }
 
-  /** Finds people by name. It ignores accents unless someone's name matches with them. */
+  /** Finds people by name. Accents are ignored, unless someone's name matches with the accents included. */
   byName(name: string): readonly T[] {
     const found = this.bySpelling(name);
     return found.length > 0 ? found : [...new Set(plainSpellingsOf(name).flatMap(this.byPlainSpelling))];
   }
 
-  /** Finds the people whom an instructor means: by id or login, or else by full name or the start of an email address. */
+  /** Resolves a name that the instructor typed: by id or login, or else by full name or the start of an email address. */
   called(text: string): readonly T[] {
     const found = this.byHandle(text);
     return found.length > 0 ? found : [...new Set([...this.byName(text), ...this.byMailbox(text)])];
   }
 
-  /** Returns a text for which {@link called} finds only this person, if the table has one. */
+  /** Returns a string for which {@link called} finds only this person, if the table has one. */
   uniqueNameOf(person: T): string | undefined {
     return [person.login, ...handlesOf(person), person.name].find((text) => this.called(text).length === 1);
   }
 
-  /** Returns a team's members. If several teams have nearly this name, only an exact match counts. */
+  /** Returns a team's members. If several teams have similar names, only an exact match counts. */
   team(name: string): readonly T[] {
     const members = this.byTeam(name);
     const spelling = ({ team = "" }: T): string => handleOf(team);

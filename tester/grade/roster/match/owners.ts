@@ -48,13 +48,13 @@ class OwnerFinder<T extends Known> {
     private readonly clues: Clues,
   ) {}
 
-  /** Matches a name with a `+` as a whole, because it may be the name of one student or one team. */
+  /** Tries a name that contains `+` without splitting it, because it may be the name of one student or one team. */
   whole(submission: string): Match<T> | undefined {
     if (!submission.includes(TOGETHER)) return undefined;
     return this.identified(submission) ?? exact(this.directory.team(submission.replace(/_\d+$/, "")));
   }
 
-  /** Matches a Gradescope submitter. A student without an id is found by the submission number, which Gradescope's table has. */
+  /** Matches a Gradescope submitter. A student without an id is found by the submission number in Gradescope's table. */
   submitter(student: Known, part: string): Match<T> {
     const match = sameStudent(this.directory, student);
     const listed = student.id === "" ? this.directory.bySubmission(part.slice(part.lastIndexOf("_") + 1)) : [];
@@ -131,7 +131,7 @@ class OwnerFinder<T extends Known> {
     return platform === undefined ? /^[^\s\p{Lu}]+_\d+$/u.test(submission) : platform === "Canvas";
   }
 
-  /** Returns whether the person has a number of the same kind as the one in the submission's name, but a different one. */
+  /** Returns whether the submission's name contains a number that conflicts with the person's own number of that kind. */
   private hasOtherNumber(person: T, number: string, looksLikeCanvas: boolean): boolean {
     const { platform } = this.clues;
     if (participantNumberOf(person) !== "")
@@ -147,7 +147,10 @@ class OwnerFinder<T extends Known> {
     return guess(numbered.filter(fits), "it ends with their id");
   }
 
-  /** GitHub Classroom names a repository after the assignment and the login, `raft-labs-ada-l`. But `mary-ann` isn't Ann's. */
+  /**
+   * GitHub Classroom names a repository after the assignment and the login, as in `raft-labs-ada-l`. But `mary-ann` must not
+   * match Ann.
+   */
   private afterAssignment(name: string): Match<T> | undefined {
     const { start = "" } = this.clues;
     // A prefix that the submissions share is the assignment's name, unless it is a student's name.
@@ -180,10 +183,10 @@ class OwnerFinder<T extends Known> {
   }
 }
 
-/** A word that occurs in more students' names than this suggests none of them. */
+/** A word that appears in more than this many students' names is too common to suggest a match. */
 const FEW = 3;
 
-/** Returns each way to split a name at a hyphen, an underscore or a space, the shortest prefix first. */
+/** Returns each way to split a name at a hyphen, an underscore or a space, shortest prefix first. */
 function cutsOf(name: string): [before: string, after: string][] {
   return [...name.matchAll(/[-_ ]/g)].map(({ index }) => [name.slice(0, index), name.slice(index + 1)]);
 }

@@ -24,7 +24,7 @@ function byIdOrLogin<T extends Known>(directory: Directory<T>, student: Known): 
   const { name, id, login } = student;
   const isNamesake = (person: T): boolean => isSameName(name, person.name);
   const isOwnId = ({ ids = [] }: T): boolean => ids.some((each) => handleOf(each) === handleOf(id));
-  // Canvas's or Moodle's number for one student may be the id of another.
+  // One student's Canvas or Moodle number may equal another student's id.
   const numbered = directory
     .byHandle(id)
     .filter((person) => isOwnId(person) || isParticipant(id) || mayBeOne(name, person.name));

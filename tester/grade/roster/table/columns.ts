@@ -69,7 +69,9 @@ const KNOWN: ReadonlyMap<string, Known> = new Map(
   ),
 );
 
-/** Canvas puts an assignment's number after its name. Its columns of totals may have a year there, so they are excluded. */
+/**
+ * Canvas puts an assignment's number after its name. Its total columns may have a year in that position, so they are excluded.
+ */
 const ASSIGNMENT = /^(?!.*(?:Current|Final|Override) (?:Score|Points|Grade) )(.*)\((\d+)\)$/s;
 
 /** Returns the name and the number of a Canvas assignment, or undefined for any other column. */
@@ -83,7 +85,7 @@ export function remarkIn(name: string): string {
   return /[([]([^()[\]]*)[)\]]$/.exec(name)?.[1].trim() ?? "";
 }
 
-/** No real column name is longer, and a long cell would be slow to compare. */
+/** No real column name is longer than this, and a long cell would be slow to compare. */
 const NAME_CHARS_MAX = 200;
 
 /** Looks up a column name, ignoring case, accents, punctuation and any remark in parentheses. */

@@ -15,7 +15,7 @@ import {
 /** Semicolons come from locales with a decimal comma, tabs from Excel's "Unicode Text", and bars from databases. */
 const SEPARATORS = [",", ";", "\t", "|"];
 
-/** One file may mix these. The first one occurs in files that were converted twice. */
+/** A file may mix these line endings. The first occurs in files that were converted twice. */
 const LINE_ENDS = ["\r\r\n", "\r\n", "\n", "\r"];
 
 /** Matches the line with which Excel declares the separator, such as `sep=;`. */
@@ -24,7 +24,7 @@ const SEPARATOR_LINE = /^"?sep=(.)"?[,;\t]*(?:\r*\n|\r)/i;
 /** The number of characters at the start of the file that are used to detect the separator. */
 const SAMPLE_CHARS = 65_536;
 
-/** Ways to parse quotes, the strictest first: standard, with surrounding spaces, and with quotes inside a cell. */
+/** Ways to parse quotes, strictest first: standard, with surrounding spaces, and with quotes inside a cell. */
 const QUOTINGS: readonly Options[] = [{}, { trim: true }, { trim: true, relax_quotes: true }];
 
 /** @param scoreOf rates how much a row looks like the header; the separator that gives the best row wins @throws TableError */

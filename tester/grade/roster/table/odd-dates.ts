@@ -5,7 +5,7 @@ import type { Column, Table } from "./table";
 import { NEAR_MS } from "./time-column";
 
 const DAY_MS = 86_400_000;
-/** A time further from the deadline than this gets a warning. Beyond {@link NEAR_MS}, it is an error. */
+/** A time more than this far from the deadline gets a warning. Beyond {@link NEAR_MS}, it is an error. */
 const USUAL_MS = 60 * DAY_MS;
 const ROWS_SHOWN = 20;
 
@@ -15,7 +15,7 @@ export class OddDates {
 
   constructor(private readonly table: Table) {}
 
-  /** The warnings about cells that were used although they look odd. */
+  /** Warnings about cells that were used even though they look odd. */
   get notes(): string[] {
     return few([...this.odd], ROWS_SHOWN);
   }
@@ -33,7 +33,7 @@ export class OddDates {
     this.odd.add(`Check ${this.table.sentenceAt(row, column, clause)}.`);
   }
 
-  /** @throws RowError that lists the cells whose dates must be wrong */
+  /** @throws RowError if any dates are clearly wrong; the message lists their cells */
   refuseWrong(): void {
     if (this.wrong.size > 0)
       throw new RowError(`${few([...this.wrong], ROWS_SHOWN).join(",\n")}: check the year, here and in --due`);

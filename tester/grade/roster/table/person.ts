@@ -12,7 +12,7 @@ export interface Person {
   team: string;
   /** All of the person's ids, logins and email addresses. */
   handles: readonly string[];
-  /** The ids that another table may share, which excludes Canvas's and Moodle's own numbers. */
+  /** The ids that may also appear in another table. Excludes Canvas's and Moodle's internal numbers. */
   ids: readonly string[];
   logins: readonly string[];
   /** The number that Canvas puts in file names. */
@@ -33,7 +33,7 @@ export function isParticipant(id: string): boolean {
   return PARTICIPANT.test(id);
 }
 
-/** Matches Canvas's own rows: the maximum points, and its test student. */
+/** Matches Canvas's special rows: the maximum points, and the test student. */
 const NOBODY = /^(points possible|student, test)$/i;
 /** Canvas's test student, in a gradebook with separate columns for first and last names. */
 const TEST_STUDENT = "Test Student";

@@ -7,7 +7,7 @@ export interface Cell {
 }
 
 export interface Row {
-  /** The first row of the file has number 1, and empty rows count. */
+  /** The row number, starting at 1. Empty rows are counted. */
   readonly number: number;
   readonly cells: readonly Cell[];
 }
@@ -25,7 +25,7 @@ export interface Layout {
 export interface Sheet {
   readonly rows: readonly Row[];
   readonly layout: Layout;
-  /** Only a workbook's sheet has a name. Unlike in a CSV file, a stray separator can't shift its cells. */
+  /** Set only for a workbook's sheet. A stray separator can't shift a workbook's cells, as it can in a CSV file. */
   readonly name?: string;
 }
 

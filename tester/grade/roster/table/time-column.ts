@@ -9,14 +9,14 @@ import type { Labs } from "./lab-columns";
 import { inQuotes, TableError, type Row } from "./sheet";
 import type { Column, Table } from "./table";
 
-/** A date is plausible within this distance from the deadline. Beyond it, the year is wrong or was swapped with the day. */
+/** A date is plausible within this distance of the deadline. Beyond it, the year is wrong or was swapped with the day. */
 export const NEAR_MS = 300 * 86_400_000;
 
 /** The command's options that affect how times are read. */
 export interface TimeOptions extends TimeHabits {
   dueMs?: number | undefined;
   labs?: Labs;
-  /** The current time. A later submission time gets a warning. */
+  /** The current time. A submission time in the future gets a warning. */
   nowMs?: number;
 }
 
@@ -26,13 +26,13 @@ interface Order {
   source: string;
 }
 
-/** Reads a remark such as `(DD/MM/YYYY)`. */
+/** Reads the date order from a remark in the column's name, such as `(DD/MM/YYYY)`. */
 function orderIn({ name }: Column): Order | undefined {
   const [, first] = /\b([dtjm])\1?[-/.][dtjm]{1,2}[-/.][yja]{2}/i.exec(remarkIn(name)) ?? [];
   return first === undefined ? undefined : { is: /m/i.test(first) ? "month-first" : "day-first", source: "the header" };
 }
 
-/** Reads a remark such as `(UTC)`. @throws TableError if the zone is ambiguous */
+/** Reads the time zone from a remark in the column's name, such as `(UTC)`. @throws TableError if the zone is ambiguous */
 function zoneIn({ name }: Column, own: Zone | undefined): Zone | undefined {
   const words = [remarkIn(name), ...remarkIn(name).split(/[\s,]+/)];
   const zone = words.map((word) => zoneFrom(word, own)).find((found) => found !== undefined);

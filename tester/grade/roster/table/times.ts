@@ -42,7 +42,7 @@ function spanFrom(text: string, { name }: Column): string | undefined {
   const found = word === "" ? (unitIn(named) ?? UNITS[0]) : unitIn([word]);
   if (found === undefined) return undefined;
   const count = Number(number.replace(",", ".")) * found[1];
-  // Allow only halves: 9.12 is probably a date without its year.
+  // Allow only multiples of 0.5: 9.12 is probably a date without its year.
   return Number.isInteger(count * 2) ? `${count} ${found[0]}` : undefined;
 }
 
@@ -53,7 +53,7 @@ export interface Times {
   submittedAtMs?: number | undefined;
 }
 
-/** The columns with one meaning that apply to one lab part. */
+/** The columns of one kind that apply to one lab part. */
 interface ForLab {
   lab: string;
   columns: readonly TimeColumn[];
@@ -162,7 +162,7 @@ export class RosterTimes {
     if (reading === undefined)
       throw this.table.errorAt(row, column, "is neither a number of days nor a time such as 2026-12-07 23:59");
     this.hasReadLocalTime ||= !reading.hasZone && times.zone === undefined;
-    // A spreadsheet adds `:00` to a typed time, so zero seconds count as no seconds.
+    // A spreadsheet appends `:00` to a typed time, so treat zero seconds as if the seconds were omitted.
     const deadline = deadlineOf({ ...reading, hasSeconds: reading.moment.second > 0 });
     const afterMs = deadline.toMillis() - (dueMs ?? deadline.toMillis());
     if (this.odd.checkDistance(row, column, afterMs) && afterMs < 0 && isGranted)

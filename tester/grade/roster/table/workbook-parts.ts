@@ -8,7 +8,7 @@ const SHEETS_MAX = 200;
 const PARTS_MAX = 10_000;
 /** Excel's own limit on rows. */
 const EXCEL_ROWS = 2 ** 20;
-/** We unpack this much at a time. The pieces are small because each can grow a thousandfold before we check its size. */
+/** The number of bytes to unpack at a time. It is small because a piece can grow a thousandfold before we check its size. */
 const PIECE_BYTES = 4_096;
 
 export function tooLargeUnpacked(): TableError {
@@ -51,7 +51,7 @@ function unpacked(bytes: Uint8Array): Map<string, string> {
   return new Map(texts.map(([name, pieces]) => [name, Buffer.concat(pieces).toString("latin1")]));
 }
 
-/** Limits the sheets. The library parses a part again for each sheet that refers to it. @throws TableError */
+/** Limits the number of sheets. The library parses a part again for each sheet that refers to it. @throws TableError */
 function checkSheets(workbook: string, relations: string): void {
   const ids = (workbook.match(/<(?:\w+:)?sheet\s[^<>]*>/g) ?? []).map((tag) => /\s\w+:id=["']([^"']*)/.exec(tag)?.[1]);
   if (ids.length > SHEETS_MAX) throw new TableError(`it has more than ${SHEETS_MAX} sheets, which is the limit`);

@@ -47,7 +47,7 @@ class Size {
   /** @throws TableError */
   add(cells: number, chars = 0): void {
     if ((this.cells += cells) > CELLS_MAX) throw tooManyCells();
-    // A workbook stores a repeated text only once, so its cells can be much larger than the file.
+    // A workbook stores a repeated string only once, so its cells can be much larger than the file.
     if ((this.chars += chars) > UNPACKED_BYTES_MAX) throw tooLargeUnpacked();
   }
 }

@@ -82,7 +82,7 @@ function fromNumbers(text: string): Day[] {
   ];
 }
 
-/** Returns each way to read a date: none for an invalid text, and two for `12/9/2026`. */
+/** Returns each way to read a date: none for invalid text, and two for `12/9/2026`. */
 export function daysFrom(text: string): Day[] {
   const plain = text
     .toLowerCase()

@@ -1,15 +1,15 @@
-/** Splits a text into date, time and zone, and returns every point in time that it can mean. */
+/** Splits a string into date, time and zone, and returns every point in time that it could mean. */
 import { DateTime, type Zone } from "luxon";
 import { daysFrom, type Day } from "./day";
 import { isAmbiguousZone, zoneFrom } from "./zone";
 
-/** One way to read a text. */
+/** One interpretation of a date string. */
 export interface Reading extends Pick<Day, "order" | "isShort"> {
   /** For a date without a time, this is the start of the day. */
   moment: DateTime;
   hasTime: boolean;
   hasSeconds: boolean;
-  /** The text includes a time zone. */
+  /** True if the text includes a time zone. */
   hasZone: boolean;
 }
 
@@ -20,7 +20,7 @@ const CLOCK =
 /** Matches a possible time zone. An offset may be followed by the zone's name. */
 const ZONE = /^ ?(?:((?:UTC|GMT)? ?[+-]\d\d?(?::?\d\d)?)(?: ?[([].*[)\]]| [A-Z]{3,4}\b)?|\(?([A-Z][\w/+-]*)\)?)/i;
 
-/** Excel's serial dates count days from `start`. Only numbers in this century are accepted as dates. */
+/** Excel's serial dates count days from `start`. Only numbers that fall in this century are accepted as dates. */
 const SERIAL = { start: DateTime.utc(1899, 12, 30), min: 36_526, max: 73_050 };
 
 /** The maximum length of a date with a time. */
@@ -70,15 +70,15 @@ function isZone(text: string): boolean {
   return isAmbiguousZone(text) || zoneFrom(text) !== undefined;
 }
 
-/** A text isn't a valid time. The message is a clause that follows the quoted text. */
+/** Thrown if a string isn't a valid time. The message is a clause that follows the quoted string. */
 export class TimeError extends Error {
   override readonly name = "TimeError";
 }
 
 /**
- * Returns the readings of a time: none for an invalid text, and two if day and month can be swapped.
- * @param own the class's time zone; by default the machine's
- * @param otherwise the zone for a text without one
+ * Returns the interpretations of a time: none for invalid text, and two if day and month can be swapped.
+ * @param own the class's time zone; defaults to the machine's
+ * @param otherwise the zone to use if the text has none
  * @throws TimeError if the zone's name is ambiguous
  */
 export function readingsOf(text: string, own?: Zone, otherwise = own): Reading[] {
