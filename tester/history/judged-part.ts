@@ -23,7 +23,9 @@ export interface JudgedPart {
   anomaly?: string | undefined;
 }
 
-/** All keys together get this multiple of one key's step budget, so that the time doesn't grow with the number of keys. */
+/**
+ * The total step budget for all keys, as a multiple of one key's budget. It keeps the time from growing with the number of keys.
+ */
 const TOTAL_BUDGET_FACTOR = 10;
 
 function nameOf({ name }: ParsedHistory, part: string): string {
@@ -32,8 +34,8 @@ function nameOf({ name }: ParsedHistory, part: string): string {
 }
 
 /**
- * Checks each key or register separately, so that a violation on one doesn't hide the order of another. The results are sorted by
- * name.
+ * Checks each key or register separately, so that a violation on one key doesn't hide the valid order of another. The results are
+ * sorted by name.
  */
 export function judge(history: ParsedHistory, budget: Budget): JudgedPart[] {
   const parts = groupBy(history.operations, ({ input }) => history.model.partOf(input));

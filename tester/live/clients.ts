@@ -10,7 +10,7 @@ export interface KeyValueRequest {
   value?: string;
 }
 
-/** More clerks than this don't increase throughput. */
+/** The maximum number of clerks. Adding more doesn't increase throughput. */
 const CLERKS_MAX = 100;
 
 /** A pool of clerks. Each runs one operation at a time, and the pool starts a new one when all are busy. */
@@ -62,14 +62,14 @@ export class Clerks {
   }
 }
 
-/** A command that a leader accepted, and the callback of the caller that waits for it. */
+/** A command that a leader accepted, and the callback to run when it is applied. */
 interface PendingEntry {
   server: NodeId;
   command: JsonText;
   applied: (isThere: boolean) => void;
 }
 
-/** A client for a plain log. It starts a command at the leader, and waits until the leader applies it. */
+/** A client for a plain log. It passes a command to the leader's `start`, and waits until the leader applies it. */
 export class LogClient {
   /** The applied commands, by log index. Index 0 is unused. */
   readonly entries: JsonText[] = [""];

@@ -8,7 +8,7 @@ export interface Hello {
   secret: string;
 }
 
-/** The reply after which a process kills itself: its next reply, or its next reply in an event that also saves state. */
+/** Selects when a process kills itself: after its next reply, or after its next reply in an event that also saves state. */
 export type Trap = "answer" | "answer and save";
 
 /** The environment variable that passes the secret to a process. */
@@ -27,7 +27,7 @@ export type ToNode =
   /** `sentAtUs` and `call` describe the message that caused the event. */
   | { kind: "event"; node: NodeId; event: EventIn; sentAtUs?: number | undefined; call?: string | undefined };
 
-/** A message from a process: the effects of one node that others can see. All of the node's work before `atUs` is complete. */
+/** A message from a process: one node's externally visible effects. All of the node's work before `atUs` is complete. */
 export interface FromNode {
   node: NodeId;
   atUs: number;

@@ -7,13 +7,13 @@ import { opened, type FromNode } from "./frame";
 
 /** The number of recent events that are kept in full. Older events are condensed. */
 const WHOLE = 2_000;
-/** A longer message is shown without its fields, and a longer value is truncated. */
+/** A message longer than this is shown without its fields, and a longer value is truncated. */
 const MESSAGE_MAX = 20_000;
 const VALUE_MAX = 200;
 
 export class Happenings {
   private events: TraceEvent[] = [];
-  /** The number of the next event. No event is missing from number `wholeFrom` on. */
+  /** The number of the next event. All events from number `wholeFrom` onward are stored. */
   private count = 0;
   private wholeFrom = 0;
   private readonly timers = new Map<NodeId, Set<number>>();

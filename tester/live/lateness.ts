@@ -6,16 +6,16 @@ import type { Happening, NodeId } from "../engine/trace/event";
 interface Due {
   server: NodeId;
   atUs: number;
-  /** How often the server had been paused when this was scheduled. */
+  /** The number of times the server had been paused when this was scheduled. */
   pauses: number;
 }
 
-/** Finds the largest lateness of any timer or message in a trace. */
+/** Finds the longest delay beyond schedule of any timer or message in a trace. */
 export class Lateness {
   worstUs = 0;
   private readonly due = new Map<string, Due>();
   private readonly pauses = new Map<NodeId, number>();
-  /** The maximum delay that the network profile adds on purpose. */
+  /** The maximum delay that the network profile deliberately adds. */
   private readonly transitUs: number;
   /** True once the network profile has changed. After that, the expected delay of a message is unknown. */
   private hasChanged = false;
@@ -59,7 +59,7 @@ export class Lateness {
 
   private come(what: string, atUs: number): void {
     const due = this.due.get(what);
-    // An event that waited for a paused server is late on purpose.
+    // An event that waited for a paused server is expected to be late.
     if (due === undefined || due.pauses !== this.pausesOf(due.server)) return;
     this.due.delete(what);
     this.worstUs = Math.max(this.worstUs, atUs - due.atUs);

@@ -44,7 +44,7 @@ export interface LiveOptions {
   gone: (node: NodeId, how: string) => void;
 }
 
-/** The folder names for the two records that belong to no server: the tester's, and that of the process with all clerks. */
+/** The folder names for the two non-server records: one for the tester, and one for the process that runs all clerks. */
 const TESTER = "tester";
 const CLERKS = "clerks";
 
@@ -125,7 +125,7 @@ export class LiveCluster {
   /** Completes the record of an exited process from its disk, and returns the time of its last line. */
   private completed(folder: string): number {
     const file = join(folder, "record.jsonl");
-    // A server on another machine has only a copy here, and its host completes that record.
+    // For a remote server we have only a copy of the record. Its host completes the original.
     if (this.farOf(basename(folder)) !== undefined) return existsSync(file) ? lastInstantOf(file) : 0;
     return completeRecord(file, new SavedFile(folder).number);
   }
@@ -140,8 +140,8 @@ export class LiveCluster {
   }
 
   /**
-   * The record of each process, and the time up to which it is complete. This also requests marks, so that the next call sees a
-   * later time for idle processes.
+   * The record of each process, and the time up to which it is complete. This also requests progress markers, so that the next
+   * call sees a later time for idle processes.
    */
   get records(): Watched[] {
     for (const process of this.processes.values()) process.write({ kind: "mark" });

@@ -62,7 +62,7 @@ export class LiveProcess implements ServerProcess {
     mkdirSync(join(data, name), { recursive: true });
     const args = ["serve", data, name, word, String(port), String(originUs), disk];
     const launch = childLaunch(args, MEMORY_LIMIT_MB);
-    // The secret goes into the environment, because every user of this machine can read a command line.
+    // Pass the secret in the environment, because any user on this machine can read a command line.
     launch.env[SECRET] = secret;
     this.group = new ProcessGroup(launch, ["ignore", "ignore", "pipe"]);
     if (this.group.isStarted) {

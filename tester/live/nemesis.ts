@@ -12,7 +12,7 @@ const TROUBLE_MS = 4_000;
 const CALM_MS = 1_500;
 /** Long enough for the other servers to elect a leader and commit an entry. */
 const LATE_MS = 2_000;
-/** The time for followers to catch up with the leader (QUIET_MS), and to read its last messages (DRAINED_MS). */
+/** The time allowed for followers to catch up with the leader (QUIET_MS), and to read its last messages (DRAINED_MS). */
 const QUIET_MS = 400;
 const DRAINED_MS = 50;
 /** Longer than any election timeout that the handouts recommend. */
@@ -21,16 +21,16 @@ const OVERDUE_MS = 800;
 const TIMEOUT_MS = 1_000;
 /** How long a leader's requests are held and collected. It must be shorter than an election timeout. */
 const GATHERED_MS = 100;
-/** The probability that a duel kills the voter right after its vote. */
+/** The probability that the `duel` fault kills the voter right after its vote. */
 const KILL_VOTER_PPM = 700_000;
-/** The time for a reply to arrive and be handled. */
+/** The time allowed for a reply to arrive and be handled. */
 const ANSWERED_MS = 60;
-/** The time that a server without saved state gets to recover from its peers. */
+/** The time allowed for a server without saved state to recover from its peers. */
 const RECOVERY_MS = 10_000;
 
 /** The faults that a correct program for a lab part must tolerate. */
 export interface Bearable {
-  /** Servers may crash, and they keep their saved state. */
+  /** Servers may crash, and keep their saved state when they do. */
   crashes: boolean;
   /** A restarted server recovers its state from its peers, so only one server may crash at a time. */
   forgets: boolean;

@@ -25,7 +25,7 @@ const DELAY_MAX_MS = 60_000;
 const percent = z.number().min(0).max(100);
 const delay = z.number().min(0).max(DELAY_MAX_MS);
 const linkSchema = z.strictObject({
-  /** The minimum and the maximum. */
+  /** The minimum and maximum delay. */
   delayMs: z.tuple([delay, delay]).optional(),
   losePercent: percent.optional(),
   duplicatePercent: percent.optional(),
@@ -33,7 +33,7 @@ const linkSchema = z.strictObject({
 });
 type LinkFacts = z.infer<typeof linkSchema>;
 
-/** The schema of a `--net` file. `links` overrides the settings for single directions, with keys like `"S0 S1"`. */
+/** The schema of a `--net` file. `links` overrides the settings for individual one-way links, with keys like `"S0 S1"`. */
 const networkSchema = linkSchema.extend({
   links: z
     .record(z.string(), linkSchema)

@@ -11,7 +11,7 @@ import { conditionOf, type Moment, type Sight } from "./sight";
 
 /** How often an open page gets an update. */
 const EVERY_MS = 250;
-/** The number of recent news lines and state changes that a newly opened page receives. */
+/** The number of recent status messages and state changes that a newly opened page receives. */
 const KEPT = 100;
 
 const BODY = `<header>
@@ -86,7 +86,7 @@ export class PageHandler {
     setInterval(() => this.note(), EVERY_MS).unref();
   }
 
-  /** Adds a line to the page's news. */
+  /** Adds a line to the page's news feed. */
   tell(text: string): void {
     this.news.add(text);
   }
@@ -100,7 +100,7 @@ export class PageHandler {
     return { status: 200, text: html, type: "text/html; charset=utf-8" };
   };
 
-  /** Records the servers' conditions if they have changed. */
+  /** Records each server's status, if any has changed. */
   private note(): void {
     const { cluster } = this.session();
     const conditions = cluster.servers.map(conditionOf);

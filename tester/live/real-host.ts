@@ -43,7 +43,7 @@ function diskIn(folder: string): Disk {
 
 export class RealHost implements Hosting {
   readonly servers: readonly RealServer[];
-  /** For each server, the callers that wait for the result of `start`, oldest first. */
+  /** For each server, the callers waiting for the result of `start`, oldest first. */
   private readonly started = new Map<NodeId, ((started: Started | undefined) => void)[]>();
   private readonly operations = new Map<number, (value: string | undefined) => void>();
   private operationNumber = 0;

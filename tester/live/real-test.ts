@@ -9,7 +9,7 @@ import type { Scenario } from "../course/scenario";
 import { judgeRecord, resultOfRecord } from "./record/judged-record";
 import { runReal } from "./real-run";
 
-/** The maximum number of attempts. A run is retried if it has no verdict, such as on a busy machine. */
+/** The maximum number of attempts. A run is retried if it has no verdict, which can happen on a busy machine. */
 const TRIES = 3;
 
 /** A run to execute. */

@@ -61,7 +61,7 @@ export class Session {
   /** Starts the HTTP service and the servers, and returns the port. Port 0 picks a free one. */
   async start(port: number, handlers: readonly Handler[] = []): Promise<number> {
     const { data } = this.options;
-    // A course's own service has no HTTP routes. Only a test can use its clerks.
+    // A custom service has no HTTP routes. Only a test can use its clerks.
     const ofLog = this.options.program.role === "raft" ? [logHandler(this.log)] : [];
     const own = this.isKeyValue ? [keyValueHandler(this.clerks)] : ofLog;
     const served = await serveHttp(port, [...own, this.control, ...handlers]);

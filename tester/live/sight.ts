@@ -12,7 +12,7 @@ export interface ServerView {
   applied: number;
 }
 
-/** A server's condition. The page's style sheet has a color for each one. */
+/** A server's status. The page's style sheet has a color for each one. */
 export type Condition = "leader" | "follower" | "paused" | "down";
 
 export function conditionOf({ isUp, isPaused, isLeader }: ServerView): Condition {
@@ -21,7 +21,7 @@ export function conditionOf({ isUp, isPaused, isLeader }: ServerView): Condition
   return isLeader ? "leader" : "follower";
 }
 
-/** The conditions of all servers from `atUs` on. */
+/** The status of every server from `atUs` onward. */
 export interface Moment {
   atUs: number;
   conditions: Condition[];
@@ -43,8 +43,8 @@ export interface Sight {
   laws: { isBroken: boolean; text: string };
   /** The links that are cut, such as `S0 → S1`. */
   cut: string[];
-  /** The changes of the servers' conditions since the last update. */
+  /** The changes in server status since the last update. */
   moments: Moment[];
-  /** The news lines since the last update. */
+  /** The lines added to the news feed since the last update. */
   news: string[];
 }

@@ -47,7 +47,7 @@ function fromZip({ name, bytes }: Chosen, { protocol, main, entries }: Expected)
   }
 }
 
-/** A single file joins the files in the editor, so it doesn't have to be a complete submission. */
+/** A single file is added to the files in the editor, so it doesn't have to be a complete submission. */
 function fromSingleFile({ name, bytes }: Chosen): Opened {
   try {
     const why = isTestFile(name) ? "it is a test, and the playground doesn't run your own tests" : whyNotName(name);

@@ -5,14 +5,14 @@ export interface Gap {
   /** The description in the `todo` call: `Raft.start`. */
   what: string;
   file: string;
-  /** Counts from 1. */
+  /** The line number, starting at 1. */
   line: number;
 }
 
 /** A `todo` call as the starter writes it. A call that is commented out doesn't match. */
 const TODO = /^[ \t]*(?:return )?todo\(\s*"([\w-]+)",\s*"([^"]+)"/gm;
 
-/** Returns the gaps of one lab part, in the order of the files and their lines. */
+/** Returns the `todo` calls of one lab part, ordered by file and line. */
 export function gapsIn(files: Readonly<Record<string, string>>, lab: string): Gap[] {
   return Object.entries(files).flatMap(([file, text]) =>
     [...text.matchAll(TODO)]

@@ -51,7 +51,7 @@ export type ToSuite =
   /** Each `drive` request gets one reply, in order. */
   | { kind: "drive"; asked: DriveRequest };
 
-/** A run that counts for a verdict, and its trace's hash as `raftlab replay --verbose` prints it. */
+/** A run that counts toward a verdict, and its trace's hash as `raftlab replay --verbose` prints it. */
 export interface RunHash {
   token: string;
   traceHash: string;

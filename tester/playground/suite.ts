@@ -65,7 +65,7 @@ function progressSender(): (done: number, total: number) => void {
   };
 }
 
-/** Sends each result to the page, and the timeline of the test to look at first as soon as that test is known. */
+/** Sends each result to the page. It also sends the timeline of the first test to fix, as soon as that test is known. */
 class ResultSender {
   private readonly results: ExplainedResult[] = [];
   private first: ExplainedResult | undefined;
@@ -144,7 +144,7 @@ async function test({ files, lab, test: name, seeds, edits, columns }: TestReque
 const faultOf = (error: unknown): string =>
   `tester: an error in raftlab, not in your code: ${String((error as Error).stack ?? error)}`;
 
-/** The latest hand-driven run. The next one waits for it. */
+/** The latest hand-driven run. The next one waits for it to finish. */
 let driving: Promise<unknown> = Promise.resolve();
 
 function driveNext(asked: DriveRequest): void {

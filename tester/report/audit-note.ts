@@ -1,5 +1,6 @@
 /**
- * Tells a student that a failed run was an audit (a passing run that the tester continued with extra faults), and what it did.
+ * Tells a student that a failed run was an audit (a passing run that the tester extended with extra faults), and lists those
+ * faults.
  */
 import { line, listed, shown, type Shown } from "../base/text/shown";
 import { findScenario } from "../course/registry";

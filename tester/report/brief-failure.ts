@@ -41,7 +41,10 @@ function list(heading: Shown, items: readonly Shown[], options: FailureOptions, 
   };
 }
 
-/** Returns the part that shows the broken law, when it broke and what happened. `leastRows` fits it without the details. */
+/**
+ * Returns the part that shows the broken law, when it was broken and what happened. `leastRows` is its height without the
+ * details.
+ */
 function lawPart({ title, place, violation }: Failure, options: FailureOptions): { law: Part; leastRows: number } {
   const { paint, width = WIDTH } = options;
   const heading = clipped([line`  Broken law: ${title}, ${place}`], 3, width);
@@ -60,7 +63,7 @@ function lawPart({ title, place, violation }: Failure, options: FailureOptions):
   return { law, leastRows: 1 + heading.length + clipped([what], 3, width).length + clipped(ownLine, 4, width).length };
 }
 
-/** The minimum number of rows in which it is useful to show the student's lines that ran. */
+/** The minimum number of rows worth using for the student's executed lines. */
 const RAN_ROWS_MIN = 5;
 
 function ranPart({ ran = [], width = WIDTH, impl, paint }: FailureOptions): Part {

@@ -2,8 +2,8 @@
 import { shownLines } from "../base/text/shown";
 
 /**
- * Creates an element with a class and children. Control characters in texts are made visible, so a submission's text has no
- * effect.
+ * Creates an element with a class and children. Control characters are made visible, so a submission's text can't affect the
+ * display.
  */
 export function element<Name extends keyof HTMLElementTagNameMap>(
   name: Name,

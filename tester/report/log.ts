@@ -34,14 +34,14 @@ export interface LogLayout {
   width?: number | undefined;
   /** The topics to show. Defaults to all. */
   topics?: ReadonlySet<Topic>;
-  /** Colors a text by topic. The log must also be readable without color. */
+  /** Colors text by topic. The log must also be readable without color. */
   paint?: (topic: Topic, text: Shown) => Shown;
 }
 
 /** The indentation of an event's continuation lines. */
 const CONTINUATION_INDENT = 2;
 
-/** Wraps a text to `width` columns. If it needs too many lines, the last one ends in an ellipsis. */
+/** Wraps text to `width` columns. If it needs too many lines, the last one ends in an ellipsis. */
 function wrap(text: Shown, width: number): Shown[] {
   const [first, ...others] = linesOf(text);
   const further = others.map((each) => line`${blanks(CONTINUATION_INDENT)}${each}`);

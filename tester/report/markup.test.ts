@@ -8,7 +8,7 @@ function decoded(markup: string): string {
   return markup.replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)));
 }
 
-/** Hostile texts, mixed with random ones. */
+/** Hostile strings, mixed with random ones. */
 const texts = fc.oneof(
   anyText(),
   fc

@@ -21,17 +21,17 @@ export interface Page extends Omit<PageParts, "script"> {
   isServed?: true;
 }
 
-/** Escapes a text for an element or a quoted attribute. */
+/** Escapes text for an element or a quoted attribute. */
 export function escape(text: string): string {
   return entities(shown(text));
 }
 
-/** Escapes a text of several lines, and keeps its line breaks. */
+/** Escapes multi-line text, preserving its line breaks. */
 export function escapeLines(text: string): string {
   return entities(shownLines(text));
 }
 
-/** Escapes an untrusted text and isolates it, so that right-to-left characters can't reorder the text around it. */
+/** Escapes untrusted text and isolates it, so that right-to-left characters can't reorder the text around it. */
 export function isolated(text: string): string {
   return `<bdi>${escape(text)}</bdi>`;
 }

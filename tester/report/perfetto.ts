@@ -60,7 +60,7 @@ interface Open {
   fromUs: number;
 }
 
-/** The node, time and method at which a message was sent or a handler started. */
+/** The node, time and method of a sent message or a started handler. */
 interface Departure {
   node: NodeId;
   atUs: number;

@@ -1,4 +1,4 @@
-/** Formats, for the terminal, the student's lines that ran in a finding's events. */
+/** Formats the student's source lines that ran during a finding's events, for the terminal. */
 import { aligned, line, padded, shownLine, type Shown } from "../base/text/shown";
 import { secondsOf } from "../engine/trace/event";
 import type { RanEvent, RanLine } from "./branches/lines-that-ran";
@@ -12,7 +12,7 @@ import type { Paint } from "./terminal/paint";
 /** The maximum number of rows, including headings. */
 export const RAN_LINES_MAX = 22;
 
-/** Deeper code isn't indented further. */
+/** The maximum indentation level. More deeply nested code isn't indented further. */
 const DEPTH_MAX = 2;
 
 interface RanOptions {

@@ -17,7 +17,7 @@ export interface HistoryEvent {
   operation?: number;
   /** The operation's name: `get`, `cas`. A completion may omit it. */
   f?: string;
-  /** Absent where the line has none. */
+  /** Absent if the line has no key. */
   key?: Value | undefined;
   value?: Value | undefined;
   /** The time since the start of the test, if the event has one. */

@@ -21,7 +21,7 @@ export interface ParsedHistory extends Paired<unknown, unknown> {
   // The model is known only at run time. It always receives inputs that its own vocabulary parsed.
   model: Model<unknown, unknown, string>;
   insight: Insight<unknown, unknown, string>;
-  /** False if none of the models has the history's operations. `name` means nothing then. */
+  /** False if no model supports the history's operations. In that case `name` is meaningless. */
   hasModel: boolean;
   /** Whether event numbers refer to the file's lines or to the trace's events. */
   clock: "line" | "event";
@@ -36,14 +36,14 @@ const WORDS: Readonly<Record<ModelName, Vocabulary<unknown, unknown>>> = {
 const LOST = "\uFFFD";
 const HAS_LOST =
   "has a key or value with the character U+FFFD, which means that a character was lost to a wrong encoding";
-/** Zero bytes appear in UTF-16 text, and in a file that a crash left with a hole. */
+/** NUL bytes appear in UTF-16 text, and in files where a crash left a hole. */
 const HAS_ZEROS = "contains NUL bytes, so the file is damaged, mixes encodings or isn't text: save it as UTF-8";
 
 function modelWith(f = ""): ModelName | undefined {
   return MODELS.find((name) => WORDS[name].functions.includes(f));
 }
 
-/** Reads a history in chunks, in any format of docs/reference/check-history.md. It keeps only the operations in memory. */
+/** Reads a history in chunks, in any format listed in docs/reference/check-history.md. It keeps only the operations in memory. */
 export class HistoryReader {
   private readonly lines = new Lines((text, line) => this.take(text, line));
   private readonly problems: Problem[] = [];

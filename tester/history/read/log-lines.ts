@@ -56,7 +56,8 @@ function eventOf(operation: string, text: string, line: number): HistoryEvent | 
   if (columns === undefined) return `doesn't have the columns client, :type, :f and value: ${quote(text)}`;
   const { client, type, f, value: shown } = columns;
   if (isNemesis(client, f)) return undefined;
-  // Ignore the value of a fail or an info. It doesn't matter, and without tabs it can't be separated from the error after it.
+  // Ignore the value of a `fail` or `info` event. It doesn't matter, and without tabs it can't be separated from the error after
+  // it.
   if (type === "fail" || type === "info") return { line, type, client, f };
   const value = ednValue(shown);
   if (typeof value !== "string") return { line, type, client, f, value };

@@ -18,7 +18,7 @@ export interface Paired<Input, Output> {
   failed: number;
   /** The errors, in file order. A history with errors must not be checked. */
   problems: Problem[];
-  /** The time since the start by event number, if the file has times. */
+  /** Maps each event number to the time since the start, if the file has timestamps. */
   timesUs: ReadonlyMap<number, number>;
 }
 
@@ -68,7 +68,7 @@ export class Pairing<Input, Output> {
     return undefined;
   }
 
-  /** Completes an operation with an ok, fail or info. Returns an error message, if any. */
+  /** Completes an operation with an `ok`, `fail` or `info` event. Returns an error message, if any. */
   private settle(event: HistoryEvent): string | undefined {
     const { client, type } = event;
     const open = this.open.get(client);

@@ -6,7 +6,7 @@ import { quote, type FormatReader, type HistoryEvent, type Sink } from "./event"
 import { DEPTH_MOST, tooDeep } from "./limits";
 import { textValue } from "./value";
 
-/** No run has more events. The limit keeps event numbers small enough to increment exactly. */
+/** An upper bound on the number of events in a run. It keeps event numbers small enough to increment exactly. */
 const EVENTS_MOST = 1e12;
 
 const number = z.int().nonnegative().max(EVENTS_MOST);

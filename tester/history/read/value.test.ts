@@ -41,7 +41,8 @@ const { tree } = fc.letrec<{ tree: Tree }>((tie) => {
 });
 
 /**
- * A slow, obvious equality check to compare against. It walks both values, and searches one set for each element of the other.
+ * A slow but obviously correct equality check to compare against. It walks both values, and searches one set for each element of
+ * the other.
  */
 function isSame(a: Tree, b: Tree): boolean {
   if (a.kind !== b.kind) return false;

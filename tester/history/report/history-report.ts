@@ -53,7 +53,7 @@ export interface HistoryReport {
   headline: string;
   /** Further explanation, such as the anomaly's name, or what to do about an unknown verdict. */
   sentences: string[];
-  /** A description of where the longest valid order ends. Only the verdict `not` has one. */
+  /** A description of where the longest valid order ends. Present only if the verdict is `not`. */
   stop?: string | undefined;
   data: PageData;
 }

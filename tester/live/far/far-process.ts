@@ -144,7 +144,7 @@ export class FarProcess implements ServerProcess {
         this.pid = message.pid;
         return this.waiting?.();
       case "told":
-        // A message without effects is a mark. The host sends all earlier record lines before it.
+        // A message without effects is a progress marker. The host sends all earlier record lines before it.
         if (message.told.effects.length === 0) this.noteCopied(message.told.atUs);
         return this.hear(message.told);
       case "gone":

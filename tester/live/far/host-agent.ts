@@ -122,7 +122,7 @@ class Connection {
     const launcher = new Launcher({
       joining,
       hear: (told) => {
-        // A mark (a message without effects) promises that all earlier events are recorded, so send those first.
+        // A progress marker (a message without effects) guarantees that all earlier events are recorded, so send those first.
         if (told.effects.length === 0) this.copy();
         this.send({ kind: "told", told });
       },

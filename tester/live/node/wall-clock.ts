@@ -7,8 +7,8 @@ export function steadyUs(): number {
 }
 
 /**
- * A wall clock that never goes backward and is always later than every message received. Timestamps are therefore consistent with
- * causality (Lamport 1978).
+ * A wall clock that never goes backward, and is always ahead of the timestamp of every message received. Timestamps are therefore
+ * consistent with causality (Lamport 1978).
  */
 export class WallClock implements RunClock {
   private leastUs = 0;
@@ -49,7 +49,7 @@ export class WallClock implements RunClock {
     this.timers.delete(scheduled);
   }
 
-  /** Resolves when {@link stop} is called. Real time passes without help, so there is nothing else to do. */
+  /** Resolves when {@link stop} is called. Real time advances on its own, so there is nothing else to do. */
   run(): Promise<void> {
     return this.stopped;
   }

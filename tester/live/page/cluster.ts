@@ -8,7 +8,7 @@ import type { Target } from "../../report/cluster-view/sprite";
 import type { Sight } from "../sight";
 
 /**
- * A film with more than `most` events is condensed, leaving the last `kept` in full. The limit is higher while the user has
+ * A film with more than `most` events is condensed, leaving the last `kept` in full. The limit is higher while playback is
  * paused.
  */
 const EVENTS = { most: 40_000, mostWhilePaused: 200_000, kept: 10_000 };

@@ -1,4 +1,4 @@
-/** A strip that shows one server's condition over the last minute, from left to right. */
+/** A strip that shows one server's status over the last minute, from left to right. */
 import { element } from "../../report/element";
 import type { Condition } from "../sight";
 
@@ -13,7 +13,7 @@ export class Strip {
   readonly element = Object.assign(element("div", "strip"), { ariaHidden: "true" });
   private stretches: Stretch[] = [];
 
-  /** Records the server's condition from `fromUs` on. */
+  /** Records the server's status from `fromUs` onward. */
   add(fromUs: number, condition: Condition): void {
     if (this.stretches.at(-1)?.condition !== condition) this.stretches.push({ fromUs, condition });
   }

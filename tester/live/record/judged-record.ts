@@ -100,7 +100,7 @@ export interface Judged {
  */
 const LATE_MS = 100;
 
-/** Turns a missed deadline or check into an unknown verdict if the machine was too busy. */
+/** Turns a missed deadline or a failed check into an unknown verdict if the machine was too busy. */
 function forgiven(breach: Breach, happening: Happening, lateUs: number): Breach {
   const isDemand = happening.kind === "unmet" || breach.law === showsItsPoint.name;
   const lateMs = Math.round(lateUs / 1_000);

@@ -34,7 +34,7 @@ export class LawWatch {
     this.law = lawsFor(head);
   }
 
-  /** Checks new lines, up to the latest time before which no process can still add a line. */
+  /** Checks new lines, up to the point in time at which all processes' records are complete. */
   look(records: readonly Watched[], nowUs: number): CheckResult {
     const breach = this.firstBreach(records, nowUs);
     return { events: this.events, breach };

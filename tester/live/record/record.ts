@@ -80,7 +80,7 @@ function nextHash(before: string, json: string): string {
 const PIECE_BYTES = 1_048_576;
 const NEW_LINE = 10;
 
-/** Returns the last complete line, and the offset of its end. */
+/** Returns the last complete line, and the offset at which it ends. */
 function lastLine(descriptor: number): { text: string; end: number } {
   const { size } = fstatSync(descriptor);
   for (let length = PIECE_BYTES; ; length *= 4) {

@@ -22,7 +22,7 @@ interface Known {
   incarnation: number;
   /** The RPCs that the node is handling, by its request number. */
   requests: Map<number, Call>;
-  /** The number of effects of the node's last event that happened (`kept`), and that a crash cut off (`cut`). */
+  /** How many effects of the node's last event happened (`kept`), and how many were cut off by a crash (`cut`). */
   kept: number;
   cut: number;
 }

@@ -1,4 +1,4 @@
-/** The timed moves of a run that the user drives by hand. A move at an earlier time replaces all later moves. */
+/** The timed moves of a run that the user drives by hand. Making a move at an earlier time discards all later moves. */
 import type { TraceEvent } from "../../engine/trace/event";
 import { BY_HAND_MAX_US, type Move } from "../../engine/trace/moves";
 import type { Film } from "../../report/cluster-view/film";
@@ -54,7 +54,7 @@ export class Drive {
     return new Drive(timed, Math.min(BY_HAND_MAX_US, atUs + AFTERWARDS_US));
   }
 
-  /** Returns the same moves in a run that lasts at least until `untilUs`, up to the maximum length of a run. */
+  /** Returns a copy whose run lasts at least until `untilUs`, capped at the maximum length of a run. */
   lasting(untilUs: number): Drive {
     const moreUs = Math.ceil(Math.max(0, untilUs - this.endUs) / AFTERWARDS_US) * AFTERWARDS_US;
     return new Drive(this.timed, Math.min(BY_HAND_MAX_US, this.endUs + moreUs));

@@ -93,7 +93,7 @@ export class Language {
   offers(file: string, at: number): Offers | undefined {
     const found = this.service.getCompletionsAtPosition(pathOf(file), at, {});
     if (found === undefined) return undefined;
-    // A deprecated name has a letter before its number, so it sorts last.
+    // A deprecated name's sort text starts with a letter instead of a number, so it sorts last.
     const rankOf = (sortText: string): number => parseInt(sortText, 10) || RANK_MAX;
     const offers = found.entries.map(({ name, kind, sortText }) => ({ name, kind, rank: rankOf(sortText) }));
     return { from: found.optionalReplacementSpan?.start, offers };

@@ -1,4 +1,4 @@
-/** A synchronous SHA-256 in place of `node:crypto`. The browser's own is asynchronous. */
+/** A synchronous SHA-256 that replaces `node:crypto`. The browser's built-in one is asynchronous. */
 import { sha256 } from "@noble/hashes/sha2";
 import { bytesToHex } from "@noble/hashes/utils";
 import { base64Of } from "../../base/text/base64";

@@ -100,7 +100,7 @@ export class HandPane {
     return true;
   }
 
-  /** Removes what was said about an earlier version of the code. An outdated run stays hidden until the user repeats it. */
+  /** Clears the messages about an earlier version of the code. An outdated run stays hidden until the user reruns it. */
   codeChanged(): void {
     const { shown, around } = this;
     if (shown === undefined) return this.record.updateGaps(around.files());
@@ -240,7 +240,7 @@ export class HandPane {
     const film = Film.of(events, states);
     this.shown = { asked, drive, outcome, offers: new Offers(this.lab.hand, drive, film) };
     this.record.show(drive, outcome, asked.files, film.name);
-    // Unwritten code isn't a violation, so the picture doesn't mark it as one.
+    // Reaching a `todo` isn't a violation, so the picture doesn't mark it as one.
     const violations = violation === undefined || violation.todo !== undefined ? [] : [violation];
     this.view.load(
       film,

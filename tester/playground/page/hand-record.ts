@@ -11,12 +11,12 @@ import type { Files } from "./zip";
 
 export class HandRecord {
   private items: { atUs: number; item: HTMLElement }[] = [];
-  /** The lab part whose gaps are listed, if any. */
+  /** The lab part whose `todo` calls are listed, if any. */
   private unwrittenLab: string | undefined;
 
   /**
    * @param goTo is called with the time of a move that the user clicks
-   * @param openPlace is called with the source location of a gap that the user clicks
+   * @param openPlace is called with the source location of a `todo` that the user clicks
    */
   constructor(
     private readonly goTo: (atUs: number) => void,
@@ -31,7 +31,7 @@ export class HandRecord {
     this.unwrittenLab = undefined;
   }
 
-  /** Explains that the servers reach a `todo` before any move, and lists the other gaps of that lab part. */
+  /** Explains that the servers reach a `todo` before any move, and lists that lab part's other `todo` calls. */
   showGaps({ lab, what }: { lab: string; what: string }, files: Files): void {
     const gaps = gapsIn(files, lab);
     const missing = gaps.length === 0 ? `${what}.` : `the missing parts of Lab ${lab.toUpperCase()}:`;
@@ -41,7 +41,7 @@ export class HandRecord {
     find("gaps").replaceChildren(...links.map((link) => element("li", "", link)));
   }
 
-  /** Updates the list of gaps after an edit, and removes any other message. */
+  /** Updates the list of `todo` calls after an edit, and removes any other message. */
   updateGaps(files: Files): void {
     const lab = this.unwrittenLab ?? "";
     const [first] = gapsIn(files, lab);

@@ -131,7 +131,7 @@ class Playground {
     say("Ready");
   }
 
-  /** Hides the results of an earlier version of the code. They return if the user undoes the edit. */
+  /** Hides the results of an earlier version of the code. They reappear if the user undoes the edit. */
   private codeChanged(): void {
     this.hand.codeChanged();
     if (this.asked === undefined) return;

@@ -8,7 +8,10 @@ import { SCENES, type Scene } from "./scene";
 const text = readFileSync(join(kitRoot(), SCENES), "utf8");
 const scenes = JSON.parse(text) as Scene[];
 
-/** Returns a line for each caption. `L2:12*` is a leader in term 2 whose entries have the terms 1 and 2, the last committed. */
+/**
+ * Returns a line for each caption. `L2:12*` is a leader in term 2 with entries from terms 1 and 2; `*` marks the last committed
+ * entry.
+ */
 function picturesOf(title: string): string[] {
   const { events, story } = scenes.find((scene) => scene.title === title)!;
   const film = Film.of(events);

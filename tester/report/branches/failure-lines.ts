@@ -1,4 +1,4 @@
-/** Finds the student's lines that ran in the turns behind a failed run's certain finding. */
+/** Finds the student's source lines that ran when a failed run broke a rule. */
 import { nameOf, type TraceEvent } from "../../engine/trace/event";
 import type { Broken } from "../../explain/diagnosis";
 import type { ExplainedResult } from "../../explain/explain";

@@ -34,7 +34,7 @@ function closeness(code: string, sentence: string): number {
 
 /**
  * Returns a line's score. A helper's return line scores nearly as high as the condition that calls it, because `if
- * (this.hasMajority())` means little alone.
+ * (this.hasMajority())` says little on its own.
  * @param turn the position of the event among the finding's turns
  */
 export function weightOf(line: RanLine, event: RanEvent, turn: number): number {
@@ -46,7 +46,7 @@ export function weightOf(line: RanLine, event: RanEvent, turn: number): number {
   return Math.max(own, ...tests.map((test) => ownWeight(test, event, turn) - 0.5));
 }
 
-/** Returns a line without the statement that follows its condition. */
+/** Returns a line's condition, without the statement that follows it. */
 function testIn(text: string): string {
   return text.replace(/\) (?=[\w{]).*/, ")");
 }

@@ -115,7 +115,7 @@ export class RunLines {
     };
     for (const branch of path) {
       const within = this.hostOf(branch, active);
-      // After an await, a loop's condition may run in a turn in which the code before the loop doesn't.
+      // After an await, a loop's condition may run in a later turn than the code before the loop.
       const decided = branch.kind === "block" || branch.kind === "no else" ? [branch.decidedAt] : [];
       for (const line of [...decided, ...branch.lines, ...(branch.moreLines ?? [])]) add(branch, line, within);
     }

@@ -4,7 +4,7 @@ import { weightOf } from "./line-weights";
 import type { RanEvent, RanLine } from "./lines-that-ran";
 import { heightOf } from "./rows";
 
-/** The maximum number of lines to try, taken from the highest scores. */
+/** The maximum number of lines to try, starting with the highest-scoring ones. */
 const TRIED_MAX = 200;
 
 /**

@@ -23,7 +23,7 @@ export interface UnrunOptions {
   textAt(file: string, line: number): string;
   /** The last lab part that the code implements, if its tests haven't run. Those tests would cover many of the branches. */
   waitsFor: string | undefined;
-  /** Whether every lab part has run, so that no function can be meant for another part. */
+  /** Whether the tests of every lab part have run. If so, no uncovered function can belong to another part. */
   isWhole: boolean;
 }
 

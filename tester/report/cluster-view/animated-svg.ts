@@ -13,7 +13,7 @@ import { STYLE } from "./style";
 
 interface SvgOptions {
   title: string;
-  /** The steps to play. Without them, the animation plays the events between the places `from` and `until`. */
+  /** The steps to play. If absent, the animation plays the events between the indices `from` and `until`. */
   story?: readonly Step[];
   from?: number;
   until?: number;
@@ -22,7 +22,7 @@ interface SvgOptions {
 }
 
 const FRAME_MS = 50;
-/** The time that the last frame stays before the animation repeats. */
+/** How long the last frame stays on screen before the animation repeats. */
 const REST_MS = 2_000;
 /** The maximum length of an animation without a story. A longer one would be too large to play. */
 const LENGTH_MAX_MS = 60_000;
@@ -66,7 +66,7 @@ function recorded(player: Player, until: number, stillStep: number | undefined, 
   return { ...animation.written(still ?? animation.frames - 1), said, height };
 }
 
-/** Returns the file's text, and the place of the last event that it shows. */
+/** Returns the file's text, and the index of the last event that it shows. */
 export function animatedSvg(film: Film, options: SvgOptions): { svg: string; reached: number } {
   const { title, story = [], from = 0, until = film.last, still } = options;
   const player = new Player(film, story);

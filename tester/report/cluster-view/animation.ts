@@ -6,7 +6,7 @@ import { rounded, type Shape, type Sprite } from "./sprite";
 interface Track {
   layer: number;
   sprite: Sprite;
-  /** The sprite's position and the elapsed part of its countdown, by frame. */
+  /** The sprite's position and the elapsed fraction of its countdown, by frame. */
   poses: Map<number, Pose>;
 }
 

@@ -112,7 +112,7 @@ function logNews(film: Film, place: number, index: string): string | undefined {
   return was === is ? undefined : `${film.name(event.server)}'s log now ends at ${index} ${is}`;
 }
 
-/** Describes the latest change up to a place. */
+/** Describes the latest change at or before event index `place`. */
 export function latestNews(film: Film, place: number): string {
   const last = firstFrom(film.news, place + 1) - 1;
   for (let i = last; i >= 0 && i > last - SEARCHED_MAX; i--) {
@@ -122,7 +122,7 @@ export function latestNews(film: Film, place: number): string {
   return "The run starts";
 }
 
-/** Describes the turn that contains a place: the event that triggered it, and the change that it made. */
+/** Describes the turn that contains event index `place`: its trigger, and the change that it made. */
 export function turnCaption(film: Film, place: number): string {
   const [first, last] = [film.turnStart(place), film.turnEnd(place)];
   const opening = openingOf(film, first);

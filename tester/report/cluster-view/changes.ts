@@ -2,7 +2,7 @@
 import { firstFrom } from "../../base/first-from";
 
 export class Changes<T> {
-  /** The places at which the value changes, in ascending order. `values` has the new value for each. */
+  /** The event indices at which the value changes, in ascending order. `values` has the new value for each. */
   readonly places = [0];
   readonly values: T[];
 
@@ -14,13 +14,13 @@ export class Changes<T> {
     return this.values[this.values.length - 1];
   }
 
-  /** Sets the value from a place onward. Calls must come in the order of their places. */
+  /** Sets the value from event index `from` onward. Calls must be in ascending order of `from`. */
   set(from: number, value: T): void {
     this.places.push(from);
     this.values.push(value);
   }
 
-  /** Returns the index of the last change up to a place. */
+  /** Returns the position in `places` of the last change at or before `place`. */
   indexAt(place: number): number {
     return Math.max(0, firstFrom(this.places, place + 1) - 1);
   }

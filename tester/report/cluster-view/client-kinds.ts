@@ -1,7 +1,10 @@
 /** Names the clients that aren't clerks. The name of each kind comes from the service, through the client's `boot` event. */
 import { nameOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 
-/** A client's name such as `C4` with the word before it, or a JSON string, which is the submission's text. */
+/**
+ * Matches a client's name such as `C4` and the word before it. It also matches JSON strings, so that the submission's text can be
+ * skipped.
+ */
 const NAME = /"(?:[^"\\]|\\.)*"|(\w+ )?\bC(\d+)\b/g;
 
 export class ClientKinds {
@@ -24,7 +27,7 @@ export class ClientKinds {
     return this.kinds.get(node);
   }
 
-  /** Returns a sentence with the kind before each such client's name: `Auditor C0 crashes`. */
+  /** Returns the sentence with each non-clerk client's kind inserted before its name: `Auditor C0 crashes`. */
   named(sentence: string): string {
     return sentence.replace(NAME, (text, before: string = "", number: string | undefined, at: number) => {
       const node = this.servers + Number(number);

@@ -1,4 +1,4 @@
-/** Drops old events of a cluster that has run for hours, but keeps those that the final picture depends on. */
+/** Drops old events from a cluster that has run for hours, but keeps those that the current picture depends on. */
 import type { TraceEvent } from "../../engine/trace/event";
 
 /** The number of old events to keep for each node, by kind. Other kinds have no lasting effect. */

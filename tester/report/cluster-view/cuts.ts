@@ -9,7 +9,7 @@ export type IsOpen = (from: NodeId, to: NodeId) => boolean;
 /** How much of its group a server can exchange messages with. */
 export type Reach = "majority" | "in a minority" | "cut off";
 
-/** A node on no side of any partition. It reaches every node that isn't disconnected. */
+/** A node that is outside every partition. It can reach every node that isn't disconnected. */
 const OUTSIDER = -1;
 
 export class Cuts {
@@ -26,12 +26,12 @@ export class Cuts {
     return (from, to) => links.isOpen(from, to);
   }
 
-  /** Returns whether a server is isolated itself, or only lacks a majority because of the others. */
+  /** Returns whether a server can reach a majority, is in a minority, or is itself cut off. */
   reachOf(id: NodeId, group: readonly NodeId[], place: number): Reach {
     const isOpen = this.at(place);
     const connected = group.filter((each) => isOpen(each, OUTSIDER));
     const reached = group.filter((other) => isOpen(id, other) && isOpen(other, id));
-    // A page doesn't include the protocols, so it counts one vote for each server.
+    // The page's bundle doesn't include the protocols, so we assume one vote per server.
     if (connected.includes(id) && reached.length > group.length / 2) return "majority";
     const isIsolated = !connected.includes(id) || (reached.length === 1 && connected.length > 1);
     return isIsolated ? "cut off" : "in a minority";

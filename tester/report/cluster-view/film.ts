@@ -14,7 +14,7 @@ import { FLIGHT_MS, Pace } from "./pace";
 import { StatesOverTime } from "./states";
 import { Stretches, type Stretch } from "./stretches";
 
-/** A message in flight. The event numbers in `message` are places in the film. */
+/** A message in flight. The event numbers in `message` are indices into the film's events. */
 export interface Flight extends Stretch {
   /** Unique within a film. */
   key: number;
@@ -32,7 +32,7 @@ export interface Timer extends Stretch {
   dueUs: number;
 }
 
-/** A clerk's latest operation: the place of its `invoke`, and the place of its `ok` or the clerk's crash. */
+/** A clerk's latest operation: the event index of its `invoke`, and that of its `ok` or of the clerk's crash. */
 interface Operation {
   invoked: number;
   returned?: number;
@@ -58,7 +58,10 @@ const DEED_MS = 300;
 const OF_OPERATIONS = new Set(["invoke", "ok", "crash"]);
 const OF_ENTRIES = new Set(["start", "invoke", "apply"]);
 
-/** A place is an index into the film's events. It equals the event's number unless earlier events were omitted. */
+/**
+ * A run that the cluster view can play. A "place" is an index into its events, and equals the event's number unless earlier
+ * events were omitted.
+ */
 export class Film {
   readonly picture: Picture;
   readonly events: TraceEvent[] = [];
@@ -72,7 +75,7 @@ export class Film {
   readonly groups: Changes<readonly Group[]>;
   /** The clerks that have started an operation. */
   readonly clerks = new Map<NodeId, Changes<Operation | undefined>>();
-  /** The places of the events that aren't routine, in ascending order. */
+  /** The indices of the events that aren't routine, in ascending order. */
   readonly news: number[] = [];
   /** Whether any log has had an entry. Until then, the view hides the logs. */
   hasEntries = false;
@@ -117,14 +120,14 @@ export class Film {
     return this;
   }
 
-  /** The place of the last event, or -1 if the film is empty. */
+  /** The index of the last event, or -1 if the film is empty. */
   get last(): number {
     return this.events.length - 1;
   }
 
   readonly name = (node: NodeId): string => nameOf(node, this.servers);
 
-  /** Returns the message that the event at a place sends, holds, delivers or loses. */
+  /** Returns the message that the event at index `place` sends, holds, delivers or loses. */
   flightAt(place: number): Flight | undefined {
     return this.flightsAt.get(place);
   }
@@ -134,13 +137,13 @@ export class Film {
     return (flight.words ??= { label: picture.labelOf(flight.message), gist: picture.gistOf?.(flight.message) });
   }
 
-  /** Returns the first place of the turn that contains `place`. A turn is one event at a node and its effects. */
+  /** Returns the index of the first event in the turn that contains `place`. A turn is one event at a node and its effects. */
   turnStart(place: number): number {
     while (place > 0 && this.continuesTurn(place)) place--;
     return place;
   }
 
-  /** Returns the last place of the turn that contains `place`. A server's state is known only between turns. */
+  /** Returns the index of the last event in the turn that contains `place`. A server's state is known only between turns. */
   turnEnd(place: number): number {
     while (place < this.last && this.continuesTurn(place + 1)) place++;
     return place;

@@ -5,7 +5,7 @@ import type { Point } from "./sprite";
 
 /** The height of two lines of text above or below a server. */
 const LABEL_PX = 44;
-/** From this width on, the logs of a cluster without groups are beside its ring. */
+/** At this width or more, a cluster without groups has its logs drawn beside its ring. */
 const BESIDE_MIN_PX = 610;
 const RING_PX = { least: 350, most: 440 };
 const FRAME = { minPx: 176, gapPx: 8, headPx: 42 };
@@ -13,11 +13,11 @@ const FRAME = { minPx: 176, gapPx: 8, headPx: 42 };
 const SMALL_FRAME = { width: 88, height: 112 };
 export const CLERK = { heightPx: 38, minPx: 128, maxPx: 240, gapPx: 8 };
 
-/** A server's center and radius, and the side of its text: -1 above, 1 below. */
+/** A server's center and radius, and where its label goes: -1 above, 1 below. */
 export interface Seat extends Point {
   r: number;
   side: 1 | -1;
-  /** The distance that its text moves away from the center of the ring. */
+  /** How far the server's label is shifted away from the center of the ring. */
   shift: number;
 }
 
@@ -31,7 +31,7 @@ export interface Frame extends Area {
   height: number;
 }
 
-/** The things to position. */
+/** The items to lay out. */
 export interface Contents {
   groups: readonly Group[];
   clerks: number;
@@ -50,7 +50,7 @@ export class Layout {
   deskPx = 0;
   /** The position of the note that counts the clients without a box. */
   more: Point | undefined;
-  /** A client's messages start at the point of its box that is nearest to this one. */
+  /** The anchor for clients' messages. Each message starts at the point of the client's box that is nearest to it. */
   hub: Point = { x: 0, y: 0 };
   readonly height: number;
 
@@ -100,14 +100,14 @@ export class Layout {
     return top - FRAME.gapPx;
   }
 
-  /** Places a single server in the top left corner. Returns the width that it takes. */
+  /** Places a single server in the top left corner. Returns the width that it occupies. */
   private placeSmall(group: Group): number {
     this.frames.push({ group, x: 0, y: 0, ...SMALL_FRAME });
     this.seats.set(group.servers[0], { x: SMALL_FRAME.width / 2, y: 48, r: 20, side: 1, shift: 0 });
     return SMALL_FRAME.width + FRAME.gapPx;
   }
 
-  /** Places a group's ring and logs in a frame. Returns the frame's bottom. */
+  /** Places a group's ring and logs in a frame. Returns the y coordinate of the frame's bottom edge. */
   private placeFrame(group: Group, area: Area): number {
     const ringEnd = this.placeRing(group.servers, { ...area, y: area.y + FRAME.headPx }, "small");
     const logsPx = this.contents.logsPx(group);
@@ -116,7 +116,7 @@ export class Layout {
     return ringEnd + logsPx;
   }
 
-  /** Places one ring, with its first server at the top. Returns the ring's bottom. */
+  /** Places one ring, with its first server at the top. Returns the y coordinate of the ring's bottom edge. */
   private placeRing(servers: readonly NodeId[], area: Area, size: "small" | "large"): number {
     const [count, isSmall] = [servers.length, size === "small"];
     const r = isSmall || count > 7 ? 22 : 29;
@@ -124,7 +124,7 @@ export class Layout {
     const isTight = area.width < 400 && count <= 5;
     const ry = count === 1 ? 0 : isSmall ? 22 + 11 * count : Math.min(170, (isTight ? 58 : 76) + 10 * count);
     const widest = Math.max(0.5, ...angles.map(Math.sin));
-    // If there is room, a ring is a little wider than it is high, because text is wide too.
+    // If there is room, make the ring a little wider than it is tall, because its labels are wide.
     const rx = Math.min(ry * 1.3, (area.width / 2 - (isSmall ? 45 : 58)) / widest);
     const middle = area.y + Math.max(...angles.map(Math.cos)) * ry + r + LABEL_PX;
     servers.forEach((id, i) => {
@@ -136,7 +136,7 @@ export class Layout {
     return middle - Math.min(...angles.map(Math.cos)) * ry + r + (count > 2 ? LABEL_PX + 2 : 14);
   }
 
-  /** Places as many clients as fit into `rows` rows. Returns their bottom. */
+  /** Places as many clients as fit in `rows` rows. Returns the y coordinate of their bottom edge. */
   private placeDesks({ x, y, width }: Area, rows: number): number {
     const { clerks } = this.contents;
     if (clerks === 0) return y;

@@ -131,7 +131,7 @@ export class GroupLogs {
 
 type Row = Omit<Sprite, "x" | "y">;
 
-/** Returns a disk as a row, with the first index that it lacks, or undefined if it has every entry of the log. */
+/** Returns the row for a server's disk and the first index that the disk lacks, or undefined if it has the whole log. */
 function diskRowOf(inMemory: LogRow, { server, first, terms }: Disk) {
   const last = first + terms.length - 1;
   const isSaved = (index: number): boolean => {

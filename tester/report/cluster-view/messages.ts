@@ -17,7 +17,7 @@ export interface Message {
   /** The numbers of the message's first and last events. `end` is undefined if it was still in flight when the run ended. */
   sent: number;
   end?: number;
-  /** The reason why the message didn't arrive, or undefined if it did. */
+  /** Why the message didn't arrive, or undefined if it did. */
   lost?: LossReason;
   /** The number of the event at which the network held the message back. */
   held?: number;

@@ -8,7 +8,7 @@ import type { IsOpen, Reach } from "./cuts";
 import type { Film, Flight, Group, Timer } from "./film";
 import { FLIGHT_MS } from "./pace";
 
-/** A position in a film: the place of the latest event, and a screen time between that event and the next. */
+/** A position in a film: the index of the latest event, and a screen time between that event and the next. */
 export interface Cursor {
   place: number;
   ms: number;
@@ -48,7 +48,7 @@ export interface ClerkLook {
   call: string;
   /** Undefined until the operation returns. */
   result: string | undefined;
-  /** The place of the clerk's latest event. */
+  /** The index of the clerk's latest event. */
   place: number;
 }
 
@@ -138,8 +138,8 @@ export function titleOf({ picture }: Film, state: ServerState): string {
 }
 
 /**
- * Picks the timer to draw. For a leader, it is the next one due. Other servers may leave old timers running, so it is the last
- * one due.
+ * Picks the timer to draw: the next one due for a leader, or the last one due for other servers, which may leave old timers
+ * running.
  */
 function countdownOf(timers: readonly Timer[], role: Role, atUs: number): ServerLook["countdown"] {
   const timer = timers.filter(({ delayUs }) => delayUs >= TIMER_MIN_US).at(role === "leader" ? 0 : -1);

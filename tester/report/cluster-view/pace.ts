@@ -1,20 +1,20 @@
 /**
  * Assigns each event a screen time. A message takes a millisecond and a timeout takes hundreds, so no single speed suits both.
- * Every message gets enough time to be seen, and waiting is slowed down only a little.
+ * Every message gets enough time to be seen, while idle time is slowed down only a little.
  */
 import { firstFrom } from "../../base/first-from";
 
-/** The minimum time that a message travels on the screen. */
+/** The minimum time that a message takes to cross the screen. */
 export const FLIGHT_MS = 700;
-/** Waiting is slowed down by this factor, but never takes longer than `WAIT_MAX_MS`. */
+/** Idle time is slowed down by this factor, but a single wait never takes longer than `WAIT_MAX_MS`. */
 const SLOWDOWN = 5;
 const WAIT_MAX_MS = 1_500;
-/** The screen time that is played at each end of an idle period. The middle is skipped. */
+/** How much of each end of an idle period is played, in screen time. The middle is skipped. */
 const IDLE_SHOWN_MS = 2_000;
 
 /** Screen time is in milliseconds at speed 1. */
 export class Pace {
-  /** The screen time of the event at each place. */
+  /** The screen time of each event, by index. */
   readonly ms: number[] = [];
   /** The screen times at which something changed, and the screen times at which no message was in flight. */
   private readonly news: number[] = [0];
@@ -46,7 +46,7 @@ export class Pace {
     if (this.rests.at(-1) !== this.endMs) this.rests.push(this.endMs);
   }
 
-  /** Returns the place of the latest event at a screen time. */
+  /** Returns the index of the latest event at a screen time. */
   placeAt(ms: number): number {
     return Math.max(0, firstFrom(this.ms, ms + 1e-6) - 1);
   }

@@ -13,15 +13,15 @@ export interface Step {
   kind: "event" | "cause" | "suspect" | "stall" | "violation";
   /** The nodes that the step is about, besides the node of its event. */
   nodes?: readonly NodeId[] | undefined;
-  /** Present if the step is about something that a server hasn't saved. */
+  /** Present if the step involves state that a server hasn't saved. */
   disk?: Disk | undefined;
 }
 
-/** The screen time that is played before each step of a story. */
+/** The length of the lead-in before each step of a story, in screen time. */
 const LEAD_IN_MS = 2 * FLIGHT_MS;
 /** A step stays on the screen long enough to be read. */
 const READING_MS = { least: 1_500, perCharacter: 25, most: 6_000 };
-/** The time for which the heading mentions a jump. */
+/** How long the heading mentions a jump in time. */
 const JUMP_TOLD_MS = 1_800;
 /** A player that follows a running cluster speeds up when it falls further behind than this. */
 const LAG_MS = 4_000;
@@ -131,7 +131,7 @@ export class Player {
   }
 
   /**
-   * Whether the player may skip ahead. It always lags behind an idle cluster, but shows a full round of messages between two
+   * Whether the player may skip ahead. It can never keep up with an idle cluster, but must show a full round of messages between
    * jumps.
    */
   private mayCatchUp(): boolean {
@@ -155,7 +155,7 @@ export class Player {
     this.holdMs = Math.min(READING_MS.most, READING_MS.least + READING_MS.perCharacter * text.length);
   }
 
-  /** Moves to shortly before a step, but never back before `earliestMs`. */
+  /** Moves to just before a step, but no earlier than `earliestMs`. */
   private approach(step: number, earliestMs: number): void {
     this.step = step;
     const startMs = Math.max(0, this.film.pace.ms[this.story[step].place] - LEAD_IN_MS);

@@ -106,7 +106,7 @@ export function seatedClerks({ clerks }: Moment, { desks }: Layout, featured: re
   return clerks.filter((clerk) => chosen.has(clerk));
 }
 
-/** Returns a call and its result on one line. The result stays whole if it can, and the call always keeps its name. */
+/** Returns a call and its result on one line. The result is kept intact if possible, and the call always keeps its name. */
 function operationLine(call: string, ending: string, widthPx: number): string {
   const [leastPx, restPx] = [widthOf(`${call.split("(")[0]}(…)`, 11), widthPx - widthOf(ending, 11)];
   const first = clipped(call, 11, restPx >= leastPx ? restPx : Math.min(widthPx, Math.max(leastPx, widthPx / 2)));

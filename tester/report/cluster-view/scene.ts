@@ -64,7 +64,7 @@ export function sceneOf(
     below,
     seated.flatMap((server) => countdownSprite(film, server, seats.get(server.id)!)),
     seated.map((server) => serverSprite(film, server, seats.get(server.id)!)),
-    // An arrow that passed behind a server would seem to start there.
+    // Draw arrows on top: one that passed behind a server would seem to start there.
     traffic.routes,
     traffic.messages,
     traffic.labels,
@@ -110,20 +110,20 @@ export function emphasisOf(player: Player): Emphasis | undefined {
     isBad,
     nodes: [...own, ...(step?.nodes ?? [])],
     messageAt: messageMeant(film, place, step?.kind),
-    // A message that only triggered the mistake isn't wrong itself.
+    // A message that merely triggered the mistake isn't itself wrong.
     isMessageBad: isBad && (isSent || event.kind === "ok"),
     index: "index" in event && event.index > 0 ? event.index : undefined,
     disk: step?.disk,
   };
 }
 
-/** Returns the place of the message that an event sends, or else of the message that triggered its turn. */
+/** Returns the event index of the message that an event sends, or else of the message that triggered its turn. */
 function messageMeant(film: Film, place: number, kind: Step["kind"] = "event"): number | undefined {
   if (film.flightAt(place) === undefined) return kind === "violation" ? undefined : film.turnStart(place);
   return kind === "event" ? place : arrivingLike(film, place);
 }
 
-/** If a request is lost, returns an identical request of the same turn that arrives, because that one explains more. */
+/** For a lost request, returns an identical request from the same turn that does arrive, because that one is more informative. */
 function arrivingLike(film: Film, place: number): number {
   const { label } = film.wordsOf(film.flightAt(place)!);
   for (let at = place; film.events[at]?.kind === "send"; at++) {

@@ -39,7 +39,7 @@ export interface Sprite extends Point {
 export interface Emphasis {
   isBad: boolean;
   nodes: readonly NodeId[];
-  /** The place of the event whose message is highlighted. */
+  /** The index of the event whose message is highlighted. */
   messageAt?: number | undefined;
   isMessageBad: boolean;
   index?: number | undefined;
@@ -60,7 +60,7 @@ export function widthOf(text: string, sizePx: number): number {
   return text.length * sizePx * CHARACTER_EM;
 }
 
-/** Returns a text on one line, abridged to about this width. */
+/** Returns the text on one line, shortened to roughly `widthPx`. */
 export function clipped(text: string, sizePx: number, widthPx: number): string {
   return abridged(shownLine(text.slice(0, widthPx)), (form) => widthOf(form, sizePx) <= widthPx);
 }

@@ -51,7 +51,7 @@ export class StatesOverTime {
     return true;
   }
 
-  /** Returns the servers' states after the event at a place. A negative place gives their states before the run. */
+  /** Returns the servers' states after the event at index `place`. A negative index gives their states before the run. */
   at(place: number): readonly ServerState[] {
     return this.changes.map((changes) => (place < 0 ? this.all.blank : changes.at(place)));
   }

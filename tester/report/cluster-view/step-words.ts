@@ -10,7 +10,7 @@ const STEP_NAMES: Readonly<Record<Step["kind"], string>> = {
   violation: "✕ Law violated",
 };
 
-/** The heading doesn't mention shorter jumps. */
+/** The shortest jump that the heading mentions. */
 const SKIPPED_MIN_US = 50_000;
 
 export function headingOf({ story, step, skippedUs, mode }: Player): string {

@@ -1,9 +1,9 @@
 /** Finds the intervals that contain an event, such as messages in flight and running timers. */
 
-/** The number of places in one bucket. */
+/** The number of events per bucket. */
 const BUCKET = 64;
 
-/** An interval of places. It includes `from` and excludes `until`. */
+/** A range of event indices. It includes `from` and excludes `until`. */
 export interface Stretch {
   from: number;
   /** Undefined until the interval ends. */

@@ -6,10 +6,10 @@ import { along } from "./ring";
 import { box, clipped, disc, hued, path, rounded, text, through, widthOf } from "./sprite";
 import type { Emphasis, Point, Shape, Sprite } from "./sprite";
 
-/** The maximum numbers of messages and labels in one frame. */
+/** The maximum number of messages and of labels in one frame. */
 const MESSAGES_MAX = 60;
 const LABELS_MAX = 6;
-/** Messages keep to the right of their link, so that a reply passes a request. */
+/** Messages keep to the right of their link, so that a reply and a request don't overlap. */
 const ASIDE_PX = 5;
 /** The fraction of its path that a lost message covers. */
 const LOST_PART = 0.5;
@@ -48,11 +48,14 @@ export class Traffic {
     return this;
   }
 
-  /** Whether a message gets a label. The legend explains heartbeats and replies, and their labels would hide the others. */
+  /**
+   * Whether a message gets a label. Heartbeats and replies don't: the legend explains them, and their labels would hide the
+   * others.
+   */
   private isWorthWords({ flight, isHeld }: MessageLook): boolean {
     const { gist, label } = this.film.wordsOf(flight);
     if (flight.message.part === "reply" || gist === "heartbeat" || isHeld) return false;
-    // Identical requests of one turn share a label.
+    // Identical requests from the same turn share a label.
     const before = this.film.flightAt(flight.message.sent - 1);
     return before?.message.from !== flight.message.from || this.film.wordsOf(before).label !== label;
   }
@@ -105,7 +108,7 @@ export class Traffic {
     // A clerk's box already shows its operation and the result.
     if (Math.max(flight.message.from, flight.message.to) >= this.film.servers) return;
     const { heightPx, widthMaxPx } = LABEL;
-    // The middle of a cut link is taken by its symbol.
+    // A cut link's symbol occupies its middle.
     const parts = flight.message.lost === "cut" ? [0.22] : LABEL.parts;
     const words = clipped(this.film.wordsOf(flight).label, 11, widthMaxPx);
     if (words === "…") return;

@@ -20,8 +20,8 @@ export function cutTo(text: Shown, width: number): Shown {
 const COLUMN_MAX = 16;
 
 /**
- * Wraps a text to `width` columns. A continuation line is aligned with the column it continues, and is indented by at least
- * {@link HANGING}, so that a submission's text can't be mistaken for a line printed by the kit.
+ * Wraps text to `width` columns. A continuation line is aligned with the column it continues, and is indented by at least {@link
+ * HANGING}, so that a submission's text can't be mistaken for a line printed by the kit.
  */
 export function fitted(text: Shown, width: number): Shown {
   return paragraph(text.split("\n").flatMap((line) => linesFrom(line, width) as Shown[]));
@@ -39,7 +39,9 @@ function linesFrom(line: string, width: number): string[] {
 /** Matches an unbreakable piece. A line may break before a space, or after a comma in JSON. */
 const PIECE = / *(?:[^ ,]|,(?!["{[]))+,?|,/g;
 
-/** Wraps a line to `width` columns, indenting continuation lines by `indent`. A word is split only if it fits on no line. */
+/**
+ * Wraps a line to `width` columns, indenting continuation lines by `indent`. A word is split only if it is longer than a line.
+ */
 export function wrapped(line: string, width: number, indent: number): string[] {
   if (columnsOf(line) <= width) return [line];
   const further = " ".repeat(indent);

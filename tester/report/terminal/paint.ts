@@ -2,7 +2,7 @@ import { createColors } from "picocolors";
 import { dressed, type Shown } from "../../base/text/shown";
 import type { Topic } from "../topics";
 
-/** Colors a text. It takes escaped text, because escaping afterwards would destroy the color codes. */
+/** Colors text. The text must already be escaped, because escaping it afterward would destroy the color codes. */
 type Painter = (text: Shown) => Shown;
 
 /** A color function from picocolors. */

@@ -4,7 +4,8 @@ import type { SingleBar } from "cli-progress";
 const INTERVAL_MS = 100;
 
 /**
- * The number of recent redraws used to estimate the speed. It is small, so that work resumed from a journal soon stops counting.
+ * The number of recent redraws used to estimate the speed. It is small, so that results resumed from a journal don't skew the
+ * estimate for long.
  */
 const SPEED_OVER = 50;
 

@@ -1,4 +1,4 @@
-/** Counts the terminal rows that a text needs, and divides the available rows among the parts of a report. */
+/** Counts the terminal rows that text needs, and divides the available rows among the parts of a report. */
 import { line, type Shown } from "../../base/text/shown";
 import { columnsOf, cutTo, fitted } from "./fitted";
 

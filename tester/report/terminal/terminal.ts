@@ -104,7 +104,8 @@ export class TerminalReport {
   }
 
   /**
-   * Prints the output held back until the end of a lab part. In one-screen mode, passed tests wait until the free space is known.
+   * Prints the output held back until the end of a lab part. In one-screen mode, passed tests are deferred until we know how much
+   * space is left.
    */
   endPart(): void {
     if (this.first === undefined) this.choose(true);
@@ -232,7 +233,7 @@ export class TerminalReport {
     return SCREEN_ROWS - above - this.options.rowsTaken!();
   }
 
-  /** Prints a text after a blank line, unless it is the first output or a blank line was just printed. */
+  /** Prints text preceded by a blank line, unless it is the first output or a blank line was just printed. */
   private paragraph(text: Shown): void {
     this.print(this.isAfterBlankLine ? text : line`\n${text}`);
   }

@@ -81,7 +81,7 @@ function causeOf(result: ExplainedResult): Shown {
   return line`${place === undefined ? "" : line`, at ${shownLine(place)}`}: ${shownLine(title)}`;
 }
 
-/** Returns the reason why a test earned no points. Tests with the same reason are grouped. */
+/** Returns the reason that a test earned no points. Tests with the same reason are grouped. */
 function reasonOf(result: ExplainedResult): Shown {
   const { verdict, shown: run, isComplete } = result;
   if (run === undefined) return line`Not run`;

@@ -1,12 +1,12 @@
-/** Chooses the lanes that a failure's timeline opens with, if it is too narrow for all of them. */
+/** Chooses which lanes a failure's timeline shows initially, if it is too narrow for all of them. */
 import type { NodeId } from "../../engine/trace/event";
 import type { Film } from "../cluster-view/film";
 import type { Step } from "../cluster-view/player";
 import { featuredNodes, nodesOf } from "../cluster-view/scene";
 
 /**
- * Returns the nodes to hide so that `most` lanes remain. The nodes of the cause and the violation always stay. Next come
- * those of the story, the latest first, and then the other servers of the failing groups. Without a story, all stay.
+ * Returns the nodes to hide so that `most` lanes remain. The nodes involved in the cause and the violation always stay. Next come
+ * the nodes in the story, latest first, and then the other servers of the failing groups. Without a story, nothing is hidden.
  */
 export function lanesToHide(
   { film, steps, nodes }: { film: Film; steps: readonly Step[]; nodes: readonly NodeId[] },

@@ -5,7 +5,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { recordedFault } from "../../engine/trace/fault-text";
 import { Trace } from "../../engine/trace/trace";
 
-/** Each leader lasts this many rounds, and replicates a command in every tenth. Faults happen between leaders. */
+/** Each leader lasts this many rounds, and replicates a command in every tenth round. Faults happen between leaders. */
 const ROUNDS = 100;
 
 export interface LongRun {

@@ -12,7 +12,7 @@ import { STORY_MAX, type Mark, type MarkKind } from "./timeline-data";
 const STORY_MIN = 5;
 /** The minimum time without progress that counts as a stall. */
 const STALL_MIN_US = 1_000_000;
-/** The checks that fail with a timeout. For the other checks, a quiet period is no clue. */
+/** The checks that fail with a timeout. For other checks, a quiet period tells us nothing. */
 const TIMEOUTS: readonly DemandName[] = ["leader", "same-term", "agreement", "operation", "longest-wait", "recovery"];
 const CAPTION_MAX = 300;
 
@@ -120,7 +120,7 @@ function counterpartsOf(past: readonly TraceEvent[], nodes: readonly NodeId[]): 
     return others.filter((event) => event.kind === "state" && event.isLeader && event.term === last.term).slice(0, 1);
   }
   if (last.kind === "apply") {
-    // A server may also contradict what it applied itself before a restart.
+    // A server may also contradict an entry that it applied before a restart.
     const earlier = past.filter((event) => event.kind === "apply" && event.index === last.index && event !== last);
     return earlier.filter((event) => "server" in event && nodes.includes(event.server)).slice(0, 1);
   }
@@ -147,7 +147,7 @@ function merged(story: readonly Mark[], events: readonly TraceEvent[]): Mark[] {
   return steps;
 }
 
-/** Shortens a story to `most` steps. It drops the steps furthest from the needed ones, and the earlier step in a tie. */
+/** Shortens a story to `most` steps by dropping those furthest from the `needed` steps. In a tie, the earlier step is dropped. */
 function shortened(story: readonly Mark[], needed: readonly Mark[], most: number): Mark[] {
   const anchors = story.flatMap((mark, i) => (needed.includes(mark) ? [i] : []));
   const distance = (i: number): number => Math.min(...anchors.map((anchor) => Math.abs(anchor - i)));
@@ -155,7 +155,7 @@ function shortened(story: readonly Mark[], needed: readonly Mark[], most: number
   return story.filter((_, i) => kept.includes(i));
 }
 
-/** Describes events for captions. A caption is read alone, so it always names the clerk's operation. */
+/** Describes events for captions. A caption must stand on its own, so it always names the clerk's operation. */
 class Narrator {
   private readonly describer: EventDescriber;
 
@@ -172,7 +172,7 @@ class Narrator {
     return event.kind === "state" && run.kind === "run" ? `${said}${groupNote(groupsIn(run), event.server)}` : said;
   }
 
-  /** Describes a reply to a client by the client's operation. Returns undefined for other events. */
+  /** Describes a reply to a client in terms of the client's operation. Returns undefined for other events. */
   replyToClient(event: TraceEvent): string | undefined {
     if (event.kind !== "answer") return undefined;
     const [{ name }, request] = [this.describer, this.requestOf(event.to, event.n)];

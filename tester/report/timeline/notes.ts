@@ -46,7 +46,7 @@ function shortOf(event: TraceEvent, { numbers }: EventDescriber): string | undef
   return undefined;
 }
 
-/** Returns the full text of labels that `EventDescriber` would cut inside a value. The page abridges them to fit. */
+/** Returns the full text of a label that `EventDescriber` would truncate mid-value. The page shortens it to fit. */
 function wholeLabel(event: TraceEvent): string | undefined {
   if (event.kind === "invoke") return formatCall(event);
   if (event.kind === "ok") return `= ${formatResult(event) ?? "ok"}`;

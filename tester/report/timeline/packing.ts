@@ -1,12 +1,12 @@
 /**
  * Compresses a run for a page. Saved states, messages and inspected fields are long, and change little from one event to the
- * next. So each long text is stored as its difference from the previous text of the same kind. The page deflates the result.
+ * next, so each long string is stored as a diff against the previous one of the same kind. The packed data is then deflated.
  */
 import { ChangingText, type Change } from "../../base/text/changing-text";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { TimelineData } from "./timeline-data";
 
-/** Texts up to this length are stored whole. */
+/** Strings up to this length are stored in full. */
 const WHOLE_MAX = 40;
 
 /** The fields of events that can be long. */
@@ -18,7 +18,7 @@ function eventSlot(event: Fields, name: string): string {
   return `${String(event.kind)} ${name} ${String(event.server)}`;
 }
 
-/** Remembers the last long text of each kind. Packing and unpacking must visit the texts in the same order. */
+/** Remembers the last long string of each kind. Packing and unpacking must visit the strings in the same order. */
 class Memory {
   private readonly texts = new Map<string, ChangingText>();
 
@@ -35,7 +35,7 @@ class Memory {
   }
 }
 
-/** Returns the data as JSON, with long texts stored as differences. */
+/** Returns the data as JSON, with long strings stored as diffs. */
 export function packed(data: TimelineData): string {
   const memory = new Memory();
   const events = data.events.map((event) => {

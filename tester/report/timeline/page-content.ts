@@ -1,4 +1,4 @@
-/** Collects the texts and the data of a run's page. */
+/** Collects the text and data for a run's page. */
 import { protocolIn } from "../../protocols/protocols";
 import { familyOf } from "../../protocols/family";
 import { savedAt, withSavedLogs } from "../../explain/raft/saved-logs";
@@ -16,10 +16,10 @@ import { marksOf } from "./marks";
 import { sourcesOf } from "./sources";
 import { STORY_MAX, type Mark, type TimelineReport } from "./timeline-data";
 
-/** The maximum number of events in a page. A longer run loses its first events. */
+/** The maximum number of events on a page. In a longer run, the earliest events are dropped. */
 const EVENTS_MAX = 200_000;
 const HEADLINE_MAX = 220;
-/** Raft's rules that an unsaved entry can break. */
+/** The Raft rules that an unsaved entry can break. */
 const SAVING_RULES = ["saved-before-answered", "entries-stored-as-sent"];
 
 /** The inputs of a page. */
@@ -49,7 +49,7 @@ function factsOf(failure: Failure): Shown[] {
   return [...facts, ...waiting, ...hidden, often, readAgain].filter((text) => text.length > 0);
 }
 
-/** Adds the server's saved log to the mark of a cause that is about saving. */
+/** Attaches the server's saved log to a mark, if the mark's mistake involves persistence. */
 function withDisk(mark: Mark, events: readonly TraceEvent[], { diagnosis }: Account): Mark {
   const event = events[mark.n];
   const isAboutSaving = mark.rule !== undefined && SAVING_RULES.includes(diagnosis?.broken[0]?.rule ?? "");
@@ -62,7 +62,7 @@ function withDisk(mark: Mark, events: readonly TraceEvent[], { diagnosis }: Acco
   };
 }
 
-/** Returns the texts and the data of a run's page. */
+/** Returns the text and data for a run's page. */
 export function timelineReport(
   { account, events, states = [], code, contrast, impl }: Drawn,
   eventsMax = EVENTS_MAX,

@@ -47,7 +47,7 @@ function written(count: number, servers: number): string {
   return file;
 }
 
-/** Writes the page of a run whose texts are full of control characters and markup. */
+/** Writes the page of a run whose strings are full of control characters and markup. */
 function nastyRun(): string {
   const trace = new Trace();
   const text = NASTY.join(" ");

@@ -4,7 +4,7 @@ import type { Span } from "../../engine/trace/turns";
 /** The spacing of turns. `rows` gives each turn one row and shortens quiet periods. `time` draws time to scale. */
 export type Axis = "rows" | "time";
 
-/** A longer quiet period gets extra space, with its length written in it. */
+/** A quiet period longer than this gets extra space, labeled with its length. */
 export const QUIET_US = 5_000;
 /** The extra space for a quiet period, in rows. */
 const QUIET_ROWS = 0.9;

@@ -4,7 +4,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { spansOf } from "../../engine/trace/turns";
 
 /**
- * Returns positions such as `raft.ts:12:3` by event number. Exceptions always have one, and printed output has one in an
+ * Returns source positions such as `raft.ts:12:3` by event number. Exceptions always have one; printed output has one only in an
  * inspected run.
  */
 export function sourcesOf(events: readonly TraceEvent[], states: readonly Inspected[]): Record<number, string> {

@@ -4,7 +4,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import type { ListedLine } from "../branches/ran-line";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 
-/** The reason why an event is marked. */
+/** Why an event is marked. */
 export type MarkKind =
   /** The tester detected the violation here. */
   | "violation"
@@ -28,7 +28,7 @@ export interface Mark {
   nodes?: NodeId[];
   /** The failure's line that starts with `Broken first:` or `Possibly broken:`. */
   rule?: string;
-  /** The log that the server had saved, if its mistake is about saving. */
+  /** The server's saved log, if the mistake involves persistence. */
   disk?: Disk | undefined;
 }
 
@@ -67,7 +67,7 @@ export interface TimelineData {
   omitted: number;
 }
 
-/** The texts and the data of a timeline page. */
+/** The text and data for a timeline page. */
 export interface TimelineReport {
   token: string;
   /** One sentence that describes the violation, or says that there was none. */

@@ -13,7 +13,7 @@ const WRITTEN: Readonly<Record<Syntax, (name: string) => string>> = {
   JSON: (name) => `"${name}"`,
 };
 
-/** Normalizes `:key`, `"key"`, `":key"` and `"Key"` to `key`. Missing that field would merge many registers into one. */
+/** Normalizes `:key`, `"key"`, `":key"` and `"Key"` to `key`. Overlooking that field would merge many registers into one. */
 function plainName(spelling: string): string {
   return spelling
     .replace(/^"?\s*:?|"$/g, "")
@@ -43,7 +43,7 @@ function nameOf(value: Value | undefined): string | undefined {
   return value?.kind === "keyword" || value?.kind === "symbol" ? plainName(value.spelling) : undefined;
 }
 
-/** Returns the event, an error message, or undefined for an event of the nemesis (Jepsen's fault injector). */
+/** Returns the event or an error message. Returns undefined for an event from the nemesis (Jepsen's fault injector). */
 export function eventOf(fields: Fields, line: number, syntax: Syntax): HistoryEvent | string | undefined {
   const written = WRITTEN[syntax];
   const process = fields.get("process");

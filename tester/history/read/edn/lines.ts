@@ -143,7 +143,7 @@ export class EdnFormat implements FormatReader {
     const end = text.trimEnd();
     if (end.endsWith(this.around.end)) return this.events.take(end.slice(0, -1), line);
     this.events.take(text, line);
-    // An error in the last line is more useful, so don't add this one to it.
+    // An error in the last line is more useful, so don't report this one as well.
     if (!this.events.isWrong) this.sink.problem(this.around.line, "opens a vector of events that is never closed");
   }
 }

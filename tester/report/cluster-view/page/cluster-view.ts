@@ -22,7 +22,7 @@ interface ViewOptions {
   onEnd?: (how: "play" | "step") => boolean;
 }
 
-/** The maximum time that one frame advances the cursor, however late the frame is. */
+/** The maximum amount by which one frame advances the cursor, no matter how late the frame is. */
 const FRAME_MAX_MS = 100;
 const WIDTH_MIN_PX = 300;
 
@@ -36,7 +36,7 @@ export class ClusterView {
   private readonly controls = new Controls(this);
   private readonly menu = new Menu();
   private readonly legend = element("ul", "cv-legend");
-  /** The place of the selected event. The cursor is at the end of that event's turn. */
+  /** The index of the selected event. The cursor is at the end of that event's turn. */
   private place = 0;
   private widthPx = 0;
   private isDue = false;

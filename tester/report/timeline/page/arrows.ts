@@ -6,7 +6,7 @@ import { GUTTER_PX, type View } from "./view";
 
 /** The maximum number of messages to draw. If more are in view, they are sampled evenly. */
 const MOST = 2_500;
-/** Below this row height, arrows have no labels and no heads. */
+/** Below this row height, arrows have no labels or arrowheads. */
 const WORDS_PX = 15;
 
 /** An arrow on the canvas. */

@@ -20,7 +20,7 @@ export function colourOfTerm({ terms }: Palette, term: number | undefined): stri
   return terms[hueOf(term)];
 }
 
-/** Returns a text on one line, abridged to this width, or "" if not even its first word fits. */
+/** Returns the text on one line, shortened to `widthPx`, or "" if not even its first word fits. */
 export function fitting(pen: CanvasRenderingContext2D, text: string, widthPx: number): string {
   const fitted = abridged(shownLine(text.slice(0, widthPx)), (form) => pen.measureText(form).width <= widthPx);
   return fitted === "…" ? "" : fitted;

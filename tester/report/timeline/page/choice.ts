@@ -1,4 +1,4 @@
-/** The selection in the timeline: the place of an event, and optionally one of its messages. */
+/** The selection in the timeline: an event's index, and optionally one of its messages. */
 export interface Choice {
   place: number;
   call?: { call: number; part: "request" | "reply"; sent: number };

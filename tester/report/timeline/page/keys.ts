@@ -20,7 +20,7 @@ interface Timeline {
   setAxis(): void;
 }
 
-/** Returns the place of the selected node's next or previous visible turn. */
+/** Returns the event index of the selected node's next or previous visible turn. */
 function along({ run, view, choice }: Timeline, direction: 1 | -1): number | undefined {
   const { shown } = view.rows;
   const now = run.turnOf[choice.place];
@@ -30,7 +30,7 @@ function along({ run, view, choice }: Timeline, direction: 1 | -1): number | und
   return found === undefined ? undefined : run.turns[found].first;
 }
 
-/** Returns the place of the nearest turn in the neighboring lane. */
+/** Returns the event index of the nearest turn in the neighboring lane. */
 function beside({ run, view, choice }: Timeline, direction: 1 | -1): number | undefined {
   const now = run.turnOf[choice.place];
   const lane = view.lanes.indexOf(nodeOf(run.events[choice.place]));
@@ -44,7 +44,7 @@ function beside({ run, view, choice }: Timeline, direction: 1 | -1): number | un
   return best === undefined ? undefined : run.turns[best].first;
 }
 
-/** Returns the place of the other end of the selected event's message. */
+/** Returns the index of the event at the other end of the selected event's message. */
 function otherEnd({ run, choice }: Timeline): number | undefined {
   const { first, last } = run.turns[run.turnOf[choice.place]];
   for (let place = choice.place; place <= last; place++) {

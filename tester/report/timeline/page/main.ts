@@ -102,8 +102,8 @@ export class Timeline {
   }
 
   /**
-   * Follows the cluster view. During playback it does so only every `FOLLOW_MS`, because the timeline is slow to draw and would
-   * blur.
+   * Keeps the timeline in sync with the cluster view. During playback it updates only every `FOLLOW_MS`, because the timeline is
+   * slow to draw and would blur.
    */
   private followSoon(place: number): void {
     if (this.cluster.player.mode === "paused") return this.follow({ place });
@@ -130,7 +130,8 @@ export class Timeline {
   }
 
   /**
-   * Selects a clicked event. If the playground embeds this page, it is sent the source line that printed or threw in that turn.
+   * Selects a clicked event. If this page is embedded in the playground, also sends it the source line that printed or threw in
+   * that turn.
    */
   private click(choice: Choice): void {
     this.choose(choice);
@@ -188,7 +189,7 @@ export class Timeline {
     return [{ label: "Show its contents", run: show }];
   }
 
-  /** Goes to a fraction of the timeline's height. */
+  /** Jumps to a position, given as a fraction of the timeline's height. */
   private goTo(part: number): void {
     const turn = this.run.turns[this.view.turnAt(part * this.view.contentHeightPx)];
     this.choose({ place: turn.first }, "centre");
@@ -299,7 +300,7 @@ export class Timeline {
     this.overview.forget();
     this.heads.show();
     this.extend();
-    // Lanes are hidden only when the page opens. After that, the reader decides.
+    // Hide lanes automatically only when the page opens. After that, the user controls them.
     if (!this.hasWidth) this.setFilter({ hidden: lanesToHide(this.run, view.lanesMax) });
     this.hasWidth = true;
     this.follow(this.choice, "centre");

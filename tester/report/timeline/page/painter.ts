@@ -47,7 +47,7 @@ export class Painter {
     for (const node of view.lanes) this.lane(node, colours);
     for (const operation of this.run.operations) this.operation(operation, colours);
     this.remarks.marks(colours, "frames");
-    // Arrows come after operations, so that their labels cover the operations' boxes.
+    // Draw arrows after operations, so that their labels appear on top of the operations' boxes.
     this.arrows.draw(colours, choice);
     this.remarks.draw(colours);
     this.earlierOperations(colours);
@@ -163,7 +163,7 @@ export class Painter {
     pen.setLineDash([]);
   }
 
-  /** Labels the operations that started above the visible rows, at the top edge. Labels that would collide go below each other. */
+  /** Labels the operations that started above the visible rows, at the top edge. Labels that would collide are stacked. */
   private earlierOperations(colours: Palette): void {
     const { pen, view, run } = this;
     if (view.rowPx < READABLE_PX) return;
@@ -200,7 +200,7 @@ export class Painter {
     }
   }
 
-  /** Draws the column of times, and the lengths of quiet periods. */
+  /** Draws the time column, and the lengths of quiet periods. */
   private instants(colours: Palette): void {
     const { pen, view, run } = this;
     pen.fillStyle = colours.paper;

@@ -95,7 +95,10 @@ export class Remarks {
     if (notes.length > 0) this.notes(notes, x, y + 3, colourOfTerm(colours, after?.term.value), colours);
   }
 
-  /** Draws a turn's notes right of its lane, or left of it at the edge. A new role has its term's color behind it. */
+  /**
+   * Draws a turn's notes to the right of its lane, or to the left at the canvas's edge. A new role is highlighted in its term's
+   * color.
+   */
   private notes(notes: readonly Note[], x: number, y: number, ofTerm: string, colours: Palette): void {
     const { pen, view } = this;
     const whole = this.measured(notes, Infinity, "text");

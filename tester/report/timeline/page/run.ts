@@ -15,7 +15,7 @@ import { formatCall } from "../../../engine/trace/operations";
 /** A message, and the turns in which it starts and ends. */
 export interface Flight extends Message {
   fromTurn: number;
-  /** The run's last turn if the message was still in flight at the end. */
+  /** If the message was still in flight at the end, this is the run's last turn. */
   toTurn: number;
 }
 
@@ -32,12 +32,12 @@ export interface Operation {
 /** The number of turns in one bucket of {@link Run.flightsIn}. */
 const BUCKET = 64;
 
-/** A run with the indexes that the page needs. A place is an index into `events`. */
+/** A run, with the lookup tables that the page needs. A "place" is an index into `events`. */
 export class Run {
   readonly events: readonly TraceEvent[];
   readonly servers: number;
   readonly turns: readonly Span[];
-  /** The turn of the event at each place. */
+  /** The turn of each event, by index. */
   readonly turnOf: Int32Array;
   readonly flights: readonly Flight[];
   readonly picture: Picture;
@@ -49,7 +49,7 @@ export class Run {
   readonly nodes: readonly NodeId[];
   readonly marks: readonly Mark[];
   readonly steps: ReturnType<typeof stepsOf>;
-  /** The messages that start or end at each place. */
+  /** The messages that start or end at each event index. */
   private readonly flightsAt = new Map<number, Flight[]>();
   private readonly buckets: Flight[][];
   private readonly labels = new Map<Flight, string>();
@@ -85,7 +85,7 @@ export class Run {
     return listings?.lists[listings.ofEvents[place]].map((position) => listings.lines[position]) ?? [];
   }
 
-  /** Returns the place of event number `n`, or the nearest place if that event was omitted. */
+  /** Returns the index of event number `n`, or the nearest index if that event was omitted. */
   placeOf(n: number): number {
     return Math.min(this.events.length - 1, Math.max(0, n - this.data.omitted));
   }
@@ -94,7 +94,7 @@ export class Run {
     return nameOf(node, this.servers);
   }
 
-  /** Returns the heading above a node's lane: its group, or its kind of client. It is "" in a run without either. */
+  /** Returns the heading above a node's lane: its group, or its kind of client. Returns "" if the run has neither. */
   sectionOf(node: NodeId): string {
     const { groups, kinds } = this.film;
     if (node < this.servers) return groups.last.find(({ servers }) => servers.includes(node))?.name ?? "";
@@ -107,12 +107,12 @@ export class Run {
     return this.picture.factsOf(state, (peer) => this.name(peers?.[peer] ?? peer));
   }
 
-  /** Returns the messages that start or end at a place. */
+  /** Returns the messages that start or end at event index `place`. */
   flightsOf(place: number): readonly Flight[] {
     return this.flightsAt.get(place) ?? [];
   }
 
-  /** Returns each message that is in flight between two turns once. It may also return some nearby messages. */
+  /** Returns the messages in flight between two turns, without duplicates. It may also include some nearby messages. */
   flightsIn(first: number, last: number): Flight[] {
     const from = Math.floor(first / BUCKET);
     const found: Flight[] = [];

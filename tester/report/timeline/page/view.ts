@@ -4,7 +4,7 @@ import { rowsOf, type Axis, type Rows } from "../rows";
 import { ALL, type Span } from "../../../engine/trace/turns";
 import type { Flight, Run } from "./run";
 
-/** The width of the column of times, left of the lanes. */
+/** The width of the time column, to the left of the lanes. */
 export const GUTTER_PX = 84;
 /** The margin above the first row and below the last. */
 const EDGE_PX = 40;
@@ -33,7 +33,7 @@ const NOISE = new Set(["arm", "disarm", "fire"]);
 export class View {
   filter: Filter = { hidden: new Set(), method: "", term: undefined, words: "", timers: false };
   axis: Axis = "rows";
-  /** Caches whether each message passes the filter, because every frame asks. */
+  /** Caches whether each message passes the filter, because this is checked on every frame. */
   private readonly passing = new Map<Flight, boolean>();
   private scale: number = SCALES.rows.usual;
   rows!: Rows;
@@ -105,7 +105,7 @@ export class View {
     return sections;
   }
 
-  /** Returns the left edge of a label, moved so that all of it is visible if the point `x` that it belongs to is. */
+  /** Returns a label's left edge, shifted so that the whole label is visible whenever its anchor point `x` is. */
   keptInView(x: number, left: number, widthPx: number): number {
     if (x < GUTTER_PX || x > this.widthPx) return left;
     return Math.max(GUTTER_PX, Math.min(left, this.widthPx - widthPx - 3));
