@@ -108,7 +108,7 @@ describe("a server", () => {
 });
 
 describe("the answer to a request", () => {
-  /** S2 sends S1 a request 200 ms after its boot. The arguments say how S1 handles it, and what S0 and then S1 do later. */
+  /** S2 sends S1 a request 200 ms after booting. The arguments specify how S1 handles it, and what S0 and S1 do afterward. */
   async function ask(
     handle: (request: number) => Effect[],
     later: { [server: number]: Effect[] } = {},

@@ -18,20 +18,18 @@ export const AGREE_WITHIN_MS = bounds.agreeWithinMs.is;
 export const AGREE_UNDER_LOSS_WITHIN_MS = bounds.agreeUnderLossWithinMs.is;
 
 /**
- * Extra time for each entry over which a leader may have to back up. One step for each heartbeat is slow but correct
- * (Figure 2 decrements nextIndex by one), and a heartbeat may take a quarter of a second.
+ * Extra time for each entry that a leader may have to back up over. Backing up one entry per heartbeat is slow but correct
+ * (Figure 2 decrements nextIndex by one), and heartbeats may be 250 ms apart.
  */
 export const BACKUP_PER_ENTRY_MS = 250;
 
 /**
- * The limit for a server that lost its log to recover, once it can reach a majority that still has the log and a leader
- * (labs/vr-2/README.md). It allows 7 s for an earlier RPC to time out, and 3 s to retry.
+ * The time limit for recovery after a server loses its log. It starts once the server can reach a majority that still has the log
+ * and has a leader (labs/vr-2/README.md). It allows 7 s for an earlier RPC to time out, and 3 s to retry.
  */
 export const RECOVERY_WITHIN_MS = 10_000;
 
-/**
- * The time within which an unnecessary election would occur: twice the longest election timeout of a slow but correct program.
- */
+/** How long to watch for an unnecessary election: twice the longest election timeout of a slow but correct program. */
 export const ELECTION_GRACE_MS = 2_000;
 
 /** Every healthy server learns a new leader's term within this time, which is one heartbeat plus slack. */
@@ -53,7 +51,7 @@ export const REAL_BOOT_MS = 10_000;
 export const QUIET_MESSAGES_A_SECOND = bounds.quietMessagesASecond.is;
 
 /**
- * This long after `kill()`, a server must have stopped sending, saving and applying
+ * A server must stop sending, saving and applying within this time after `kill()`
  * (docs/students/interface.md#crash-restart-pause-kill).
  */
 export const KILL_GRACE_MS = 1_000;
@@ -67,5 +65,5 @@ export const CLERK_STUCK_MS = 7_000;
 /** The number of bytes by which a saved entry may exceed its command. This allows for JSON with long field names. */
 export const ENTRY_OVERHEAD_BYTES = 200;
 
-/** The number of bytes allowed for the saved state apart from its entries. It is the size of a few entries. */
+/** The number of bytes allowed for the saved state, not counting its entries. This is about the size of a few entries. */
 export const STATE_OVERHEAD_BYTES = 600;

@@ -7,7 +7,7 @@ export interface Storm extends BusySecond {
   server: NodeId;
 }
 
-/** The seconds of virtual time in which commands were submitted. The work for a command takes less than a second. */
+/** The seconds of virtual time during which commands were submitted. Processing a command takes less than a second. */
 export type Commanded = ReadonlySet<number>;
 
 function isQuiet(second: number, commanded: Commanded): boolean {

@@ -67,7 +67,7 @@ export class Clerk {
   }
 }
 
-/** Whether an operation has the short form of trace/operations.ts. */
+/** Whether an operation works on strings, and so uses the short trace format (see trace/operations.ts). */
 function isOnStrings({ takes, returns, isWrite }: OperationSignature): boolean {
   return `${Object.values(takes).join()}:${returns}` === (isWrite ? "string,string:void" : "string:string");
 }

@@ -51,7 +51,7 @@ export interface ClusterSetting {
   isPunctual?: true | undefined;
   /** Prevents the network from duplicating a clerk's requests. */
   asksOnce?: true | undefined;
-  /** Makes the tester act as the service above Raft, and give each server a snapshot at this interval of entries. */
+  /** Makes the tester act as the service above Raft, and give each server a snapshot every `snapshotEvery` entries. */
   snapshotEvery?: number | undefined;
   /** The minimum size of the tester's snapshots, for testing programs that send snapshots in chunks. */
   snapshotBytes?: number | undefined;
@@ -73,7 +73,7 @@ export interface ClusterOptions extends ClusterSetting {
   service?: ServiceInterface | undefined;
   hasOwnMessages?: true | undefined;
   unreachableMaxMs: number;
-  /** The ways in which the tests require less of this protocol than of Raft. */
+  /** The requirements that the tests relax for this protocol, compared with Raft. */
   differences?: Differences | undefined;
   /** How the protocol counts a majority. */
   voting?: Voting | undefined;
@@ -112,7 +112,7 @@ export class ClusterEngine implements Cluster {
   /** A cache of the majorities of the cluster and its groups, indexed by first server and then by size. */
   private readonly majorities: Majority[][] = [];
   private commandNumber = 0;
-  /** The time of the scenario's most recent wait or query, if its result was negative. */
+  /** The time of the scenario's most recent wait or query, if that wait or query failed. */
   private refusedAtUs: number | undefined;
   /** Absent if the protocol keeps its log on disk. */
   private readonly recoveries: Recoveries | undefined;
@@ -140,7 +140,7 @@ export class ClusterEngine implements Cluster {
     if (this.differences.forgets !== undefined) this.recoveries = new Recoveries(this, role === "raft");
     const { sim, snapshotter: stateMachine } = this;
     const afterEvent = (): void | Promise<void> => this.waiting.checkConditions();
-    // A server without a replica need not save anything, so only a scenario may crash it.
+    // A server that runs no replica isn't required to save anything, so it crashes only when a scenario explicitly crashes it.
     const isPlain = (id: NodeId): boolean =>
       this.groups?.some((group) => group.isPlain && group.servers.includes(id)) ?? false;
     const mayCrash = (id: NodeId): boolean => this.isDispensable(id) && !isPlain(id);
@@ -361,12 +361,12 @@ export class ClusterEngine implements Cluster {
     return this.options.edits;
   }
 
-  /** Whether a planned crash or a hold is still pending. */
+  /** Whether a planned crash or a message hold is still pending. */
   get hasPlans(): boolean {
     return this.network.isHolding || this.host.servers.some(({ crashPlan }) => crashPlan !== undefined);
   }
 
-  /** Whether this node reaches a majority of the servers in both directions. A running server counts itself. */
+  /** Whether this node has two-way links to a majority of the servers. A running server counts toward that majority. */
   reachesMajority(node: NodeId): boolean {
     const { links } = this.network;
     const reached = this.servers.filter(
@@ -414,7 +414,7 @@ export class ClusterEngine implements Cluster {
     return commands.get(index) ?? (index <= restored ? this.snapshotter?.commandAt(index) : undefined);
   }
 
-  /** The ways in which the tests require less of this protocol than of Raft. */
+  /** The requirements that the tests relax for this protocol, compared with Raft. */
   get differences(): Differences {
     return this.options.differences ?? {};
   }
@@ -484,7 +484,7 @@ export class ClusterEngine implements Cluster {
     return started;
   }
 
-  /** Starts a new clerk. It can reach every server until a partition or a disconnection includes it. */
+  /** Starts a new clerk. It can reach every server until it is partitioned or disconnected. */
   clerk(runs?: string): Promise<Clerk> {
     const { service } = this.options;
     if (service === undefined) throw new Error("this scenario starts a clerk, but its lab part has no service");
@@ -553,7 +553,7 @@ export class ClusterEngine implements Cluster {
     if (draw !== undefined) this.dice.restart(number, draw);
   }
 
-  /** Numbers a fault and causes it, unless an edit skips it. */
+  /** Assigns the fault a number and injects it, unless an edit skips it. */
   private injectFault(act: (fault: number) => void): void {
     const fault = this.edits.next("fault");
     if (fault !== undefined) act(fault);
@@ -704,7 +704,7 @@ export class ClusterEngine implements Cluster {
     }
   }
 
-  /** Counts matching messages from now on. Older scenarios call it. */
+  /** Counts matching messages from now on. Kept for older scenarios. */
   count(selector: Selector): () => number {
     const capture = this.network.capture(selector);
     return () => capture.seen.length;

@@ -362,7 +362,7 @@ test("at, atMost, atLeast", async () => {
 describe("what rested on something that the run's edits left out isn't demanded", () => {
   /** A correct cluster in which the followers learn of term 1 some time after the election. */
   const late = { ...LED, 1: [[600, state(1, false)]] as Plan };
-  /** Each demand would be a false alarm here. The run without the guard shows that the guard is what prevents it. */
+  /** Each demand would raise a false alarm here. A second run without the guard shows that the guard prevents the alarm. */
   const alarms: [string, string, (demands: Demands, cluster: ClusterEngine) => Promise<unknown> | void][] = [
     ["same-term", "w1", (demands) => demands.calm(100)],
     ["same-term", "w1.10", (demands) => demands.calm(100)],

@@ -15,9 +15,7 @@ import {
 import type { ClusterEngine } from "./cluster";
 import type { Started } from "./host";
 
-/**
- * The phrase for half of a cluster that counts as a majority under its protocol. A law can recognize such a demand by this text.
- */
+/** The wording for a group of exactly half the servers that the protocol counts as a majority. Laws match on this text. */
 export const HALF = "half of the cluster";
 
 /** The servers that must apply a command before it counts as agreed. */
@@ -36,7 +34,7 @@ export interface AgreeOptions {
   command?: unknown;
 }
 
-/** Thrown when a scenario requires progress that the servers' earlier behavior has made impossible to guarantee. */
+/** Thrown when a scenario requires progress that can no longer be guaranteed because of what the servers did earlier. */
 export class NotOwed extends Error {}
 
 /** Returns the result of `start` if the server accepted the command. */
@@ -140,7 +138,8 @@ export class Demands {
   }
 
   /**
-   * Returns the healthy servers if only their weighted votes make them a majority. The scenario assumed that they are a minority.
+   * Returns the healthy servers if they are a majority only by weighted votes, although the scenario assumed they were a
+   * minority.
    */
   private weightedMajority(): NodeId[] {
     const members = this.cluster.healthy() ?? [];

@@ -138,7 +138,7 @@ describe("crash", () => {
     expect(lone.events("lose").map(({ part, why }) => `${part} ${why}`)).toEqual(Array(sent).fill("reply down"));
     expect(lone.heardBy(0, "reply")).toEqual([]);
     expect(lone.heardBy(0, "noreply")).toEqual([]);
-    // The new realm finds what was saved before the crash.
+    // The restarted server reads the state that it saved before the crash.
     const [, again] = lone.heardBy(0, "boot").map(({ fields }) => JSON.parse(fields[0]) as object);
     expect(again).toMatchObject(kept === 0 ? {} : { state: SAVED[kept], ...(kept >= 4 ? { snapshot: "snap" } : {}) });
     expect("state" in again).toBe(kept > 0);
@@ -216,7 +216,9 @@ describe("crash", () => {
 });
 
 describe("pause", () => {
-  /** Server 0 has two timers and an RPC pending while it is paused. Server 1 replies after 20 ms, and sends it two requests. */
+  /**
+   * Server 0 has two timers and an RPC pending while it is paused. Server 1 replies after 20 ms, and sends server 0 two requests.
+   */
   const behaviour: Behaviour = (boot) => {
     if (boot.me === 0)
       return planned({

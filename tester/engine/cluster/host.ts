@@ -59,7 +59,7 @@ export interface HostOptions {
   afterEvent: () => void | Promise<void>;
   /** Updated before each turn, so that a watchdog can report which server hung, and when. */
   watch?: { server: number; atUs: number } | undefined;
-  /** Called after each turn with the fields that the node changed, where it printed, and which code ran. */
+  /** Called after each turn with the fields that the node changed, the locations of its prints, and the code that ran. */
   inspected?: ((seen: Omit<Inspected, "n">) => void) | undefined;
 }
 
@@ -203,7 +203,10 @@ export class Host implements Nodes {
     return this.servers[node] ?? this.clerks[node - this.servers.length];
   }
 
-  /** Crashes a node, without calling `kill`. For a crash in the middle of an event, `kept` effects happened and `cut` didn't. */
+  /**
+   * Crashes a node without calling `kill`. For a mid-event crash, `kept` is the number of effects performed, and `cut` the number
+   * dropped.
+   */
   crash(id: NodeId, kept = 0, cut = 0): void {
     const server = this.process(id);
     const { incarnation } = server;
@@ -240,7 +243,7 @@ export class Host implements Nodes {
   async start(id: NodeId, command: JsonText): Promise<Started | undefined> {
     const starting: Process["starting"] = (this.servers[id].starting = {});
     this.commanded.add(Math.floor(this.options.sim.nowUs / 1_000_000));
-    // An `await` of `call` would delay the scenario by a microtask, which can reorder its branches.
+    // Awaiting `call` here would delay the scenario by a microtask, which can reorder its branches.
     this.options.record(recordOf(id, ["start", command]));
     await this.turn(this.servers[id], ["start", command]);
     return starting.answer;

@@ -6,7 +6,7 @@
 export const MARKS_MAX = 200;
 export const MARK_CHARS_MAX = 200;
 
-/** How often a scenario reached a situation that it steered toward, and how often it missed it. */
+/** How often a scenario reached a target situation, and how often it missed. */
 export interface Mark {
   /** The scenario's name for the situation. */
   name: string;

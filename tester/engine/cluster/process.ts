@@ -26,12 +26,12 @@ export class Process {
   /** How far the process's clock is ahead of the run's clock. This survives a crash, so that its clock never goes backward. */
   aheadUs = 0;
 
-  /** The time until which the service above the replica is slow. */
+  /** The service above the replica runs slowly until this time. */
   slowUntilUs = 0;
 
   /** The pending timers, keyed by the realm's timer numbers. */
   readonly timers = new Map<number, Scheduled>();
-  /** The events that arrived during a pause, in order, and the timers that expired during it, by due time. */
+  /** The events that arrived during a pause (in arrival order), and the timers that expired during it (by due time). */
   readonly inbox: EventIn[] = [];
   readonly overdue: number[] = [];
   /** Maps the run's call numbers to the realm's call numbers. */

@@ -1,6 +1,6 @@
 /**
- * The ways in which the tests require less of a protocol than of Raft. Each field's value is a sentence that gives the reason and
- * its source. If a field is absent, scenarios and time limits expect Raft's behavior.
+ * The requirements that the tests relax for a protocol, compared with Raft. Each field's value is a sentence that gives the
+ * reason and its source. If a field is absent, scenarios and time limits expect Raft's behavior.
  */
 export interface Differences {
   /**

@@ -11,7 +11,7 @@ import type { Network } from "../net/network";
 import type { Server } from "./server";
 import type { Cluster } from "./verbs";
 
-/** How long a scenario waits for a server that may be unable to recover, before it continues without that server. */
+/** How long a scenario waits for a server that may be unable to recover before continuing without it. */
 const CHANCE_MS = 2_000;
 
 /** If a server hasn't shown its recovery after this time, the tester submits a new command for it to apply. */
@@ -31,7 +31,7 @@ interface RecoveryCluster extends Pick<Cluster, "size" | "nowMs" | "claimant" | 
 
 /** Tracks the recoveries of one run. */
 export class Recoveries {
-  /** For each server, the incarnation in which its time limit passed while it had nothing to apply. */
+  /** For each server, the incarnation (boot count) in which the recovery time limit expired while there was nothing to apply. */
   private readonly timedOut = new Map<NodeId, number>();
 
   /** @param takesCommands whether the tester may call `start`. With a service, only clerks submit commands. */
@@ -48,9 +48,7 @@ export class Recoveries {
     return isUp && (incarnation === 1 || hasShown || this.timedOut.get(id) === incarnation);
   }
 
-  /**
-   * Waits for these servers to recover. Recovery is required of each server for which the network and its peers make it possible.
-   */
+  /** Waits for these servers to recover. A server is required to recover only if the network and its peers allow it to. */
   async waitFor(servers: readonly NodeId[]): Promise<void> {
     const { cluster } = this;
     const chanceEndsAtMs = cluster.nowMs + CHANCE_MS;
@@ -61,7 +59,8 @@ export class Recoveries {
   }
 
   /**
-   * Requires one server to recover. The time limit restarts with each leader, and no verdict is given if leaders keep changing.
+   * Requires one server to recover. The time limit restarts with each new leader, and there is no verdict if leaders keep
+   * changing.
    */
   private async demand(id: NodeId): Promise<void> {
     const { cluster } = this;
@@ -80,7 +79,7 @@ export class Recoveries {
     return this.cluster.patience * this.cluster.size * LEADER_WITHIN_MS;
   }
 
-  /** Requires the helpers to elect a leader, since recovery needs one. Returns whether they ran out of time. */
+  /** Requires the helper servers to elect a leader, since recovery needs one. Returns true if the election timed out. */
   private async timesOutWithoutLeader(id: NodeId): Promise<boolean> {
     const { cluster, leaderWithinMs } = this;
     const helpers = this.helpersOf(id)!;
@@ -94,7 +93,7 @@ export class Recoveries {
     return true;
   }
 
-  /** Waits for the server to recover under the current leader. Returns whether it ran out of time. */
+  /** Waits for the server to recover under the current leader. Returns true if the wait timed out. */
   private async timesOutUnderLeader(id: NodeId): Promise<boolean> {
     const { cluster } = this;
     const leadership = this.leadershipKey(id);
@@ -129,7 +128,7 @@ export class Recoveries {
     return members.includes(id) && this.cluster.majorityOf().isMadeBy(helpers) ? helpers : undefined;
   }
 
-  /** Returns a key that stays constant while the same helpers share one leader's term, or undefined if they don't share one. */
+  /** Returns a key that identifies the helper servers and their leader's term, or undefined if they aren't all in that term. */
   private leadershipKey(id: NodeId): string | undefined {
     const { cluster } = this;
     const helpers = this.helpersOf(id);

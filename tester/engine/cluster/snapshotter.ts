@@ -48,7 +48,7 @@ export class Snapshotter implements StateMachine {
     }
   }
 
-  /** @throws Error if the string isn't a known snapshot. The laws fail a run before such a string can be loaded from disk. */
+  /** @throws Error if the string isn't a known snapshot. A law fails the run before such a string can be loaded from disk. */
   indexOf(snapshot: string): number {
     const index = this.indices.get(snapshot);
     if (index === undefined) throw new Error(`${JSON.stringify(snapshot)} isn't a snapshot that the tester made`);

@@ -71,7 +71,9 @@ export interface Cluster extends ClusterView {
   /** Records matching messages as they are sent, to count them or to deliver them again. It doesn't delay them. */
   capture(selector: Selector): Capture;
 
-  /** Delivers old requests again, like a network that duplicates and delays. Records a mark for whether there were any. */
+  /**
+   * Redelivers old requests, like a network that duplicates and delays messages. Records a mark for whether `requests` had any.
+   */
   deliverAgain(requests: readonly Message[], how: Redelivery): Promise<void>;
 
   // ---- servers ----
@@ -91,7 +93,7 @@ export interface Cluster extends ClusterView {
   /** Like `restart`, but doesn't wait for recovery or require it. For Raft there is no difference. */
   boot(...servers: readonly NodeId[]): Promise<void>;
 
-  /** Freezes a server. Its messages and timers wait for `resume`. */
+  /** Freezes a server. Its messages and timers are deferred until `resume`. */
   pause(id: NodeId): void;
 
   /** Undoes `pause`. */
@@ -121,7 +123,8 @@ export interface ClusterView {
   /** Whether the network loses messages at random. */
   readonly isLossy: boolean;
   /**
-   * Whether students design the service's messages themselves in this language. If so, a scenario may be unable to parse them.
+   * Whether students who use this language design the service's messages themselves. If so, a scenario may be unable to parse
+   * them.
    */
   readonly hasOwnMessages: boolean;
   /** The random number generator, derived from the seed. A scenario must not use any other source of randomness. */
@@ -197,7 +200,7 @@ export interface Hold {
   readonly caught: Message[];
   /** Stops intercepting newly sent messages. Messages that were sent earlier still wait for the release. */
   close(): void;
-  /** Ends the hold, and drops its messages. Their callers find out immediately. */
+  /** Ends the hold, and drops its messages. The affected RPCs fail immediately. */
   drop(): void;
 }
 

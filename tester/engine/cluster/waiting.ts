@@ -12,7 +12,7 @@ interface Waiter {
 export class Waiting {
   /** This list is replaced rather than modified, so it is safe to iterate over without a copy. */
   private waiters: readonly Waiter[] = [];
-  /** Whether the scenario has something to do before the next event. */
+  /** Whether the scenario needs to run before the next event. */
   private woken = false;
   /** The total time that the scenario has slept. It spent the rest of the run waiting for the servers. */
   sleptUs = 0;

@@ -41,7 +41,7 @@ export const answeredUnsaved: CrashPlan = (effects) => {
   return answer < 0 || effects.slice(0, answer).some(isSave) ? undefined : effects.length;
 };
 
-/** Combines plans. In each event, the first plan that wants a crash decides. */
+/** Combines plans. In each event, the first plan that returns a crash point wins. */
 export function firstOf(...plans: readonly CrashPlan[]): CrashPlan {
   return (effects) => {
     for (const plan of plans) {
@@ -81,7 +81,7 @@ export function beforeAnswer(): CrashPlan {
   };
 }
 
-/** Crashes after `count` more effects, whichever event that falls in. */
+/** Crashes after `count` more effects, counted across events. */
 export function afterEffects(count: number): CrashPlan {
   let left = count;
   return (effects) => {

@@ -18,7 +18,7 @@ export const FAULT_KINDS = [
   "crash within",
   /** A server restarts from its saved state. */
   "restart",
-  /** Raft delivers a snapshot to the service, because it was far behind or restarted with one. */
+  /** Raft delivers a snapshot to the service, because the server was far behind or restarted from a snapshot. */
   "snapshot",
 ] as const;
 /** A kind of fault that a scenario can promise. */

@@ -33,8 +33,8 @@ export async function timeOut(cluster: Cluster, id: NodeId): Promise<void> {
 }
 
 /**
- * Advances a server's clock. A service may rely on leases (Raft §8), so with a service all clocks jump together. To the other
- * servers, it only looks as if their timers fire late.
+ * Advances a server's clock. A service may rely on leases (Raft §8), so if there is a service, all clocks jump together. The
+ * other servers only notice that their timers fire late.
  */
 function runAhead(engine: ClusterEngine, server: Server, us: number): void {
   const { sim } = engine;

@@ -50,8 +50,9 @@ export async function elect(cluster: Cluster, wanted: NodeId): Promise<boolean> 
 }
 
 /**
- * Elects a server that uses PreVote. After a pause, the others may still reject pre-votes, and then win an election themselves.
- * So they keep running, but only the requests of `wanted` are delivered. If it lacks entries, it gets time to catch up.
+ * Elects a server that uses PreVote. After a pause, the other servers may still reject pre-votes and then win an election
+ * themselves. So they aren't paused, and only requests from `wanted` are delivered. If `wanted` lacks entries, it gets time to
+ * catch up.
  */
 async function electWithPreVote(cluster: Cluster, wanted: NodeId): Promise<void> {
   const leads = (): boolean => cluster.server(wanted).isLeader;

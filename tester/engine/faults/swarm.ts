@@ -129,7 +129,7 @@ async function restartSome(cluster: ClusterEngine): Promise<void> {
 export async function endCrashes(cluster: ClusterEngine): Promise<void> {
   cluster.callOffCrashes();
   if (cluster.differences.forgets !== undefined) {
-    // A server that has lost its log needs the others to recover.
+    // A server that has lost its log can't recover without the other servers.
     cluster.become(reliable);
     cluster.heal();
   }

@@ -20,7 +20,8 @@ interface Episode {
   title: string;
   play: (stage: Stage) => Promise<void>;
   /**
-   * The episode's relative frequency without clerks and with clerks. With clerks, elections matter less: earlier labs test them.
+   * The episode's relative frequency: [without clerks, with clerks]. Elections matter less with clerks, since earlier labs test
+   * them.
    */
   weights: readonly [number, number];
   needs?: keyof Features;

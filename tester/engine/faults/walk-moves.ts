@@ -28,7 +28,7 @@ export const HEARTBEAT_MS = 150;
 /** The longest round trip on a healthy link, in ms. */
 export const ROUND_TRIP_MS = 4;
 
-/** The number of recent requests from which half of all `repeat` moves choose. */
+/** Half of all `repeat` moves choose among this many of the most recent requests. */
 const RECENT = 20;
 
 /** Performs the moves of a walk, and tracks the holds that it must release later. */
@@ -81,7 +81,9 @@ export class Walker {
     }
   }
 
-  /** Randomly undoes some earlier faults. Holds last longest, so that their messages tend to arrive in a later term. */
+  /**
+   * Randomly undoes some earlier faults. Message holds last the longest, so that held messages tend to arrive in a later term.
+   */
   async undoSomeFaults(): Promise<void> {
     const { cluster } = this;
     const { dice, servers } = cluster;

@@ -7,7 +7,7 @@ import type { NodeId } from "../trace/event";
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from "./walk-moves";
 import { busy, campaign, handOver, nextApply, nextLeader, only, type Stage } from "./walk-stage";
 
-/** The most rounds, of two operations each, that a service needs before it takes a snapshot. */
+/** The maximum number of rounds (two operations each) before a service takes a snapshot. */
 const ROUNDS_TO_A_SNAPSHOT = 8;
 
 /**
@@ -28,7 +28,10 @@ export async function partlyConnectedLeaders(stage: Stage): Promise<void> {
   await nextApply(cluster, leader);
 }
 
-/** Gives the leader commands while it reaches only random servers, whose replies may be lost. Deposed leaders may get one too. */
+/**
+ * Gives the leader commands while it can reach only a random subset of servers, whose replies may be lost. Deposed leaders may
+ * get a command too.
+ */
 async function leadFor({ cluster, walker, offer }: Stage, leader: NodeId): Promise<void> {
   const { dice, size, majority } = cluster;
   const others = cluster.except(leader);
@@ -52,7 +55,7 @@ async function leadFor({ cluster, walker, offer }: Stage, leader: NodeId): Promi
 
 /**
  * A leader accepts commands that the next leader overwrites, and then becomes leader again. It gets the commands as late as
- * possible, and learns of no commit in between. So their clerks are still waiting when it applies other commands at the same
+ * possible, and learns of no commits in between, so the clerks are still waiting when it applies different commands at the same
  * indexes.
  */
 export async function regainedLead(stage: Stage): Promise<void> {
@@ -87,7 +90,7 @@ export async function answersOfAnEarlierLead(stage: Stage): Promise<void> {
   await offer(leader, dice.int(1, 4));
   await cluster.sleep(dice.pick([ROUND_TRIP_MS, HEARTBEAT_MS]));
   late.close();
-  // A majority that lacks these entries exists only with five servers.
+  // It takes five servers to have a majority that lacks these entries.
   const next = await handOver(cluster, leader, dice.pick(cluster.except(leader, follower)), follower);
   await offer(next, 1);
   only(cluster, dice.chance(500_000) ? cluster.servers : cluster.except(follower));
@@ -105,7 +108,8 @@ export async function answersOfAnEarlierLead(stage: Stage): Promise<void> {
 }
 
 /**
- * Drops a follower's replies until its snapshot is ahead of what the leader knows, and then makes the next commit depend on it.
+ * Drops a follower's replies until its snapshot is ahead of the leader's record of its log, and then makes the next commit depend
+ * on that follower.
  */
 export async function snapshotAhead(stage: Stage): Promise<void> {
   const { cluster, walker, leader, follower, offer } = stage;

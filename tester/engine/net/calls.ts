@@ -95,7 +95,7 @@ export class Calls implements Receiver {
     this.network.send("reply", to, from, number, method, reply);
   }
 
-  /** Drops the requests that a crashed node was handling. Their callers find out as they would for any dead server. */
+  /** Drops the requests that a crashed node was handling. Their RPCs fail like any other RPC to a dead server. */
   forget(node: NodeId): void {
     for (const [request, { call, number }] of this.handling) {
       if (call.to !== node) continue;

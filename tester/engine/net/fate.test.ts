@@ -19,7 +19,9 @@ const share = (all: readonly Fate[], has: (fate: Fate) => boolean): number => al
 /** Wider than the range of any real profile. */
 const WIDE_US = 2 ** 31 + 1;
 
-/** All faults are on, so every random value matters. The ranges are wide, so a value that shifted later ones would show. */
+/**
+ * All faults are enabled, so every random value matters. The ranges are wide, so any shift in the random sequence is detected.
+ */
 const rough: NetworkProfile = {
   name: "rough",
   minUs: 0,

@@ -1,7 +1,7 @@
 import type { Fault, NodeId } from "../trace/event";
 
 /**
- * Tracks which one-way links are open. Disconnections, a partition and one-way cuts are cumulative, and each is undone
+ * Tracks which one-way links are open. Disconnections, partitions and one-way cuts are independent, and each is undone
  * separately. A server can always reach itself.
  */
 export class Links {

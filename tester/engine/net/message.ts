@@ -7,20 +7,22 @@ export interface Message {
   readonly to: NodeId;
   /** The call's number, unique in the run. */
   readonly call: number;
-  /** The message's number on its link, from 0, which determines its random fate. A duplicate has its original's number. */
+  /**
+   * The message's sequence number on its link, from 0, which determines its random fate. A duplicate keeps the original's number.
+   */
   readonly number: number;
-  /** The RPC's method name. A reply has it too. */
+  /** The RPC's method name, in both the request and the reply. */
   readonly method: string;
   readonly text: JsonText;
   /**
-   * True for a reply, and for a request sent at the same time that a message from its receiver arrived. Some programs respond
-   * with such requests.
+   * True for a reply, and for a request that is sent at the instant a message from its receiver arrives. Some programs respond
+   * with such requests instead of replies.
    */
   readonly isAnswer: boolean;
   /** 0 for the original message. Duplicates of a request are numbered from 1. */
   readonly copy: number;
   readonly sentAtUs: number;
-  /** The time at which the caller finds out, if the receiver turns out to be unreachable. */
+  /** The time at which the RPC fails if the receiver is unreachable. */
   readonly unreachableAtUs: number;
 }
 

@@ -59,7 +59,7 @@ export class Network {
   readonly links = new Links();
   /** The methods whose requests are never duplicated, regardless of the profile, the edits and the scenario. */
   neverTwice: readonly string[] = [];
-  /** Requests from nodes with this number or higher are never duplicated either. */
+  /** Requests from nodes with this id or higher are never duplicated. */
   neverTwiceFrom: NodeId = Infinity;
   /** The links, indexed by sender and then by receiver. */
   private readonly used: Link[][] = [];
@@ -117,7 +117,7 @@ export class Network {
     this.sim.after(this.profile.minUs, () => this.deliver(this.copyOf(request)));
   }
 
-  /** Starts intercepting matching messages at the time when they would arrive. */
+  /** Starts intercepting matching messages just before they arrive. */
   hold(selector: Selector): HeldMessages {
     const hold = { selector, caught: [] };
     this.holds.push(hold);
@@ -150,8 +150,8 @@ export class Network {
   }
 
   /**
-   * Ends a hold, and delivers its messages in a burst. `order` can reorder them. Messages that it omits are lost, and their
-   * callers find out immediately.
+   * Ends a hold, and delivers its messages in a burst. `order` can reorder them. Messages that it omits are lost, and their RPCs
+   * fail immediately.
    */
   release(hold: HeldMessages, order: (caught: Message[]) => Message[] = (caught) => caught): void {
     this.holds = this.holds.filter((other) => other !== hold);

@@ -12,7 +12,7 @@ export interface NetworkProfile {
   /** The rate of duplicated requests. A duplicate arrives up to `duplicateWithinUs` after the original. */
   duplicatePpm: number;
   duplicateWithinUs: number;
-  /** The rate of messages that are delayed by up to `longUs` more, so that later messages overtake them. */
+  /** The rate of messages that get an extra delay of up to `longUs`, so that later messages overtake them. */
   longPpm: number;
   longUs: number;
   /** Overrides the profile for individual one-way links, with keys such as `0>1`. */

@@ -119,7 +119,7 @@ const COERCING = new Set([
   SyntaxKind.ExclamationEqualsToken,
 ]);
 
-/** Returns a finding if the node is syntax that iterates. */
+/** Returns a finding if the node iterates implicitly. */
 function iterationOf(node: ts.Node): string | undefined {
   if (ts.isForOfStatement(node)) return "for … of iterates";
   if (ts.isForInStatement(node)) return "for … in lists what is inherited";
@@ -129,7 +129,7 @@ function iterationOf(node: ts.Node): string | undefined {
   return undefined;
 }
 
-/** Returns a finding if the node is other syntax that looks something up on a prototype. */
+/** Returns a finding if the node implicitly looks up a member on a prototype, other than by iterating. */
 function lookUpOf(node: ts.Node): string | undefined {
   if (ts.isRegularExpressionLiteral(node)) return "a pattern is made of RegExp's prototype: make it at the top";
   if (ts.isAwaitExpression(node) && !isWithinAwaiter(node)) return "await looks up a promise's constructor: use follow";

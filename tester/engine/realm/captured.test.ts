@@ -7,7 +7,7 @@ import { withFolder } from "./lone-server.fixture";
 
 const INSIDE = "tester/engine/realm/inside";
 
-/** Bundles the kit's script as the build does, and returns each source file's part of it. */
+/** Bundles the kit's script as the build does, and returns the code that each source file contributes. */
 function bundledSources(): Map<string, string> {
   const { outputFiles } = buildSync({
     absWorkingDir: kitRoot(),

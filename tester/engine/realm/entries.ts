@@ -16,7 +16,8 @@ export interface ReplicaClass {
   /** The RPC handlers that most programs have, named as in the paper. */
   handlers: readonly string[];
   /**
-   * The handlers of other protocols. A class with all handlers of another protocol, and none of this one, is for the wrong lab.
+   * The handlers of other protocols. A class that has all of another protocol's handlers and none of this one's was written for a
+   * different lab.
    */
   others: Readonly<Record<string, readonly string[]>>;
 }
@@ -48,7 +49,7 @@ export interface ClientClass extends ExportedClass {
 
 /** One method of a clerk. Types are written as in TypeScript, and may use `Json`. */
 export interface OperationSignature {
-  /** The type of each parameter, in order: `{ key: "string", version: "number" }`. There are none by default. */
+  /** The type of each parameter, in order: `{ key: "string", version: "number" }`. Defaults to no parameters. */
   takes: Readonly<Record<string, string>>;
   /** The type of the result, without `Promise`. The default is `void`. */
   returns: string;
@@ -122,7 +123,8 @@ export const SUBMISSION_NAME = "submission.js";
 export const INSIDE_NAME = "inside.js";
 
 /**
- * Runs between the two scripts. It removes the kit's entry points from the global object before the submission can reach them.
+ * A script that runs between the kit's script and the submission's. It removes the kit's entry points from the global object
+ * before the submission can reach them.
  */
 export const TAKE_ENTRY_POINTS = `(() => {
   "use strict";

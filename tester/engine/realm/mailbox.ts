@@ -41,10 +41,8 @@ export interface Boot {
 }
 
 /**
- * The events that a host delivers to a realm.
- *
- * A request for a method that the submission lacks causes a `throw` effect of type "misuse". Its text has no subject, because
- * only the host knows the caller: `called "Raft.x", but class Raft has no public method x`.
+ * The events that a host delivers to a realm. A request for a method that the submission lacks causes a `throw` effect of type
+ * "misuse". Its text omits the caller, which only the host knows: `called "Raft.x", but class Raft has no public method x`.
  */
 export type EventIn =
   | [kind: "boot", boot: JsonText]
@@ -55,7 +53,7 @@ export type EventIn =
   | [kind: "noreply", call: number]
   | [kind: "fire", timer: number]
   | MethodCall
-  /** Precedes each event while the service is slow, and isn't a separate turn. The service resumes reading after `leftUs`. */
+  /** Sent before each event while the service is slow. It isn't a separate turn. The service resumes reading after `leftUs`. */
   | [kind: "slow", leftUs: number]
   /** The two forms of a clerk's operation (trace/operations.ts). */
   | [kind: "operation", id: number, op: string, key: string, value: string | undefined]
@@ -120,7 +118,7 @@ export interface Mailbox {
   readonly limitsPrints?: true;
   /** Called when the run is over, so that another realm can reuse this one's resources. */
   release?(): void;
-  /** Returns the size in bytes that saved data counts against a limit. The default is its size in UTF-8. */
+  /** Returns the number of bytes that saved data counts for in size limits. The default is its size in UTF-8. */
   readonly sizeOf?: ((saved: string) => number) | undefined;
 }
 

@@ -2,7 +2,7 @@
 import { charCodeAt } from "./inside/builtins";
 
 const EDITS_MAX = 2;
-/** The minimum number of letters per edit, so that `get` isn't suggested for `put`. */
+/** The minimum name length per allowed edit, so that `get` isn't suggested for `put`. */
 const LETTERS_AN_EDIT = 3;
 /** The bit that makes an ASCII letter lowercase. */
 const SMALL = 32;

@@ -35,7 +35,8 @@ export interface Code {
 }
 
 /**
- * A compiled submission. It is plain data, so it can be sent to child processes. Other languages add a field named by their id.
+ * A compiled submission. It is plain data, so it can be sent to child processes. Each other language adds a field named after its
+ * id.
  */
 export interface Program extends Code {
   role: Role;

@@ -20,7 +20,8 @@ const STACK_MAX = 192 * 1_024;
 const RESERVED = 128 * 1_048_576;
 
 /**
- * The maximum number of interrupt checks per event. This stops runaways that have no counted steps, such as a regex or a sort.
+ * The maximum number of interrupt checks per event. This stops runaway code whose steps aren't counted, such as a regex or a
+ * sort.
  */
 const INTERRUPT_CHECKS_MAX = 2_000;
 

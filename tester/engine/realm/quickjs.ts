@@ -14,7 +14,7 @@ import { QuickJSEngine, type Runtime } from "./quickjs-engine";
 
 /**
  * The maximum number of realms kept loaded between runs. Restoring all of them takes a few milliseconds, about as long as loading
- * the scripts of one.
+ * the scripts into a single realm.
  */
 const KEPT_MAX = 24;
 

@@ -65,11 +65,11 @@ export class Realm implements Mailbox {
 
   constructor(private readonly loaded: LoadedProgram) {
     const { inside, takeEntryPoints } = loadKitScripts();
-    // @types/node doesn't declare this constant or its use before version 22.
+    // Before version 22, @types/node declares neither this constant nor the overload that accepts it.
     const vanilla = (constants as unknown as { DONT_CONTEXTIFY: object }).DONT_CONTEXTIFY;
     const context = createContext(vanilla as never, { codeGeneration: { strings: false, wasm: false } });
     inside.runInContext(context);
-    // A copy has the same shape for all realms, which V8 reads faster.
+    // Copy the object, so that it has the same shape in all realms and V8 can read it faster.
     this.entryPoints = { ...(takeEntryPoints.runInContext(context) as EntryPoints) };
     loaded.script.runInContext(context);
   }

@@ -8,7 +8,10 @@ const POSITION = /submission\.js:(\d+):(\d+)/g;
 /** Matches one frame of a stack trace. */
 const FRAME = /^\s*at .*submission\.js:\d+:\d+\)?$/;
 
-/** The insertions made in a script after its source map was built: for each line (from 1), the column and length of each. */
+/**
+ * The insertions made in a script after its source map was built. Maps each line (from 1) to the column and length of each
+ * insertion.
+ */
 export type Shifts = Record<number, [column: number, characters: number][]>;
 
 type ShiftedMap = SourceMapPayload & { x_raftlab_shifts?: Shifts };

@@ -5,7 +5,10 @@
  */
 import { execOf, indexOf, slice } from "./inside/builtins";
 
-/** The maximum size of one event's effects, in characters. No legitimate event comes close, and it is below V8's string limit. */
+/**
+ * The maximum size of one event's effects, in characters. No legitimate event comes close, and the limit is below V8's maximum
+ * string length.
+ */
 export const EFFECTS_MAX = 64 * 1024 * 1024;
 
 /**
@@ -27,7 +30,10 @@ export const TIMER_MAX_MS = 2_147_483_647;
 
 const METHOD_MAX = 200;
 const METHOD = /^[^\s.\p{C}]+$/u;
-/** The server class that api.ts declares. A standalone replica may call it too, and gets an error that says it doesn't exist. */
+/**
+ * The server class that api.ts declares. A standalone replica may call it too, and then gets an error saying that it doesn't
+ * exist.
+ */
 export const USUAL_SERVER = "KVServer";
 
 /** The allowed types for a field of an event or an effect. */

@@ -27,7 +27,7 @@ export interface Streams {
   scenario: [] | [number, number];
   /** When the service above Raft takes a snapshot: node, incarnation, index. */
   snapshot: [number, number, number];
-  /** The change points of a priority-based schedule: the change point's number. */
+  /** A change point of a priority-based schedule, identified by its number. */
   change: [number];
   /** The speed of a link in a priority-based schedule: sender, receiver. */
   pace: [number, number];
@@ -35,7 +35,7 @@ export interface Streams {
   search: [];
   /** The choice of the events at which a run is audited, and of the majority for each audit. */
   audits: [];
-  /** The choice of the continuations that follow a run, and of their starting points. */
+  /** The choice of continuations to run after a run, and of their starting points. */
   sequels: [];
   /** Random edits for testing the kit. */
   edits: [];

@@ -84,11 +84,11 @@ export type Edit =
   | { kind: "shorten"; wait: number; ms: number }
   /** Overrides the scenario's cluster size. */
   | { kind: "size"; servers: number }
-  /** A pardoned message isn't lost, duplicated or late. */
+  /** `pardon` exempts messages from loss, duplication and extra delay. */
   | { kind: "pardon"; from: NodeId; to: NodeId; range: Range }
   | { kind: "pardonAll" }
   | { kind: "lose" | "delay" | "double"; from: NodeId; to: NodeId; number: number }
-  /** The server crashes before that effect, or that timer expires at once. */
+  /** The server crashes before its effect with this number, or its timer with this number expires immediately. */
   | { kind: "crash" | "expire"; server: NodeId; number: number }
   /** A random priority-based schedule: its seed, and the window of messages in which it demotes `depth` − 1 links. */
   | { kind: "priorities"; draw: number; depth: number; within: number }

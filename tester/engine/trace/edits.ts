@@ -36,7 +36,9 @@ export class Edits {
     return ofKind(this.all, ...kinds).at(-1);
   }
 
-  /** Returns the number (from 1) of the next fault, command or wait, or undefined if an edit omits it or the node `by`. */
+  /**
+   * Returns the number (from 1) of the next fault, command or wait, or undefined if an edit omits that step or its node, `by`.
+   */
   next(part: ScenarioPart, by?: NodeId): number | undefined {
     const number = ++this.counts[part];
     if (this.leavesOut(part, number) || (by !== undefined && this.isAbsent(by))) {
@@ -94,7 +96,9 @@ export class Edits {
     this.dispensable.push({ kind: "pardon", from, to, range: [number] });
   }
 
-  /** Returns the kind of edit that applies to a message. An edit of this single message takes precedence over a wider pardon. */
+  /**
+   * Returns the kind of edit that applies to a message. An edit for this specific message takes precedence over a `pardon` range.
+   */
   messageEdit(from: NodeId, to: NodeId, number: number): MessageEdit["kind"] | undefined {
     let isPardoned = this.pardonsAll;
     for (const edit of this.ofMessages) {
@@ -115,7 +119,8 @@ export class Edits {
 
   /**
    * Returns whether the server must crash before the given effect, and consumes that edit. Sends, saves, replies and applies are
-   * numbered from 1. The effect doesn't happen, so its number is reused: repeating the edit crashes the server there twice.
+   * numbered from 1. The effect doesn't happen, so its number is reused: a repeated edit crashes the server twice at the same
+   * point.
    */
   takeCrash(server: NodeId, effect: number): boolean {
     const at = this.crashesToCome.findIndex((edit) => edit.server === server && edit.number === effect);

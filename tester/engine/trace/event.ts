@@ -34,11 +34,11 @@ export interface Group {
 
 /** The scenario's settings. They are stored in the trace, so that a reader doesn't need the scenario. */
 interface RunFacts {
-  /** The number of entries after which the tester gives each server a snapshot. */
+  /** The interval, in entries, at which the tester gives each server a snapshot. */
   snapshotEvery?: number | undefined;
   /** The `maxRaftState` of the key/value servers, in bytes. Absent if there is no limit. */
   maxRaftState?: number | undefined;
-  /** True if a student is hunting the bug in this program, so the kit must not explain the run. */
+  /** True if this program is a bug hunt for students, so the kit must not explain the run. */
   isHunt?: true | undefined;
   /** Absent if all servers form one cluster of replicas. */
   groups?: readonly Group[] | undefined;
@@ -48,7 +48,7 @@ interface RunFacts {
   hasOwnMessages?: true | undefined;
 }
 
-/** The two messages of an RPC. */
+/** Which of an RPC's two messages this is. */
 export type Part = "request" | "reply";
 
 /** Why a message didn't arrive. */

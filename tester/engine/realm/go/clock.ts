@@ -10,14 +10,16 @@ const DUE_MARGIN_NS = 100;
 export class GoClock {
   /** The time since the start of the run. It starts at 1, because Go treats 0 as a broken clock. */
   private nowNs = 1;
-  /** How far this clock is ahead of the run's clock, such as after an edit has fired a timer early. */
+  /** How far this clock is ahead of the run's clock, for example after an edit fires a timer early. */
   private aheadNs = 0;
   /** The time at which Go's earliest timer is due. */
   private dueNs = Infinity;
-  /** The due time of each host timer, by number. Timers are never canceled: an obsolete one just finds nothing to do. */
+  /**
+   * The due time of each host timer, by number. Timers are never canceled: an obsolete timer simply does nothing when it fires.
+   */
   private readonly armed = new Map<number, number>();
   private lastTimer = 0;
-  /** The latest time that `read` may return while timers are held. */
+  /** The latest time that `read` may return while timers are suspended. */
   private latestNs = Infinity;
 
   /** Returns the time. Each read advances the clock by a nanosecond, so that no two reads are equal. */

@@ -29,7 +29,10 @@ export function fail(error: keyof typeof ERRORS): never {
   throw new FileError(ERRORS[error]);
 }
 
-/** The total number of bytes stored for all files. Writes beyond it still succeed, because a long log must not fail a run. */
+/**
+ * The maximum number of bytes stored for all files. Writes beyond the limit still succeed, because a long log must not fail a
+ * run.
+ */
 export const KEPT_BYTES_MAX = 2 * 1_048_576;
 
 /** The maximum number of files and folders. */
@@ -77,7 +80,8 @@ export class FileSystem {
   }
 
   /**
-   * Creates a file or folder, and any missing parent folders, because a program may rely on the folders of its author's laptop.
+   * Creates a file or folder along with any missing parents, because a program may assume that folders on its author's machine
+   * exist.
    */
   create(path: string, kind: FileNode["kind"]): FileNode {
     if (this.nodes.has(path)) fail("exists");
@@ -121,7 +125,7 @@ export class FileSystem {
     }
   }
 
-  /** Reads from a file. A reader sees the end of the file where the stored bytes end. */
+  /** Reads from a file. The read reaches end-of-file where the stored bytes end. */
   read(file: FileNode, position: number, length: number): Buffer {
     return file.kept.subarray(position, Math.min(position + length, file.size));
   }

@@ -49,7 +49,7 @@ function sized(bytes: Buffer): Buffer[] {
   return [Buffer.from(encoded(bytes.length)), bytes];
 }
 
-/** Adds items to a section that is a list. */
+/** Appends items to a section that holds a vector. */
 function appended(section: Buffer, items: readonly number[][]): Buffer {
   const reader = new Reader(section);
   return Buffer.concat([

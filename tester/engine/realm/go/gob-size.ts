@@ -7,7 +7,7 @@ const BASE64 = "base64:";
 const TOKEN = /"([^"\\]*(?:\\.[^"\\]*)*)"(:?)|(-?\d+)|true|[[{]/g;
 
 /**
- * Matches the shape annotation at the start of a line, which has the same key as the value after it (inside/labgob/labgob.go).
+ * Matches the shape annotation at the start of a line. It has the same key as the value that follows (inside/labgob/labgob.go).
  */
 const SHAPE = /^\{?("[^"]*":)"[^"]*",(?=\1)/gm;
 
@@ -32,7 +32,8 @@ export function gobSize(text: string): number {
 }
 
 /**
- * Returns a number's size in gob. Zero is omitted. Other numbers add a byte for the field, and large ones a byte for the length.
+ * Returns a number's size in gob. Zero is omitted. Other numbers take an extra byte for the field tag, and large ones another for
+ * the length.
  */
 function numberBytes(size: number): number {
   if (size < 64) return size === 0 ? 0 : 2;

@@ -105,7 +105,7 @@ function process(served: Served): Functions {
 }
 
 /**
- * Detects an idle module. Its `step` reads descriptor 0, which gets a byte when the runtime is about to sleep
+ * Detects an idle module. The module's `step` blocks reading descriptor 0, and gets a byte when the runtime is about to sleep
  * (inside/host/host.go).
  */
 function idling(served: Served, files: Functions): Functions {
@@ -124,7 +124,7 @@ function idling(served: Served, files: Functions): Functions {
     },
     poll_oneoff(firstAt: number, eventAt: number, count: number, countAt: number) {
       const { bytes, words, world } = served;
-      // If Go has a timer, the clock is its first subscription.
+      // If Go has a pending timer, the first poll subscription is for the clock.
       const hasTimer = bytes[firstAt + 8] === CLOCK_EVENT;
       const delayNs = hasTimer
         ? words.getUint32(firstAt + 24, true) + WORD * words.getUint32(firstAt + 28, true)

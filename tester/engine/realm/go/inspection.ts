@@ -27,12 +27,12 @@ interface Places {
   pointers: [at: number, target: number][];
 }
 
-/** The maximum reported length of a string, of a list in a field or an entry, and of the log. */
+/** The maximum reported lengths of a string, a list (in a field or an entry), and the log. */
 const [TEXT_MAX, ITEMS_MAX, ENTRIES_MAX] = [120, 64, 100_000];
 
 /**
- * The inspection's budget, which keeps it much cheaper than the run: an initial number of values to read, and a number that is
- * added per event. When the budget is used up, the inspection skips events, and reports the accumulated changes later.
+ * The inspection's budget, which keeps it much cheaper than the run: the number of values that it may read initially, and the
+ * number added per event. When the budget runs out, the inspection skips events, and reports the accumulated changes later.
  */
 const [VALUES_AT_FIRST, VALUES_AN_EVENT] = [20_000, 80];
 

@@ -2,7 +2,7 @@
 import { isUtf8 } from "node:buffer";
 import { BUDGETS } from "../../cluster/budget";
 
-/** The fraction of a TypeScript server's print budget that is kept for each boot of a Go server. */
+/** The fraction of a TypeScript server's print budget that each boot of a Go server may use. */
 const SHARE = 0.9;
 
 const LEFT_OUT = "… (too much output: the tester omits the rest of this second)";

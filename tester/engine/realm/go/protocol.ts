@@ -133,7 +133,7 @@ export const EFFECTS: readonly ((...raw: RawEffect) => Field[])[] = [
 ];
 
 /**
- * The grace period in which a killed server's calls and saves are ignored, as in the course's own tester. Loops in the course
- * check `killed()` only between waits, so this leaves time for one last timeout.
+ * The grace period in which a killed server's calls and saves are ignored, as in the course's own tester. Students' loops check
+ * `killed()` only between waits, so this leaves time for one last timeout.
  */
 export const GO_KILL_GRACE_US = 2_500_000;

@@ -20,7 +20,10 @@ import { wasm } from "./web-assembly";
 /** A tester call that blocks for this long counts as a deadlock. Time limits are longer, so the deadlock is reported first. */
 const DEADLOCK_S = 2;
 
-/** How often the server is checked while a call is blocked. A longer gap must have been a pause, so the excess doesn't count. */
+/**
+ * How often the server is checked while a call is blocked. A longer gap means that the server was paused, so the excess doesn't
+ * count.
+ */
 const CHECK_EVERY_NS = 500_000_000;
 
 /** The maximum skew between servers' wall clocks, which gives each a different `rand.NewSource(time.Now().UnixNano())`. */
@@ -29,7 +32,7 @@ const SKEW_MAX_NS = 1_000_000;
 /** The maximum number of characters kept from the runtime's output in one event. */
 const REPORT_MAX = 65_536;
 
-/** Thrown to end an event that exceeds every budget. */
+/** Thrown to abort an event whose effects far exceed any budget. */
 class Flood extends Error {}
 
 /** A compiled Go module, shared by the realms of many runs. */
@@ -69,7 +72,10 @@ class GoRealm implements Mailbox, World {
   private inspection: Inspection | undefined;
   private diceKey = "";
   private draws = 0;
-  /** The current event's unvalidated effects, and their size in characters. The state is kept apart because it must come last. */
+  /**
+   * The current event's unvalidated effects, and their size in characters. The `state` effect is stored separately because it
+   * must come last.
+   */
   private effects: Field[][] = [];
   private size = 0;
   private state: Field[] | undefined;

@@ -67,7 +67,7 @@ export function crashOf(printed: string, how: string, loops: Loops): Effect {
   return failure("throw", cause, stackOf(goroutine));
 }
 
-/** Descriptions of wait reasons. Reasons that are more likely for the lock's holder come first. */
+/** Descriptions of wait reasons. The reasons most likely to apply to the lock holder come first. */
 const WAITS: readonly (readonly [RegExp, string])[] = [
   [/^chan send/, "waits to send on a channel"],
   [/labrpc\.\(\*ClientEnd\)\.Call\(/, "waits for a reply"],

@@ -8,8 +8,8 @@ const WARNINGS_MAX = 3;
 const AFTER_KILL = `no applied entries more than 1 s after Kill, and no calls or saves after ${GO_KILL_GRACE_US / 1e6} s`;
 
 /**
- * Adds a failed run's gob warnings to its message, because gob silently drops fields and values. Only the kit logs at the level
- * `warn` in Go, so the program's own output is never included.
+ * Adds a failed run's gob warnings to its message, because gob silently drops fields and values. In Go, only the kit logs at the
+ * `warn` level, so the program's own output is never included.
  */
 export function withGoWarnings<T extends { law: string; what: string; expected: string }>(
   violation: T,

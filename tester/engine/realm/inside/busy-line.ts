@@ -3,9 +3,9 @@ import { ErrorBuiltin, floor } from "./builtins";
 import { currentTimeUs } from "./clock";
 import { framesOf } from "./thrown";
 
-/** Sampling starts at this timer or RPC within a second of virtual time. Seconds with fewer don't need a sample. */
+/** Sampling starts after this many timers and RPCs in one second of virtual time. Quieter seconds don't need a sample. */
 const SAMPLE_AT = 100;
-/** The number of further timers and RPCs to sample until one has a stack. An interval that rearms itself has none. */
+/** The maximum number of further timers and RPCs to sample, looking for one with a stack. A rearming interval has no stack. */
 const TRIED = 20;
 
 let secondEndsUs = 0;
@@ -13,7 +13,10 @@ let count = 0;
 let frames = "";
 let isFound = false;
 
-/** Counts a timer or RPC, and samples the submission's stack. Stacks take microseconds, so at most one is kept per second. */
+/**
+ * Counts a timer or RPC, and samples the submission's stack. Capturing a stack takes microseconds, so at most one is kept per
+ * second.
+ */
 export function sampleBusyStack(known = ""): void {
   if (currentTimeUs() >= secondEndsUs) {
     secondEndsUs = (floor(currentTimeUs() / 1_000_000) + 1) * 1_000_000;

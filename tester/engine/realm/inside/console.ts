@@ -43,7 +43,8 @@ function log(level: Level, text: string): void {
 }
 
 /**
- * The position of each print since the last {@link takePlaces}. Undefined unless the realm is inspected, because stacks are slow.
+ * The source position of each print since the last {@link takePlaces}. Undefined unless the realm is inspected, because capturing
+ * stacks is slow.
  */
 let places: string | undefined;
 

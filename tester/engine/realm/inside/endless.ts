@@ -8,9 +8,9 @@ import { framesOf, reportEndless } from "./thrown";
 const WATCHED_STEPS = 100_000;
 const NEWLINE = 10;
 
-/** A loop or a function that was still running after the limit. */
+/** A loop or a function that was still running after the step limit was exceeded. */
 interface Place {
-  /** The place's number in the script. An outer place has a lower number than those nested in it. */
+  /** The loop's or function's number in the script. An outer one has a lower number than those nested in it. */
   number: number;
   /** The loop's header, such as `while (votes < 2)`, or "" for a function. */
   header: string;
@@ -41,7 +41,7 @@ function newPlace(number: number, header: string): Place {
   return latest;
 }
 
-/** Returns the place that contains or calls all the others, which is the one that never ends. */
+/** Returns the outermost loop or function, which contains or calls all the others and is the one that never finishes. */
 function outermostPlace(): Place {
   let found = latest!;
   for (let place = latest; place !== undefined; place = place.before) {

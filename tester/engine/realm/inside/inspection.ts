@@ -15,11 +15,11 @@ export function setInspectedFields(replica: ReplicaClass): void {
   inspectedFields = replica;
 }
 
-/** The maximum reported length of a string and of a field's or entry's JSON, and the maximum nesting depth. */
+/** The maximum reported length of a string, the maximum length of a field's or entry's JSON, and the maximum nesting depth. */
 const TEXT_MAX = 120;
 const JSON_MAX = 2_000;
 const DEPTH_MAX = 6;
-/** The maximum number of fields to read from a log that has its own class. */
+/** The maximum number of fields to read from a log that is an instance of a custom class. */
 const SIZES_MAX = 12;
 
 /** All proxies that the submission has created. There is no other way to distinguish a proxy from its target. */
@@ -142,7 +142,7 @@ function logJson(log: unknown): string {
   return isAsBefore ? "" : "[" + kept + later + "]";
 }
 
-/** Summarizes a log that has its own class by its numeric fields and array lengths, such as `{"base":4,"ops":[2]}`. */
+/** Summarizes a custom log class by its numeric fields and array lengths, such as `{"base":4,"ops":[2]}`. */
 function sizesJson(log: unknown): string {
   if (!isObject(log) || isArray(log)) return "";
   const names = getOwnPropertyNames(log);

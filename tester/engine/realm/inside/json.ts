@@ -6,7 +6,9 @@ import { misuse } from "./thrown";
 
 const ArrayPrototype = Array.prototype;
 
-/** The fast check, which tracks no path. True means that the value is valid JSON, and false that {@link findNonJson} must decide. */
+/**
+ * A fast check that doesn't track paths. Returns true if the value is valid JSON, and false if {@link findNonJson} must decide.
+ */
 function isPlainJson(value: unknown, depth: number): boolean {
   switch (typeof value) {
     case "string":

@@ -122,7 +122,7 @@ const TOOLS = `
     return { apply, kit, mine, own, patch, state, reportError: (...texts) => kit(() => apply(log, console, texts)) };
   })();`;
 
-/** Submission code that exercises the whole interface, with one scene per RPC method. */
+/** Submission code that exercises the whole interface. Each RPC method covers one test case. */
 const SCENES = `
   static scenes = (() => {
     const { apply, kit, mine, own, state, reportError } = Raft.tools;

@@ -51,7 +51,7 @@ function checkMethod(method: unknown): void {
   const dot = indexOf(method, ".");
   const owner = slice(method, 0, dot);
   const target = targets[owner];
-  if (target === undefined) return; // in a clerk or a constructor; the receiver checks the name instead
+  if (target === undefined) return; // in a clerk or a constructor, so leave the check to the receiver
   const name = slice(method, dot + 1);
   if (handlerOf(target, name) === undefined) throw misuse(`calls "${method}", but ${noMethod(target, owner, name)}`);
   setAdd(known, method);
@@ -137,8 +137,8 @@ function handlerOf(target: object, name: string): ((args: unknown) => unknown) |
 }
 
 /**
- * Dispatches an incoming request. The error for an unknown method has no subject, because only the host knows the caller's name
- * and can prepend it.
+ * Dispatches an incoming request. The error message for an unknown method omits the caller's name, which only the host knows and
+ * prepends later.
  */
 export function serve(id: number, method: string, args: string): void {
   const dot = indexOf(method, ".");

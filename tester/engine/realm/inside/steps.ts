@@ -28,13 +28,13 @@ export function exhaustSteps(): void {
   set(STEPS_MAX);
 }
 
-/** Makes every further step of the submission throw. Nothing that it does afterward counts. */
+/** Makes every further step of the submission throw. Anything that it does afterward is ignored. */
 export function endSteps(): void {
   isOver = true;
   set(Infinity);
 }
 
-/** Records that a branch ran. Unless the realm is inspected, the script calls this only for a branch's first run. */
+/** Records that a branch ran. Unless the realm is inspected, the script calls this only the first time that each branch runs. */
 export function noteBranch(branch: number, atUs: number): void {
   if (lastTurns[branch] === turn) return;
   if (lastTurns[branch] === undefined) branches += "," + branch + "," + atUs;

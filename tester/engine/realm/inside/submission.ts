@@ -220,7 +220,7 @@ export function start(command: string): void {
   emit("started", countOr(index), countOr(term), isLeader as boolean);
 }
 
-/** Returns `value` if it is a non-negative integer, and −1 otherwise. Only a non-leader may return such a value. */
+/** Returns `value` if it is a non-negative integer, and −1 otherwise. Only a non-leader may return an invalid value. */
 function countOr(value: unknown): number {
   return isSafeInteger(value) && (value as number) >= 0 ? (value as number) : -1;
 }

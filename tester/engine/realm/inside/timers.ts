@@ -27,7 +27,7 @@ interface Timer {
   args: unknown[];
   delayUs: number;
   repeats: boolean;
-  /** For a fast interval, the stack that created it. No submission code is on the stack when the interval rearms. */
+  /** For a fast interval, the stack at its creation. No submission code is on the stack when the interval rearms. */
   frames: string;
 }
 
@@ -77,7 +77,7 @@ export function setInterval(callback: Callback, delayMs?: number, ...args: unkno
   return timer.handle;
 }
 
-/** Clears a timeout, an interval or an immediate. As in Node, any other argument is ignored. */
+/** Clears a timeout, an interval or an immediate. As in Node, an invalid handle is ignored. */
 export function clearTimer(handle?: unknown): void {
   if (typeof handle !== "number") return;
   const timer = mapGet(intervals, handle) ?? armed[handle];

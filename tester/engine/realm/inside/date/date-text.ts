@@ -7,7 +7,7 @@ import { execOf, floor, indexOf, NumberBuiltin, slice, uncurry } from "../builti
 const { UTC } = Date;
 const lowerCaseOf = uncurry<(text: string) => string>(String.prototype.toLowerCase);
 
-/** The ISO 8601 format. A date may match only partly, but nothing may follow a time. */
+/** The ISO 8601 format. Other text may follow a date, but nothing may follow a time. */
 const ISO_DAY = /^(\d{4}|(?!-0{6})[+-]\d{6})(?!\d)(?:-(0[1-9]|1[0-2])(?!\d)(?:-(0[1-9]|[12]\d|3[01])(?!\d)|-)?|-)?/;
 const ISO_TIME = /^t(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?(?:z|([+-])([01]\d|2[0-3]):?([0-5]\d))?$/;
 
@@ -166,7 +166,10 @@ function skipComment(reader: Reader): void {
   }
 }
 
-/** Returns the date's midnight. If the first number can't be a day, it is the year. Otherwise the order is month, day, year. */
+/**
+ * Returns midnight on the parsed date. If the first number can't be a day, it is the year. Otherwise the order is month, day,
+ * year.
+ */
 function dayMs({ first, second, third, namedMonth, isIso }: Reader): number {
   if (isIso) return midnightMs(first, second, third);
   const isYearFirst = first < 1 || first > 31;
@@ -183,7 +186,7 @@ function fullYear(year: number): number {
 
 function midnightMs(year: number, month: number, day: number): number {
   if (month < 1 || month > 12 || day < 1 || day > 31) return NaN;
-  // Date.UTC would add a century to a small year. The calendar repeats after 400 years, which have 146,097 days.
+  // Date.UTC would add 1900 to a two-digit year. The calendar repeats every 400 years (146,097 days).
   return year >= 0 && year < 100 ? UTC(year + 400, month - 1, day) - 146_097 * 86_400_000 : UTC(year, month - 1, day);
 }
 

@@ -178,7 +178,7 @@ func (p *plan) encodeList(out []byte, first unsafe.Pointer, length int) []byte {
 func (p *plan) encodeElement(out []byte, at unsafe.Pointer) []byte {
 	for ; p.kind == reflect.Pointer; p = p.elem {
 		if at = *(*unsafe.Pointer)(at); at == nil && p.elem.isOwn {
-			// Gob passes a nil pointer on to the type's own method.
+			// Gob calls the type's custom encoder even on a nil pointer.
 			return encodeOwn(out, reflect.Zero(p.typ).Interface())
 		} else if at == nil {
 			fail("encodeArray: nil element")
@@ -230,7 +230,8 @@ type held struct {
 	room  reflect.Value
 }
 
-// lastHeld is the most recently used held, or nil while it is in use. The commands of a log usually share one type.
+// lastHeld caches the most recently used held value, and is nil while that value is in use. A log's commands usually share one
+// type.
 var lastHeld *held
 
 // encodeDynamic encodes an interface's value. Strings and ints are written directly, and other values with their type's name.

@@ -8,7 +8,8 @@ import (
 )
 
 // In the course, all servers and clerks of a test share one registry, which survives restarts. Here each boot has its own memory,
-// so it learns what other nodes registered in two ways: from the source code (Expect), and from the data (typeNamed).
+// so a node finds the types that other nodes registered in two ways: from the source code (Expect), and from the data
+// (typeNamed).
 
 var (
 	// The arguments of Register since this boot. They are used only to detect duplicates.
@@ -46,7 +47,7 @@ func Register(name string, typ reflect.Type) {
 	learn(typ)
 }
 
-// Expect allows a type that the source code registers somewhere, possibly only in a clerk or only in a server.
+// Expect allows a type that is registered anywhere in the source code, even if only the clerk or only the server registers it.
 func Expect(value any) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -64,7 +65,8 @@ func learn(typ reflect.Type) {
 	names[base(typ)], byName[name], lastHeld = name, typ, nil
 }
 
-// WasHeld reports whether a value of this type has been encoded or decoded inside an interface, as every log command has.
+// WasHeld reports whether a value of this type has been encoded or decoded inside an interface. This is true of every log
+// command.
 func WasHeld(typ reflect.Type) bool {
 	return planOf(typ).target().wasHeld
 }

@@ -129,7 +129,7 @@ func (s *scanner) until(signs string) (read string) {
 	return read
 }
 
-// checkFit fails if gob wouldn't decode a value of this shape into this type.
+// checkFit fails if gob would refuse to decode a value of the given shape into the plan's type.
 func (p *plan) checkFit(shape string) {
 	if shape == p.fitting {
 		return

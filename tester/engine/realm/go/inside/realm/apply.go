@@ -27,7 +27,7 @@ func readerOf(typ reflect.Type) reader {
 	for _, each := range reflect.VisibleFields(typ) {
 		name, zero := strings.ToLower(each.Name), reflect.Zero(each.Type)
 		isOfSnapshot := (zero.CanInt() || zero.CanUint()) && (strings.Contains(name, "snap") || strings.Contains(name, "includ"))
-		// In 2020, students named the snapshot fields themselves, and sometimes used today's names with other types.
+		// In 2020, students named the snapshot fields themselves, and some used the later standard names with different types.
 		role := ""
 		switch {
 		case isBytes(each.Type):

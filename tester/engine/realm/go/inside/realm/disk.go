@@ -32,7 +32,8 @@ func Saved(state *[]byte, setsSnapshot bool) {
 		return
 	}
 	snapshot := host.View(*disk.snapshot)
-	// Most saves repeat the snapshot, so the trace omits it. But if the log was trimmed, an equal snapshot counts as a new one.
+	// Most saves repeat the previous snapshot, so the trace omits it. But if the log was trimmed, even an identical snapshot counts
+	// as new.
 	isCut := setsSnapshot && snapshot != "" && len(*state) < disk.stateLength
 	kind, text := host.Save, ""
 	if isCut || snapshot != disk.reportedSnapshot {

@@ -35,7 +35,7 @@ func operate(number int, op, key, value string) {
 	host.Emit(host.Done, number, 0, 0, "", "")
 }
 
-// KVServer exposes a Lab 3 server and its Raft to RPCs.
+// KVServer registers a Lab 3 server and its Raft as RPC receivers.
 func KVServer(made any) any {
 	if found := raftIn(reflect.Indirect(reflect.ValueOf(made))); found != nil && isWatching {
 		adopt(found)
@@ -46,7 +46,7 @@ func KVServer(made any) any {
 	return made
 }
 
-// raftIn returns the field rf, as the course's tester does. If there is none, it returns any field that holds a Raft.
+// raftIn returns the server's rf field, as the course's tester does. If there is none, it returns any field that holds a Raft.
 func raftIn(server reflect.Value) (found any) {
 	if server.Kind() != reflect.Struct || !server.CanAddr() {
 		return nil
@@ -66,7 +66,7 @@ func raftIn(server reflect.Value) (found any) {
 
 var isWatching bool
 
-// Watch replaces a constructor's applyCh, given by pointer, with a channel that reports each message to the host and forwards it.
+// Watch replaces the applyCh that pointer points to with a channel that reports each message to the host and then forwards it.
 func Watch(pointer any) {
 	// One constructor may call another.
 	if isWatching {
@@ -75,7 +75,7 @@ func Watch(pointer any) {
 	isWatching = true
 	parameter := reflect.ValueOf(pointer).Elem()
 	applyCh, message := reflect.ValueOf(parameter.Interface()), parameter.Type().Elem()
-	// Use the same capacity, so that a send that wouldn't block on the service's channel doesn't block here.
+	// Use the same capacity, so that a send blocks here only if it would block on the service's channel.
 	watched := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, message), applyCh.Cap())
 	parameter.Set(watched)
 	go func() {

@@ -6,7 +6,7 @@ import (
 	"os"
 )
 
-// The build substitutes these for standard library functions that would keep an event from ending, or that need `go test`.
+// The build substitutes these functions for standard library functions that would block an event forever, or that need `go test`.
 
 // Notify replaces signal.Notify. No signal is ever delivered.
 func Notify(chan<- os.Signal, ...os.Signal) {}

@@ -14,9 +14,9 @@ const (
 	computingMax = 4_000_000
 	// A loop that checks the clock, a lock, a channel or an atomic is treated as waiting after this many iterations in one event.
 	pollingMax = 100_000
-	// Until then, a polling loop yields to other goroutines at this interval.
+	// Below pollingMax, a polling loop yields to other goroutines once every yieldEvery iterations.
 	yieldEvery = 1_000
-	// A loop that has waited before gets this many iterations when it starts again.
+	// A loop that has waited before gets this many iterations when it is entered again.
 	spinsAtFirst = 2_000
 	// A waiting loop gets this many iterations in each event.
 	spinsLater = 50
@@ -51,7 +51,8 @@ func endless() {
 	panic("raftlab: endless")
 }
 
-// Compute counts an iteration of a loop that has no counter and no sign of waiting. It might still spin on a plain variable.
+// Compute counts an iteration of a loop that has no counter and doesn't appear to wait. The loop might still spin on a plain
+// variable.
 func Compute(loop *Loop) {
 	loop.count(computingMax)
 }

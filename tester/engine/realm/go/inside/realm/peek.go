@@ -9,7 +9,7 @@ import (
 )
 
 // A goroutine may block while it holds the lock, for example to wait for votes. GetState then blocks too, but the laws need to
-// know immediately if the term rose or a leader stepped down. So peek unlocks the Raft's locks for one call to GetState.
+// know immediately if the term increased or a leader stepped down. So peek unlocks the Raft's locks for one call to GetState.
 
 // locks holds the Raft's locks. It is cleared once a peek has failed.
 var locks []reflect.Value
@@ -31,7 +31,8 @@ func findLocks(v reflect.Value, depth int) {
 	}
 }
 
-// peek trusts only the answer "not the leader", because the lock's holder may be in the middle of an update.
+// peek calls GetState with the locks released. It trusts only the result "not the leader", because the lock holder may be
+// mid-update.
 func peek() {
 	restore := openLocks()
 	if restore == nil {

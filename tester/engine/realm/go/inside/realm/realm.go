@@ -64,7 +64,7 @@ var (
 	pending  []int32
 	lastCall int32
 	isKilled bool
-	// True if the server was killed but has no Kill method. Since 2026, the course terminates the process instead.
+	// True if the server was killed but has no Kill method. Starting in 2026, the course terminates the process instead.
 	isGone bool
 )
 

@@ -2,7 +2,8 @@ package realm
 
 import "time"
 
-// The reader of applyCh is slow until this time. Otherwise it is zero, which avoids a clock read that would advance the time.
+// The reader of applyCh is slow until this time. It is zero if the reader isn't slow, which avoids a clock read that would
+// advance the time.
 var slowUntil time.Time
 
 func slowDown(leftUs int) {

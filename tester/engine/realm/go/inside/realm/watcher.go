@@ -9,10 +9,11 @@ import (
 
 // watcher reports the messages on applyCh to the host in Lab 3. In that lab, Raft and the service may define their own messages,
 // and in 2020 they had to for snapshots. So the watcher reports commands, and treats a gap between two commands as a snapshot if
-// one may have passed. It ignores stale snapshots, because the clerks' results show how the service handled them.
+// a snapshot may have been delivered in between. It ignores stale snapshots, because the clerks' results show how the service
+// handled them.
 type watcher struct {
 	fields reader
-	// The latest message after the last command that may have been a snapshot.
+	// The latest message since the last command that could have been a snapshot.
 	unplaced *applyMsg
 	// The indexes of the empty messages after the last command, which may be no-ops.
 	skipped map[int]bool
@@ -45,8 +46,8 @@ func (w *watcher) command(m applyMsg) {
 	for first-1 > applied && w.skipped[first-1] {
 		first--
 	}
-	// In 2020, a snapshot may reach the service without using applyCh. After a boot from a snapshot, the host trusts the first
-	// index.
+	// In 2020, a snapshot may reach the service without going through applyCh. After a boot from a snapshot, the host trusts the
+	// first applied index.
 	mayBeUnseen := !w.fields.hasSnapshots() && disk.reportedSnapshot != "" && (applied > 0 || disk.bootSnapshot == "")
 	if first-1 > applied && (w.unplaced != nil || mayBeUnseen) {
 		reportSnapshot(applyMsg{snapshotIndex: first - 1, snapshot: w.snapshot()})
@@ -82,7 +83,7 @@ func isCommand(m applyMsg, message reflect.Value) bool {
 		// A leader's no-op has the next index and no other content.
 		return !hasMark(message, true) && (m.index == applied+1 || applied == 0 && disk.bootSnapshot != "" && m.index > 0)
 	case !codec.WasHeld(typ):
-		// This isn't a command, because every command in the log has been saved or received.
+		// This isn't a command: the type of every log command has already been encoded or decoded in a save or an RPC.
 		return false
 	case typ.Kind() == reflect.String || isBytes(typ):
 		// A service may encode its commands itself, in which case a snapshot can have the same type.

@@ -106,7 +106,7 @@ func take(values []any, typ reflect.Type) reflect.Value {
 	return reflect.Zero(typ)
 }
 
-// receivers holds the parts of one server that have a Kill method.
+// receivers holds the components of one server that have a Kill method.
 type receivers []interface{ Kill() }
 
 func (all receivers) Kill() {
@@ -115,7 +115,7 @@ func (all receivers) Kill() {
 	}
 }
 
-// offer exposes each value that a server's constructor returned to RPCs, under the name of its type.
+// offer registers each value that a server's constructor returned as an RPC receiver, under the name of its type.
 func offer(made any) any {
 	var killable receivers
 	var raft any
@@ -132,7 +132,7 @@ func offer(made any) any {
 	if !Self.Groups[Self.Group].IsPlain {
 		realm.Hold(raft)
 	}
-	// Since 2026, the course kills a server by terminating its process.
+	// Starting in 2026, the course kills a server by terminating its process.
 	if _, is := raft.(interface{ Kill() }); !is {
 		return nil
 	}

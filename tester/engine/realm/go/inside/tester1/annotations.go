@@ -42,10 +42,10 @@ func AnnotateIntervalColor(tag string, _ int64, summary, details, _ string) {
 	Annotate(tag, summary, details)
 }
 
-// GetAnnotatorTimestamp is the 2026 name of GetAnnotateTimestamp.
+// GetAnnotatorTimestamp is the 2026 name for GetAnnotateTimestamp.
 func GetAnnotatorTimestamp() int64 { return GetAnnotateTimestamp() }
 
-// PostAnnotatorInfoInterval is the 2026 name of AnnotateInfoInterval.
+// PostAnnotatorInfoInterval is the 2026 name for AnnotateInfoInterval.
 func PostAnnotatorInfoInterval(_ int64, summary, details string) { AnnotateInfo(summary, details) }
 
 // The course's tester annotates its checks and faults with these functions. If a server calls one, it prints the note.

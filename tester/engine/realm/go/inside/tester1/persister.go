@@ -33,7 +33,7 @@ func (ps *Persister) Copy() *Persister {
 	return &Persister{raftstate: ps.raftstate, snapshot: ps.snapshot}
 }
 
-// Checkpoint is the name of Copy since 2026.
+// Checkpoint is the 2026 name for Copy.
 func (ps *Persister) Checkpoint() *Persister {
 	return ps.Copy()
 }
@@ -43,7 +43,7 @@ func (ps *Persister) Save(state, snapshot []byte) {
 	ps.raftlabSave(state, snapshot)
 }
 
-// SaveStateAndSnapshot is the name of Save before 2023.
+// SaveStateAndSnapshot is the pre-2023 name for Save.
 func (ps *Persister) SaveStateAndSnapshot(state, snapshot []byte) {
 	ps.raftlabSave(state, snapshot)
 }
