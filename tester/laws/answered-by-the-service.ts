@@ -5,7 +5,7 @@ import { isWrite, formatCall } from "../engine/trace/operations";
 import type { HappenedBefore } from "./happened-before";
 import type { Finding, Law } from "./law";
 
-/** A pending operation, and the clerk's epoch that started with it. */
+/** A pending operation, and the clerk's epoch at its start. */
 interface PendingOperation {
   invoke: EventOf<"invoke">;
   epoch: number;

@@ -12,10 +12,10 @@ interface Progress {
 }
 
 /**
- * Checks that entries are applied in log order, with no gap and no repeat between two boots (Raft §5.3). A service starts from
- * the snapshot that it finds at boot. Any other delivered snapshot must be ahead of the applied entries (Raft §7). The tester
- * knows a snapshot's index only if it made the snapshot (Lab 2D). In Lab 3 the service makes it, so the law trusts the first
- * index after such a boot.
+ * Checks that entries are applied in log order, with no gaps or repeats between two boots (Raft §5.3). A service starts from the
+ * snapshot that it finds at boot. Any other delivered snapshot must be ahead of the applied entries (Raft §7). The tester knows a
+ * snapshot's index only if it created the snapshot (Lab 2D). In Lab 3 the service creates it, so the law trusts the first index
+ * applied after a boot from a snapshot.
  */
 export const appliedInOrder: Law = {
   name: "applied-in-order",

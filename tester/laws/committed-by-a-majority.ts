@@ -4,16 +4,16 @@ import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
 import type { HappenedBefore } from "./happened-before";
 import type { Law } from "./law";
 
-/** A call of `start`: the server that got the command, and the epoch that the call started. */
+/** A call to `start`: the server that received the command, and the epoch that began with the call. */
 interface Start {
   server: NodeId;
   epoch: number;
 }
 
 /**
- * An entry is applied only after a majority stores it (Raft §5.3). So a server that applies it must have learned, directly
- * or through others, that a majority had heard of the command. A key/value service starts commands inside the servers,
- * where the tester doesn't see them. There, `answeredByTheService` checks the answers to clerks.
+ * An entry may be applied only after a majority stores it (Raft §5.3). So a server that applies it must have learned, directly or
+ * indirectly, that a majority has received the command. A key/value service submits commands inside the servers, where the tester
+ * can't see them. In that case, `answeredByTheService` checks the replies to clerks instead.
  */
 export const committedByAMajority: Law = {
   name: "committed-by-a-majority",
@@ -46,7 +46,7 @@ export const committedByAMajority: Law = {
   },
 };
 
-/** Returns the servers that the applying server can know to have received the command. */
+/** Returns the servers that have received the command, as far as the applying server can know. */
 function storedBy({ server }: EventOf<"apply">, starts: readonly Start[], before: HappenedBefore): NodeId[] {
   if (starts.length === 1) return before.reached(server, starts[0].server, starts[0].epoch);
   return [...new Set(starts.flatMap((start) => before.reached(server, start.server, start.epoch)))];

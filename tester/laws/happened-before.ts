@@ -1,7 +1,9 @@
 import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 import { isMethodCall } from "../engine/trace/method-calls";
 
-/** An immutable record of one server's knowledge, as of its last message that arrived, directly or through other nodes. */
+/**
+ * An immutable record of what one server knew, as of its latest message to arrive here, either directly or through other nodes.
+ */
 interface Row {
   /** Increases whenever the server learns something. */
   readonly version: number;
@@ -80,11 +82,10 @@ class NodeKnowledge {
 
 /**
  * The happened-before relation of a run (Lamport 1978). Each message carries a vector clock (Fidge, Mattern 1988), and the last
- * known clock of every server. A message counts as carrying all that its sender knew, whatever its contents, and a crash erases
- * no knowledge. This is an upper bound on what a node knows, so every correct program passes a law that requires such knowledge.
- *
- * A node's local time is measured in epochs. A new epoch starts whenever other nodes may need to learn something: a command is
- * started, a clerk invokes an operation, or a server enters a term.
+ * known clock of every server. A message is assumed to carry everything that its sender knew, regardless of its contents, and a
+ * crash erases no knowledge. This is an upper bound on what a node knows, so every correct program passes a law that requires
+ * such knowledge. A node's local time is measured in epochs. A new epoch starts whenever other nodes may need to learn something:
+ * a command is submitted, a clerk invokes an operation, or a server enters a term.
  */
 export class HappenedBefore {
   private readonly knowers: NodeKnowledge[] = [];
@@ -108,7 +109,7 @@ export class HappenedBefore {
         this.sent[event.server].push(event.call);
         return;
       case "answer":
-        // If a call is answered twice, either reply may arrive. Keep the later stamp, which knows more.
+        // If a call is answered twice, either reply may arrive. Keep the later stamp, which carries more knowledge.
         this.replies[event.call] = this.knower(event.server).stamp();
         this.sent[event.server].push(~event.call);
         return;

@@ -53,7 +53,7 @@ export function judge(
   };
   return (event) => {
     const { kind } = event;
-    // The relation's cost grows with the number of nodes, so in a run with groups each group has its own.
+    // The cost of tracking happened-before grows with the number of nodes, so in a run with groups, each group tracks its own.
     if (!hasGroups) before.see(event);
     if (kind === "unmet" && event.demand === without) return undefined;
     for (const { law, fold } of ofKind.get(kind) ?? foldsOf(kind)) {

@@ -19,7 +19,7 @@ const NO_LAWS = [
   "violation",
 ];
 
-/** Three laws cover several topics, so their violations are named after the topic. */
+/** Three laws cover several topics each, so their violations are named after the topic rather than the law. */
 const FILES: { [law: string]: string } = { submission: "submission-errors", budget: "budgets", demand: "demands" };
 
 test("every law is in its own file, under its name, and in the list", () => {

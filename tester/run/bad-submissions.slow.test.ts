@@ -50,7 +50,7 @@ const SUBMISSIONS: readonly (readonly [folder: string, fault: string])[] = [
 
 const SAMPLE = sampleOf(SUBMISSIONS, 3);
 
-/** One per core of a small machine. */
+/** One per core on a small machine. */
 const AT_A_TIME = 2;
 const TIMEOUT_MS = 60_000;
 

@@ -17,7 +17,7 @@ export interface Choices {
   shape: string;
 }
 
-/** A shorter timer isn't worth firing early. */
+/** Timers shorter than this aren't worth firing early. */
 const LONG_TIMER_US = 20_000;
 
 /** Returns the alternatives in the run's first `within` events. Crashes are included only if `mayCrash` is set. */

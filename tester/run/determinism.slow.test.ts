@@ -42,8 +42,8 @@ const GOSSIP: RunSet = {
 };
 
 /**
- * The reference covers elections, commits and recovery under other engines. every-scenario.slow.test.ts covers its other
- * environments.
+ * The reference solution covers elections, commits and recovery under other engines. every-scenario.slow.test.ts runs it in the
+ * other environments.
  */
 const REFERENCE: RunSet = {
   impl: "solutions-private/reference",

@@ -25,7 +25,7 @@ function referenceFor(lab: string): string {
 /** A sample is enough, since any nondeterminism would be in the shared engine. `make test-long` repeats all runs. */
 const ONE_IN = 12;
 
-// A short run spends most of its time warming up its child process, so all lab parts share these two.
+// A short run spends most of its time warming up its child process, so all lab parts share these two sets of children.
 const children = [new SpareChildren(UNCONFINED), new SpareChildren(UNCONFINED)];
 afterAll(() => children.forEach((each) => each.close()));
 
@@ -56,7 +56,7 @@ const checked = new Set<string>();
     expect(outcomes.filter(({ verdict }) => verdict !== "pass")).toEqual([]);
     expect(new Set(outcomes.map(({ traceHash }) => traceHash)).size).toBe(runs.length);
 
-    // The hash covers only the test's own run, so the repetition can skip audits and walks.
+    // The hash covers only the test's own run, so the rerun can skip audits and walks.
     for (const i of sampleOf([...runs.keys()], ONE_IN).reverse()) {
       const { token, traceHash } = outcomes[i];
       expect((await second.run(runs[i])).outcome).toMatchObject({ verdict: "pass", token, traceHash });

@@ -8,7 +8,7 @@ import type { RunOptions } from "./playthrough";
 import { runOnce, type Run } from "./run";
 import { searchByWalks, walkEventsOf } from "./search/walks";
 
-/** The number of events at which to re-audit a run. An audit that now passes may just have missed the critical event. */
+/** The number of events at which to re-audit a run. An audit that now passes may simply have missed the critical event. */
 const AUDITED_AGAIN = 6;
 
 /** The first follow-up run that didn't pass, if any, and the number of runs. */

@@ -16,7 +16,7 @@ export interface RunResult {
   token: string;
   /** The first law or demand that the run violated. */
   violation?: { law: string; title: string; what: string; expected: string; got: string; atUs: number } | undefined;
-  /** The failure as shown in a terminal, or the reason why there is no verdict. Empty for a pass. */
+  /** The failure as shown in a terminal, or why there is no verdict. Empty for a pass. */
   message: string;
   /** The trace: everything that happened, in order. */
   events: readonly TraceEvent[];
@@ -48,11 +48,11 @@ export interface HistoryResult {
 
 /** The options of `gradeClass`. Omitted options come from those saved in the output folder, or from the course's settings. */
 export interface ClassOptions {
-  /** The output folder. A later grading resumes from it. */
+  /** The output folder. A later grading run resumes from it. */
   out: string;
   /** Lab parts or single tests: `["2a", "2b/backup"]`. */
   labs?: readonly string[];
-  /** The number of seeds for each test. The default is that of the grade tier. */
+  /** The number of seeds per test. Defaults to the grade tier's count. */
   seeds?: number;
   /** The secret that generates the hidden seeds. */
   salt?: string;
@@ -64,7 +64,10 @@ export interface ClassOptions {
   roster?: string;
   /** The deadline. A string has the same format as `--due`. */
   due?: Date | string;
-  /** The time zone for times without one, in the roster and in `due`, such as `"Europe/Berlin"`. The default is the machine's. */
+  /**
+   * The time zone for roster and `due` times that don't specify one, such as `"Europe/Berlin"`. Defaults to the machine's time
+   * zone.
+   */
   timeZone?: string;
   /** The percentage deducted per late day. */
   latePenalty?: number;

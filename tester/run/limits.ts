@@ -10,7 +10,7 @@ export const RUN_CPU_LIMIT_MS = 5_000;
 export const MEMORY_LIMIT_MB = 1_024;
 /** The time limit for comparing the first failure with other runs and shrinking it. `raftlab shrink` has its own budget. */
 export const SHRINK_WITHIN_S = 5;
-/** The share of the comparison time that may be spent finding a passing run. */
+/** The fraction of the comparison time that may be spent finding a passing run. */
 export const CONTRAST_SHARE = 0.25;
 /** The maximum length in characters of a trace to compare. Parsing one must take only a small part of the time limit. */
 export const COMPARE_TRACE_MAX = 10_000_000;

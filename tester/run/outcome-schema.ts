@@ -6,7 +6,7 @@ import { count, list, text, texts } from "../engine/trace/bounded";
 
 export { violationSchema } from "../laws/violation";
 
-/** `unknown` never counts as pass. */
+/** `unknown` never counts as a pass. */
 export const verdictSchema = z.enum(["pass", "fail", "unknown", "not-started"]);
 
 /** The numbers in a test's classic `Passed` line, and a few more. */
@@ -44,11 +44,11 @@ export const outcomeSchema = z.object({
   stats: statsSchema,
   /** How often the scenario reached or missed each situation that it aims for. Older files lack this field. */
   marks: list(z.object({ name: text(MARK_CHARS_MAX), reached: count, missed: count }), MARKS_MAX).optional(),
-  /** For a failed run: a server that was very busy during a second without commands, and the lines responsible. */
+  /** For a failed run: a server that was very busy during a second with no commands, and the source lines responsible. */
   storm: z.object({ server: count, second: count, timers: count, calls: count, frames: texts }).optional(),
   /** The virtual time at which an audit took over from the scenario. */
   auditedAtUs: count.optional(),
-  /** The number of follow-up runs after this seed passed. If one of them didn't pass, this object is that run's outcome. */
+  /** The number of follow-up runs after this seed passed. If one of them didn't pass, this outcome describes that follow-up. */
   followUps: count.optional(),
   /** Set if a server printed a source position, as in a stack trace. The trace then changes when that line moves. */
   logsLines: z.literal(true).optional(),

@@ -3,7 +3,7 @@
 import type * as z from "zod";
 import type { outcomeSchema, statsSchema, verdictSchema } from "./outcome-schema";
 
-/** `unknown` never counts as pass. */
+/** `unknown` never counts as a pass. */
 export type Verdict = z.infer<typeof verdictSchema>;
 
 export type RunStats = z.infer<typeof statsSchema>;

@@ -10,7 +10,7 @@ import { excuses } from "./stumble";
 /** The limit on a run's virtual time. A scenario that takes longer is considered endless. */
 const RUN_LIMIT_MS = 3_600_000;
 
-/** Runs the cluster and the scenario until the scenario finishes or throws, or a law is broken. */
+/** Runs the cluster and the scenario until the scenario finishes or throws, or a law is violated. */
 export async function play(
   cluster: ClusterEngine,
   scenario: Scenario,
@@ -19,9 +19,9 @@ export async function play(
 ): Promise<void> {
   let failure: unknown;
   cluster.sim.at(RUN_LIMIT_MS * 1_000, () => {
-    // If edits have removed everything that the scenario waits for, this is simply the next event.
+    // If edits have removed everything that the scenario is waiting for, this timeout is simply the next event.
     if (cluster.edits.changesScenario) return end();
-    // Each demand has a deadline, but a program that nearly exhausts every one of them can exceed an hour in total.
+    // Each demand has a deadline, but a program that barely meets every deadline can take more than an hour in total.
     if (cluster.sleptMs < RUN_LIMIT_MS / 2) return cluster.unmet("end", [], "an end within an hour", "none");
     stumble(new Error(`scenario ${scenario.lab}/${scenario.name} doesn't end within an hour of virtual time`));
   });
@@ -38,7 +38,7 @@ export async function play(
     cluster.stop();
   };
   story.then(end, (error: unknown) => {
-    // If edits have removed parts of the scenario, it may throw on what is left. The run simply ends there.
+    // If edits have removed parts of the scenario, the remaining steps may throw. The run simply ends there.
     if (cluster.edits.changesScenario) return end();
     // After an unmet demand, the scenario may throw because something, such as a leader, is missing. That isn't an error.
     if (isBroken()) cluster.stop();

@@ -18,7 +18,7 @@ import { playLoss } from "./continuation/loss";
 import { walkedTest } from "./search/walked-test";
 import { play } from "./play";
 
-/** Returns the maximum time until a call to a crashed or disconnected server fails (docs/students/interface.md). */
+/** Returns the maximum time before an RPC to a crashed or disconnected server fails (docs/students/interface.md). */
 export function unreachableMaxMs(role: Role): number {
   return role === "raft" ? 6_999 : 99;
 }
@@ -143,7 +143,8 @@ export class Playthrough {
       trace.events.push(events[n]);
       this.judged(events[n]);
     }
-    // Edits that number faults, commands or messages apply only to the scenario. Keep only those that select nodes.
+    // Edits that refer to faults, commands or messages by number apply only to the scenario. Keep only the edits that select
+    // nodes.
     const ofNodes = new Edits(ofKind(this.edited.all, "size", "node"));
     this.cluster = this.newCluster(ofNodes, remainsOf(trace.events, servers));
     this.auditedAtUs = this.cluster.nowUs;

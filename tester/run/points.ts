@@ -1,16 +1,16 @@
 /**
- * Converts runs into points. A test earns its points if its own runs pass. A lab part is limited to the safety cap if any run
- * violates a safety law, or if an audit or a walk fails.
+ * Converts runs into points. A test earns its points if its own runs pass. A lab part's score is limited to the safety cap if any
+ * run violates a safety law, or if an audit or a walk fails.
  */
 import type { RunOutcome } from "./outcome";
 
-/** The run that caps a lab part, and why. */
+/** The run that caused a lab part's score to be capped, and why. */
 export interface CappingRun {
   token: string;
   because: "safety" | "follow-up";
 }
 
-/** Whether the run counts against the program. An unknown one doesn't. */
+/** Whether the run counts against the program. A run with an `unknown` verdict doesn't. */
 export function isFailure({ verdict }: Pick<RunOutcome, "verdict">): boolean {
   return verdict === "fail" || verdict === "not-started";
 }
@@ -20,7 +20,7 @@ export function isFailedFollowUp(run: RunOutcome): boolean {
   return isFailure(run) && run.followUps !== undefined;
 }
 
-/** Returns the first of a test's runs that caps its lab part. A test worth no points never does. */
+/** Returns the test's first run that caps the lab part's score. A test worth no points never caps it. */
 export function cappingRunOf({
   points,
   runs,
@@ -43,7 +43,7 @@ interface Scored {
 export interface PartScore {
   points: number;
   earned: number;
-  /** The maximum that the part can earn. Absent if no run caps it. */
+  /** The maximum score that the part can earn. Absent if the score isn't capped. */
   cap?: number;
 }
 
@@ -64,7 +64,7 @@ const CAPPED_BECAUSE: Readonly<Record<CappingRun["because"], string>> = {
   "follow-up": "an audit or a run with random faults failed",
 };
 
-/** Returns the clause that says why a lab part is capped. */
+/** Returns a clause that explains why a lab part's score is capped. */
 export function whyCapped({ because }: Pick<CappingRun, "because">): string {
   return CAPPED_BECAUSE[because];
 }

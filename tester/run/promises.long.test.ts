@@ -23,7 +23,7 @@ const all = labNames().flatMap((lab) => scenariosOf(lab));
 /** A fault in fewer than half of the runs may be chance, so declaring it is optional. */
 const OFTEN = 0.5;
 
-/** A random schedule picks its kinds of faults, so the few quick runs may all miss one. */
+/** A random schedule uses only some kinds of fault, so the quick tier's few runs may all miss one kind. */
 const MORE_SEEDS: SeedChoice = { kind: "count", count: 20 };
 
 async function loadReference(role: Role, protocol: string, isElective = false): Promise<LoadedProgram> {
@@ -72,7 +72,7 @@ if (!existsSync(REFERENCE)) {
     async (_, scenario) => {
       const { promises = [], lab } = scenario;
       const rates = await ratesOf(scenario, await referenceFor(lab));
-      // A test reused by another protocol may find no message to hold or repeat there.
+      // When another protocol reuses a test, there may be no message to hold or repeat.
       const isBorrowed = all.find(({ body }) => body === scenario.body) !== scenario;
       const missing = isBorrowed ? [] : promises.filter((kind) => !rates.has(kind));
       const later = missing.length > 0 ? await ratesOf(scenario, await referenceFor(lab), MORE_SEEDS) : rates;

@@ -41,7 +41,7 @@ export interface Smaller {
 export interface Divergence {
   n: number;
   atUs: number;
-  /** The start of a sentence that holds for both runs: `S2 answers S0's requestVote with`. */
+  /** The start of a sentence that is true of both runs: `S2 answers S0's requestVote with`. */
   what: string;
   /** The end of that sentence in the failing run (`here`) and in the passing run (`there`). */
   here: string;
@@ -65,8 +65,9 @@ export interface Compared {
 }
 
 /**
- * A test's verdict and its runs, by ascending seed. A pass has at least one run. The verdict is the worst of the runs': fail,
- * then not-started, unknown, pass. Without --keep-going, the runs end at the first one that costs the test its points.
+ * A test's verdict and its runs, sorted by seed. A pass has at least one run. The verdict is the worst of the runs' verdicts, in
+ * this order: fail, not-started, unknown, pass. Without --keep-going, the list ends at the first run that costs the test its
+ * points.
  */
 export type Judged =
   { verdict: "pass"; runs: [RunOutcome, ...RunOutcome[]] } | { verdict: Exclude<Verdict, "pass">; runs: RunOutcome[] };
@@ -75,9 +76,11 @@ export type Judged =
 export type ScenarioResult = ScenarioFacts & Judged;
 
 interface ScenarioFacts extends ScenarioCard, Compared {
-  /** All points or none. A test keeps them if only an audit or a walk has failed, and the lab part is capped instead. */
+  /**
+   * All points or none. If only an audit or a walk failed, the test keeps its points, and the lab part's score is capped instead.
+   */
   earned: number;
-  /** The first of the test's runs that caps the lab part. */
+  /** The test's first run that caps the lab part's score. */
   cappedBy?: CappingRun | undefined;
   seedsPlanned: number;
   /**

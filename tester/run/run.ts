@@ -17,7 +17,7 @@ import { Playthrough, type RunOptions } from "./playthrough";
 import { storyOf, printedBefore } from "./story";
 import { verdictOfBreach } from "./verdict";
 
-/** A finished run. `edited` also lists the further edits that could apply to it. */
+/** A finished run. `edited` also lists further edits that could be applied to it. */
 export interface Run {
   outcome: RunOutcome;
   trace: Trace;
@@ -84,7 +84,7 @@ function reworded(violation: Breach | undefined, { events }: Trace, language?: L
   return violation && language ? language.reword(violation, events) : violation;
 }
 
-/** Returns the run's storm (a burst of activity). In languages where polling is normal, only calls count. */
+/** Returns the run's storm (a burst of activity). In languages where polling is normal, only RPCs count. */
 function stormOf({ storm }: ClusterEngine, language?: Language): RunOutcome["storm"] {
   return language?.polls && (storm?.calls ?? 0) < STORM_PER_SECOND ? undefined : storm;
 }
@@ -92,7 +92,7 @@ function stormOf({ storm }: ClusterEngine, language?: Language): RunOutcome["sto
 const NOT_REPEATED =
   "An audit or a run with random faults did not pass, but passed when it was repeated from its token.";
 
-/** Repeats a failed audit or walk from its token, and returns the repetition. If that passes, the verdict is `unknown`. */
+/** Reruns a failed audit or walk from its token, and returns the rerun. If the rerun passes, the verdict is `unknown`. */
 export async function witness(...named: Parameters<typeof runOnce>): Promise<Run> {
   const run = await runOnce(...named);
   if (run.outcome.verdict !== "pass") return run;
@@ -115,7 +115,7 @@ function endingOf(
   };
 }
 
-/** Adds the responsible source lines to a violation for too many timers, calls or events. */
+/** Adds the responsible source lines to a violation that reports too many timers, calls or events. */
 function located(violation: Breach | undefined, { events }: Trace, cluster: ClusterEngine): Breach | undefined {
   const event = violation && events[violation.n];
   if (event?.kind !== "overrun" || !["timers", "calls", "events"].includes(event.budget)) return violation;

@@ -1,4 +1,7 @@
-/** Test fixtures: bad submissions that no budget catches, as folder and description. Each uses up the watchdog's limit twice. */
+/**
+ * Test fixtures: bad submissions that no budget catches, each with its folder and description. Each hits the watchdog's limit
+ * twice.
+ */
 export const RUNAWAYS: readonly (readonly [folder: string, fault: string])[] = [
   ["endless-arrows", "an endless chain of promises that no budget counts"],
   ["heap-bomb", "too many objects"],

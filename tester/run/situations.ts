@@ -91,7 +91,7 @@ class Situations {
   }
 }
 
-/** 32-bit FNV-1a. Collisions are rare among some ten thousand situations. */
+/** 32-bit FNV-1a. Collisions are rare with only about 10,000 situations. */
 function numberOf(words: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < words.length; i++) hash = Math.imul(hash ^ words.charCodeAt(i), 0x01000193);

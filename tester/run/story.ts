@@ -25,7 +25,7 @@ export function storyOf(trace: Trace, violation: Violation, servers: number): st
   return lines.slice(-STORY_LINES);
 }
 
-/** If a server handles at least this many consecutive entries at the same time, they share one line. */
+/** If a server handles at least this many consecutive entries at the same time, they are shown on one line. */
 const BURST_MIN = 3;
 
 /** Whether `next` is the same action as `event`, by the same server at the same time, on the next entry. */

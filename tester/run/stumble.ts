@@ -3,16 +3,16 @@ import type { ClusterEngine } from "../engine/cluster/cluster";
 import { NotOwed } from "../engine/cluster/demands";
 import { ENDS_EARLY } from "../laws/shows-its-point";
 
-/** The mark that a run misses if its scenario throws. */
+/** The mark that is recorded as missed if the scenario throws. */
 export const COMES_TO_ITS_END = "the test runs to completion";
 
 /** The number of characters of an error message that go into the trace. */
 const MESSAGE_CHARS_MAX = 200;
 
 /**
- * If a scenario throws after the program has deviated from the expected path, the run ends there and the laws judge it so far.
- * Records this in the trace and the marks.
- * @returns false if nothing points to the program, in which case the scenario has a bug
+ * If a scenario throws after the program has deviated from the expected path, the run ends there, and the laws check the events
+ * up to that point. This function records that in the trace and the marks.
+ * @returns false if there is no sign that the program caused the error, in which case the scenario has a bug
  */
 export function excuses(cluster: ClusterEngine, error: unknown): boolean {
   const missed = cluster.marks.all.filter((mark) => mark.missed > 0).at(-1);

@@ -23,8 +23,8 @@ import type { Runner } from "./runner";
 export type { Planned } from "./order/tally";
 
 /**
- * Picks one of a lab part's failures, and adds other runs that help explain it. It executes them with `runner`, which it may
- * close, using at most `cpuMs`. Returns undefined if it has nothing to add.
+ * Picks one of a lab part's failures, and adds other runs that help explain it. Executes those runs with `runner` (which it may
+ * close), using at most `cpuMs`. Returns undefined if it has nothing to add.
  */
 export type Comparer = (
   failed: readonly ScenarioResult[],
@@ -81,9 +81,9 @@ export interface SuiteOptions {
   signal?: AbortSignal;
 }
 
-/** A suite's options, plus the means to execute its runs. */
+/** A suite's options, plus the functions that execute its runs. */
 interface Job extends SuiteOptions, Pick<TypecheckOptions, "checker"> {
-  /** Called before the submission is compiled, with the number of runs that will come. */
+  /** Called before the submission is compiled, with the number of planned runs. */
   prepare?: (runs: number) => void;
   /** Creates a program's runner. The suite closes it. */
   newRunner: (program: Program, confinement: Confinement) => Runner;
@@ -91,7 +91,7 @@ interface Job extends SuiteOptions, Pick<TypecheckOptions, "checker"> {
 
 /** Receives a suite's progress. Results arrive in scenario order, regardless of which finishes first. */
 export interface SuiteListener {
-  /** Called once, before any result, if the code has errors. No scenario counts in that case. */
+  /** Called once, before any result, if the code has errors. In that case, no scenario results count. */
   problems?(problems: Problem[]): void;
   /** Called before any result, if the type check finds likely mistakes. */
   warnings?(warnings: Problem[]): void;
@@ -234,7 +234,7 @@ class RoleSuite {
     }
   }
 
-  /** Returns the CPU budget for comparing. In languages with slow runs, it is a share of the lab part's own CPU time. */
+  /** Returns the CPU budget for comparing runs. In languages with slow runs, it is a fraction of the lab part's own CPU time. */
   private comparingCpuMs(lab: string): number {
     const share = languageOf(this.program!)?.comparingShare;
     if (share === undefined) return Infinity;
@@ -265,7 +265,7 @@ class RoleSuite {
     }
   }
 
-  /** Executes all runs. Seeds are handed out one at a time, so that even a million cost no memory in advance. */
+  /** Executes all runs. Seeds are handed out one at a time, so even a million seeds need no memory up front. */
   private async work(): Promise<void> {
     const steps = this.steps();
     await Promise.all(Array.from({ length: this.options.jobs }, () => this.runSteps(steps)));
@@ -443,7 +443,7 @@ async function runGroup(
   if (suite.problems.length > 0) listener.problems?.(suite.problems);
 }
 
-/** Describes an error of the kit or the machine: with a short message if it is a known one, and otherwise with its stack. */
+/** Describes a kit or machine error. Known errors get a short message, and others get their stack trace. */
 export function faultText(error: unknown): string {
   if (error instanceof KitFault) return error.message;
   const sentence = machineSentence(error);
@@ -451,7 +451,7 @@ export function faultText(error: unknown): string {
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }
 
-/** Returns the reason why a program that builds can't be tested in a lab part, if there is one. */
+/** Returns why a program that builds can't be tested in a lab part, or undefined if it can be. */
 export function gapInLab(program: Program, lab: string): string | undefined {
   return languageOf(program)?.gapIn(program, lab, scenariosOf(lab));
 }

@@ -5,8 +5,8 @@ export interface Thoroughness {
   /** The number of situations that only one run reached. */
   once: number;
   /**
-   * The Good-Turing estimate (Good 1953) of the share of new situations in one more run, from 0 to 1. It is `once` divided by all
-   * occurrences, and says nothing about situations that runs of this kind can't reach.
+   * The Good-Turing estimate (Good 1953) of the fraction of situations that would be new in one more run, from 0 to 1. It is
+   * `once` divided by the total number of occurrences, and ignores situations that runs of this kind can't reach.
    */
   unseen: number;
 }
@@ -28,7 +28,7 @@ export function thoroughnessOfTests(
   return runs.length === 0 ? undefined : thoroughnessOf(runs.length, [...meetings.values()]);
 }
 
-/** Formats a share as a percentage: `0.25 %` for 0.0025. */
+/** Formats a fraction as a percentage: `0.25 %` for 0.0025. */
 export function unseenText(unseen: number): string {
   return `${(100 * unseen).toFixed(unseen < 0.01 ? 2 : 1)} %`;
 }

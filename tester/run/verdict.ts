@@ -9,7 +9,9 @@ export function verdictOfBreach(breach: Breach | undefined): Verdict {
   return breach.todo === undefined ? "fail" : "not-started";
 }
 
-/** Verdicts from worst to best. A broken law says more than unwritten code, which says more than `unknown`. */
+/**
+ * Verdicts from worst to best. A law violation is more informative than unwritten code, which is more informative than `unknown`.
+ */
 const WORST_FIRST: readonly Verdict[] = ["fail", "not-started", "unknown", "pass"];
 
 /** Returns the worst verdict. An empty list proves nothing, so it gives `unknown`. */

@@ -154,7 +154,7 @@ export type Happening =
   | { kind: "step"; text: string; owns?: Readonly<Record<string, readonly string[]>> | undefined }
   /** `runs` names one of the service's `otherClients`. */
   | { kind: "boot"; server: NodeId; incarnation: number; runs?: string | undefined }
-  /** For a crash in the middle of a turn, `kept` effects happened and `cut` effects didn't. Both are 0 between turns. */
+  /** For a mid-turn crash, `kept` is the number of effects performed, and `cut` the number dropped. Both are 0 between turns. */
   | { kind: "crash"; server: NodeId; incarnation: number; kept: number; cut: number }
   | { kind: "pause"; server: NodeId }
   | { kind: "resume"; server: NodeId }

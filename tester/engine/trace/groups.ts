@@ -1,7 +1,7 @@
 /** The replica groups of a run, and a view that presents one group as a separate cluster. */
 import { nameOf, type EventOf, type Group, type NodeId, type TraceEvent } from "./event";
 
-/** Returns the groups of a run. It has none if all of its servers form one cluster of replicas. */
+/** Returns the groups of a run, or an empty list if all of its servers form one cluster of replicas. */
 export function groupsIn({ facts }: Pick<EventOf<"run">, "facts">): readonly Group[] {
   return facts.groups ?? [];
 }

@@ -47,7 +47,7 @@ function skipSpace(): void {
   }
 }
 
-/** Reads one or more digits. Returns false if there is none. */
+/** Reads one or more digits. Returns false if there are none. */
 function digits(): boolean {
   const begin = at;
   while (isDigit(text.charCodeAt(at))) at++;

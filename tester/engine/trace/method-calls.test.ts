@@ -24,7 +24,7 @@ test.each(CALLED_METHODS)("the parameters of %s fit into the mailbox and into a 
   expect(parameters.length).toBeLessThanOrEqual(4);
   for (const [name, type] of parameters) {
     expect(["n", "atUs", "kind", "server"]).not.toContain(name);
-    // The codec writes fields of these names without quotes.
+    // The codec writes fields with these names as raw JSON.
     expect(type === "Json" || !["args", "reply", "command"].includes(name)).toBe(true);
   }
 });

@@ -28,7 +28,7 @@ export type Move =
   | { kind: keyof typeof AT_LINK; from: NodeId; to: NodeId }
   /** Identifies a message by `newer`, the number of messages that were sent after it on its link. */
   | { kind: keyof typeof AT_MESSAGE; from: NodeId; to: NodeId; newer: number }
-  /** `hold` is the index of an earlier move among the `hold` moves, from 0. */
+  /** `hold` identifies an earlier `hold` move by its position among all `hold` moves, from 0. */
   | { kind: keyof typeof AT_HELD; hold: number }
   | { kind: "heal" }
   /** Adds a clerk. `client` names one of the service's other client classes, or is "" for the default. */

@@ -100,7 +100,7 @@ function isInterruption(event: TraceEvent): boolean {
   return event.kind === "throw" || (event.kind === "crash" && event.cut > 0);
 }
 
-/** Whether the run ended at an effect of this turn. A complete turn reports its state last. */
+/** Whether the run ended in the middle of this turn. A complete turn reports its state last. */
 function isEndedBy({ effects }: Turn, last: TraceEvent | undefined): boolean {
   return effects.length > 0 && effects.at(-1) === last && last?.kind !== "state";
 }

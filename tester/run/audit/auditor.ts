@@ -17,15 +17,15 @@ import { auditsOf, type AuditOptions } from "./choose";
 import { auditsOfGroups } from "./group-audit";
 
 /**
- * The share of crash-free runs that are audited at a random, unsuspicious event. A run with a crash always gets a power cut
- * there.
+ * The fraction of crash-free runs that are audited at a random, unsuspicious event. A run with a crash always gets this audit, as
+ * a power cut.
  */
 const SAMPLED_RUNS_PPM = 500_000;
 
 /** Auditing a run with groups replays the whole run, so fewer of those runs are audited. */
 const SAMPLED_RUNS_OF_GROUPS_PPM = 250_000;
 
-/** The share of runs that get a sequel (a random continuation), by kind of run. */
+/** The fraction of runs that get a sequel (a random continuation), by kind of run. */
 const SEQUELS_PPM = {
   small: 500_000,
   large: 900_000,
@@ -40,7 +40,7 @@ export class Auditor {
   count = 0;
   private readonly dice: Stream;
 
-  /** @param sample the number of unsuspicious events to audit per run; overrides the default share */
+  /** @param sample the number of unsuspicious events to audit per run; overrides the default sampling rate */
   constructor(
     private readonly loaded: Bootable,
     private readonly scenario: Scenario,
@@ -72,7 +72,8 @@ export class Auditor {
   }
 
   /**
-   * Applies a sequel's continuations to another run. Edits have shifted its starting event, so this tries `sample` random ones.
+   * Applies a sequel's continuations to another run. Edits have shifted the original starting event, so this tries `sample`
+   * random starting events.
    */
   async continueLike(
     { draw, names }: Sequel,
@@ -142,7 +143,7 @@ export class Auditor {
     if (played.violation !== undefined)
       return witness(loaded, scenario, seed, printEdits(editsUpTo(Infinity)), options);
     if (audit.kind === "powerCut" || powerFails === "nowhere") return undefined;
-    // A leader that counted an unsaved acknowledgment applies an entry that too few disks have, so try a power cut next.
+    // A leader that counts an unsaved acknowledgment applies an entry that too few servers have saved, so try a power cut next.
     const later = auditsOf(played.trace.events, { powerFails, sample: 0, after: audit.n }, this.dice);
     const powerCut = later.find(({ kind }) => kind === "powerCut");
     return powerCut && this.make(powerCut, played.trace.events, editsUpTo(powerCut.n), powerFails);

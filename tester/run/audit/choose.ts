@@ -44,8 +44,8 @@ function isPowerCut({ kind }: Moment, { powerFails }: AuditOptions): boolean {
 }
 
 /**
- * Picks a random moment, favoring early ones. They are faster, since the laws and the servers' logs are replayed up to that
- * point.
+ * Picks a random moment. Early ones are favored because they are faster to audit: the laws and the servers' logs are replayed up
+ * to that point.
  */
 function ordinary(moments: readonly Moment[], dice: Stream): Moment {
   const [a, b] = [dice.pick(moments), dice.pick(moments)];
@@ -58,6 +58,6 @@ function membersOf({ kind, wanted, unwanted }: Moment, servers: number, size: nu
   const first = isOrdered ? wanted : all.filter((id) => wanted.includes(id));
   const members = [...new Set([...first, ...all.filter((id) => id !== unwanted), ...all])];
   const majority = members.slice(0, size);
-  // A server whose state has just changed may be at risk as a candidate or as a voter, so vary the order.
+  // A server whose state has just changed may show a bug either as a candidate or as a voter, so vary the order.
   return kind === "new term" || kind === "snapshot" ? dice.shuffle(majority) : majority;
 }

@@ -1,8 +1,7 @@
 /**
- * Finds the events of a passing run at which a server made a promise, and signs that it can't keep one.
- *
- * This module knows nothing about a program's fields. It searches for a command's text in saves and messages, and for `true` in
- * replies. A sign only selects where to audit, so a wrong guess costs time but never points.
+ * Finds the events in a passing run where a server made a promise, and signs that it may not keep that promise. This module knows
+ * nothing about a program's fields. It searches for a command's text in saves and messages, and for `true` in replies. A sign
+ * only selects where to audit, so a wrong guess costs time but never affects the score.
  */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import { majorityIn } from "../../protocols/protocols";
@@ -14,7 +13,7 @@ type Promised = "applied" | "first applied in a term" | "elected" | "new term" |
 export const SIGNS = ["applied from few disks", "acknowledged without a save", "voted for a laggard"] as const;
 type Sign = (typeof SIGNS)[number];
 
-/** An event that is worth an audit. */
+/** An event that is worth auditing. */
 export interface Moment {
   n: number;
   kind: Promised | Sign;
@@ -45,7 +44,8 @@ interface Seen {
 }
 
 /**
- * Returns a run's moments in order. Stops at the first `kill`, because a killed server has no obligations.
+ * Returns a run's moments (events worth auditing) in order. Stops at the first `kill`, because nothing is required of a killed
+ * server.
  * @param mustSave whether the servers are required to persist their logs
  */
 export function momentsIn(events: readonly TraceEvent[], mustSave: boolean): Moment[] {
@@ -148,7 +148,10 @@ class MomentReader {
     this.highestTerm = server.term;
   }
 
-  /** Returns the servers whose disks lack a command. If saves are unreadable, those that haven't saved since it was started. */
+  /**
+   * Returns the servers whose disks lack a command. If saves are unreadable, returns those that haven't saved since the command
+   * was submitted.
+   */
   private disksWithout(command: JsonText): Seen[] | undefined {
     const { servers } = this;
     const lacking = servers.filter(({ saved }) => !contains(saved, command));
@@ -187,7 +190,7 @@ function idsOf(servers: readonly Seen[]): NodeId[] {
   return servers.map(({ id }) => id);
 }
 
-/** Whether a save holds a command, as JSON or as a string with that JSON in it. */
+/** Whether a save contains a command, either as JSON or as JSON embedded in a string. */
 function contains(saved: string, command: JsonText): boolean {
   return (
     saved.includes(command, saved.length - command.length - TAIL_CHARS) ||

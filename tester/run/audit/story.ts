@@ -21,7 +21,7 @@ const HEAD_START_MS = 2_200;
 /** The time for the first member's requests to arrive. */
 const ARRIVAL_MS = 3;
 
-/** How long to run a majority that can't be required to make progress. */
+/** How long to let a majority run when progress can't be required of it. */
 const UNASKED_MS = 1_000;
 
 /** The maximum number of unapplied entries to expect in a log. */
@@ -78,7 +78,7 @@ export class AuditStory {
     return `audit: only ${this.cluster.name(...members)} ${members.length === 1 ? "keeps" : "keep"} running`;
   }
 
-  /** Returns an exact majority: the first of `wanted`, filled up with other servers if needed. */
+  /** Returns a bare majority: the first servers of `wanted`, plus other servers if needed. */
   private majorityWith(wanted: readonly NodeId[]): NodeId[] {
     const { servers, majority } = this.cluster;
     return [...new Set([...wanted.filter((id) => servers.includes(id)), ...servers])].slice(0, majority);
@@ -141,8 +141,8 @@ export class AuditStory {
   }
 
   /**
-   * Runs an operation with extra time. The usual deadline counts entries that running servers applied, which is 0 after a power
-   * cut.
+   * Runs an operation with extra time. The usual deadline grows with the number of entries that running servers have applied,
+   * which is 0 after a power cut.
    */
   private async ask([op, ...args]: Walk["read"]): Promise<void> {
     const { cluster, clients } = this;

@@ -23,7 +23,7 @@ import { tokenOf } from "../../course/token";
 /** Thrown for a message that an intact child process would never send. */
 export class InvalidMessage extends Error {}
 
-/** The edits that a run offers to a search. */
+/** The candidate edits that a run reports for a search. */
 const edit = z.discriminatedUnion("kind", [
   z.object({ kind: z.enum(["fault", "command", "wait", "node"]), range: z.tuple([count]) }),
   z.object({ kind: z.literal("shorten"), wait: count, ms: count }),

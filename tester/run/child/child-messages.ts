@@ -48,8 +48,8 @@ export interface RunReply {
 }
 
 /**
- * A message from the parent to a child. `load` comes first, and again when the program changes. `run` starts a run; a child
- * executes one at a time.
+ * A message from the parent to a child. `load` is sent first, and again whenever the program changes. `run` starts a run; a child
+ * executes one run at a time.
  */
 export type ToChild =
   | { kind: "load"; program: Program }
@@ -77,8 +77,8 @@ export const MESSAGE_FD = 3;
 export const MESSAGE_MAX_BYTES = 256 * 1_048_576;
 
 /**
- * How a child is monitored. `plain`: not at all. `watched`: a thread reports the current position in the code (watcher.ts).
- * `announced`: the child reports before each event, for sandboxes that allow no debugger.
+ * How a child is monitored. `plain`: not monitored. `watched`: a thread reports the current position in the code (watcher.ts).
+ * `announced`: the child reports before each event, for sandboxes that don't allow a debugger.
  */
 export type Mode = "plain" | "watched" | "announced";
 

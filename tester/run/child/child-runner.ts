@@ -45,10 +45,10 @@ type RunEnding =
 const OUT_OF_HEAP = /out of memory|Reached heap limit|invalid size error|bad_alloc/;
 /** The number of characters to keep from the end of a child's standard error. */
 const PRINTED_MAX = 16_384;
-/** A run counts as stuck in an event that has used this share of its CPU limit. */
+/** A run counts as stuck if a single event has used this fraction of the run's CPU limit. */
 const STUCK_SHARE = 0.5;
 
-/** If the kernel kills a child that uses this share of its memory limit, the run counts as out of memory. */
+/** If the kernel kills a child that is using at least this fraction of its memory limit, the run counts as out of memory. */
 const LARGE_SHARE = 0.5;
 
 /** Each follow-up gets a fresh CPU limit, so their number must be limited too. A search has a few dozen. */
@@ -81,7 +81,7 @@ export class ChildRunner {
   /** The run's CPU time when the watchdog last saw a new position report. */
   private positionChangedAtMs = 0;
   private lastSeen: PositionReport | undefined;
-  /** The reason why we are killing the child. */
+  /** Why we are killing the child. */
   private verdict: Reason | undefined;
   private complaint = "";
   private meter = new Meter();
@@ -224,8 +224,8 @@ export class ChildRunner {
   }
 
   /**
-   * Returns the child's last position report if it is stuck in that event. Otherwise no server is blamed: a slow run stops at a
-   * machine-dependent event, and the source of excess memory is unknown.
+   * Returns the child's last position report if the child is stuck in that event. Otherwise no server is blamed, because the
+   * event at which a slow run stops depends on the machine, and the source of excess memory use is unknown.
    */
   private announced(): PositionReport {
     const isStuck = this.verdict === "cpu" && this.positionChangedAtMs < this.allowedMs * STUCK_SHARE;
@@ -238,7 +238,7 @@ export class ChildRunner {
     settle?.({ ...ending, ...(this.followUp && { followUp: this.followUp }) });
   }
 
-  /** The watchdog. Usage before its first check isn't counted, which is at most one interval. */
+  /** The watchdog. Usage before its first check (at most one interval) isn't counted. */
   private checkLimits(): void {
     if (this.settle === undefined) return;
     const usage = this.meter.look(this.group.worker);

@@ -46,7 +46,7 @@ async function answer({ request, scope, own }: ToChild & { kind: "run" }): Promi
   }
 }
 
-/** If V8 rejects a script that esbuild accepted, for example for deep nesting, the submission is at fault. */
+/** If V8 rejects a script that esbuild accepted (because of deep nesting, for example), the submission is at fault. */
 function load(message: ToChild & { kind: "load" }): Bootable | { unloadable: string } {
   try {
     return loadProgram(message.program);

@@ -21,7 +21,10 @@ export class MainThread {
     this.session.post("Debugger.enable");
   }
 
-  /** Returns the script's stack frames, innermost first, now or when it next runs. Empty if the thread can't be paused. */
+  /**
+   * Returns the script's stack frames, innermost first. If the script isn't running, waits until it is. Empty if the thread can't
+   * be paused.
+   */
   look(): Promise<Place[]> {
     return new Promise((resolve) => {
       const timer = setTimeout(() => this.answer?.([]), SAMPLE_LIMIT_MS);

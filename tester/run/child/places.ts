@@ -8,7 +8,10 @@ export interface Place {
   column: number;
 }
 
-/** Limits on the (innermost) frames to keep and the length of a name. Either could otherwise run into the thousands. */
+/**
+ * The maximum number of frames to keep (the innermost ones), and the maximum length of a name. Either could otherwise run into
+ * the thousands.
+ */
 const FRAMES_MAX = 12;
 const NAME_MAX = 200;
 

@@ -33,12 +33,12 @@ function withoutFollowUps(request: RunRequest): RunRequest {
   return { ...request, followsUp: undefined };
 }
 
-/** Returns a request for only the run that was executing when the request ended. */
+/** Returns a request that repeats only the run that was executing when the original request ended. */
 function runOf(request: RunRequest, { followUp }: Ending): RunRequest {
   return withoutFollowUps({ ...request, edits: followUp?.edits ?? request.edits });
 }
 
-/** Marks the reply as a follow-up's if the request ended during one. */
+/** Marks the reply as belonging to a follow-up run if the request ended during one. */
 function endedIn({ followUp }: Ending, reply: RunReply): RunReply {
   return followUp === undefined ? reply : { ...reply, outcome: { ...reply.outcome, followUps: followUp.number } };
 }
@@ -149,8 +149,8 @@ export class Pool implements Runner {
   }
 
   /**
-   * Executes a run in a fresh, monitored child. This is for a run that has exceeded a limit (`before`), or whose predecessor did
-   * so twice. `failed` is an earlier attempt without a reply; there is no retry after a second one.
+   * Executes a run in a fresh, monitored child. Used if the run has exceeded a limit (`before`), or if the previous run exceeded
+   * one twice. `failed` is an earlier attempt that got no reply; a second such attempt isn't retried.
    */
   private async alone(request: RunRequest, before?: OverLimit, failed?: Failed): Promise<RunReply> {
     const { sandbox, limits } = this.confinement;
@@ -188,7 +188,7 @@ export class Pool implements Runner {
     throw new KitFault(`a child process exited twice without replying (${before})`);
   }
 
-  /** Whether a child can complete a run without the submission's code. If so, that code caused the crashes. */
+  /** Whether a child can complete a run without the submission's code. If so, the submission caused the crashes. */
   private async works(): Promise<boolean> {
     const runner = this.startChild("plain", { ...this.program, script: "" });
     const { kind } = await runner.run(CONTROL_REQUEST);

@@ -6,7 +6,7 @@ import type { RunRequest, PositionReport } from "./child-messages";
 import type { RunOutcome, Verdict } from "../outcome";
 import { tokenOf } from "../../course/token";
 
-/** The limit that a run exceeded. Heap and total memory count as one, since which is hit first is a matter of chance. */
+/** The limit that a run exceeded. The heap and total memory limits count as one, since either may be hit first. */
 export type Excess = "cpu" | "memory";
 
 function cpuSecondsOf(language?: Language): number {
@@ -100,7 +100,7 @@ export function runawayOutcome(
   return outcome;
 }
 
-/** Returns the outcome of a run that exceeded a limit only once. `again` is the outcome of the repetition. */
+/** Returns the outcome of a run that exceeded a limit only once. `again` is the outcome of the rerun. */
 export function unknownOutcome(excess: Excess, again: RunOutcome, language?: Language): RunOutcome {
   const what = excess === "cpu" ? `more than ${cpuSecondsOf(language)} s of CPU time` : "too much memory";
   const reason = `The run used ${what} once, but not when it was repeated alone.`;

@@ -1,9 +1,8 @@
 /**
  * The watcher thread of a monitored child. It reports which server is running and, when the run nears a limit, the code location.
- *
  * The main thread may be stuck in an endless loop. V8's debugger can still pause it, both in a synchronous loop and in an endless
- * chain of promises. A sample lands anywhere in the loop's body, so the watcher takes several. It reports the innermost function
- * common to all of them, at the earliest line seen.
+ * chain of promises. A sample can land anywhere in the loop's body, so the watcher takes several. It reports the innermost
+ * function common to all of them, at the earliest line seen.
  */
 import { writeSync } from "node:fs";
 import { workerData } from "node:worker_threads";
@@ -17,11 +16,11 @@ import { Watch } from "./watch";
 const INTERVAL_MS = 10;
 /** Sampling starts early enough to finish before the parent kills the run. */
 const SAMPLE_AT_CPU_MS = RUN_CPU_LIMIT_MS * 0.5;
-/** Sampling also starts when resident memory reaches this share of the heap limit. */
+/** Sampling also starts when resident memory reaches this fraction of the heap limit. */
 const SAMPLE_AT_HEAP = 0.7;
 /**
- * The number of samples wanted inside the submission's code, and the limit on all samples. A loop that spans two functions must
- * show both.
+ * The target number of samples inside the submission's code, and the maximum total. If a loop spans two functions, the samples
+ * must hit both.
  */
 const SAMPLES_WANTED = 20;
 const SAMPLES_MAX = 60;

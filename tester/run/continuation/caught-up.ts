@@ -7,7 +7,7 @@ import { demandCatchingUp } from "./silence";
 import type { Stage } from "./stage";
 import { COMMAND_LABEL } from "./workload";
 
-/** A number of entries larger than most programs send in one message. */
+/** More entries than most programs send in one message. */
 const LONG = 40;
 
 /** Lets a server catch up without any new command, then start an election. */
@@ -34,7 +34,10 @@ export async function halfCaughtUp(stage: Stage): Promise<void> {
   await stage.hear(absent, last);
 }
 
-/** Disconnects a server while the others continue. Returns that server, the others' leader, and whether a burst came first. */
+/**
+ * Disconnects a server while the others continue. Returns that server, the leader of the others, and whether a burst of commands
+ * came first.
+ */
 async function absence(stage: Stage): Promise<{ absent: NodeId; leader: NodeId; wasBusy: boolean }> {
   const { cluster, dice, workload } = stage;
   await stage.endFaults();
@@ -53,7 +56,9 @@ async function absence(stage: Stage): Promise<{ absent: NodeId; leader: NodeId; 
   return { absent, leader, wasBusy };
 }
 
-/** Gives the leader many commands. Usually the last replies are lost, so the leader doesn't know who has the entries. */
+/**
+ * Gives the leader many commands. Usually the last replies are lost, so the leader doesn't know which followers have the entries.
+ */
 async function burst(stage: Stage, leader: NodeId): Promise<void> {
   const { cluster, dice, workload } = stage;
   await cluster.sleep(2 * ROUND_TRIP_MS);
@@ -81,8 +86,8 @@ async function loseReplies({ cluster }: Stage, leader: NodeId, sent: Capture): P
 }
 
 /**
- * Commits a series of entries. If the service takes snapshots, continues until the leader has two new ones, since the first may
- * cover too little.
+ * Commits a series of entries. If the service takes snapshots, continues until the leader has taken two new snapshots, since the
+ * first may cover too few entries.
  */
 export async function stretch({ cluster, dice, workload, past }: Stage, leader: NodeId): Promise<void> {
   const { disk } = cluster.server(leader);
@@ -95,7 +100,7 @@ export async function stretch({ cluster, dice, workload, past }: Stage, leader: 
 /** Makes the connected servers hold a new election. Returns the leader as soon as it is elected. */
 async function successor(stage: Stage, leader: NodeId, absent: NodeId): Promise<NodeId> {
   const { cluster, dice } = stage;
-  // With PreVote, a reachable leader is never deposed, so include it only if the majority needs it.
+  // With PreVote, a reachable leader is never deposed, so include the leader only if it is needed for a majority.
   const followers = dice.shuffle(stage.except(absent, leader));
   const members = followers.length >= stage.majority ? followers : [...followers, leader];
   // Give the followers time to learn what is committed.

@@ -24,7 +24,7 @@ export function sequelOf(
   waitsForService = false,
 ): Sequel | undefined {
   const run = events[0] as EventOf<"run">;
-  // A server that the scenario kills has no obligations.
+  // Nothing can be required of a server that the scenario has killed.
   if (run.servers < SERVERS_MIN || events.some(({ kind }) => kind === "kill")) return undefined;
   const chosen = names ?? namesFor(scenario, run.servers, dice, waitsForService);
   const place = scenario.groups === undefined ? placeInCluster(events, dice, chosen[0]) : placeInGroup(events, dice);
@@ -67,7 +67,8 @@ const OF_A_SERVICE: Weights = {
 const WITH_SNAPSHOTS: Weights = { "caught-up": 16, "slow-service": 14 };
 
 /**
- * The weights without a service. More servers allow more distinct majorities. Two rivals each need a majority without the leader.
+ * The weights for a lab part without a service. More servers allow more distinct majorities. Two rival candidates each need a
+ * majority that excludes the leader.
  */
 function ofReplicas(servers: number, hasLog: boolean, waitsForService: boolean): Weights {
   return {
@@ -101,7 +102,7 @@ function placeInCluster(events: readonly TraceEvent[], dice: Stream, first: Cont
 
 /**
  * Picks the starting event and the group. A continuation can't simulate a controller, so it starts at an existing operation,
- * preferably of a client that isn't a clerk. It targets the first group that this operation calls.
+ * preferably one from a non-clerk client. It targets the first group that the operation calls.
  */
 function placeInGroup(events: readonly TraceEvent[], dice: Stream): Place | undefined {
   const groups = replicatedGroups(groupsIn(events[0] as EventOf<"run">));

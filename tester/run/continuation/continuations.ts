@@ -117,7 +117,8 @@ export async function playSequel(cluster: ClusterEngine, { draw, names }: Sequel
 }
 
 /**
- * Crashes disconnected controllers. Continuations restore all links, but a lab may promise that such a controller never returns.
+ * Crashes disconnected controllers. Continuations restore all links, but a lab may guarantee that such a controller never comes
+ * back.
  */
 function endCutOffClients(cluster: ClusterEngine, { events }: Past): void {
   for (const { server: client } of new Operations(events).open("other clients"))

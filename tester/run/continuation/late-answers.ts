@@ -5,7 +5,7 @@ import type { NodeId } from "../../engine/trace/event";
 import { stretch } from "./caught-up";
 import type { Stage } from "./stage";
 
-/** Makes a server send requests. */
+/** A step that makes a server send requests. */
 type Occasion = (stage: Stage, id: NodeId, leader: NodeId) => Promise<void>;
 
 export async function lateAnswers(stage: Stage): Promise<void> {

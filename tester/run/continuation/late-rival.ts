@@ -13,7 +13,7 @@ export async function lateRival(stage: Stage): Promise<void> {
   const leader = await stage.leaderOf();
   const [rival, winner, ...others] = dice.shuffle(stage.except(leader));
   const voters = others.slice(0, majority - 1);
-  // The voters fall behind, so that the winner has something to repair.
+  // Let the voters fall behind, so that the winner has to repair their logs.
   stage.split(stage.except(...voters));
   for (const id of voters) cluster.pause(id);
   await stage.commit(leader, dice.int(1, 2));
@@ -45,7 +45,7 @@ async function heldCampaign(stage: Stage, id: NodeId, voters: readonly NodeId[])
   stage.split([id, ...voters]);
   const first = cluster.hold({ from: id, part: "request" });
   await stage.triggerElection([id, ...voters]);
-  // With PreVote, the first requests are only a poll.
+  // With PreVote, the first requests are only pre-votes.
   const requests = server.term > term ? first : await afterPoll(stage, id, first);
   cluster.pause(id);
   return requests;

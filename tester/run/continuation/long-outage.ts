@@ -8,7 +8,10 @@ import { mustProgress } from "./workload";
 
 const OUTAGE_MS = 120_000;
 
-/** The event budget for an outage. Virtual time is free, but events are not. A program that backs off gets the whole outage. */
+/**
+ * The event budget for an outage. Virtual time is free, but events are not. A program that backs off stays within the budget, so
+ * its outage runs to the end.
+ */
 const EVENTS_MAX = 2_500;
 
 /** This many timer events count as one, since they are cheap and a polling program has many. */

@@ -1,4 +1,7 @@
-/** Checks that promises survive the loss of a minority. Only a bare majority continues, without the leader. */
+/**
+ * Checks that a cluster keeps its promises after losing a minority of its servers. Only a bare majority continues, without the
+ * leader.
+ */
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import type { Audit } from "../../engine/trace/edit";
 import { auditGroup } from "../audit/group-audit";
@@ -6,7 +9,7 @@ import { AuditStory } from "../audit/story";
 import { silence } from "./silence";
 import { DRAW_MAX, type Past, type Stage } from "./stage";
 
-/** Plays a loss with a given majority, as for the token edits `a` and `i`. */
+/** Plays the `loss` continuation with a given surviving majority, as the token edits `a` and `i` require. */
 export function playLoss(
   cluster: ClusterEngine,
   audit: Audit,
@@ -16,7 +19,7 @@ export function playLoss(
   return new AuditStory(cluster, audit, scenario.abilities, [...events]).play();
 }
 
-/** Plays a loss that keeps the servers that have applied the fewest entries. */
+/** Plays the `loss` continuation, in which the servers that have applied the fewest entries survive. */
 export async function loss(stage: Stage): Promise<void> {
   const { cluster, dice } = stage;
   // The leader may be paused.

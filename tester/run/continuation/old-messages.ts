@@ -65,8 +65,8 @@ export async function oldRequests(stage: Stage): Promise<void> {
 }
 
 /**
- * Redelivers the last request of each kind, plus a random one. The newest usually goes first, or it might undo an older one's
- * damage.
+ * Redelivers the last request of each kind, plus a random one. The newest usually goes first, because otherwise it could undo the
+ * damage from an older one.
  */
 async function repeat({ cluster, dice }: Stage, requests: readonly Message[]): Promise<void> {
   const kinds = new Map<string, Message[]>();

@@ -17,7 +17,7 @@ export class Operations {
     return [...this.byClient.values()].filter(({ server }) => this.otherClients.has(server) === (of !== "clerks"));
   }
 
-  /** Counts the distinct requests of the clients that aren't clerks. Retries don't count. */
+  /** Counts the distinct requests from non-clerk clients. Retries don't count. */
   steps(): number {
     this.readOn();
     return this.requests.size;

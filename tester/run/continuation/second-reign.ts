@@ -8,7 +8,7 @@ export async function secondReign(stage: Stage): Promise<void> {
   const { cluster, dice, servers, majority, workload } = stage;
   await stage.endFaults();
   const leader = await stage.leaderOf();
-  // A minority of one has no other voters, so small clusters mostly test the leader case.
+  // A candidate alone in its minority gets no votes, so small clusters mostly test the leader case.
   const isOnlyCandidate = dice.chance(servers.length > 3 && !cluster.hasService ? 550_000 : 200_000);
   const first = isOnlyCandidate ? dice.pick(stage.except(leader)) : leader;
   const minority = [first, ...dice.sample(stage.except(first, leader), servers.length - majority - 1)];
@@ -38,7 +38,8 @@ function doomedCommands({ cluster, dice }: Stage): number {
 }
 
 /**
- * Gives the leader commands while it is one server short of a majority. Only stale state about an old follower could commit them.
+ * Gives the leader commands while it is one server short of a majority. It can commit them only by using stale state about a
+ * former follower.
  */
 async function withoutItsMajority(
   stage: Stage,

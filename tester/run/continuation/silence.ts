@@ -5,7 +5,7 @@ import { UNAPPLIED_MAX } from "../audit/story";
 import type { Stage } from "./stage";
 import { demandsOn, mustProgress } from "./workload";
 
-/** A returning server may depose the leader. The deadline restarts for each new leader, up to this many. */
+/** A reconnected server may depose the leader. The deadline restarts with each new leader, for at most this many leaders. */
 const LEADERS_MAX = 3;
 
 export async function silence(stage: Stage): Promise<void> {
@@ -16,8 +16,8 @@ export async function silence(stage: Stage): Promise<void> {
 }
 
 /**
- * Requires every server to apply what the leader has applied. A new leader may not know what is committed until it gets a command
- * (Raft §5.4.2), so nothing more is required.
+ * Requires every server to apply what the leader has applied. Nothing more is required, because a new leader may not know what is
+ * committed until it gets a command (Raft §5.4.2).
  */
 export async function demandCatchingUp(stage: Stage): Promise<void> {
   const { cluster, servers } = stage;
@@ -33,7 +33,7 @@ export async function demandCatchingUp(stage: Stage): Promise<void> {
     const index = leader.applied > leader.restored ? leader.applied : 0;
     const isDeposed = (): boolean => !leader.isLeader || leader.term !== term || cluster.claimant(members) !== id;
     const isOver = (): boolean => isDeposed() || members.every((member) => mayHave(stage, member, index));
-    // Allow extra time: the usual deadline counts only the tester's commands, and a service starts its own.
+    // Allow extra time: the usual deadline counts only the tester's commands, and a service submits its own.
     if (cluster.hasService) await cluster.waitUpTo((index + UNAPPLIED_MAX) * BACKUP_PER_ENTRY_MS, isOver);
     await demands.applied(index, isOver);
     if (!isDeposed()) return;

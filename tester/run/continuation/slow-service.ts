@@ -4,7 +4,9 @@ import type { NodeId } from "../../engine/trace/event";
 import { stretch } from "./caught-up";
 import type { Stage } from "./stage";
 
-/** The service's delay. A threaded replica may hold its lock meanwhile, and 2 s counts as a deadlock. A pause can add 500 ms. */
+/**
+ * The service's delay. A threaded replica may hold its lock the whole time, and 2 s counts as a deadlock. A pause can add 500 ms.
+ */
 const SLOW_MS = 1_400;
 
 export async function slowService(stage: Stage): Promise<void> {
@@ -44,7 +46,7 @@ async function overtake(stage: Stage, slow: NodeId, leader: NodeId): Promise<voi
 /** Starts a new term. The slow server steps down if it was leader, and otherwise may be elected. */
 async function changeLeader(stage: Stage, slow: NodeId, leader: NodeId): Promise<void> {
   const next = await stage.elect(stage.majorityWith(slow === leader ? [] : [slow], leader));
-  // The new leader's service may lack writes that another server has acknowledged.
+  // The new leader's service may not have applied writes that another server has already acknowledged.
   await stage.workload.readAt(next);
   await stage.commit(next, stage.dice.int(1, 2));
 }

@@ -20,7 +20,7 @@ export interface Past {
 /** The upper bound for the random numbers in tokens and audit seeds. They start at 1. */
 export const DRAW_MAX = 999;
 
-/** How long a step waits for an election. If there is none, the run doesn't fail. */
+/** How long a step waits for an election. A timeout doesn't fail the run. */
 const ELECTED_WITHIN_MS = 3 * ELECTION_MS;
 
 export class Stage {
@@ -78,7 +78,7 @@ export class Stage {
     if (down.length > 0) await cluster.restart(...down);
   }
 
-  /** Waits until one of these servers leads their latest term, and returns it. Falls back to any of them on timeout. */
+  /** Waits until one of these servers is leader in their highest term, and returns it. On timeout, returns any one of them. */
   async leaderOf(members: readonly NodeId[] = this.servers): Promise<NodeId> {
     const { cluster } = this;
     const isCurrent = (id: NodeId | undefined): boolean =>
@@ -96,7 +96,7 @@ export class Stage {
     return this.leaderOf(members);
   }
 
-  /** Like {@link elect}, but retries until the first server wins. Its log may be behind, or leadership may rotate. */
+  /** Like {@link elect}, but retries until the first server wins. It can lose if its log is behind or if leadership rotates. */
   async electFirst(members: readonly NodeId[]): Promise<NodeId> {
     const [wanted] = members;
     let leader = await this.elect(members);
@@ -112,7 +112,10 @@ export class Stage {
     return campaign(this.cluster, candidate, voters);
   }
 
-  /** Waits for a leader's next message to a server, then resumes the server. The message arrives before its timers fire. */
+  /**
+   * Waits for a leader's next message to a paused server, then resumes the server, so that the message arrives before its timers
+   * fire.
+   */
   async wakeBy(id: NodeId, leader: NodeId): Promise<void> {
     const { cluster } = this;
     const sent = cluster.capture({ from: leader, to: id });

@@ -46,7 +46,10 @@ const CLERKS_MAX = 3;
 /** How long to wait for an operation that isn't required to finish. */
 const OPERATION_MS = 1_500;
 
-/** The maximum number of deadline resets for a non-clerk client. If it numbers its retries, each one looks like progress. */
+/**
+ * The maximum number of deadline resets for a non-clerk client. If the client numbers its retries, each retry looks like
+ * progress.
+ */
 const STEPS_MAX = 100;
 
 export function workloadOf(
@@ -104,7 +107,7 @@ class CommandWorkload implements Workload {
   }
 }
 
-/** The workload of a service. Without a `walk`, no write is known to be always valid, so the clerks only read. */
+/** The workload of a service. If the service defines no `walk`, no write is known to always be valid, so the clerks only read. */
 class ClerkWorkload implements Workload {
   private readonly clerks: Clerk[] = [];
   private readonly operations: Operations;
@@ -171,7 +174,7 @@ class ClerkWorkload implements Workload {
     const lastStep = this.operations.steps() + STEPS_MAX;
     const steps = (): number => Math.min(this.operations.steps(), lastStep);
     await this.demandEnd(() => this.others().filter(({ server }) => cluster.isUp(server)), limitMs, steps);
-    // A crashed controller may have left a key half moved, in which case clerks can't finish.
+    // A crashed controller may have left a key partway through a move, in which case clerks can't finish.
     if (this.others().length === 0) await this.demandEnd(() => this.waiting(), this.owedWithinMs() ?? limitMs);
   }
 
@@ -204,7 +207,10 @@ class ClerkWorkload implements Workload {
     return this.operations.open("clerks").filter(({ op, server }) => plain.includes(op) && this.cluster.isUp(server));
   }
 
-  /** Returns the pending operations that a clerk may have to wait for, such as a controller's moving its key between groups. */
+  /**
+   * Returns the pending operations that a clerk may have to wait for, such as a controller moving the clerk's key to another
+   * group.
+   */
   private others(): EventOf<"invoke">[] {
     return this.cluster.groups === undefined ? [] : this.operations.open("other clients");
   }

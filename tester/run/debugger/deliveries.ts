@@ -13,13 +13,13 @@ export interface Delivery {
   atUs: number;
   /** The number of the trace event that records the input, if there is one. */
   cause: number | undefined;
-  /** The first trace event that records the node's actions. They extend to the next delivery's `from`. */
+  /** The first trace event that records the node's actions. The actions continue up to the next delivery's `from`. */
   from: number;
 }
 
 /** Maps the kind of a trace event to the name of the mailbox input that it records. */
 const WORDS: Readonly<Record<Trigger["kind"], EventIn[0] | undefined>> = {
-  // Inputs that were queued during a pause are delivered under their own names.
+  // Inputs that were queued during a pause are delivered as their original kinds.
   resume: undefined,
   boot: "boot",
   deliver: "request",

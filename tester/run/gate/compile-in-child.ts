@@ -13,12 +13,12 @@ import { roleInterface } from "../../course/roles";
 import type { RoleInterface } from "../../engine/realm/entries";
 import { GateWorkshop } from "./workshop";
 
-/** Matches the crash of esbuild's process on code that is nested too deeply. */
+/** Matches the error from esbuild when it crashes on code that is nested too deeply. */
 const STACK_OVERFLOW = /stack overflow|stack exceeds|service (was stopped|is no longer running)/i;
 
 /**
- * Compiles the submission in `dir`. Without a sandbox, this happens in the current process. Otherwise it uses a killable child,
- * since a few lines can keep a compiler busy for minutes.
+ * Compiles the submission in `dir`. Without a sandbox, this happens in the current process. Otherwise it uses a child process
+ * that can be killed, since a few lines of code can keep a compiler busy for minutes.
  * @throws KitFault if the compiler itself fails
  */
 export async function compileIn(

@@ -9,7 +9,7 @@ import { ProcessGroup } from "../sandbox/process-group";
 import type { Sandbox } from "../sandbox/sandbox";
 import { Standstill, STOOD_STILL } from "../sandbox/standstill";
 
-/** The CPU limit for type-checking or compiling one submission, about twenty times the usual need. */
+/** The CPU limit for type-checking or compiling one submission, about twenty times the typical cost. */
 export const GATE_CPU_LIMIT_MS = 20_000;
 /** The limit on the process's output. A compiled submission is about 100 kB. */
 const PRINTED_MAX_BYTES = 64 * 1_048_576;
@@ -35,7 +35,7 @@ export class Attempt {
   private bytes = 0;
   private readonly meter = new Meter();
   private readonly standstill = new Standstill();
-  /** The reason why we killed the process, if we did. */
+  /** Why we killed the process, if we did. */
   verdict: Reason | undefined;
   /** The tail of the process's standard error. */
   errors = "";
@@ -97,7 +97,7 @@ async function endOf(attempt: Attempt): Promise<Ended> {
   return { kind: isFromOutside(end) ? "killed" : "died", how };
 }
 
-/** Runs a command in a separate process. If it exceeds a limit or crashes, it is retried once, alone. */
+/** Runs a command in a separate process. If it exceeds a limit or crashes, it is retried once, with no other retries running. */
 export class GateChild {
   private attempt: Attempt | undefined;
   private isStopped = false;

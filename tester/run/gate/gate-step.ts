@@ -22,10 +22,10 @@ export interface StepOptions {
   environment?: Readonly<Record<string, string>> | undefined;
 }
 
-/** A step's answer, or the limit or crash that prevented one. */
+/** A step's result, or the limit or crash that prevented a result. */
 export type StepResult<T> = { answer: T } | { excess: string } | { breakdown: string };
 
-/** The argument that makes a step's tool only check that it works, in the same sandbox and folder. */
+/** The argument that makes a step's tool run only a self-test, in the same sandbox and folder. */
 const SELF_TEST = "self-test";
 
 const TOO_LONG = `took too long: more than ${GATE_CPU_LIMIT_MS / 1_000} s of CPU time, twice.`;

@@ -1,4 +1,7 @@
-/** Checks a submission's files against their seal, a hash taken at staging. A mismatch is the machine's fault. */
+/**
+ * Checks a submission's files against their seal, a hash computed when they were staged. A mismatch is reported as a machine
+ * fault.
+ */
 import { breachOf, type Unsealed } from "../../submission/compiler/seal";
 import { MachineFault } from "../../base/fault";
 

@@ -57,7 +57,7 @@ export class Typecheck {
   private async check(): Promise<StepResult<Checked>> {
     const { sandbox, options } = this;
     const [role, protocol, folder] = [roleInterface(this.role), interfaceOf(options.protocol), folderAt(this.dir)];
-    // Graded or untrusted code bypasses the cache, since a cached result may date from a time when the machine was broken.
+    // Graded or untrusted code bypasses the cache, since a cached result may have been computed while the machine was broken.
     const isOwn = sandbox.kind === "none" && options.seal === undefined;
     const answer = isOwn && options.checker ? await options.checker.check({ role, protocol, folder }) : undefined;
     if (answer !== undefined) return { answer };

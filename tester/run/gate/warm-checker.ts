@@ -19,11 +19,11 @@ interface Session {
   waiting: Answered[];
 }
 
-/** Only for the user's own code, since the process has no sandbox. */
+/** Use this only for the user's own code, since the process isn't sandboxed. */
 export class WarmChecker {
   private session: Session | undefined;
 
-  /** Resolves to undefined if the process doesn't reply, which says nothing about the code. */
+  /** Resolves to undefined if the process doesn't reply. That doesn't mean that the code has errors. */
   check(request: CheckRequest): Promise<Checked | undefined> {
     const session = (this.session ??= this.start());
     const timer = setTimeout(() => this.end(session), PATIENCE_MS);

@@ -6,7 +6,7 @@ import type { ScenarioResult } from "../result";
 /** The laws that a runaway program violates: an endless loop, or far more timers and messages than any program needs. */
 const OUT_OF_CONTROL: readonly (string | undefined)[] = [ENDLESS_EVENT, budgets.name];
 
-/** Whether the test hit a runaway program. The other tests would probably be slow and fail too, so fix this first. */
+/** Whether the test hit a runaway program. If so, the other tests would probably be slow and fail too. */
 export function isStuck({ shown }: Pick<ScenarioResult, "shown">): boolean {
   return shown?.storm !== undefined || OUT_OF_CONTROL.includes(shown?.violation?.law);
 }

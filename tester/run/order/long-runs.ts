@@ -1,4 +1,7 @@
-/** Schedules long runs early. A run followed by a search is long, and if it started last, the other children would sit idle. */
+/**
+ * Schedules long runs early. A run followed by a search takes a long time, and if it started last, the other children would sit
+ * idle.
+ */
 import { findScenario } from "../../course/registry";
 import { walkEventsOf } from "../search/walks";
 import type { Tally } from "./tally";
@@ -9,8 +12,8 @@ function searches({ scenario: { lab, name } }: Tally): boolean {
 }
 
 /**
- * Returns the long tests whose first seed should start just before the test `next`. With two children, that is halfway through
- * the lab part. With more it is earlier, and with one it never happens.
+ * Returns the long tests whose first seed should start just before the test `next`. With two child processes, they start halfway
+ * through the lab part, and with more they start earlier. With only one, the order doesn't change.
  */
 export function longTestsBefore(next: Tally, tallies: readonly Tally[], jobs: number): Tally[] {
   const part = tallies.filter(({ scenario }) => scenario.lab === next.scenario.lab);

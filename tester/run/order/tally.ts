@@ -26,9 +26,9 @@ export class Tally {
   private out = 0;
   /** The positions that were handed out early. */
   private readonly takenEarly = new Set<number>();
-  /** The last position that counts: the lowest seed that stops the scenario, or else the final one. */
+  /** The last position that counts: that of the lowest seed that stops the scenario, or else the final position. */
   private last: number;
-  /** The run to show so far. Only this run's trace is kept. */
+  /** The current choice of run to report. Only this run's trace is kept. */
   private shown: { position: number; reply: RunReply } | undefined;
   /** Tracks wall time: the number of active runs, the start of the current busy period, and the total of earlier periods. */
   private running = 0;
@@ -46,7 +46,7 @@ export class Tally {
     this.settle = settle;
   }
 
-  /** The number of runs needed, as far as is known now. */
+  /** The number of runs needed, based on the results so far. */
   get total(): number {
     return this.last + 1;
   }

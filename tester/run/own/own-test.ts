@@ -1,4 +1,4 @@
-/** Turns a student's scenario script into a test. A mistake in the script gives a run without a verdict. */
+/** Turns a student's scenario script into a test. A mistake in the script results in a run with no verdict. */
 import { format } from "node:util";
 import { sha256 } from "../../base/platform/sha256";
 import { addOwnTest } from "../../course/own-scenario";
@@ -19,7 +19,7 @@ const ENDLESS = `The scenario hasn't finished after ${STORY_MAX_MINUTES} minutes
 async function play(script: OwnScript, stage: ScenarioContext): Promise<void> {
   const { cluster } = stage;
   const print = (...values: unknown[]): void => cluster.step(format(...values));
-  // The error is recreated at each wait, so that its stack points to the last one.
+  // The error is recreated at each wait, so that its stack points to the most recent wait.
   let endless = new Error(ENDLESS);
   const isOverdue = new Promise((_, reject) => {
     (cluster as ClusterEngine).sim.after(STORY_MAX_MINUTES * 60_000_000, () => reject(endless));
@@ -61,7 +61,9 @@ export function loadOwnTest(lab: string, name: string, script: OwnScript, notice
   }
 }
 
-/** Executes a student's scenario in a child process. A broken law takes precedence over any later exception in the scenario. */
+/**
+ * Executes a student's scenario in a child process. A law violation takes precedence over any later exception in the scenario.
+ */
 export async function performOwn(
   script: OwnScript,
   request: RunRequest,

@@ -67,8 +67,8 @@ function imported(name: string): unknown {
 }
 
 /**
- * Receives every discarded call result, and rejects promises. With a missing `await`, a scenario would pass before checking
- * anything.
+ * Called with every discarded call result, and throws if it is a promise. A scenario with a missing `await` would otherwise pass
+ * before checking anything.
  */
 function dropped(value: unknown): void {
   if (!(value instanceof Promise)) return;

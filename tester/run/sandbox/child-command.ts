@@ -19,8 +19,8 @@ export interface ChildCommand {
   /** Tunes V8 for many short runs, with as few threads as possible, since there is already one child per core. */
   isForRuns?: boolean;
   /**
-   * The kernel's limit on the process's data. It is well above the parent's limit, which should fire first. Runs have none,
-   * because a server could catch a failed allocation and learn how much memory the others use.
+   * The kernel's limit on the process's data size. It is well above the parent's limit, which should fire first. Runs have no
+   * such limit, because a server could catch a failed allocation and learn how much memory the others use.
    */
   dataMb?: number;
   /** The limit on processes and threads combined. */
@@ -30,7 +30,7 @@ export interface ChildCommand {
 /** The paths checked when locating the kit's folder. They may not exist, but checking them must be permitted. */
 const MANIFESTS = ["package.json", `${BUILT}/package.json`];
 
-/** Node's own threads, plus a few spare. */
+/** Enough for Node's own threads, with a few to spare. */
 const THREADS = 24;
 /** An allowance for address space that V8 reserves but that isn't resident. */
 const SPARE_MB = 1_024;
@@ -49,7 +49,7 @@ export function runCommand(kit: string, args: readonly string[], limits: { heapM
   };
 }
 
-/** Returns the command for a live cluster's server or clerks. It writes to its own folder, so it can't be sandboxed. */
+/** Returns the command for a live cluster's server or clerks. The process writes to its own folder, so it can't be sandboxed. */
 export function liveCommand(kit: string, args: readonly string[], limits: { heapMb: number }): ChildCommand {
   return { ...runCommand(kit, args, limits), script: "live-child.js" };
 }

@@ -28,8 +28,9 @@ const INNER_NODE = "/node";
 const NOBODY = 65_534;
 
 /**
- * Returns the locations of a path in the kit: first as Node resolves it, and last without symlinks. A package may be installed
- * above the kit, and esbuild's binary next to esbuild. A strict child sees them all in the kit's node_modules.
+ * Returns the locations of a path in the kit, starting with the one that Node resolves and ending with its real path. A package
+ * may be installed in a parent folder of the kit, and esbuild's binary next to esbuild. A strict child sees them all in the kit's
+ * node_modules.
  */
 function placesOf(kit: string, path: string): string[] {
   const [, name, rest] = /^node_modules\/((?:@[^/]+\/)?[^/]+)(\/.*)$/.exec(path) ?? [];
@@ -89,7 +90,7 @@ function kernelLimits({ dataMb, threads }: ChildCommand): string[] {
     "--nofile=128",
     "--fsize=0",
     "--core=0",
-    // A child lives for many runs, so this limit only kills a forgotten process.
+    // A child serves many runs, so this limit only catches orphaned processes.
     "--cpu=3600",
   ];
 }
@@ -155,7 +156,7 @@ export function launchOf(command: ChildCommand, sandbox: Sandbox): Launch {
     INNER_NODE,
     ...inner,
   ];
-  // Drop root only for runs. The other tools execute none of the submission, and may need files that `nobody` can't read.
+  // Drop root only for runs. The other tools don't execute the submission, and may need files that `nobody` can't read.
   if (tools.setpriv === undefined || folder !== undefined) return launch(bubbled, env, true);
   const who = [`--reuid=${NOBODY}`, `--regid=${NOBODY}`, "--clear-groups", "--"];
   return launch([tools.setpriv, ...who, ...bubbled], env, true);

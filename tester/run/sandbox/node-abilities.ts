@@ -15,9 +15,9 @@ const FOR_SHORT_RUNS = ["--single-threaded", "--no-maglev"];
 const FOR_WEBASSEMBLY = ["--wasm-tiering-budget=30000000"];
 
 /**
- * Makes a function run five to ten times longer before V8 optimizes it. Hot functions still get there soon. Early optimization
- * wastes a sixth of a run's CPU time on short-lived servers, and a fifth of the TypeScript compiler's, which checks one
- * submission and exits. Node 20 supports the first option, and later versions the others.
+ * Makes a function run five to ten times longer before V8 optimizes it. Hot functions are still optimized quickly. Early
+ * optimization wastes a sixth of a run's CPU time on short-lived servers, and a fifth of the CPU time of the TypeScript compiler,
+ * which checks one submission and exits. Node 20 supports the first option, and later versions support the others.
  */
 const OPTIMIZING_LATE = [
   "--interrupt-budget=700000",
@@ -129,8 +129,8 @@ export function permissionOption({ options }: Abilities): string | undefined {
 }
 
 /**
- * The share of its heap that a child fills before V8 collects the old generation, where every realm is allocated. By default, V8
- * collects every few runs, which takes a tenth of their CPU time.
+ * The fraction of its heap that a child fills before V8 collects the old generation, where every realm is allocated. By default,
+ * V8 collects every few runs, which takes a tenth of their CPU time.
  */
 const UNCOLLECTED_SHARE = 0.25;
 

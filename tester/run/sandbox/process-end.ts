@@ -5,14 +5,14 @@ export interface ProcessEnd {
   /** The exit code. Undefined if a signal killed the process, or it never started. */
   code?: number | undefined;
   signal?: NodeJS.Signals | undefined;
-  /** The reason why the process couldn't start. */
+  /** Why the process couldn't start. */
   error?: string | undefined;
 }
 
-/** A sandbox reports that its process died of a signal by exiting with this plus the signal's number. */
+/** If a signal kills the sandboxed process, the sandbox exits with this value plus the signal's number. */
 const BY_SIGNAL = 128;
 
-/** Signals that are sent from outside. A crash raises different ones. */
+/** Signals that another process sends. A crash raises different signals. */
 const FROM_OUTSIDE: ReadonlySet<string> = new Set(["SIGKILL", "SIGTERM", "SIGINT", "SIGHUP", "SIGQUIT", "SIGXCPU"]);
 
 /** Returns the signal that killed a process, or the process inside its sandbox. */

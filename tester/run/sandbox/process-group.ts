@@ -44,7 +44,7 @@ export class ProcessGroup {
     this.ended = this.end();
   }
 
-  /** Whether the process started. Otherwise it has no pipes. */
+  /** Whether the process started. A process that didn't start has no pipes. */
   get isStarted(): boolean {
     return this.child.pid !== undefined;
   }
@@ -95,7 +95,7 @@ export class ProcessGroup {
   }
 }
 
-/** Runs a process group synchronously, with a timeout. `said` in the result is its standard error. */
+/** Runs a process group synchronously, with a timeout. The result's `said` field holds its standard error. */
 export function runToEnd({ command, args, env }: Launch, limitMs: number): ProcessEnd & { said: string } {
   const options: SpawnSyncOptionsWithStringEncoding & { detached: boolean } = {
     env,

@@ -7,13 +7,14 @@ const STILL_S = 60;
 export const STOOD_STILL = `it did nothing for ${STILL_S} s`;
 
 /**
- * Distinguishes a hung process from a slow one. It counts samples rather than seconds, so a laptop's sleep counts as only one.
+ * Distinguishes a hung process from a slow one. It counts samples rather than seconds, so the time that a laptop spends asleep
+ * counts as one sample.
  */
 export class Standstill {
   private cpuMs = -1;
   private looks = 0;
 
-  /** Takes the process's CPU time so far, and returns whether it has been unchanged for too long. */
+  /** Given the process's CPU time so far, returns whether that time has been unchanged for too long. */
   isSeen(cpuMs: number): boolean {
     this.looks = cpuMs === this.cpuMs ? this.looks + 1 : 0;
     this.cpuMs = cpuMs;

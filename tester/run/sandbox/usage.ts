@@ -25,7 +25,7 @@ export function usageOf(pid: number): Usage | undefined {
   }
 }
 
-/** Reads /proc/PID/stat (proc(5)): utime and stime are its fields 14 and 15, rss in pages is 24. */
+/** Parses /proc/PID/stat (see proc(5)). Fields 14 and 15 are utime and stime, and field 24 is rss, in pages. */
 export function parseUsage(stat: string): Usage {
   // The command name (field 2) may contain spaces and parentheses, so count from the last parenthesis.
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
@@ -57,7 +57,7 @@ function sumOf(all: readonly Usage[]): Usage | undefined {
   return { cpuMs: sum("cpuMs"), residentMb: sum("residentMb") };
 }
 
-/** Returns a process's living direct children. */
+/** Returns a process's running direct children. */
 export function childrenOf(pid: number): number[] {
   try {
     return readFileSync(`/proc/${pid}/task/${pid}/children`, "latin1").split(" ").filter(Boolean).map(Number);

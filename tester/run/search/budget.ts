@@ -1,11 +1,11 @@
-/** A search's budget. It counts the cost of the runs, the time on a clock, or both. */
+/** A search's budget. It counts the cost of the runs, the elapsed time, or both. */
 import type { RunReply } from "../child/child-messages";
 
 export class Budget<Reply = RunReply> {
   private paid: number | undefined;
   private readonly began: number;
 
-  /** The limit, the costs and the clock have the same unit, such as events or ms. */
+  /** The limit, the costs and the clock must use the same unit, such as events or ms. */
   constructor(
     private readonly limit: number,
     private readonly meter: { costOf?(reply: Reply): number; clock?(): number },

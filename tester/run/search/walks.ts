@@ -70,7 +70,7 @@ function* walksOf(test: Scenario, seed: number): Strategy<void, Edit, Walked> {
     (size) => test.abilities?.servers?.includes(size) ?? true,
   );
   const dice = new Randomness(seed).stream("search");
-  // Each walk continues in the list of episodes where the previous one ended, so that a few walks cover every episode.
+  // Each walk starts at the episode where the previous walk stopped, so that a few walks cover every episode.
   for (let draw = dice.int(1, DRAW_MAX) + EPISODES; ; draw += EPISODES) {
     const [walked] = yield [{ kind: "walk", servers: dice.pick(sizes), draw }];
     if (walked?.failed !== undefined) return;
