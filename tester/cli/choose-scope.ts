@@ -1,4 +1,4 @@
-/** Chooses the scope of a command from its submission, and the tests that go beyond that scope. */
+/** Chooses a command's scope (which tests count) based on its submission, and finds the extra tests outside that scope. */
 import { UsageError } from "../base/usage-error";
 import type { Scenario } from "../course/choose-tests";
 import { currentCourse } from "../course/course";
@@ -12,13 +12,16 @@ function scopeOfLanguage(impl: string): Scope | undefined {
   return languageOfFiles(filesAt(impl))?.course.scope;
 }
 
-/** Must run before any test is chosen. A graded submission keeps the course's scope, which it was graded with. */
+/** Must run before any test is chosen. A graded submission keeps the course's scope, since that is what it was graded with. */
 export function chooseScope({ impl, grades }: SubmissionAsked): void {
   const { scope = "auto" } = currentCourse();
   useScope(scope === "auto" && grades === undefined ? scopeOfLanguage(impl) : undefined);
 }
 
-/** Returns the tests that go beyond the course, in the lab parts of these tests. @throws UsageError if there are none */
+/**
+ * Returns the extra tests, outside the course's scope, from the same lab parts as `tests`.
+ * @throws UsageError if there are none
+ */
 export function beyondIn(tests: readonly Scenario[]): Scenario[] {
   const beyond = [...new Set(tests.map(({ lab }) => lab))].flatMap(testsBeyond);
   if (beyond.length === 0) throw new UsageError("These lab parts have no tests that go beyond your course.");

@@ -37,7 +37,7 @@ export function chooseRun(text: string): { run: RunName & { protocol: string }; 
   return { run: { ...run, protocol: chooseProtocol(run.protocol) ?? protocolOfLab(run.lab) }, scenario };
 }
 
-/** Returns `name` if it is a known protocol or undefined. @throws UsageError */
+/** Returns `name` unchanged if it is undefined or a known protocol. @throws UsageError otherwise */
 export function chooseProtocol(name: string | undefined): string | undefined {
   const names = protocols.map((each) => each.name);
   if (name === undefined || names.includes(name)) return name;
@@ -52,7 +52,9 @@ function checkEdits(edits: string): void {
   }
 }
 
-/** Returns the protocol that a submission must implement: the requested one, or that of the scenarios' lab parts. */
+/**
+ * Returns the protocol that a submission must implement: the requested one, or else the one that the scenarios' lab parts use.
+ */
 export function protocolFor(scenarios: readonly Scenario[], asked?: string): string {
   return chooseProtocol(asked) ?? protocolOfParts(scenarios.map(({ lab }) => lab));
 }

@@ -1,4 +1,4 @@
-/** Compares a suite's first failure with other runs, shows a status line meanwhile, and saves the token of a smaller run. */
+/** Compares a suite's first failure with other runs while showing a status line, and saves the token of a smaller run. */
 import { line, type Shown } from "../base/text/shown";
 import { SHRINK_WITHIN_S } from "../run/limits";
 import type { ScenarioResult } from "../run/result";
@@ -13,7 +13,7 @@ function note(text: Shown): void {
   if (process.stderr.isTTY) printAside(line`\r\x1b[K${text}`);
 }
 
-/** @param first returns the failure that the student reads */
+/** @param first returns the failure that is shown to the student */
 export function comparedForFirst(first: () => ScenarioResult | undefined): Comparer {
   const compare = firstFailureComparer((failed) => failed.find(({ shown }) => shown?.token === first()?.shown?.token), {
     begins: () => note(line`Comparing the failure with other runs for at most ${SHRINK_WITHIN_S} s …`),

@@ -40,7 +40,7 @@ function onlyLists([command = "help", ...rest]: readonly string[]): boolean {
 }
 
 /**
- * Handles a closed standard output (`| head`). A command whose result is its output exits. A command that writes its result to
+ * Handles a closed standard output (`| head`). A command that only prints its result exits. A command that writes its result to
  * files continues without printing.
  */
 export function watchOutput(continues: () => boolean): void {

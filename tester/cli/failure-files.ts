@@ -30,11 +30,12 @@ export function fileNameOf(token: string): string {
   return `${name.slice(0, NAME_MAX)}-${sha256([token]).slice(0, 8)}`;
 }
 
-/** Folder names that every copy of a handout has, so they don't identify a submission. */
+/** Generic folder names that appear in every copy of a handout, so they don't identify a submission. */
 const COMMON_FOLDER = /^(src|starter|raft1?|vr|px)$/;
 
 /**
- * Returns the prefix of a submission's failure files: its folder name (`ada-`), plus the parent's if that is common (`ada-src-`).
+ * Returns the prefix for a submission's failure files: its folder name (`ada-`), plus the parent's if the name is generic
+ * (`ada-src-`).
  */
 export function filePrefixOf(impl: string): string {
   const [name, parent] = [folderName(impl), resolve(impl, "..")];

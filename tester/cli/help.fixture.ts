@@ -10,7 +10,7 @@ function helpOf(command: Command): string {
   return text;
 }
 
-/** Returns the help of a command, followed by that of its subcommands. */
+/** Returns the help text of a command and of each of its subcommands. */
 function helpsOf(command: Command, words: string): [words: string, help: string][] {
   const listed = command.createHelp().visibleCommands(command);
   const within = listed.filter((each) => each.name() !== "help");

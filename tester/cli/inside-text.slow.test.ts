@@ -134,7 +134,7 @@ longTest("a class whose folders and files are called so", async () => {
   );
   expect(written.length).toBeGreaterThan(20);
   for (const { parentPath, name } of written) {
-    // Annotations are meant to be commands, and a page's own script may contain anything.
+    // Annotations are workflow commands by design, and a page's own script may contain anything.
     const text = readFileSync(join(parentPath, name), "utf8")
       .replace(/^::(error|warning) /gm, "")
       .replace(/<script>.*?<\/script>/s, "");

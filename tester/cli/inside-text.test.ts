@@ -1,6 +1,6 @@
 /**
  * Feeds hostile text from a submission into every output. No control sequence may take effect, no character may be invisible, and
- * no line of the submission's may pass for one of the kit's.
+ * no line from the submission may look like the kit's own output.
  */
 import { runEvent } from "../engine/trace/run-event.fixture";
 import fc from "fast-check";
@@ -33,7 +33,7 @@ import { Trace } from "../engine/trace/trace";
 import { lineOf } from "./instructor/grade/printer";
 import { SuiteOutput } from "./suite-output";
 
-/** Returns a run in which every text that a submission controls is `text`. */
+/** Returns a run in which every string that a submission controls is `text`. */
 function eventsOf(text: string): TraceEvent[] {
   const trace = new Trace();
   const json = JSON.stringify({ term: 1, message: text, [text]: [text], entries: [{ term: 1, command: text }] });
@@ -220,7 +220,7 @@ test.each(FORMAT_NAMES)("%s", (name) => {
     fc.property(anyNasty, (text) => {
       const grade = gradeOf(text);
       for (const { text: written } of classFiles(name, [grade], CONTEXT)) {
-        // Annotations are meant to be commands, one per line. Their contents must remain data.
+        // Annotations are workflow commands by design, one per line. Their contents must not inject further commands.
         const lines = name === "github-annotations" ? written.replace(/^::(error|warning) /gm, "") : written;
         const isMarkup = name === "github-summary";
         expect(obeyed(lines, { isMarkup })).toEqual([]);

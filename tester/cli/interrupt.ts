@@ -1,7 +1,8 @@
 import { EXIT } from "../run/outcome";
 
 /**
- * The time limit for a graceful shutdown. Child processes are killed immediately, so only partial results remain to be printed.
+ * The time limit for a graceful shutdown. Child processes are killed immediately, so all that remains is to print partial
+ * results.
  */
 const SHUTDOWN_MS = 5_000;
 /** The exit code that shells use for Ctrl-C. */

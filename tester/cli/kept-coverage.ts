@@ -18,7 +18,7 @@ import { isGivenFile } from "../submission/given";
 import { Sources } from "../submission/sources";
 import { codeIn } from "./latest-results";
 
-/** Relative to the project's folder. Editors look for this file name. */
+/** The coverage file, relative to the project's folder. Editors look for this file name. */
 const LCOV_FILE = `${BUILT}/lcov.info`;
 
 export function lcovText(impl: string, programs: readonly Coverage[]): string {

@@ -66,8 +66,8 @@ function oldest(folder: string, names: readonly string[]): string[] {
 }
 
 /**
- * Deletes the pages and logs of seeds that now pass (with any token edits), and the files of old failures. A failure that wasn't
- * rerun keeps its page. Disk errors are ignored.
+ * Deletes the pages and logs of seeds that now pass (including tokens with edits), and the files of old failures. A failure that
+ * wasn't rerun keeps its page. Disk errors are ignored.
  */
 export function forgetFixed({ impl, scenarios }: SuiteResult, folder: string): void {
   const passed = scenarios.flatMap(({ runs }) => runs).filter(({ verdict }) => verdict === "pass");

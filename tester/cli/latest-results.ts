@@ -1,4 +1,4 @@
-/** Stores each test's latest result for `raftlab progress`, and for the failed tests of `--watch`. */
+/** Stores each test's latest result, for `raftlab progress` and for rerunning failed tests in `--watch`. */
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { sha256 } from "../base/platform/sha256";
@@ -37,7 +37,7 @@ type Latest = Record<string, Record<string, LatestResult> | undefined>;
 
 const FORMAT = "raftlab/latest/1";
 
-/** Relative to the project's folder. */
+/** The results file, relative to the project's folder. */
 export const LATEST_FILE = `${BUILT}/latest.json`;
 
 function read(file: string): Latest {
@@ -46,7 +46,7 @@ function read(file: string): Latest {
     const kept = JSON.parse(readFileSync(file, "utf8")) as { format: string; results: Latest };
     return kept.format === FORMAT ? kept.results : {};
   } catch (error) {
-    if (error instanceof SyntaxError) return {}; // The file is truncated, and later runs will refill it.
+    if (error instanceof SyntaxError) return {}; // The file is truncated. Later runs will rebuild it.
     throw error;
   }
 }
@@ -65,7 +65,7 @@ function latestOf({ verdict, earned, cappedBy }: ScenarioResult, code: string, c
   return { verdict, code, compiled, ...(verdict !== "pass" && earned > 0 && { keepsPoints: true }), cappedBy };
 }
 
-/** Saves a suite's results, except passes on fewer seeds than usual, which prove too little. Write errors are ignored. */
+/** Saves a suite's results, except for passes with fewer seeds than usual, which aren't conclusive. Write errors are ignored. */
 export function keepLatest({ impl, scenarios, compiled }: StudentResult, project = projectRoot()): void {
   const language = languageIn(impl);
   const told = scenarios.filter(({ lab, scenario, verdict, runs }) => {

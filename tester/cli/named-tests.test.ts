@@ -1,4 +1,4 @@
-/** Every test that the students' pages name must exist, since students will run it. */
+/** Every test that the student docs mention must exist, since students will run it. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";

@@ -27,7 +27,10 @@ function importing(path: string): string {
 
 const WHOLE = `${BEAT}${STARTER}`;
 
-/** Returns the program or the problems that each of the three gets from these files, and the folder that the tests use. */
+/**
+ * Returns the program or the problems that the tests, the grader and the playground each get from these files, plus the tests'
+ * folder.
+ */
 async function outcomesOf(files: Files) {
   const folder = mkdtempSync(join(scratch, "ada-"));
   for (const [name, contents] of Object.entries(files)) {

@@ -88,7 +88,7 @@ function nextLab(lab: string, edition: CourseEdition | undefined): string | unde
   return own.slice(own.indexOf(lab) + 1).find((each) => isInEdition(edition, each));
 }
 
-/** Warns that a failure's page couldn't be written. That must not affect the verdict. */
+/** Warns that a failure's page couldn't be written. A write error must not affect the verdict. */
 function warnUnwritable(error: unknown): void {
   const sentence = machineSentence(error);
   if (sentence === undefined) throw error;

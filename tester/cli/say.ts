@@ -39,7 +39,7 @@ export function printData(text: string): void {
   process.stdout.write(text);
 }
 
-/** Returns the colors for standard output, which are plain if color is off. */
+/** Returns the color functions for standard output. They do nothing if color is off. */
 export function paintOfOutput(): Paint {
   return paintFor(isColoured(process.stdout, process.env));
 }

@@ -1,4 +1,4 @@
-/** Locates the submission for a command: any input that `raftlab grade` accepts, or a submission that it has graded. */
+/** Locates the submission for a command: any input that `raftlab grade` accepts, or an already graded submission. */
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join, relative } from "node:path";
 import { BUILT } from "../base/outputs";
@@ -19,7 +19,7 @@ import { widthOf } from "../report/terminal/width";
 import { languageOfFiles, LANGUAGES } from "../submission/languages";
 import { sayAside } from "./say";
 
-/** A submission as typed: `--impl PATH`, or `--grades DIR NAME`. */
+/** A submission as specified on the command line: `--impl PATH`, or `--grades DIR NAME`. */
 export interface SubmissionAsked {
   impl: string;
   grades?: string[];
@@ -102,7 +102,7 @@ function gradedFolder(words: readonly string[]): string {
   );
 }
 
-/** Replaces the suite's hash with that of all files that the grader accepts, which grades, pages and submit-check also show. */
+/** Replaces the suite's hash with the hash of all files that the grader accepts, to match grades, pages and submit-check. */
 export function withSubmissionHash<T extends SuiteResult>(suite: T): T {
   if (suite.submissionHash === undefined) return suite;
   return { ...suite, submissionHash: hashOf(new Sources(suite.impl, undefined, serviceFiles()).files) };

@@ -1,4 +1,4 @@
-/** Handles a suite's results for a command: explains each result, writes the files of failures, and prints the report. */
+/** Handles a suite's results for a command: explains each result, writes the files for each failure, and prints the report. */
 import { withAccount } from "../explain/explain";
 import { TerminalReport, type TerminalOptions } from "../report/terminal/terminal";
 import { WIDTH } from "../report/terminal/width";

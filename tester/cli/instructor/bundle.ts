@@ -20,7 +20,7 @@ import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 import { printer } from "./grade/printer";
 
-/** Options of `raftlab bundle`, as typed. */
+/** The raw command-line options of `raftlab bundle`. */
 export type BundleAsked = ChoiceTexts & Others;
 
 type BundleOptions = Choices & Others;
@@ -56,7 +56,7 @@ async function forClassroom50(zip: string, options: BundleOptions): Promise<numb
   return EXIT.pass;
 }
 
-/** Returns a plan's open tests in the syntax of --labs. The user's own --labs may include a hidden test. */
+/** Returns a plan's non-hidden tests in --labs syntax. The user's own --labs may include a hidden test. */
 function openNamesIn({ lab, tests }: LabPlan): string[] {
   const open = tests.filter(({ isHidden }) => !isHidden);
   const isWhole = open.length === scenariosOf(lab).filter(({ isHidden }) => !isHidden).length;

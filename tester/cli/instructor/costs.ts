@@ -16,8 +16,8 @@ export interface Cost {
 }
 
 /**
- * Returns the median cost of each lab part, since machines are sometimes busy. Only full scores count: failing submissions stop
- * early, and cached results cost nothing.
+ * Returns the cost of each lab part, using the median because machines are sometimes busy. Only full scores count: failing
+ * submissions stop early, and cached results cost nothing.
  */
 export function costsOf(units: readonly Unit[]): Cost[] {
   return labNames().flatMap((lab) => {

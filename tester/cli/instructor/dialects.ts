@@ -12,7 +12,7 @@ import { UsageError } from "../../base/usage-error";
 import { dialectNamed } from "../../grade/class/dialects";
 import { printer } from "./grade/printer";
 
-/** Options of `raftlab dialects`, as typed. */
+/** The raw command-line options of `raftlab dialects`. */
 export interface DialectsOptions {
   roster: string;
   salt?: string;

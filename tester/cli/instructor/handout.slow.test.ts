@@ -203,7 +203,7 @@ test("packed, the tester is one file: it tests a student's lab from node_modules
   expectOwnTests(packed, command[0]);
 }, 300_000);
 
-/** Uses the kit's packages instead of running `npm ci`. They are a superset with the same versions. */
+/** Uses the kit's packages instead of running `npm ci`. They include all of the handout's packages, at the same versions. */
 test("elsewhere it builds, passes its own check, and tests lab 2A as a student's", async () => {
   symlinkSync(join(kitRoot(), "node_modules"), join(out, "node_modules"), "junction");
   const npm = (...words: string[]) => {

@@ -16,7 +16,7 @@ import { labNames, scenariosOf } from "../../course/registry";
 import { EXIT } from "../../run/outcome";
 import { say } from "../say";
 
-/** Options of `raftlab handout`, as typed. */
+/** The raw command-line options of `raftlab handout`. */
 export interface HandoutOptions {
   labs?: string;
   force?: boolean;
@@ -39,7 +39,7 @@ function keptLines(kept: readonly KeptFile[]): Shown[] {
   return [head, ...files, ...(mayBeSolution ? [warning] : [])];
 }
 
-/** Reports which lab parts the handout has beyond the requested ones, and what it lacks. */
+/** Reports which lab parts the handout includes in addition to the requested ones, and what it leaves out. */
 function releaseLines(labs: readonly string[], asked: readonly string[]): Shown[] {
   const named = (some: readonly string[]): Shown => joined(some.map(shownLine), ", ");
   const stayed = labs.filter((lab) => !asked.includes(lab));
@@ -58,7 +58,7 @@ function labsIn(out: string): string[] {
   return existsSync(join(out, SUMS)) ? labNames().filter((lab) => existsSync(join(out, "labs", lab, "README.md"))) : [];
 }
 
-/** Returns the options with those of the earlier handout, so that a forgotten option changes nothing for students. */
+/** Merges in the earlier handout's options, so that forgetting an option changes nothing for students. */
 function asBefore(out: string, options: HandoutOptions): HandoutOptions {
   const file = join(out, "package.json");
   const earlier = (existsSync(file) ? parsedJson(readFileSync(file, "utf8")) : undefined) as

@@ -10,7 +10,7 @@ import { UsageError } from "../../base/usage-error";
 import { checkFree } from "../../base/written-folder";
 import { printer } from "./grade/printer";
 
-/** Options of `raftlab hunt`, as typed. */
+/** The raw command-line options of `raftlab hunt`. */
 export interface HuntOptions {
   lab: string;
   roster?: string;
@@ -20,7 +20,7 @@ export interface HuntOptions {
   force?: boolean;
 }
 
-/** The one message sent to the process that writes the hunt. */
+/** The only message sent to the process that writes the hunt. */
 export interface HuntRequest {
   out: string;
   lab: string;

@@ -13,7 +13,7 @@ import { EXIT } from "../../run/outcome";
 import type { Scope } from "../../settings";
 import { say } from "../say";
 
-/** Options of `raftlab init`, as typed. */
+/** The raw command-line options of `raftlab init`. */
 export interface InitOptions {
   kit?: string;
   scope?: Scope;

@@ -163,7 +163,7 @@ function addGradeCommand(raftlab: Command): void {
   const grade = raftlab
     .command("grade")
     .description("grade a class")
-    // The longest option leaves 38 of 80 columns, and by default Commander doesn't wrap below 40.
+    // The longest option leaves only 38 of 80 columns for descriptions, and by default Commander doesn't wrap below 40.
     .configureHelp({ minWidthToWrap: 30 })
     .argument("<submissions>", "folder with one subfolder or zip per submission")
     .requiredOption("--out <dir>", "output folder; it saves your options and progress, so a later command can resume")
@@ -402,7 +402,7 @@ export function submissionCalled(grades: string, name: string): string {
   return load.studentName().submissionCalled(grades, name);
 }
 
-/** Adds the instructors' commands to `raftlab`, in the order and groups of the help. */
+/** Adds the instructor commands to `raftlab`, ordered and grouped as they appear in the help. */
 export function addInstructors(raftlab: Command): void {
   raftlab.commandsGroup("Prepare a course:");
   addInitCommand(raftlab);

@@ -10,7 +10,7 @@ import { UsageError } from "../../base/usage-error";
 import { writeFolder } from "../../base/written-folder";
 import { printer } from "./grade/printer";
 
-/** Options of `raftlab jplag-export`, as typed. */
+/** The raw command-line options of `raftlab jplag-export`. */
 export interface JplagOptions {
   force?: boolean;
 }

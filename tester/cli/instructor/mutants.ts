@@ -7,7 +7,7 @@ import { kitRoot } from "../../base/kit-root";
 import { EXIT } from "../../run/outcome";
 import { UsageError } from "../../base/usage-error";
 
-/** Options of `raftlab mutants`, as typed. */
+/** The raw command-line options of `raftlab mutants`. */
 export interface MutantsOptions {
   /** The protocol whose bank to run. Defaults to the protocol of `lab`, or Raft. */
   protocol?: string;
@@ -21,7 +21,7 @@ export interface MutantsOptions {
   base: string;
   jobs?: string;
   until?: string;
-  /** The file of an earlier matrix. The tests that caught a mutant there run first. */
+  /** The file with an earlier results matrix. For each mutant, the tests that caught it before run first. */
   startWith?: string;
   without?: string;
   canaries?: boolean;
@@ -36,13 +36,13 @@ export interface MutantsOptions {
   fresh?: boolean;
   json?: string;
   html?: string;
-  /** An earlier matrix to compare with. */
+  /** An earlier results matrix to compare with. */
   against?: string;
   /** The output file for a table of each test's points and the mutants that only it catches. */
   weights?: string;
   write?: string;
   types?: boolean;
-  /** Score the diagnosis. A string value is ignored. */
+  /** Measure the accuracy of the diagnosis. A string value is ignored. */
   diagnose?: string | true;
   /** With `diagnose`: the number of runs of correct programs to check. */
   listen?: string;
@@ -54,7 +54,7 @@ export interface MutantsOptions {
   diagnoseFolder?: string;
 }
 
-/** The one message sent to the process that runs the bank. */
+/** The only message sent to the process that runs the bank. */
 export interface MutantsRequest {
   names: readonly string[];
   options: MutantsOptions;

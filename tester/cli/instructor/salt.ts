@@ -1,4 +1,4 @@
-/** `raftlab salt`, and the reader for the salt file of `grade-one`. */
+/** Implements `raftlab salt`, and reads the salt file for `grade-one`. */
 import { readFileUpTo, STANDARD_INPUT, textIn } from "../../base/platform/text-file";
 import { newSalt } from "../../grade/salt";
 import { shown } from "../../base/text/shown";

@@ -9,7 +9,7 @@ import { builtFilePath } from "../../run/kit-identity";
 import { EXIT } from "../../run/outcome";
 import { say } from "../say";
 
-/** Options of `raftlab site`, as typed. */
+/** The raw command-line options of `raftlab site`. */
 export interface SiteOptions {
   labs?: string;
   examples?: string;

@@ -10,7 +10,7 @@ import { resourcesFrom, type ResourceOptions } from "./grade/options";
 import { interruptSignal } from "../interrupt";
 import { say } from "../say";
 
-/** Options of `raftlab worker`, as typed. */
+/** The raw command-line options of `raftlab worker`. */
 export interface WorkerOptions extends ResourceOptions {
   queue: string;
 }

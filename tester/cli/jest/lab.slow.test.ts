@@ -19,7 +19,7 @@ const byJest = (lab: string): string[] => [
   `labs/${lab}/`,
 ];
 
-/** Masks real time, which differs from run to run. */
+/** Runs a lab part's tests. Masks wall-clock times in the output, since they differ from run to run. */
 async function testLab(env: NodeJS.ProcessEnv, lab = "2a", command = byMake): Promise<Printed> {
   const printed = await runNode(command(lab), { env: { SHRINK: "0", ...env } });
   return { ...printed, stdout: printed.stdout.replace(/in \d+\.\d s/g, "in _ s") };

@@ -34,7 +34,7 @@ class LabRun {
       this.answers.set(name, new Promise((resolve) => this.settle.set(name, resolve)));
     }
     abortRequests.subscribe(() => this.controller.abort());
-    // Every promise must be settled whatever goes wrong, or jest would hang.
+    // Every promise must be settled no matter what goes wrong, or jest would hang.
     this.ended = this.run().finally(() => this.settleAll({ fault: "this test was not run" }));
   }
 

@@ -44,7 +44,7 @@ export default class LabReporter implements Pick<Reporter, "onTestCaseResult" | 
     else this.begin(message.impl);
   }
 
-  /** Starts a report for `impl`. All suites of a submission share one, so that only one failure is shown in full. */
+  /** Starts a report for `impl`. All suites of a submission share one report, so that only one failure is shown in full. */
   private begin(impl: string): void {
     if (impl === this.impl) return;
     this.impl = impl;

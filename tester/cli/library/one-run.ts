@@ -21,7 +21,7 @@ import { chooseProtocol, chooseRun } from "../choose";
 /** The name given to a scenario that a script defines, and to its lab part. */
 const SCRIPT = "script";
 
-/** Everything that a run depends on, apart from the submission. */
+/** Everything that a run depends on, except the submission. */
 interface Asked {
   scenario: Scenario;
   protocol: string;
@@ -52,7 +52,7 @@ async function play(submission: string, { scenario, protocol, seed, edits }: Ask
   const { verdict, token, violation, reason = "", traceHash } = outcome;
   const account = violation && explain({ shown: outcome, trace: trace.jsonl() });
   const text = account === undefined ? reason : failureText(account, { paint: paintFor(false), impl: submission });
-  // No command can replay a script's own scenario.
+  // A script's own scenario can't be replayed from the command line, so drop the replay command.
   const message = scenario.name === SCRIPT ? text.replace(/\n\n {2}Replay: .*$/, "") : text;
   return { verdict, token, violation, message, events: trace.events, traceHash };
 }

@@ -35,7 +35,7 @@ export async function controlLive(
   return EXIT.pass;
 }
 
-/** Options of `raftlab live load`, as typed. */
+/** The raw command-line options of `raftlab live load`. */
 export interface LoadAsked {
   data?: string;
   clients: string;

@@ -35,7 +35,7 @@ import { say } from "../say";
 import { checkImpl } from "../submission";
 import { UsageError } from "../../base/usage-error";
 
-/** Options of `raftlab live test`, as typed. */
+/** The raw command-line options of `raftlab live test`. */
 export interface LiveTestAsked {
   impl: string;
   protocol?: string;

@@ -10,7 +10,7 @@ import { sharedSecret } from "./options";
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 
-/** Options of `raftlab live host`, as typed. */
+/** The raw command-line options of `raftlab live host`. */
 export interface HostAsked {
   listen: string;
   data?: string;

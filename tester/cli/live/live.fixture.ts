@@ -13,7 +13,7 @@ export const REFERENCE = "solutions-private/reference";
 
 const LISTEN = "require('net').createServer().listen(0, '127.0.0.1', function () { this.close(); })";
 const canListen = spawnSync(process.execPath, ["-e", LISTEN]).status === 0;
-/** Defines a test that is skipped if no port can be bound. */
+/** Defines a test that is skipped if the machine can't bind a port. */
 export const live = (name: string, body: () => Promise<void>): void =>
   canListen ? test(name, body, 300_000) : test.skip(`${name} (skipped: no port can be bound here)`, body);
 

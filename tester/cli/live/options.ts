@@ -21,7 +21,7 @@ import { say } from "../say";
 import { checkImpl } from "../submission";
 import { UsageError } from "../../base/usage-error";
 
-/** Options of `raftlab live`, as typed. */
+/** The raw command-line options of `raftlab live`. */
 export interface LiveAsked {
   impl: string;
   lab: string;
@@ -39,7 +39,7 @@ export interface LiveAsked {
 }
 
 const SERVERS_MAX = 9;
-/** The file that stores the id under which other machines know the cluster. */
+/** The file that stores the id by which other machines know the cluster. */
 const CLUSTER_ID = "cluster-id";
 const SECRET_MIN = 8;
 
@@ -102,7 +102,7 @@ export function sharedSecret(): string {
 }
 
 /**
- * Returns the servers that `--hosts` places on other machines (`here,alice:7110`), and fetches the new parts of their records.
+ * Returns the servers that `--hosts` places on other machines (`here,alice:7110`), and fetches any new recorded events from them.
  * @throws UsageError if a machine is unreachable
  */
 export async function farServers(

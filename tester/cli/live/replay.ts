@@ -1,4 +1,4 @@
-/** `raftlab replay FILE`: replays the record of a live cluster in the simulator's realms, and checks the laws. */
+/** `raftlab replay FILE`: replays a live cluster's recording in the simulator, and checks the laws. */
 import { existsSync, statSync } from "node:fs";
 import { counted } from "../../base/text/counted";
 import {
@@ -23,13 +23,13 @@ import { terminalReport } from "../output";
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 
-/** Whether the argument given as a token is the path of a live cluster's record. */
+/** Whether the token argument is actually the path of a live cluster's recording. */
 export function isLiveRecord(typed: string): boolean {
   return existsSync(typed) && statSync(typed).isFile() && isWholeRun(typed);
 }
 
 /**
- * Replays a record, and reports whether the replay matches it and whether the laws hold.
+ * Replays a recording, and reports whether the replay matches it and whether the laws hold.
  * @param write writes any other requested output
  * @returns the exit code
  */
@@ -46,7 +46,7 @@ export async function replayLive(file: string, impl: string, write?: (suite: Sui
 }
 
 /**
- * Replays a record in this process, and pauses the debugger at the first line that the submission runs for the chosen event.
+ * Replays a recording in this process, and pauses the debugger at the first line that the submission runs for the chosen event.
  * @throws UsageError if the submission isn't the code that was recorded
  */
 export async function debugLive(file: string, impl: string, choose: ChooseDelivery): Promise<number> {

@@ -18,14 +18,15 @@ import { say } from "../say";
 import { checkImpl } from "../submission";
 import { UsageError } from "../../base/usage-error";
 
-/** Options of `raftlab live torture`, as typed. */
+/** The raw command-line options of `raftlab live torture`. */
 export interface TortureAsked extends LiveAsked {
   minutes: string;
   clients: string;
 }
 
 /**
- * Runs `raftlab live torture`: starts a cluster, injects faults under client load, and checks the record. Returns the exit code.
+ * Runs `raftlab live torture`: starts a cluster, injects faults under client load, and checks the recording. Returns the exit
+ * code.
  */
 export async function tortureLive(asked: TortureAsked): Promise<number> {
   const facts = factsFor(asked);

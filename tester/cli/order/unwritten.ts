@@ -1,4 +1,4 @@
-/** Detects an unstarted lab part whose `todo` no run reaches. For example, nothing calls an unwritten `persist`. */
+/** Detects an unstarted lab part whose `todo` is never reached. For example, nothing calls an unwritten `persist`. */
 import { labPart } from "../../course/registry";
 import { serviceFiles } from "../../course/roles";
 import type { Gap } from "../../report/terminal/not-started";
@@ -10,7 +10,8 @@ const TODO = /^(\s*(?:return )?)todo\("([\w-]+)", "([^"]+)"\)/;
 /** Returns the first `todo` of a lab part in the submission's text. */
 export function firstGapIn(impl: string, lab: string): Gap | undefined {
   const { role, standsOn } = labPart(lab);
-  // A program's first lab part has a `todo` in the constructor, which every run reaches. Any other is work in progress.
+  // A program's first lab part has a `todo` in the constructor, which every run reaches. Any other `todo` there is work in
+  // progress.
   if (!standsOn.some((part) => labPart(part).role === role)) return undefined;
   for (const { name, text } of new Sources(impl, undefined, serviceFiles()).files) {
     for (const [i, each] of text.split(/\r\n?|\n/).entries()) {

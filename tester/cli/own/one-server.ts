@@ -55,7 +55,7 @@ export interface Surroundings {
   peers: (call: SentCall) => unknown;
 }
 
-/** The timeout of a call without a reply, as documented in docs/students/interface.md. */
+/** The timeout for a call that gets no reply, as documented in docs/students/interface.md. */
 const NO_REPLY_US = 7_000_000;
 const LATENCY_US = 1_000;
 

@@ -30,7 +30,7 @@ interface TestOptions {
 /** Runs the named tests, and returns the exit code. */
 type Test = (names: readonly string[]) => Promise<number>;
 
-/** Exit codes, the worst first. */
+/** Exit codes, worst first. */
 const WORST_FIRST: readonly number[] = [EXIT.testerError, EXIT.fail, EXIT.unknown];
 
 /** Runs one suite per protocol, since a submission implements only one. */
@@ -49,7 +49,7 @@ async function testScenarios(scenarios: readonly Scenario[], options: TestOption
   return codes;
 }
 
-/** @param mustMatch true if no scenario matches the name, so that it is an error if no jest test does either */
+/** @param mustMatch true if no scenario matches the name, in which case at least one jest test must match */
 function jestArguments(files: readonly string[], { name, first }: TestOptions, mustMatch: boolean): string[] {
   const root = projectRoot();
   const folder = packageFolder("jest", root);

@@ -2,7 +2,7 @@
 import { runInThisContext } from "node:vm";
 import { endOfEvent } from "../../base/platform/end-of-event";
 
-/** The real `process`. Jest gives tests a copy that receives no rejection events, and listens to the real one itself. */
+/** The real `process`. Jest listens to it, but gives tests a copy that receives no rejection events. */
 const real = runInThisContext("process") as NodeJS.Process;
 
 const REJECTION = "unhandledRejection";

@@ -19,7 +19,7 @@ import { paintOfOutput, print, sayAside } from "../say";
 import { UsageError } from "../../base/usage-error";
 import { jsonFile } from "../../base/text/json";
 
-/** Options of `raftlab check-history`, as typed. */
+/** The raw command-line options of `raftlab check-history`. */
 export interface CheckHistoryOptions {
   model: string;
   budget?: string;
@@ -79,7 +79,7 @@ function historyIn(file: string, name: string, model: ModelName | "auto"): Parse
   return parsed(bytes, model, () => sayAside(line`${shownLine(name)} is not UTF-8, so it is read as Windows-1252.`));
 }
 
-/** @param onGuess is called if the encoding had to be guessed */
+/** @param onGuess called if the encoding had to be guessed */
 function parsed(bytes: Uint8Array, model: ModelName | "auto", onGuess?: () => void): ParsedHistory {
   const { encoding, pieces } = decodeInPieces(bytes);
   if (encoding === "windows-1252") onGuess?.();

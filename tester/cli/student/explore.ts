@@ -17,7 +17,7 @@ import { UsageError } from "../../base/usage-error";
 import { jsonFile } from "../../base/text/json";
 import { exploreProgram, type Bounds, type Coverage } from "../../search/explorer";
 
-/** Options of `raftlab explore`, as typed. */
+/** The raw command-line options of `raftlab explore`. */
 export interface ExploreOptions extends SubmissionAsked {
   servers: string;
   deviations: string;

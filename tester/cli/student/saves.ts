@@ -21,7 +21,7 @@ function sourcesIn(folder: string): string[] {
   return [...beside, ...new Sources(folder, undefined, serviceFiles()).files.map(({ name }) => name)];
 }
 
-/** Returns a fingerprint of the files' times and sizes, which changes exactly when one is saved. */
+/** Returns a fingerprint of the files' times and sizes, which changes only when a file is saved. */
 function signatureOf(folder: string, names: readonly string[]): string {
   const stats = names.map((name) => statSync(join(folder, name), { throwIfNoEntry: false }));
   return names.map((name, i) => `${name} ${stats[i]?.mtimeMs} ${stats[i]?.ino} ${stats[i]?.size}`).join("\n");

@@ -1,4 +1,4 @@
-/** `raftlab search`: searches for failures for a given time, resuming the previous search. */
+/** `raftlab search`: searches for failures for a given duration, resuming the previous search. */
 import { counted } from "../../base/text/counted";
 import { failureText } from "../../report/failure";
 import { progressOn } from "../../report/terminal/progress";
@@ -22,7 +22,7 @@ import { widthOf } from "../../report/terminal/width";
 import { replayCommand } from "../../report/run-commands";
 import { explain } from "../../explain/explain";
 
-/** Options of `raftlab search`, as typed. */
+/** The raw command-line options of `raftlab search`. */
 export interface SearchOptions extends SubmissionAsked {
   minutes: string;
   jobs?: string;

@@ -20,7 +20,7 @@ import { acceptanceOf, type Acceptance, type Part } from "./submit-check/accepta
 import { hashOf, shortHash, type Submission } from "../../grade/intake/submission";
 import { jsonFile } from "../../base/text/json";
 
-/** Options of `raftlab submit-check`, as typed. */
+/** The raw command-line options of `raftlab submit-check`. */
 export interface SubmitCheckOptions {
   impl: string;
   protocol?: string;
@@ -69,7 +69,7 @@ function partText({ lab, isGradable, problems, gaps }: Part, impl: string, paint
 function textOf({ submission, parts, warnings }: Acceptance, impl: string, paint: Paint): Shown {
   const lineOf = (problem: Problem) => problemLine(problem, impl);
   const problems = [...new Set(parts.flatMap((part) => part.problems.map(lineOf)))];
-  // A single error needs no section, since each lab part's line shows it below.
+  // A single error needs no section of its own, since it is shown below on each lab part's line.
   const errors = problems.length > 1 ? section(line`Errors:`, problems) : [];
   const doubts = section(line`Warnings:`, warnings.map(lineOf));
   return paragraph([

@@ -23,7 +23,7 @@ import { endOf } from "../../run/order/early-stop";
 import { submissionFolder, withSubmissionHash, type SubmissionAsked } from "../submission";
 import { UsageError } from "../../base/usage-error";
 
-/** Options of `raftlab test`, as typed. */
+/** The raw command-line options of `raftlab test`. */
 export interface TestOptions extends SubmissionAsked {
   /** Run only tests whose name contains this text. */
   name?: string;
@@ -45,7 +45,7 @@ export interface TestOptions extends SubmissionAsked {
   first?: boolean;
   /** Show every failure in full. */
   all?: boolean;
-  /** Run the tests that go beyond the course instead of those that count. */
+  /** Run the extra tests outside the course's scope instead of the graded tests. */
   beyond?: boolean;
   inProcess?: boolean;
   /** Look for a smaller run after a failure. */

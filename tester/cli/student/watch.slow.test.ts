@@ -40,7 +40,7 @@ test("each save is judged by the same processes, and ends the runs of the old co
     const ended = processes.filter((pid) => !childrenOf(child.pid!).includes(pid));
     expect(ended.length).toBeLessThanOrEqual(1);
 
-    // A regular expression uses no steps of the budget, so only the next save stops it quickly.
+    // A regular expression doesn't count against the step limit, so only the next save stops it quickly.
     void saved(toyRaft('/^(a+)+$/.test("a".repeat(60) + "b");'));
     await new Promise((resolve) => setTimeout(resolve, 1_000));
     expect(await saved(LEADER)).toMatch(/^\n?(Restarting the tests\.\n\n)?Lab 2A .*\nPassed/);

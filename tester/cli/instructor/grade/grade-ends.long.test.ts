@@ -1,8 +1,7 @@
 /**
  * Kills twenty gradings at random times while staged files vanish and the disk fills, then twenty more that use a queue and
- * workers. Each must exit promptly and leave no process behind. Every grade must be missing or equal that of an undisturbed
- * grading. `SEED=7` picks other times, and `ENDS=200` more of them.
- * @own-gate
+ * workers. Each must exit promptly and leave no process behind. Every grade must either be missing or match an undisturbed
+ * grading. `SEED=7` picks different kill times, and `ENDS=200` runs more rounds. @own-gate
  */
 import { spawn } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -23,12 +22,15 @@ jest.setTimeout(3_600_000);
 
 const SEED = Number(process.env.SEED || 1);
 const ENDS = Number(process.env.ENDS || 20);
-/** The window for the kills, as a fraction of an undisturbed grading. By then, only the resource bombs are left to grade. */
+/**
+ * The window for the kills, as a fraction of an undisturbed grading's duration. After it, only the resource bombs are left to
+ * grade.
+ */
 const SPAN_SHARE = 0.2;
 /** The maximum time from signal to exit. */
 const END_MS = 6_000;
 const SIGNALS = ["SIGTERM", "SIGKILL", "SIGINT"] as const;
-/** The maximum free space on a filling disk. Grading this class needs several times as much. */
+/** The most free space to leave when filling the disk. Grading this class needs several times as much. */
 const LEFT_BYTES_MAX = 65_536;
 const VANISH_EVERY_MS = 300;
 
@@ -65,7 +67,7 @@ function loseOne(out: string, draws: Stream): void {
   try {
     rmSync(join(staged, draws.pick(readdirSync(staged))), { recursive: true, force: true });
   } catch {
-    // The grading hasn't got that far yet.
+    // The grading hasn't gotten that far yet.
   }
 }
 

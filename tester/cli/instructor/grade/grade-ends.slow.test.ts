@@ -1,5 +1,5 @@
 /**
- * However and whenever a grading is stopped, it exits promptly and leaves no process. The long test tries more cases.
+ * No matter how or when a grading is stopped, it exits promptly and leaves no process behind. The long test tries more cases.
  * @own-gate
  */
 import { existsSync, readFileSync, rmSync } from "node:fs";
@@ -17,7 +17,7 @@ afterAll(() => [bombs, gradings].forEach((each) => each.remove()));
 
 /** When to stop the grading: during startup, during sandbox setup, and midway. */
 const INSTANTS_MS = [350, 900, 1_900];
-/** Far less than the resource bombs would run, yet enough for the slowest machine to exit. */
+/** Much shorter than the resource bombs would run, but long enough for the slowest machine to exit. */
 const END_MS = 20_000;
 
 onLinux.each(["SIGTERM", "SIGKILL"] as const)("%s", async (signal) => {
@@ -37,7 +37,7 @@ longTests(() => {
         try {
           rmSync(submissions, { recursive: true, force: true });
         } catch {
-          // The grader has just written another file there. Part of the folder is still gone, which is enough.
+          // The grader has just written another file there. Part of the folder was still removed, which is enough for this test.
         }
       };
       const ended = await gradings.end("SIGTERM", 700, gradings.args("gone"), { happen: vanish });

@@ -1,4 +1,4 @@
-/** Tests the inputs of `raftlab grade` other than folders, and its outputs other than grades. */
+/** Tests `raftlab grade` with inputs other than folders, and checks the files that it writes besides the grades. */
 import { builtPath } from "../../../base/outputs";
 import { zipSync, type Zippable } from "fflate";
 import {

@@ -14,7 +14,7 @@ import { saltIn } from "../salt";
 import { forgottenFrom, resourcesFrom, targetFrom, timeZoneFrom, type ResourceOptions } from "./options";
 import { lineOf, printer } from "./printer";
 
-/** Options of `raftlab grade`, as typed. */
+/** The raw command-line options of `raftlab grade`. */
 export type GradeAsked = ChoiceTexts &
   ResourceOptions &
   Pick<GradeOptions, "out" | "salt" | "only" | "force" | "failed" | "compare" | "queue"> & {
@@ -22,7 +22,7 @@ export type GradeAsked = ChoiceTexts &
     verify?: string;
   };
 
-/** Options of `raftlab grade-one`, as typed. */
+/** The raw command-line options of `raftlab grade-one`. */
 export type GradeOneAsked = ChoiceTexts &
   ResourceOptions & { write?: string[]; name?: string; salt?: string; saltFile?: string };
 

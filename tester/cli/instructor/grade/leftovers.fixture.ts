@@ -32,10 +32,10 @@ interface KillOptions {
   env?: NodeJS.ProcessEnv;
 }
 
-/** The time that the kernel of a busy machine may need to remove killed processes. */
+/** How long the kernel on a busy machine may take to clean up killed processes. */
 const GRACE_MS = 1_500;
 const LOOK_EVERY_MS = 50;
-/** Longer than any step takes when it works. */
+/** Longer than any step takes unless it is stuck. */
 const STUCK_MS = 20_000;
 /** An unusual memory limit identifies the child processes of this grading. */
 const MEMORY_MIN_MB = 700;

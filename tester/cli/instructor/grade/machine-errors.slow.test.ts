@@ -1,5 +1,6 @@
 /**
- * When the operating system refuses something, every command prints one sentence of advice, no stack, and exits as documented.
+ * When a system call fails, every command prints one sentence of advice without a stack trace, and exits with the documented
+ * code.
  */
 import { builtPath } from "../../../base/outputs";
 import { spawn, spawnSync } from "node:child_process";

@@ -31,7 +31,7 @@ function raftlab(...args: string[]): Promise<Printed> {
 const grade = (...more: string[]): Promise<Printed> =>
   raftlab("grade", ".", "--out", "../grades", "--sandbox", "none", "--jobs", "1", ...more);
 
-/** Returns the gradebook's cells for Eva, Lee and Jo-Lee, as shares of the first one that is filled. */
+/** Returns the gradebook's cells for Eva, Lee and Jo-Lee, as fractions of the first nonempty one. */
 function shares(): (number | undefined)[] {
   const rows = readFileSync(join(course, "grades", "gradebook.csv"), "utf8")
     .split("\n")

@@ -23,7 +23,8 @@ function addRenamed(command: Command, flags: string, successor: string): void {
 }
 
 /**
- * The default of --pages-for once put hidden seeds into `students/`. Now neither value does, regardless of the course settings.
+ * The default value of --pages-for used to put hidden seeds in `students/`. Now neither value does, regardless of the course
+ * settings.
  */
 function addPagesFor(command: Command): void {
   const option = new Option("--pages-for <whom>").choices(["instructor", "students"]).conflicts("showHiddenRuns");

@@ -7,7 +7,7 @@ import { optionOf, type Choice } from "../../../grade/folder/choices";
 import { chooseJobs } from "../../../run/jobs";
 import { confinementFrom } from "../../../run/sandbox/choose-confinement";
 
-/** The options that set the resources for grading, as typed. */
+/** The raw command-line options that set the resources for grading. */
 export interface ResourceOptions {
   jobs?: string;
   timeout: string;

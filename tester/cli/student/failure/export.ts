@@ -21,7 +21,7 @@ import { tellAll } from "../test";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { nearest, UsageError } from "../../../base/usage-error";
 
-/** Options of `raftlab export`, as typed. */
+/** The raw command-line options of `raftlab export`. */
 export interface ExportOptions extends SubmissionAsked {
   to?: string;
   out?: string;
@@ -134,7 +134,7 @@ async function simulatedRun(token: string, options: ExportOptions): Promise<{ su
   return { suite: await runAgain(chosen, impl, options.to === "svg" ? "all" : undefined), impl };
 }
 
-/** Loads a live cluster's record as if it were a simulated run. */
+/** Loads a live cluster's recording as if it were a simulated run. */
 function liveRun(file: string, impl: string): { suite: SuiteResult; impl: string } {
   const result = resultOfRecord(file, judgeRecord(file));
   return { suite: { impl, problems: [], scenarios: [result], isInterrupted: false, wallMs: 0 }, impl };

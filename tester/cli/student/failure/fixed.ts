@@ -19,7 +19,7 @@ import { checkEdit } from "../../../search/fixed/with-programs";
 import { problemsText } from "../../../report/problems";
 import { gate } from "../../../run/suite";
 
-/** Options of `raftlab fixed`, as typed. */
+/** The raw command-line options of `raftlab fixed`. */
 export interface FixedOptions extends SubmissionAsked {
   jobs?: string;
   json?: string;

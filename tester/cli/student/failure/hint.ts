@@ -26,7 +26,7 @@ import { explain } from "../../../explain/explain";
 interface Hints {
   /** The name of the rule that was broken first. */
   rule: string;
-  /** The failure report's own lines about that rule. They don't count as a hint. */
+  /** The lines that the failure report already shows about the broken rule. They don't count as a hint. */
   known: Shown[];
   /** The number of the event at which the rule is broken. */
   event: number;
@@ -34,7 +34,7 @@ interface Hints {
   hints: Shown[];
 }
 
-/** Returns the hints: the fields, then the lines that change them. Returns undefined unless the first broken rule is certain. */
+/** Returns the hints: the relevant fields, then the lines that change them. Returns undefined unless the diagnosis is certain. */
 export function hintsFor(
   run: RunOutcome,
   trace: string | undefined,

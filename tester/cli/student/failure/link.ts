@@ -12,7 +12,7 @@ import { UsageError } from "../../../base/usage-error";
 /** The longest URL that Chromium displays in full, according to its URL display guidelines. Other browsers allow more. */
 const ADDRESS_MAX = 32_768;
 
-/** Options of `raftlab link`, as typed. */
+/** The raw command-line options of `raftlab link`. */
 export interface LinkOptions extends SubmissionAsked {
   site?: string;
 }

@@ -21,7 +21,7 @@ import { languageIn } from "../../../submission/sources";
 import { runWithVariables, variablesOf } from "./with-variables";
 import { withAccount } from "../../../explain/explain";
 
-/** Options of `raftlab replay`, as typed. */
+/** The raw command-line options of `raftlab replay`. */
 export interface ReplayOptions extends SubmissionAsked {
   trace?: string;
   log?: boolean;
@@ -66,7 +66,7 @@ function inChild(
   return runWithVariables(chosen, impl, inspects, variables);
 }
 
-/** Replays a live cluster's record that was given instead of a token. */
+/** Replays a live cluster's recording that was given instead of a token. */
 function replayRecord(file: string, options: ReplayOptions): Promise<number> {
   const { impl } = options;
   if (options.break !== undefined) return debugLive(file, impl, breakpointChoice(options.break));
@@ -109,7 +109,8 @@ function writePage({ scenarios }: SuiteResult, impl: string, file: string): void
 }
 
 /**
- * Prints the hashes of the run's inputs and trace for --verbose or --expect. Two replays are identical exactly when these match.
+ * Prints the hashes of the run's inputs and trace for --verbose or --expect. Two replays are identical if and only if these
+ * match.
  */
 function printHashes(
   { scenarios, submissionHash }: SuiteResult,

@@ -24,7 +24,7 @@ import { withPool } from "../../../run/child/with-pool";
 import { Budget } from "../../../run/search/budget";
 import { cpuMs } from "../../../base/platform/cpu-clock";
 
-/** Options of `raftlab shrink`, as typed. */
+/** The raw command-line options of `raftlab shrink`. */
 export interface ShrinkOptions extends SubmissionAsked {
   budget: string;
   jobs?: string;

@@ -1,4 +1,4 @@
-/** Records the hints that a student has used in a file next to the code, in case an instructor asks. */
+/** Records which hints a student has used, in case an instructor asks. The file is stored next to the code. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
@@ -8,7 +8,7 @@ import { typedText } from "../../../base/typed-path";
 import { UsageError } from "../../../base/usage-error";
 import { jsonFile, parsedJson } from "../../../base/text/json";
 
-/** Relative to the project's folder. */
+/** The hints file, relative to the project's folder. */
 export const HINTS_FILE = "hints.json";
 
 const BYTES_MOST = 16 * 1024 * 1024;

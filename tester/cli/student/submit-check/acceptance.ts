@@ -82,6 +82,6 @@ export async function acceptanceOf(path: string, labs: readonly string[], protoc
   const warnings = new Map(
     [...(byProgram?.values() ?? [])].flatMap((each) => each.warnings).map((each) => [JSON.stringify(each), each]),
   );
-  // The type check repeats the notes on the files.
+  // The type check repeats the notes about the submission's files, so drop the duplicates.
   return { submission, parts, warnings: [...warnings.values()].filter(({ text }) => !submission.notes.includes(text)) };
 }

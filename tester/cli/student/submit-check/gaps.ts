@@ -8,7 +8,7 @@ export interface Gap {
   /** The unwritten function, such as `Raft.start`. */
   what: string;
   file: string;
-  /** Starts at 1. */
+  /** The 1-based line number. */
   line: number;
 }
 
