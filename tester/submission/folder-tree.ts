@@ -28,7 +28,9 @@ const SUBMISSION_ERRORS: ReadonlySet<string> = new Set([
   "EFBIG",
   "ETXTBSY",
 ]);
-/** Replaces invalid UTF-8 in a file name. Such a file can't be opened under the name that the listing returned. */
+/**
+ * The character that replaces invalid UTF-8 in a file name. Such a file can't be opened under the name that the listing returned.
+ */
 const UNREADABLE_NAME = "\ufffd";
 
 /** Whether an error from reading a submission is the machine's fault. */
@@ -69,7 +71,7 @@ export class FolderTree implements Tree {
   }
 
   close(): void {
-    // Each file is closed right after it is read.
+    // There is nothing to close: each file is closed right after it is read.
   }
 }
 

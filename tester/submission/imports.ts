@@ -1,7 +1,7 @@
 /** Resolves imports to files. The compiler, the type check and the selection of a submission's files all use these rules. */
 import { folded } from "./file-name";
 
-/** Returns the files whose paths differ from this one at most in letter case. Paths are relative to the submission. */
+/** Returns the files whose paths match this one, ignoring case. Paths are relative to the submission. */
 export type Lookup = (path: string) => readonly string[];
 
 /** The purpose of a lookup. The compiler needs code, while the type check prefers a `.d.ts` file to the JavaScript next to it. */
@@ -20,7 +20,7 @@ const ENDINGS: Readonly<Record<Wanted, readonly string[]>> = {
  * Resolves a relative import within a submission: `"../entry.ts"` in `log/a.ts` gives `entry.ts`. A folder's path ends in a
  * slash, and the top folder is `""`. Returns undefined for a path that leaves the submission at any point, even if it comes back,
  * because the folder's name and its siblings differ between machines.
- * @param importer relative to the submission, with forward slashes; `""` for the kit's own entry point
+ * @param importer the importing file, relative to the submission, with forward slashes; `""` for the kit's own entry point
  */
 export function ownPath(importer: string, specifier: string): string | undefined {
   const steps = specifier.split(/[/\\]/);
@@ -49,7 +49,10 @@ function candidatesFor(path: string, wanted: Wanted): string[] {
 
 /** The result of resolving an import. */
 export interface Meant {
-  /** Usually one file. Several if they differ only in case and none matches the import exactly. */
+  /**
+   * The matching files. There is usually one, but there are several if they differ only in case and none matches the import
+   * exactly.
+   */
   files: readonly string[];
   /** Whether the import and the file name differ in case. */
   isInOtherCase: boolean;

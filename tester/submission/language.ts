@@ -12,7 +12,7 @@ import type { Loan } from "./lent";
 import type { Place, SubmittedFile, Taken } from "./taken";
 import type { Path, Tree } from "./tree";
 
-/** Finds a submission among files that contain no TypeScript submission. */
+/** Finds a submission in this language among files that contain no TypeScript submission. */
 interface Finding {
   /** The extension of source files, including the dot. */
   ending: string;
@@ -85,7 +85,7 @@ interface Running {
   comparingShare: number;
   /** The maximum length, in characters, of the trace that a failed run returns in a suite. A replay always returns its trace. */
   traceMax: number;
-  /** Whether programs usually poll. If so, only RPCs count toward a storm of events. */
+  /** Whether programs usually poll. If so, only RPCs are counted when detecting a flood of events. */
   polls: boolean;
   /** Whether a replica blocks until its service receives an entry. If so, a slow service matters even without snapshots. */
   waitsForService: boolean;
@@ -104,23 +104,29 @@ interface Inspecting {
 
 /** The edition of the language's course for which a submission was written. */
 export interface CourseEdition {
-  /** For example, `2025 and 2026`. */
+  /** The years in which the edition was used, such as `2025 and 2026`. */
   years: string;
   /** The first year in which the course numbered its labs as this edition does. A lab part's scope lists the numbers. */
   numbering: number;
   /** A message that lists the course's unsupported labs. */
   untaken: string;
-  /** Returns why a lab part with this role and these tests can't be graded in this edition, if so. Needs no build. */
+  /**
+   * Returns why a lab part with this role and these tests can't be graded in this edition, or undefined if it can. Needs no
+   * build.
+   */
   gapIn(lab: string, role: RoleInterface, tests: readonly { snapshotEvery?: number | undefined }[]): string | undefined;
 }
 
 export interface Language<Id extends string = string> extends Finding, Building, Running, Inspecting {
   /**
-   * The key for this language's data in a program and its version in grades. It also names its option and its folder in a bundle.
+   * The key for this language's data in a program and for its version in grades. It is also the name of its option and its bundle
+   * folder.
    */
   id: Id;
   name: string;
-  /** The course that students of this language usually take. Their commands use its scope, unless the settings specify one. */
+  /**
+   * The course that students who use this language usually take. Their commands use its scope, unless the settings specify one.
+   */
   course: { scope: Scope; title: string };
   editionOf(files: readonly SubmittedFile[]): CourseEdition;
 }

@@ -5,7 +5,7 @@ import { LoadedProgram } from "../engine/realm/realm";
 import { languageOf } from "./languages";
 
 /**
- * Loads a program. One with an empty script has no language: it only checks the machine.
+ * Loads a program. A program with an empty script has no language, and is used only to check the machine.
  * @throws Error if the engine rejects it
  */
 export function loadProgram(program: Program): Bootable {

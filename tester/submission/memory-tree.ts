@@ -26,6 +26,6 @@ export class MemoryTree implements Tree {
   }
 
   close(): void {
-    // Nothing was opened.
+    // There is nothing to close.
   }
 }

@@ -1,11 +1,11 @@
-/** Finds the folder with the source files in a submission. Students often zip their whole repository, or a folder around it. */
+/** Finds the folder with the source files in a submission. Students often zip their whole repository, or a parent folder. */
 import { archiveEnding, folded, isSystemFile, isZip, OWN_FOLDER, showName } from "./file-name";
 import { languageOfFile, LANGUAGES } from "./languages";
 import { isEntryFile } from "./take";
 import type { Place } from "./taken";
 import { itemsOf, Refusal, type Item, type Tree } from "./tree";
 
-/** The maximum number of nested folders around the files. */
+/** The maximum number of wrapper folders around the source files. */
 const WRAPPINGS_MAX = 4;
 
 function folderNamed(items: readonly Item[], wanted: string): string | undefined {

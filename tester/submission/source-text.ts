@@ -1,4 +1,4 @@
-/** Decodes a submitted file, whichever encoding the editor used. */
+/** Decodes a submitted file, regardless of which encoding the editor used. */
 import { decodeText } from "../base/text/decode";
 import { tooLarge, Unreadable } from "./tree";
 

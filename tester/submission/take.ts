@@ -182,7 +182,7 @@ class FileSelector {
   }
 }
 
-/** Rejects two names that Windows and macOS treat as the same, because the machine would then decide which file counts. */
+/** Rejects two names that Windows and macOS treat as the same, because which file counts would then depend on the machine. */
 function checkCollisions(files: readonly SubmittedFile[]): void {
   const folders = files.flatMap(({ name }) => [...name.matchAll(/\//g)].map(({ index }) => name.slice(0, index)));
   const seen = new Map<string, string>();

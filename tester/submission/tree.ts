@@ -1,6 +1,6 @@
 /** A submission as a tree of files and folders, backed by a folder on disk, a zip, or memory. */
 
-/** An entry of a folder. A link has the kind "link", whatever it points to. */
+/** An entry in a folder. A link has the kind "link", regardless of what it points to. */
 export interface Item {
   name: string;
   kind: "file" | "folder" | "link" | "other";

@@ -129,7 +129,7 @@ function entriesIn(list: Uint8Array, count: number): ZipEntry[] {
 
 function entryOf(head: DataView, name: Uint8Array, extra: Uint8Array): ZipEntry {
   const wide = wideNumbersIn(viewOf(extra));
-  // The extra field has only the numbers that didn't fit, in this order.
+  // The extra field holds only the numbers that didn't fit in 32 bits, in this order.
   const [bytes, packedBytes, offset] = [24, 20, 42]
     .map((at) => head.getUint32(at, true))
     .map((narrow) => (narrow === IN_ZIP64 ? (wide.shift() ?? narrow) : narrow));

@@ -63,7 +63,7 @@ const content = fc.oneof(
   fc.constantFrom(Buffer.alloc(FILE_BYTES_MAX + 1, 120), LINK, LINK, LINK),
 );
 const anyPath = fc.array(folderName, { maxLength: 3 }).map((names) => names.map((name) => `${name}/`).join(""));
-/** Generate the folders that may hold a submission as often as all other folders. */
+/** Generate the folders that may hold a submission as often as all other folders combined. */
 const folderPath = fc.oneof(anyPath, fc.constantFrom("", "starter/"));
 const anyTree = fc.array(fc.tuple(folderPath, fileName, content), { maxLength: 8 }).map((files) => {
   return new Map(files.map(([folder, name, what]) => [folder + name, what]));

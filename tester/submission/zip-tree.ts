@@ -14,7 +14,7 @@ const DEFLATED = 8;
 /** The maximum overhead of compressing incompressible data, which grows by five bytes per block. */
 const PACKING_MAX = 1_024;
 
-/** The number of compressed bytes to inflate at a time. They expand by a factor of about a thousand at most. */
+/** The number of compressed bytes to inflate at a time. They can expand up to about a thousandfold. */
 const STEP_BYTES = 1_024;
 
 /** The bits of a Unix mode that give the file type. */
@@ -113,7 +113,7 @@ function whyStray(name: string): string | undefined {
   return name.split(SEPARATOR).includes("..") ? "a path that points outside the zip" : undefined;
 }
 
-/** The error for a duplicate entry. Which copy counts would depend on the tool that unpacks the zip. */
+/** Returns the error for a duplicate entry. Different tools would disagree about which copy to unpack. */
 function twice(path: string): Refusal {
   return new Refusal(`The zip contains ${showName(path)} twice, so it is unclear which one counts. Create a new zip.`);
 }

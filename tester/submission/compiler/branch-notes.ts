@@ -1,10 +1,8 @@
 /**
- * Instruments a compiled script to record which of the submission's branches run.
- *
- * Each branch gets a variable whose name appears nowhere in the submission. The first time a branch runs, it notifies
- * inside/steps.ts. If the variable starts as NaN, the branch notifies on every run.
- *
- * The inserted code (a "note") contains no assignment, because V8 names anonymous functions after assignments.
+ * Instruments a compiled script to record which of the submission's branches run. Each branch gets a variable whose name appears
+ * nowhere in the submission. The first time a branch runs, it notifies inside/steps.ts. If the variable starts as NaN, the branch
+ * notifies every time it runs. The inserted code (a "note") contains no assignment, because V8 names an anonymous function after
+ * the assignment's target.
  */
 import type { AnyNode, Function as FunctionNode, Identifier, IfStatement, Node, SwitchCase, TryStatement } from "acorn";
 import type { Branch } from "../../engine/realm/program";
@@ -43,7 +41,7 @@ function kindAt(node: AnyNode, field: string, child: Node): Branch["kind"] | und
 }
 
 function isShortCircuit(node: AnyNode, right: Node): boolean {
-  // In parentheses, a function or a class wouldn't get the name of its variable.
+  // A function or a class that we wrapped in parentheses would no longer be named after its variable.
   if (node.type === "AssignmentExpression" && /Function|Class/.test(right.type)) return false;
   return "operator" in node && /^(&&|\|\||\?\?)=?$/.test(node.operator);
 }
@@ -96,7 +94,7 @@ export class BranchNotes {
     this.visit(tree as AnyNode, undefined, false);
   }
 
-  /** @returns the branch in which the code after the node runs */
+  /** @returns the branch that contains the code after the node */
   private visit(node: AnyNode, within: number | undefined, isInQuote: boolean): number | undefined {
     if (isExportList(node)) return within;
     if (within !== undefined) this.addLine(node, this.branches[within]);
@@ -165,7 +163,7 @@ export class BranchNotes {
 
   /**
    * Records that the code after a statement runs, unless the enclosing branch already implies that.
-   * @returns the branch of that code
+   * @returns the branch that contains that code
    */
   private addRest(statement: AnyNode, within: number | undefined, hasExit: boolean, isLast: boolean) {
     const block = this.path.at(-1)!;

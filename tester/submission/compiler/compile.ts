@@ -37,7 +37,7 @@ const API = "raftlab";
 const ENTRY = "raftlab-entry";
 const FACADE = "raftlab-facade";
 
-/** Prevents a program from reading the source of a file that the course has lent to it. */
+/** Prevents a program from reading the source of a file that the course supplied (a lent file). */
 const HIDE_FUNCTIONS = `Object.defineProperty(Function.prototype,"toString",{value:()=>"function () { [hidden] }"});`;
 
 /**
@@ -166,7 +166,7 @@ function insteadOf(file: string, sources: Sources): string {
 /** The message for code that overflows the parser's stack. */
 export const NESTED_TOO_DEEPLY = "The code is nested too deeply to be compiled.";
 
-/** Whether an error is a stack overflow. Matches Node's message, and acorn's since Node 24. */
+/** Whether an error is a stack overflow. Matches Node's message, and also acorn's, which appears since Node 24. */
 function isStackOverflow(error: unknown): boolean {
   return /call stack size exceeded|Not enough stack space/.test(String(error));
 }

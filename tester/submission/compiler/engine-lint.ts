@@ -44,7 +44,7 @@ function aboutPower(node: ts.Node): string | undefined {
   return isPower && !isWholeNumber(node.left) ? "** isn't exact" : undefined;
 }
 
-/** `2 ** tries` is the usual backoff, and engines agree on it. */
+/** `2 ** tries` is the usual backoff, and all engines give the same result for it. */
 function isWholeNumber(node: ts.Node): boolean {
   return ts.isNumericLiteral(node) && Number.isInteger(Number(node.text));
 }

@@ -5,13 +5,13 @@ export type Compiled = { ok: true; program: Program } | { ok: false; problems: P
 
 /** An error in a submission's source, found before any of its code runs. */
 export interface Problem {
-  /** Relative to the submission's folder. */
+  /** The path relative to the submission's folder. */
   file?: string | undefined;
-  /** 1-based. */
+  /** The 1-based line number. */
   line?: number | undefined;
-  /** 1-based. */
+  /** The 1-based column number. */
   column?: number | undefined;
-  /** One sentence. */
+  /** A one-sentence description. */
   text: string;
 }
 

@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { lstatSync, readdirSync, readFileSync, type Dirent } from "node:fs";
 import { join, sep } from "node:path";
 
-/** Far larger than a whole submission, so the kit can't have written a file that exceeds it. */
+/** The size limit for a sealed file. It is far larger than a whole submission, so the kit can't have written a larger file. */
 const BYTES_MAX = 16 * 1_048_576;
 
 /** A file covered by a seal. */
@@ -31,7 +31,7 @@ export function breachOf(folder: string, seal: string): string | undefined {
   }
 }
 
-/** Lists everything except folders in a folder, recursively. Sorted in the same way as a submission's files. */
+/** Recursively lists all entries except folders, sorted in the same way as a submission's files. */
 export function sealedNames(folder: string): string[] {
   const below = (entry: Dirent): string[] =>
     entry.isDirectory() ? sealedNames(join(folder, entry.name)).map((name) => `${entry.name}/${name}`) : [entry.name];

@@ -1,8 +1,7 @@
 /**
- * Counts the steps of a compiled script. Each loop iteration and each function call is one step.
- *
- * The counter is a variable whose name appears nowhere in the submission. inside/steps.ts resets it before each event, and is
- * notified of each step beyond the limit.
+ * Counts the steps of a compiled script. Each loop iteration and each function call is one step. The counter is a variable whose
+ * name appears nowhere in the submission. inside/steps.ts resets it before each event, and is notified of each step past the
+ * limit.
  */
 import type { Node } from "acorn";
 import { STEPS_MAX } from "../../engine/realm/wire";
@@ -71,7 +70,8 @@ class StepCounter {
 }
 
 /**
- * Returns the insertions that make a script count its steps in `name`. Beyond the limit, it calls the function `name` + `Over`.
+ * Returns the insertions that make a script count its steps in `name`. Past the limit, the script calls the function `name` +
+ * `Over`.
  */
 export function stepCounts(tree: Node, script: string, name: string): Insertion[] {
   const counter = new StepCounter(script, name);

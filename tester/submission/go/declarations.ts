@@ -2,7 +2,7 @@
 import type { Token } from "./tokens";
 
 export interface Declaration {
-  /** `clone`, or `Persister.Save` for a method. */
+  /** The declared name, such as `clone`, or `Persister.Save` for a method. */
   name: string;
   /** The token of the last part of the name. */
   token: Token;

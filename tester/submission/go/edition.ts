@@ -6,7 +6,7 @@ import { gapOfExtension } from "./gaps";
 import { KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
 import type { GoService } from "./service-table";
 
-/** An edition, named after the first of the years that share its packages. */
+/** An edition of the course, named after the first year that used its packages. */
 export type Edition = 2020 | 2021 | 2025;
 
 /** The build target: Raft alone, the key/value service of the editions up to 2024, or a service described by a table. */

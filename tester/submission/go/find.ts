@@ -96,7 +96,7 @@ function textOf(tree: Tree, file: Path): string {
 }
 
 /**
- * Scores a candidate folder, most important criterion first. The last tie-break prefers more code, as a sign of more progress.
+ * Scores a candidate folder, most important criterion first. The final tiebreaker prefers more code, as a sign of more progress.
  */
 function meritsOf(folders: Folders, top: Path, raft: Path): number[] {
   const sources = folders.items(raft).filter(({ name, kind }) => kind === "file" && isSourceName(name));
@@ -129,7 +129,7 @@ export function findGo(tree: Tree, top: Path): GoPlace | undefined {
 }
 
 /**
- * Locates a submission that has only services. The course's first lab needs no Raft, and an instructor may lend one for the
+ * Locates a submission that has only services. The course's first lab doesn't use Raft, and an instructor may supply one for the
  * others.
  */
 function withoutRaft(folders: Folders, top: Path, all: readonly Path[]): GoPlace | undefined {

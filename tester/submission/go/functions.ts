@@ -6,7 +6,7 @@ import { closerOf, declarationsIn, statementsIn } from "./declarations";
 import { tokensOf, type Token } from "./tokens";
 
 export interface GoFunction {
-  /** In the form that {@link plainSymbol} returns. */
+  /** The function's linker symbol, as normalized by {@link plainSymbol}. */
   symbol: string;
   branch: Branch;
 }

@@ -4,7 +4,7 @@ import type { SubmittedFile } from "../taken";
 import type { GoService } from "./service-table";
 import { aliasOf, importsOf, packageOf, tokensOf } from "./tokens";
 
-/** The course's packages for which the kit has no stand-in, matched by the end of their paths. */
+/** The course's packages for which the kit has no stand-in, matched by path suffix. */
 const OTHER_PACKAGES = /(^|\/)(models1?|porcupine|tester1\/\w+)$/;
 
 /** Returns the message for a gap. `what` completes the sentence "raftlab …". */

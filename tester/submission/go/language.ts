@@ -39,7 +39,7 @@ export const go: Language<"go"> = {
   releasePrograms: GO_PROGRAMS,
 
   load: (program: GoProgram) => new LoadedGo(program),
-  // Events are slower in Go, and a program that polls has ten times as many.
+  // Events are slower in Go, and a program that polls has ten times as many events.
   cpuFactor: 12,
   eventWeight: 5,
   // Audits and the search start from this one seed.

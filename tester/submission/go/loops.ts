@@ -86,7 +86,7 @@ function endsStatement(tokens: readonly Token[], at: number): boolean {
   return next === undefined || next.line > tokens[at].line || next.text === "}" || next.text === ";";
 }
 
-/** Classifies a loop. One that changes a variable of its own condition in every iteration is making progress, not waiting. */
+/** Classifies a loop. A loop that changes a variable in its own condition on every iteration is making progress, not waiting. */
 function kindOf(clauses: readonly Token[][], body: readonly Token[], looking: ReadonlySet<string>): Loop["kind"] {
   const [condition, post = []] = clauses.length === 1 ? clauses : clauses.slice(1);
   if (looks(condition, looking)) return "polls";

@@ -6,7 +6,7 @@ import type { GoClass, GoService } from "./service-table";
 /** The kit's own files import a course package by this prefix plus its folder. */
 export const COURSE_PREFIX = "course/";
 
-/** The first line lets a file use generics, whatever go.mod says. */
+/** The first line lets a file use generics, regardless of the version in go.mod. */
 const HEAD = "//go:build go1.21\npackage main\n";
 
 /** Builds the main file from the lines of an import block and the statements of `init`. */

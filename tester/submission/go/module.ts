@@ -4,10 +4,10 @@ import { importedBy, moduleIn } from "./packages";
 
 export const GO_MOD = "go.mod";
 
-/** Go assumes this version for a go.mod that names none. */
+/** The minor version that Go assumes if go.mod doesn't specify one. */
 const UNNAMED = 16;
 
-/** Returns the minor language version, or undefined without a go.mod. Go then uses the compiler's own version. */
+/** Returns the minor language version, or undefined if there is no go.mod, in which case Go uses the compiler's own version. */
 export function languageIn(goMod: string | undefined): number | undefined {
   return goMod === undefined ? undefined : Number(/^\s*go\s+1\.(\d+)/m.exec(goMod)?.[1] ?? UNNAMED);
 }

@@ -11,7 +11,7 @@ const UUID = "github.com/google/uuid";
 /** The persister's folder since 2025. The kit supplies the rest of this package. */
 export const TESTER_FOLDER = "tester1";
 
-/** The folder of package raft: first the name since 2025, then the earlier name. */
+/** The folder names of package raft: the one used since 2025, then the earlier one. */
 export const RAFT_FOLDERS: readonly string[] = ["raft1", "raft"];
 
 /** The folder of Lab 3's package, up to 2024. */
@@ -39,7 +39,7 @@ export const GIVEN_FILES: ReadonlyMap<string, string> = new Map([
   ["shardkv1/shardgrp/shardrpc", "shardkv1/shardgrp/shardrpc/shardrpc.go"],
 ]);
 
-/** Maps a package to the kit's folder with the names that the course's tester declares in that package. */
+/** Maps a package to the kit's folder that supplies the names that the course's tester declares in that package. */
 export const NAMES_FOLDERS: ReadonlyMap<string, string> = new Map([
   [KV_FOLDER, "kvraft"],
   ["kvraft1", "kvraft"],

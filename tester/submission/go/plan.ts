@@ -295,8 +295,8 @@ class Planner {
 }
 
 /**
- * Returns the Go functions that the rewritten files call. A plain build passes no `loops`, and needs none of them. The first line
- * lets the file use generics, whatever go.mod says.
+ * Returns the Go helper functions that the rewritten files call. A plain build passes no `loops` and needs no helpers. The first
+ * line lets the file use generics, regardless of the version in go.mod.
  */
 function glueOf(name: string, loops: number | undefined): string {
   const head = `//go:build go1.21

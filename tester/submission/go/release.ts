@@ -1,6 +1,6 @@
 /**
- * Selects the files of a Go release for a Gradescope bundle, so that the image downloads no Go and grades with the instructor's
- * version.
+ * Selects the files of a Go release for a Gradescope bundle, so that the image doesn't download Go and grades with the
+ * instructor's version.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -78,7 +78,7 @@ export function namedValues(tokens: readonly Token[]): Change[] {
   return changes;
 }
 
-/** Names one encoded value after the end of the argument's first selector chain, such as `log` in `&rf.log[1:]`. */
+/** Names an encoded value using the last name in the argument's first selector chain, such as `log` in `&rf.log[1:]`. */
 function namedAt(tokens: readonly Token[], bracket: number): Change[] {
   const last = chainEnd(tokens, bracket + (/^[&*]$/.test(tokens[bracket + 1]?.text ?? "") ? 2 : 1));
   const name = tokens[last]?.text ?? "";

@@ -1,4 +1,6 @@
-/** The table with which a lab describes its service in Go. The kit itself knows the course's tester, but no particular lab. */
+/**
+ * The table that a lab uses to describe its service in Go. The kit itself knows about the course's tester, but not about any lab.
+ */
 
 /**
  * A class implemented by one of the submission's packages. It is created by the first of `constructors` that the package
@@ -23,7 +25,7 @@ interface Written {
 
 /**
  * A server or client class. A server's constructor receives its arguments by type: its peers, its group, its persister, and two
- * ints, its number and `maxraftstate`. It returns its RPC receivers, including its Raft. A client's constructor has no
+ * ints (its number and `maxraftstate`). It returns its RPC receivers, including its Raft. A client's constructor has no
  * parameters. It returns a value with a method for each operation, whose arguments and results are passed as JSON.
  */
 export type GoClass = Constructed | Written;

@@ -151,8 +151,8 @@ class GoFileSelector {
   }
 
   /**
-   * Reads a source file. An unreadable file rejects the submission if Raft needs it. One that only Lab 3 needs doesn't block Lab
-   * 2.
+   * Reads a source file. If it is unreadable and Raft needs it, the submission is rejected. A file that only Lab 3 needs doesn't
+   * block Lab 2.
    */
   private read(path: Path, kind: Item["kind"]): string | undefined {
     try {

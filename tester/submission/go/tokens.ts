@@ -4,7 +4,7 @@ export interface Token {
   text: string;
   /** The token's offset in the file. */
   at: number;
-  /** 1-based. */
+  /** The 1-based line number. */
   line: number;
 }
 

@@ -14,7 +14,7 @@ import { forStudents, lacks } from "./type-words";
 export interface TypeErrors {
   /** The errors that tsc reports. */
   diagnostics: Problem[];
-  /** Exports and members that are missing or have the wrong type. */
+  /** The exports and members that are missing or have the wrong type. */
   contract: Problem[];
   /** Likely mistakes that don't prevent the code from running. Notes about the submission's files come first. */
   warnings: Problem[];
@@ -178,8 +178,8 @@ function problemOf({ file, start, messageText, code }: ts.Diagnostic): Problem {
 }
 
 /**
- * The error code for a `@ts-expect-error` above a line without an error. It is ignored because it is harmless, and would make a
- * program fail once the kit supports what that line uses.
+ * The error code for an unused `@ts-expect-error`. We ignore it because it is harmless, and because it would start failing a
+ * program as soon as the kit supports what that line uses.
  */
 const NEEDLESS_EXPECTATION = 2578;
 

@@ -23,7 +23,7 @@ function real(path: string): string {
   try {
     return realpathSync.native(path).replaceAll("\\", "/");
   } catch {
-    return resolve(path).replaceAll("\\", "/"); // the path doesn't exist
+    return resolve(path).replaceAll("\\", "/"); // The path doesn't exist.
   }
 }
 

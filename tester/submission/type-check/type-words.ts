@@ -3,7 +3,7 @@ import { IMPORTS_THE_KIT } from "../imports";
 import { LANGUAGE } from "./lib";
 import { didYouMean } from "../../engine/realm/near-name";
 
-/** Matches an unavailable name for which tsc suggests installing types. That wouldn't help a student. */
+/** Matches an unavailable name for which tsc suggests installing types. That advice wouldn't help a student. */
 const NAME_ADVICE = /^(?:Cannot find name )?'([\w:/$]+)'[^.]*\. Do you need to /;
 /** Matches an unknown name without a suggestion: either a typo or a Node global. */
 const NAME = /^Cannot find name '(\w+)'\.$/;

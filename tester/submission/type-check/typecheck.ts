@@ -25,7 +25,7 @@ function kept(path: string): TypeErrors | undefined {
   try {
     return JSON.parse(readFileSync(path, "utf8")) as TypeErrors;
   } catch {
-    return undefined; // missing or truncated, so the check runs again
+    return undefined; // The cache file is missing or truncated, so run the check again.
   }
 }
 

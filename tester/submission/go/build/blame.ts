@@ -36,7 +36,7 @@ function isAdded({ file }: CompileError): boolean {
   return file?.endsWith(ADDED) ?? false;
 }
 
-/** Returns the message for the first error that the kit caused, if any. */
+/** Returns the message for the first error that is the kit's fault, if any. */
 export function gapAmong(errors: readonly CompileError[], build: FailedBuild): string | undefined {
   const misfit = errors.map((error) => misfitOf(error, build)).find((each) => each !== undefined);
   if (misfit !== undefined)

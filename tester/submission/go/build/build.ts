@@ -30,8 +30,8 @@ import { compiledPackages, GO_INSIDE, isOnLinux, isStandard, TARGET, toolchain, 
 const NO_MAP = '{"version":3,"sources":[],"names":[],"mappings":""}';
 
 /**
- * Minor versions of Go. Since the first, a timer's channel never holds a stale value. The second drops the setting for the old
- * behavior.
+ * Two minor versions of Go. From the first on, a timer's channel never holds a stale value. The second removes the setting for
+ * the old behavior.
  */
 const [FRESH_TIMERS, ONLY_FRESH_TIMERS] = [23, 27];
 
@@ -117,7 +117,7 @@ function identityOf(plan: GoPlan): { files: string[]; hash: string } {
 }
 
 /**
- * Returns the module, or the problems of the first package that doesn't compile. `plain` plans a build without the kit's
+ * Returns the module, or the problems in the first package that fails to compile. `plain` plans a build without the kit's
  * rewrites.
  */
 async function built(plan: GoPlan, plain: () => GoPlan, packages: string, site: Site): Promise<Buffer | Problem[]> {

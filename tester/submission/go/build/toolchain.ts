@@ -36,7 +36,7 @@ const SETTINGS = {
 };
 
 export interface Toolchain {
-  /** For example, `go1.26.3`. */
+  /** The Go version, such as `go1.26.3`. */
   version: string;
   minor: number;
   root: string;
