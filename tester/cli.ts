@@ -187,10 +187,10 @@ function addTestCommand(raftlab: Command): void {
       "the submission's protocol, if it differs from the lab's; plain works for any protocol",
     )
     .option("--name <text>", "only tests whose name contains this text")
-    .option("--beyond", "only the tests that go beyond your course and earn no points")
+    .option("--beyond", "only the ungraded tests that go beyond your course")
     .option("--seeds <seeds>", "quick, grade, a number of seeds (50) or a range (1..1000) (default: quick)")
     .option("--seed <n>", "only this seed")
-    .option("--base <n>", "first seed, for quick, grade or a number of seeds", "1")
+    .option("--base <n>", "first seed to use, unless --seeds is a range", "1")
     .option(...jobsOf("runs"))
     .option(...SANDBOX, "none")
     .option(...MEMORY)
@@ -252,7 +252,7 @@ function addReplayCommand(raftlab: Command): void {
     .option("--in-process", "run in this process, for a debugger; disables the time and memory limits")
     .option(
       "--break <event>",
-      "run in this process and pause the debugger at an event: an event number, the word violation, or a time such as 1.204s",
+      "run in this process and pause the debugger at an event: give its number, a time such as 1.204s, or the word violation",
     )
     .addHelpText("after", EXIT_CODES)
     .action(async (token: string, options: ReplayOptions) => {
@@ -293,7 +293,7 @@ function addShrinkCommand(raftlab: Command): void {
 }
 
 function addHintCommand(raftlab: Command): void {
-  aboutRun(raftlab, "hint", "give the next hint for a failure: first fields, then lines")
+  aboutRun(raftlab, "hint", "give the next hint about the cause of a failure")
     .addHelpText("after", HINT_NOTES)
     .action(async (token: string, options: SubmissionAsked) => {
       process.exitCode = await load.hint().hint(token, options);
@@ -344,7 +344,7 @@ function addSearchCommands(raftlab: Command): void {
     .option("--deviations <n>", "maximum number of deviations in one schedule", "2")
     .option("--within <n>", "deviate only within the first n events of the run", "100")
     .option("--random <n>", "also try n schedules with random priorities, over the whole run", "0")
-    .option("--depth <n>", "bug depth for random schedules: how many things must coincide", "3")
+    .option("--depth <n>", "bug depth for random schedules: how many ordering constraints a bug needs", "3")
     .option("--seed <n>", "seed of the fault-free run", "1")
     .option(...jobsOf("runs"))
     .option("--keep-going", "look for all violations, not only the first")
@@ -379,10 +379,10 @@ function addLiveCommand(raftlab: Command): void {
     .option("--port <n>", "port of the service", "7100")
     .option(
       "--net <network>",
-      "reliable, unreliable, duplicating, reordering, or a file that describes one",
+      "reliable, unreliable, duplicating, reordering, or a file that describes a network",
       "reliable",
     )
-    .option("--disk <kind>", "real, or lossy: killing a server loses its unsynced writes", "real")
+    .option("--disk <kind>", "real or lossy; with lossy, a killed server loses its unsynced writes", "real")
     .option(
       "--max-raft-state <bytes>",
       "Raft state size that triggers a snapshot, as in Lab 3B; -1 for no snapshots",
@@ -473,7 +473,10 @@ function addListCommand(raftlab: Command): void {
     .command("list")
     .description("list the tests, with points and seeds")
     .argument("[what...]", "lab parts and tests; all by default")
-    .option("--impl <path>", `list the tests that count for this submission; there may be fewer in ${LANGUAGE_NAMES}`)
+    .option(
+      "--impl <path>",
+      `list the tests that count for this submission; fewer may count if it is written in ${LANGUAGE_NAMES}`,
+    )
     .action((what: string[], { impl }: { impl?: string }) => {
       process.exitCode = load.list().list(what, impl);
     });
@@ -487,7 +490,7 @@ function addCheckHistoryCommand(raftlab: Command): void {
       "<file>",
       `a trace, or a history in Jepsen's format${see("docs/reference/check-history.md")}; - for standard input`,
     )
-    .option("--model <model>", "key-value, register, or auto, which detects it from the first operation", "auto")
+    .option("--model <model>", "key-value, register, or auto to detect the model from the first operation", "auto")
     .option("--budget <steps>", `how many operations the search may try for one key (default: ${BUDGET.steps})`)
     .option("--html <file>", "write the history as a self-contained web page")
     .option("--json <file>", `write the verdict to a file${see("docs/reference/check-history.md")}`)

@@ -58,7 +58,7 @@ test("a package has the parts and their licenses without their packages, or says
   rmSync(join(kit, "package-lock.json"));
   expect(await siteParts(kit)).toEqual(built);
   rmSync(join(kit, ".raftlab"), { recursive: true });
-  await expect(siteParts(kit)).rejects.toThrow("This raftlab package lacks the site's assets.");
+  await expect(siteParts(kit)).rejects.toThrow("This raftlab package is missing the site's assets.");
 });
 
 test("a checkout without the development packages uses fresh parts, and refuses stale ones", async () => {

@@ -115,7 +115,7 @@ export async function siteParts(kit: string): Promise<SiteParts> {
   if (existsSync(join(kit, LOCK))) await buildUnlessFresh(kit, packageFolder("esbuild-wasm", kit));
   else if (!existsSync(folder))
     throw new UsageError(
-      "This raftlab package lacks the site's assets. Run npm ci in its checkout, and then pack it again.",
+      "This raftlab package is missing the site's assets. Run npm ci in its checkout, and then pack it again.",
     );
   const aliases = (modules: Record<string, string>) =>
     Object.fromEntries(Object.entries(modules).map(([name, module]) => [name, join(folder, modulePath(module))]));

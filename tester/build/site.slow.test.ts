@@ -308,7 +308,7 @@ else
       const before = await page.innerText("#token");
       await driver.make(FIGURE_8.at(-1)!, "Go to the violation");
       expect(await page.innerText("#verdict")).toMatch(
-        /your servers violate the law "All servers apply the same command/,
+        /your servers break the law "All servers apply the same command/,
       );
       expect(await page.innerText(".cv-caption")).toMatch(/At index 1, S\d applies a different command/);
       await page.setViewportSize({ width: 1400, height: 850 });

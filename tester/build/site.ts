@@ -107,7 +107,7 @@ function examplesIn(folder: string): Kit["examples"] {
     ? readdirSync(folder).filter((name) => existsSync(join(folder, name, EXAMPLE_FILE)))
     : [];
   if (names.length === 0)
-    throw new UsageError(`${folder} has no examples. Put each one into a subfolder, with its ${EXAMPLE_FILE}.`);
+    throw new UsageError(`${folder} has no examples. Put each example in its own subfolder, with its ${EXAMPLE_FILE}.`);
   const filesOf = (name: string): Record<string, string> => {
     const { files, problem } = new Sources(join(folder, name), undefined, serviceFiles());
     if (problem !== undefined) throw new UsageError(`The example ${name} is not a submission. ${problem}`);

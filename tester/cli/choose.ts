@@ -92,7 +92,7 @@ export function chooseSeeds(seed: string | undefined, seeds: string | undefined)
     return { kind: "range", first: number, last: number };
   }
   const choice = parseSeeds(seeds ?? "quick");
-  if (choice === undefined) throw new UsageError(`"${seeds}" doesn't name any seeds. Use ${SEED_FORMS}.`);
+  if (choice === undefined) throw new UsageError(`"${seeds}" is not a valid choice of seeds. Use ${SEED_FORMS}.`);
   return choice;
 }
 

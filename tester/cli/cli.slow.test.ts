@@ -29,7 +29,7 @@ test.each([
   ],
   [
     ["test", "--seeds", "9..1"],
-    `raftlab: "9..1" doesn't name any seeds. Use "quick", "grade", a number of seeds (50), or a range (1..1000).\n`,
+    `raftlab: "9..1" is not a valid choice of seeds. Use "quick", "grade", a number of seeds (50), or a range (1..1000).\n`,
   ],
   [["test", "--seed", "x"], 'raftlab: "x" is not a seed. A seed is an integer from 0 to 9007199254740991.\n'],
   [["test", "--seed", "1", "--seeds", "5"], "raftlab: Use either --seed or --seeds (SEED or SEEDS), not both.\n"],
@@ -96,7 +96,7 @@ test("replay says what differs", async () => {
   const args = ["replay", "2a/lone-server/7", "--impl", impl, "--expect", "trace:00", "--expect", "node:6"];
   const { stdout } = await raftlab(args);
   expect(stdout).toMatch(
-    /\nThe trace differs: it was 00, and now it is [0-9a-f]{64}\.\nThe Node major differs: it was 6, and now it is \d+\.\n$/,
+    /\nThe trace differs: it was 00, and now it is [0-9a-f]{64}\.\nThe Node major version differs: it was 6, and now it is \d+\.\n$/,
   );
 });
 

@@ -76,7 +76,7 @@ test("a submission without a grade has no total", () => {
 test("a deadline that moved is a reason", () => {
   const late = { ...gradeOf("ada"), lateness: { days: 1, percent: 50 } };
   expect(compare([gradeOf("ada")], [late])).toMatchObject([
-    { before: 20, after: 10, because: ["The submission was 1 day late, which costs 50 % of its points."] },
+    { before: 20, after: 10, because: ["The submission was 1 day late, which costs 50% of its points."] },
   ]);
   expect(compare([late], [gradeOf("ada")])[0].because).toEqual(["It no longer counts as late."]);
 });

@@ -79,11 +79,11 @@ function labChange(before: LabGrade | undefined, after: LabGrade): string[] {
 
 function capChange(before: LabGrade, after: LabGrade): string[] {
   if (takenByCap(before) === takenByCap(after)) return [];
-  return [capInWords(after) ?? `The safety cap no longer lowers Lab ${after.lab.toUpperCase()}.`];
+  return [capInWords(after) ?? `The safety cap no longer lowers the score of Lab ${after.lab.toUpperCase()}.`];
 }
 
 function wordOf({ status, because }: LabGrade): string {
-  const word = { graded: "graded", rejected: "rejected", "not-run": "not run", fault: "without a grade" }[status];
+  const word = { graded: "graded", rejected: "rejected", "not-run": "not run", fault: "ungraded" }[status];
   return because === undefined ? word : `${word} (${because.replace(/\.$/, "")})`;
 }
 

@@ -8,7 +8,7 @@ type Failure = NonNullable<TestGrade["failure"]>;
 /** The placeholder for a withheld token. It can't be replayed. */
 export const HIDDEN_TOKEN = "hidden";
 
-const WHY = "This run's seed is hidden, and so is everything that the program printed and threw.";
+const WHY = "This run's seed is hidden, and so is everything that the program printed or threw.";
 
 /**
  * Returns whether a test failed on a hidden seed. Open seeds start at 1 and never exceed the number of planned seeds. A hidden

@@ -3,7 +3,7 @@ import type { Grade, LabGrade, TestGrade } from "./result";
 
 /** The text that replaces all output of a hidden test. */
 export const HIDDEN_TEST_WORDS =
-  "This test is hidden. It counts for the grade, and only your instructor can see its runs.";
+  "This test is hidden. It counts toward your grade, and only your instructor can see its runs.";
 
 const FAULT = "The details may reveal a hidden test, so only the instructor can see them, with raftlab grade.";
 

@@ -112,7 +112,7 @@ test("a plan that keeps no open seed says why", () => {
 test("a file can't hold a pass without a run", () => {
   const result = labWith([testWith({ seedsPlanned: 0, seedsRun: 0, seedsPassed: 0 })]);
   const { error } = doneSchema.safeParse({ result, cost: { cpuMs: 0, wallMs: 0, attempts: 1 } });
-  expect(error?.issues[0].message).toBe("it is marked as passed, but has no run");
+  expect(error?.issues[0].message).toBe("it is marked as passed, but has no runs");
 });
 
 test.each<[Ending[], "all" | "fraction", string]>([

@@ -65,8 +65,8 @@ function objectionToTest({
 }: PlainTest): string | undefined {
   if (earned > points) return `it earns ${earned} points, but the maximum is ${points}`;
   if (seedsPassed > seedsRun || seedsRun > seedsPlanned)
-    return `the counts of seeds conflict: ${seedsPassed} passed, ${seedsRun} run, ${seedsPlanned} planned`;
-  if (verdict === "pass" && seedsPassed === 0) return "it is marked as passed, but has no run";
+    return `the seed counts are inconsistent: ${seedsPassed} passed, ${seedsRun} run, ${seedsPlanned} planned`;
+  if (verdict === "pass" && seedsPassed === 0) return "it is marked as passed, but has no runs";
   if (verdict === "pass" && (earned !== points || seedsPassed !== seedsPlanned))
     return "it is marked as passed, but lacks points or seeds";
   if (earned > rounded((points * seedsPassed) / seedsPlanned)) return "it has more points than its seeds earned";

@@ -79,7 +79,7 @@ test("every grade is read back from a journal, and every platform gets its total
 
 test("a journal's line that has lost its cap is refused", () => {
   const forged = { ...gradeOf({ 0: ["unsafe"] }), cap: undefined, earned: 96 };
-  expect(planObjection(forged, PLAN)).toBe("its cap is none, but its tests give 80");
+  expect(planObjection(forged, PLAN)).toBe("its cap is none, but its test results imply 80");
 });
 
 const PAGE = { style: "", showHidden: false, timelineOf: () => undefined };
@@ -91,7 +91,7 @@ test("whoever sees the points is told of the cap", () => {
   );
   const [{ because }] = compare([gradeWith([gradeOf({ 0: ["slow"] })])], [grade]);
   for (const text of [...formats, gradesCsv([grade]), studentPage(grade, PAGE), because.join()])
-    expect(text).toContain("earn 96 points, but it is capped at 80, because a run broke a safety law in");
+    expect(text).toContain("earned 96 points, but its score is capped at 80 because a run broke a safety law in");
 });
 
 test("the cap gives no hidden seed away", () => {

@@ -14,7 +14,7 @@ export function capInWords(lab: LabGrade): string | undefined {
   const test = lab.tests.find(({ cappedBy }) => cappedBy !== undefined);
   const why = test === undefined ? "a hidden test failed" : `${whyCapped(test.cappedBy!)} in "${test.title}"`;
   const name = lab.lab.toUpperCase();
-  return `The tests of Lab ${name} earn ${rounded(lab.earned + taken)} points, but it is capped at ${lab.earned}, because ${why}.`;
+  return `Lab ${name} earned ${rounded(lab.earned + taken)} points, but its score is capped at ${lab.earned} because ${why}.`;
 }
 
 /** Returns whether a test failed only in an audit or a walk, and therefore keeps its points. */

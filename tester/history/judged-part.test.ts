@@ -33,7 +33,7 @@ test("all keys together may take ten times what one may", () => {
     return verdict.kind === "unknown" ? verdict.why : verdict.kind;
   });
   const alone = "no verdict after 1,000 steps of the search";
-  const together = "no verdict after 10,000 steps of the search for all keys together";
+  const together = "no verdict after 10,000 search steps across all keys";
   expect(whys.slice(0, 9)).toEqual(Array(9).fill(alone));
   expect(whys.slice(10)).toEqual([together, together]);
 });

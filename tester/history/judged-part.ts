@@ -60,7 +60,7 @@ function judgePart(
   const name = nameOf(history, part);
   const steps = budget.steps * TOTAL_BUDGET_FACTOR;
   if (spent.steps >= steps) {
-    const why = `no verdict after ${steps.toLocaleString("en-US")} steps of the search for all keys together`;
+    const why = `no verdict after ${steps.toLocaleString("en-US")} search steps across all keys`;
     return { name, operations, verdict: { kind: "unknown", part, why }, order: [] };
   }
   const verdict = check(history.model, operations, budget, history.insight, spent);

@@ -40,17 +40,17 @@ function lawsOf(looked: Guard["looked"]): Sight["laws"] {
     return { isBroken: false, text: "The run is too long to check live. Record it and replay it to check the laws." };
   const { events, breach } = looked;
   if (breach === undefined)
-    return { isBroken: false, text: events === 0 ? "" : `No law was violated in ${events} events.` };
+    return { isBroken: false, text: events === 0 ? "" : `No law was broken in ${events} events.` };
   return { isBroken: true, text: breachText(breach) };
 }
 
 /**
- * Describes a violation: `At 1.204 s: S0 and S2 are both leaders of term 1. This violates a law: At most one leader per term
+ * Describes a violation: `At 1.204 s: S0 and S2 are both leaders of term 1. This breaks a law: At most one leader per term
  * (Raft §5.2).`
  */
 export function breachText({ atUs, what, title, source }: Breach): string {
   const where = source === "" ? "" : ` (${source})`;
-  return `At ${secondsOf(atUs)}: ${what} This violates a law: ${title}${where}.`;
+  return `At ${secondsOf(atUs)}: ${what} This breaks a law: ${title}${where}.`;
 }
 
 /** A buffer of the most recent items, so that a page that opens later can catch up. */

@@ -59,8 +59,8 @@ test.each([
     "labs/2a/hidden/re-election.ts",
     "Rename labs/2a/hidden/re-election.ts: its lab part already has a test with that name.",
   ],
-  ["labs/2e/hidden/x.ts", "labs/2e/hidden/x.ts belongs to no lab part, because there is no labs/2e/lab.ts."],
-  ["labs/a2/scenarios/x.ts", "belongs to no lab part"],
+  ["labs/2e/hidden/x.ts", "labs/2e/hidden/x.ts isn't in a lab part, because there is no labs/2e/lab.ts."],
+  ["labs/a2/scenarios/x.ts", "isn't in a lab part"],
 ])("%s is refused", (path, sentence) => {
   expect(() => findLabs(over({ [path]: TEST }))).toThrow(sentence);
 });
@@ -148,6 +148,6 @@ test("only a hidden file may import from hidden/", async () => {
   };
   expect((await bundle("labs/9z/hidden/x.ts")).outputFiles[0].text).toContain("sesame");
   await expect(bundle("labs/9z/laws/x.ts")).rejects.toThrow(
-    "labs/9z/laws/x.ts imports labs/9z/hidden/steps, but students get nothing from hidden/.",
+    "labs/9z/laws/x.ts imports labs/9z/hidden/steps, but students don't get the files in hidden/.",
   );
 });

@@ -24,7 +24,7 @@ export function isSecret(path: string): boolean {
 
 /** Returns the error message for a file that students get but that imports a hidden file. */
 export function secretImport(importer: string, imported: string): string {
-  return `${importer} imports ${imported}, but students get nothing from hidden/. Move the shared code out of hidden/.`;
+  return `${importer} imports ${imported}, but students don't get the files in hidden/. Move the shared code out of hidden/.`;
 }
 
 /** Lists all files at or below a path, with forward slashes. Skips dotfiles unless the path itself names one. */
@@ -72,7 +72,7 @@ function checkNoneIsLost(sources: readonly LabSource[], orphans: readonly Defini
   const imported = sources.flatMap((source) => source.imports());
   const lost = orphans.find(({ path }) => !imported.includes(path));
   if (lost !== undefined)
-    throw new UsageError(`${lost.path} belongs to no lab part, because there is no labs/${lost.lab}/lab.ts.`);
+    throw new UsageError(`${lost.path} isn't in a lab part, because there is no labs/${lost.lab}/lab.ts.`);
 }
 
 function survey(root: string): { parts: LabFiles[]; unused: Unused[] } {

@@ -67,7 +67,8 @@ export function starterOf({ root, labs }: Release): string[] {
   const offered = projectRoot() === kitRoot() ? [SETTINGS, ...needed.map(unitOf)] : [STARTER];
   const given = offered.flatMap((path) => filesAt(root, path)).filter((path) => !isLater(path));
   const stray = given.find((path) => isStray(root, path));
-  if (stray !== undefined) throw new UsageError(`Move ${stray}: students get all of starter/. ${WHERE_THEY_BELONG}`);
+  if (stray !== undefined)
+    throw new UsageError(`Move ${stray}: students get everything in starter/. ${WHERE_THEY_BELONG}`);
   const files = [...closureOf(root, given)].filter((path) => path.startsWith(`${STARTER}/`));
   for (const file of files) checkGaps(root, file);
   return files;

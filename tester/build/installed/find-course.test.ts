@@ -51,7 +51,7 @@ test("a checkout is its own course, also through npx's link", () => {
 });
 
 test("another raftlab neither ignores a course nor runs its code", () => {
-  const sentence = "is a course with its own raftlab: run npm install there, and then npx raftlab.";
+  const sentence = "is a course with its own raftlab: run npm install there, and then use npx raftlab.";
   expect(() => found("checkout", "checkout/.raftlab/cli.js", "course")).toThrow(sentence);
   expect(() => foundBy("bare", "course/class/mallory")).toThrow(sentence);
 });

@@ -73,7 +73,7 @@ export function findCourse({ kit, program, cwd }: Invocation): string | undefine
   if (hasSettings(here)) {
     // npm installs the packages of a workspace in the folder above it.
     if (project !== undefined && here.startsWith(project + sep) && "workspaces" in manifestIn(project)) return here;
-    throw new UsageError(`${here} is a course with its own raftlab: run npm install there, and then npx raftlab.`);
+    throw new UsageError(`${here} is a course with its own raftlab: run npm install there, and then use npx raftlab.`);
   }
   // npx starts a checkout through a link in its own cache folder, which isn't a course.
   if (project === undefined) return undefined;

@@ -50,7 +50,7 @@ async function forClassroom50(zip: string, options: BundleOptions): Promise<numb
   const open = hidden > 0 ? { ...options, labs: plan.labs.flatMap(openNamesIn) } : options;
   const args = [...planArgs(open), "--timeout", String(secondsFrom(options.timeout))];
   writeWhole(zip, zipOf(await classroom50Files(releaseOf(kitRoot(), labs), args)));
-  say(line`${shownLine(zip)}: labs ${joined(labs.map(shown), ", ")}, with open seeds and open tests only.`);
+  say(line`${shownLine(zip)}: labs ${joined(labs.map(shown), ", ")}, with no hidden seeds or hidden tests.`);
   if (hidden > 0) say(line`Left out: ${counted(hidden, "hidden test")}. raftlab grade runs all tests.`);
   say(line`Unzip it, and run docker build in that folder.`);
   return EXIT.pass;

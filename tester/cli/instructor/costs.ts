@@ -43,8 +43,8 @@ export function costs(folder: string): number {
   const rows: [string, (cost: Cost) => string][] = [
     ["lab", ({ lab }) => lab.toUpperCase()],
     ["runs", ({ runs }) => runs.toLocaleString("en-US")],
-    ["CPU, s", ({ cpuS }) => cpuS.toFixed(0)],
-    ["runs per minute of CPU", ({ runs, cpuS }) => (Math.round((runs * 0.6) / cpuS) * 100).toLocaleString("en-US")],
+    ["CPU (s)", ({ cpuS }) => cpuS.toFixed(0)],
+    ["runs per CPU minute", ({ runs, cpuS }) => (Math.round((runs * 0.6) / cpuS) * 100).toLocaleString("en-US")],
   ];
   for (const [i, [title, cellOf]] of rows.entries()) {
     say(

@@ -48,7 +48,7 @@ function releaseLines(labs: readonly string[], asked: readonly string[]): Shown[
   return [
     ...(labs.length < labNames().length ? [line`Lab parts: ${named(labs)}.`] : []),
     ...(stayed.length > 0 ? [line`Kept from the earlier handout: ${named(stayed)}.`] : []),
-    ...(missing.length > 0 ? [line`They depend on lab parts that the handout lacks: ${named(missing)}.`] : []),
+    ...(missing.length > 0 ? [line`The handout is missing lab parts that these depend on: ${named(missing)}.`] : []),
     ...(hidden > 0 ? [line`Left out: ${counted(hidden, "hidden test")}.`] : []),
   ];
 }

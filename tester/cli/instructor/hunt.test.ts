@@ -11,8 +11,8 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 test.each([
   [{ lab: "3a", names: "ada" }, /^--lab takes 2a, 2b, 2c, 2d, not "3a"\.$/],
-  [{ lab: "2a" }, /^Name the students with either/],
-  [{ lab: "2a", names: "ada", roster: "class.csv" }, /^Name the students with either/],
+  [{ lab: "2a" }, /^List the students with either/],
+  [{ lab: "2a", names: "ada", roster: "class.csv" }, /^List the students with either/],
   [{ lab: "2a", names: "ada", salt: "" }, /^The salt is empty/],
 ])("what makes no sense is refused before anything is drawn: %j", async (options, sentence) => {
   await expect(hunt(join(folder, "new"), options)).rejects.toThrow(sentence);
@@ -23,7 +23,7 @@ test("so are two students of one name, and a folder that has something in it", a
   writeFileSync(roster, "name\nKim Lee\nKim Lee\n");
   const salt = newSalt();
   await expect(hunt(join(folder, "new"), { lab: "2a", roster, salt })).rejects.toThrow(
-    "Two students are called Kim Lee.",
+    "Two students are named Kim Lee.",
   );
   await expect(hunt(folder, { lab: "2a", names: "ada", salt })).rejects.toThrow(/is not empty/);
 });

@@ -61,11 +61,11 @@ function studentsFrom({ roster, names = "" }: HuntOptions): readonly Student[] {
   const typed = new Set(names.split(",").map((name) => name.trim()));
   typed.delete("");
   if ((roster === undefined) === (typed.size === 0))
-    throw new UsageError("Name the students with either --roster class.csv or --names ada,grace.");
+    throw new UsageError("List the students with either --roster class.csv or --names ada,grace.");
   const { students } = rosterFrom(roster, {}, printer) ?? new Roster(["login", ...typed].join("\n"));
   const keys = students.map(studentKey);
   const lastPlaces = new Map(keys.map((key, i) => [key, i]));
   const double = keys.find((key, i) => lastPlaces.get(key) !== i);
   if (double === undefined) return students;
-  throw new UsageError(`Two students are called ${double}. Give the roster a column "login" or "id".`);
+  throw new UsageError(`Two students are named ${double}. Add a "login" or "id" column to the roster.`);
 }

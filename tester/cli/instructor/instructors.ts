@@ -70,7 +70,7 @@ const LABS = "lab parts, separated by commas: 2a,2b (default: those in raftlab.c
 const CREDIT =
   "how a test earns points: all (every seed must pass) or fraction (in proportion to the seeds that pass) (default: raftlab.config.ts)";
 
-const SAFETY_CAP = "maximum points for a lab part that violates a safety law, or none (default: raftlab.config.ts)";
+const SAFETY_CAP = "maximum points for a lab part that breaks a safety law, or none (default: raftlab.config.ts)";
 
 const REPLICA = "run the students' services on this Raft (a file or a package folder), which they never see";
 
@@ -90,7 +90,7 @@ function addMutantsCommand(raftlab: Command): void {
     .argument("[names...]", "mutants and variants; all by default")
     .option("--protocol <name>", "use the programs of another protocol: vr, px or a Raft dialect")
     .option("--elective", "use the programs of the elective lab parts, which run only when named")
-    .option("--lab <lab>", "only this lab part's mutants; correct programs run only its scenarios")
+    .option("--lab <lab>", "only this lab part's mutants; correct programs run only this part's scenarios")
     .option("--scenario <what>", "only these lab parts and scenarios, separated by commas")
     .option("--classic", "only the classic scenarios")
     .option("--tier <tier>", "seeds for each scenario: quick or grade", "quick")
@@ -123,7 +123,7 @@ function addMutantsCommand(raftlab: Command): void {
     .option("--write <dir>", "write the programs as folders for --impl instead of running them")
     .option(
       "--diagnose [which]",
-      "diagnose the named buggy programs, and generated mutants of the correct ones (default: the reference); with --json, also diagnose part of the bank: frozen, bank (the rest) or all",
+      "diagnose the named buggy programs, and generated mutants of the correct ones (default: the reference); with --json, also diagnose a set of the bank's programs: frozen, bank (those not frozen) or all",
     )
     .option("--listen <runs>", "with --diagnose: how many passing runs of correct programs to check")
     .option("--write-page <file>", "with --diagnose: also write the results as Markdown")
@@ -174,7 +174,7 @@ function addGradeCommand(raftlab: Command): void {
     )
     .option("--labs <labs>", LABS)
     .option("--salt <text>", SALT)
-    .option("--seeds <n>", "seeds for each test (default: as many as in the grade tier)")
+    .option("--seeds <n>", "seeds per test (default: the grade tier's count)")
     .option("--credit <what>", CREDIT)
     .option("--safety-cap <points>", SAFETY_CAP)
     .option("--replica <file>", REPLICA)
@@ -185,12 +185,12 @@ function addGradeCommand(raftlab: Command): void {
     .option(...MEMORY)
     .option(
       "--only <name>",
-      "regrade this submission (or a name, id or login from the roster), and grade only what is missing for the others; repeatable",
+      "regrade this submission (or a name, id or login from the roster), but keep the other submissions' existing results; repeatable",
       collect,
     )
     .option("--failed", "regrade everything that lost points")
     .option("--force", "regrade everything")
-    .option("--compare <dir>", "show whose total changed since the grading in this folder, and why")
+    .option("--compare <dir>", "show whose total differs from the grades in this folder, and why")
     .option("--verify <n>", "afterward, regrade n submissions and compare the results")
     .option("--shard <i/n>", "split the class across n machines and grade part i; raftlab merge combines the parts")
     .option("--queue <url>", "redis://host:port; workers on any machine do the grading (see raftlab worker)")
@@ -220,7 +220,7 @@ function addGradeOneCommand(raftlab: Command): void {
     .option("--labs <labs>", LABS)
     .option("--salt <text>", SALT)
     .option("--salt-file <file>", "read the salt from this file; - for standard input")
-    .option("--seeds <n>", "seeds for each test (default: as many as in the grade tier)")
+    .option("--seeds <n>", "seeds per test (default: the grade tier's count)")
     .option("--credit <what>", CREDIT)
     .option("--safety-cap <points>", SAFETY_CAP)
     .option("--replica <file>", REPLICA)
@@ -245,7 +245,7 @@ function addBundleCommand(raftlab: Command): void {
     .argument("<zip>", "file to write")
     .option("--labs <labs>", LABS)
     .option("--salt <text>", SALT)
-    .option("--seeds <n>", "seeds for each test, or grade for as many as in the grade tier", "5")
+    .option("--seeds <n>", 'seeds per test: a number, or "grade" to use the grade tier\'s count', "5")
     .option("--credit <what>", CREDIT)
     .option("--safety-cap <points>", SAFETY_CAP)
     .option("--replica <file>", REPLICA)
@@ -286,7 +286,7 @@ function addInitCommand(raftlab: Command): void {
       "where npm gets raftlab: a tarball, a checkout or a git URL (default: the source of this installation)",
     )
     .addOption(
-      new Option("--scope <name>", "how much the tests require; go-labs requires only what MIT's Go labs do").choices(
+      new Option("--scope <name>", "how strict the tests are; go-labs checks only what MIT's Go labs require").choices(
         SCOPES,
       ),
     )
@@ -300,7 +300,10 @@ function addSiteCommand(raftlab: Command): void {
     .command("site")
     .description("write the playground and the students' pages to .raftlab/site")
     .option("--labs <labs>", "only these lab parts, separated by commas: 2a,2b (default: all)")
-    .option("--examples <dir>", "add the programs in its subfolders, and write .raftlab/lecture-site instead")
+    .option(
+      "--examples <dir>",
+      "add the example programs in this folder's subfolders, and write .raftlab/lecture-site instead",
+    )
     .action(async (options: SiteOptions) => {
       process.exitCode = await load.site().site(options);
     });

@@ -8,6 +8,6 @@ test("QuickJS repeats a run that fails, too, and the line is named that makes th
   const impl = folders.add(toyRaft(`console.log("a".localeCompare("B") < 0);`));
   const { code, stdout } = await raftlab(["replay", "2a/initial-election/1", "--impl", impl, "--engine", "quickjs"]);
   expect(code).toBe(1);
-  expect(stdout).toContain("QuickJS produced a different trace");
+  expect(stdout).toContain("QuickJS and V8 produced different traces");
   expect(stdout).toContain("localeCompare");
 });

@@ -55,7 +55,7 @@ function answerTo(difference: ReturnType<typeof firstDifference>, events: number
   const { n, a, b } = difference;
   const told = (event = "the run has ended"): Shown => cutShown(shownLine(event), SHOWN_MAX);
   return [
-    line`QuickJS produced a different trace from V8, starting at event ${n}:`,
+    line`QuickJS and V8 produced different traces, starting at event ${n}:`,
     line`  V8       ${told(a)}`,
     line`  QuickJS  ${told(b)}`,
     line`This may not be a bug. See "Another engine" in docs/internals/determinism.md.`,

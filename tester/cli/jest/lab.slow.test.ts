@@ -94,7 +94,7 @@ longTest("an untouched starter earns nothing", async () => {
 test.each([
   [{ TEST: "lection-of-none" }, /^raftlab: No test has "lection-of-none" in its name\. Did you mean "election"\?\n$/],
   [{ IMPL: "nowhere" }, /^raftlab: The folder nowhere doesn't exist\. Check the path in --impl or IMPL=\.\n$/],
-  [{ SEEDS: "some" }, /^raftlab: "some" doesn't name any seeds\. /],
+  [{ SEEDS: "some" }, /^raftlab: "some" is not a valid choice of seeds\. /],
 ])("%j is refused in a sentence", async (env, sentence) => {
   const { stdout, stderr, code } = await testLab(env);
   expect(stdout).toBe("");
@@ -104,7 +104,7 @@ test.each([
 
 longTest("inside jest, bad input is refused in a sentence too", async () => {
   const { stdout, code } = await testLab({ SEEDS: "some" }, "2a", byJest);
-  expect(stdout).toMatch(/^raftlab: "some" doesn't name any seeds\. /);
+  expect(stdout).toMatch(/^raftlab: "some" is not a valid choice of seeds\. /);
   expect(code).toBe(1);
 });
 

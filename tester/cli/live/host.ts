@@ -19,7 +19,8 @@ export interface HostAsked {
 /** Serves until Ctrl-C, then returns the exit code. */
 export async function hostLive({ listen, data = join(projectRoot(), BUILT, "host") }: HostAsked): Promise<number> {
   const [, address, port] = /^(.+):(\d{1,5})$/.exec(listen) ?? [];
-  if (address === undefined) throw new UsageError(`"${listen}" is not an address and a port. Use 127.0.0.1:7110.`);
+  if (address === undefined)
+    throw new UsageError(`"${listen}" is not an address and a port. Use the form 127.0.0.1:7110.`);
   const secret = sharedSecret();
   const ended = new Promise<void>((resolve) => interruptSignal().addEventListener("abort", () => resolve()));
   let opened: number;

@@ -30,7 +30,7 @@ live("a store outlives the death of a server and of everything, and its record r
   expect((await raftlab(["live", "record", record, "--data", second.data])).code).toBe(0);
   const replayed = await raftlab(["replay", record, "--impl", REFERENCE]);
   expect(replayed.stdout).toMatch(/The replay matches the real run exactly: \d+ events/);
-  expect(replayed.stdout).toMatch(/No law was violated in \d+ events with 7 crashes\.\nThe 3 client operations/);
+  expect(replayed.stdout).toMatch(/No law was broken in \d+ events with 7 crashes\.\nThe 3 client operations/);
   expect(replayed.code).toBe(0);
   expect((await raftlab(["export", record, "--to", "log"])).stdout).toContain("CRASHES");
   const stopped = await raftlab(["replay", record, "--impl", REFERENCE, "--break", "violation"]);
@@ -42,13 +42,13 @@ live("a store outlives the death of a server and of everything, and its record r
 
 live("a Raft alone has a log that people can add to", async () => {
   const cluster = new Running("log", ["--lab", "2c"]);
-  await cluster.until(/leads term/);
+  await cluster.until(/is the leader in term/);
   expect(await cluster.fetch("/log", { method: "POST", body: "one" })).toBe("index 1\n");
   expect(await cluster.fetch("/log")).toBe('1  "one"\n');
   const [, secret] = await cluster.until(/secret=(\w+)/);
   expect(await cluster.fetch("/?secret=wrong")).toContain("Use the address that raftlab live printed.");
   expect(await cluster.fetch(`/?secret=${secret}`)).toContain("Your servers, live");
-  expect(await cluster.fetch(`/run?secret=${secret}`)).toContain("No law was violated");
+  expect(await cluster.fetch(`/run?secret=${secret}`)).toContain("No law was broken");
   cluster.signal("SIGINT");
   await cluster.ended;
 });
@@ -59,7 +59,7 @@ longTests(() => {
     const args = [...torture, "--impl", REFERENCE, "--data", join(folder, "torture")];
     const { stdout, code } = await raftlab(args);
     expect(stdout).toContain("matches the real run exactly");
-    expect(stdout).toMatch(/No law was violated in \d+ events with \d+ crashes/);
+    expect(stdout).toMatch(/No law was broken in \d+ events with \d+ crashes/);
     expect(code).toBe(0);
     expect(await untilNone()).toEqual([]);
   });
@@ -142,6 +142,6 @@ live("servers on several machines: one goes away and comes back, and the record 
   const record = join(folder, "spread.jsonl");
   await raftlab(["live", "record", record, "--data", cluster.data]);
   const { stdout } = await raftlab(["replay", record, "--impl", REFERENCE]);
-  expect(stdout).toMatch(/matches the real run exactly[^]+No law was violated in \d+ events with 4 crashes/);
+  expect(stdout).toMatch(/matches the real run exactly[^]+No law was broken in \d+ events with 4 crashes/);
   expect(await untilNone()).toEqual([]);
 });

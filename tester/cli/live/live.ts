@@ -121,7 +121,7 @@ function newsLine({ atUs, server, what }: News, servers: number): Shown {
   const prefixed = (text: Shown): Shown => line`${secondsOf(atUs)}  ${name} ${text}`;
   switch (what.kind) {
     case "state":
-      return prefixed(server.isLeader ? line`leads term ${server.term}` : line`is in term ${server.term}`);
+      return prefixed(server.isLeader ? line`is the leader in term ${server.term}` : line`is in term ${server.term}`);
     case "gone":
       return prefixed(line`is down (${shown(what.how)})`);
     case "log":

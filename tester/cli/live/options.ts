@@ -97,7 +97,7 @@ export function sharedSecret(): string {
   const secret = process.env[SECRET] ?? "";
   if (secret.length >= SECRET_MIN) return secret;
   throw new UsageError(
-    `Set ${SECRET} to the same secret of at least ${SECRET_MIN} characters on every machine. Anyone who knows it can run code on them.`,
+    `Set ${SECRET} to the same secret of at least ${SECRET_MIN} characters on every machine. Anyone who knows it can run code on those machines.`,
   );
 }
 
@@ -125,7 +125,7 @@ export async function farServers(
 /** Parses `--disk`. @throws UsageError */
 export function diskFor({ disk }: LiveAsked): DiskKind {
   if (disk === "real" || disk === "lossy") return disk;
-  throw new UsageError(`There is no disk "${disk}". Use real or lossy.`);
+  throw new UsageError(`There is no disk type "${disk}". Use real or lossy.`);
 }
 
 /** Prepares the data folder. Data from different code or options can't be reused. */

@@ -97,7 +97,7 @@ function differenceText({ events, difference }: Replayed, servers: number): Show
 }
 
 function lawfulText({ events, asked, answered, crashes }: Judged): Shown {
-  const laws = line`No law was violated in ${events} events with ${counted(crashes, "crash", "crashes")}.`;
+  const laws = line`No law was broken in ${events} events with ${counted(crashes, "crash", "crashes")}.`;
   if (asked === 0) return laws;
   return paragraph([
     laws,

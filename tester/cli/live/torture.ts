@@ -31,7 +31,8 @@ export interface TortureAsked extends LiveAsked {
 export async function tortureLive(asked: TortureAsked): Promise<number> {
   const facts = factsFor(asked);
   const minutes = /^\d{1,4}(\.\d+)?$/.test(asked.minutes) ? Number(asked.minutes) : 0;
-  if (minutes === 0) throw new UsageError(`"${asked.minutes}" is not a number of minutes. Use 2 or 0.5.`);
+  if (minutes === 0)
+    throw new UsageError(`"${asked.minutes}" is not a number of minutes. Use a number such as 2 or 0.5.`);
   const clients = integerIn(asked.clients, 1, 100, "a number of clients");
   const program = await programFor(asked);
   if (program === undefined) return EXIT.fail;
@@ -58,13 +59,13 @@ export async function tortureLive(asked: TortureAsked): Promise<number> {
     await session.start(0);
     guard = new Guard(session.cluster, data);
     const options = { seed: facts.seed, clients, forMs: minutes * 60_000, bearable, guard, progress };
-    if (await torture(session, options)) say(line`A law was violated, so the torture test stopped early.`);
+    if (await torture(session, options)) say(line`A law was broken, so the torture test stopped early.`);
   } finally {
     guard?.end();
     await session.stop();
   }
   const file = relative(process.cwd(), `${data}.jsonl`);
   mergeRecords(data, file);
-  say(line`The record is in ${shownLine(file)}.`);
+  say(line`The recording is in ${shownLine(file)}.`);
   return replayLive(file, checkImpl(asked.impl, program.protocol));
 }

@@ -258,7 +258,7 @@ export class OneServer {
     this.plan(NO_REPLY_US, settle);
     if (to === this.around.me) return this.plan(LATENCY_US, () => this.ask(method, args, replySoon));
     const byHand = async (reply?: string): Promise<void> => {
-      if (!isOpen) throw new Error(`This call of ${method} has already finished: it was answered or lost.`);
+      if (!isOpen) throw new Error(`This call to ${method} has already finished: it was answered or lost.`);
       await settle(reply);
     };
     const call: SentCall = {
@@ -271,7 +271,8 @@ export class OneServer {
     };
     this.sent.push(call);
     const reply = this.around.peers(call);
-    if (reply instanceof Promise) throw new Error("peers must return the reply itself, so it can't be async.");
+    if (reply instanceof Promise)
+      throw new Error("The peers function must return the reply directly, so it can't be async.");
     if (reply !== undefined) replySoon(jsonOf(reply, "A reply"));
   }
 }

@@ -85,7 +85,9 @@ async function runJest(files: readonly string[], options: TestOptions, mustMatch
 export async function testMine(options: TestOptions, test: Test): Promise<number> {
   const [all, files] = [ownScenarios(), ownJestFiles()];
   if (all.length + files.length === 0)
-    throw new UsageError(`There is no test in ${OWN_FOLDER}/ yet. docs/students/own-tests.md shows how to write one.`);
+    throw new UsageError(
+      `There are no tests in ${OWN_FOLDER}/ yet. docs/students/own-tests.md shows how to write one.`,
+    );
   const wanted = options.name?.toLowerCase() ?? "";
   const named = all.filter(({ name, title }) => name.includes(wanted) || title.toLowerCase().includes(wanted));
   // If nothing matches and there are no jest tests, pass all scenarios so that `test` reports the unknown name.

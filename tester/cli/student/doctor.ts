@@ -35,9 +35,11 @@ function printMachine(): void {
   printRow("System", `${system.name} ${release()}, ${process.arch}, ${availableParallelism()} cores, ${memoryGb} GB`);
   printRow("Limits", LIMITS[system.usageFrom]);
   const has = abilities();
-  const slower = has.drainsMicrotasks ? [] : ["This Node lacks process._tickCallback, so runs take about 10% longer."];
+  const slower = has.drainsMicrotasks
+    ? []
+    : ["This Node version lacks process._tickCallback, so runs take about 10% longer."];
   const lacking = [...missingGuarantees(has), ...slower];
-  for (const sentence of lacking.length > 0 ? lacking : ["This Node has everything that raftlab needs."])
+  for (const sentence of lacking.length > 0 ? lacking : ["This Node version has everything that raftlab needs."])
     printRow("", sentence);
 }
 

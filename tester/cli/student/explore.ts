@@ -93,7 +93,7 @@ function summaryOf(
   const kinds = labPart(lab).search?.mayCrash ? ", or a crash in the middle of an event" : "";
   const extent = `every schedule of ${counted(servers, "server")} with at most ${counted(deviations, "deviation")} from the fault-free run in the first ${counted(within, "event")}`;
   const lines = [
-    `${counted(runs, "run")} in ${(wallMs / 1_000).toFixed(1)} s, ${rate} per second. The search skipped ${counted(alike, "schedule that shows", "schedules that show")} the servers nothing new.`,
+    `${counted(runs, "run")} in ${(wallMs / 1_000).toFixed(1)} s, ${rate} per second. The search skipped ${counted(alike, "redundant schedule")}.`,
     `A deviation is a message that is lost, late or delivered twice, or a timer that fires early${kinds}.`,
   ];
   if (found.length > 0) lines.unshift(`${found.length} ${found.length === 1 ? "violation" : "violations"} found.`);
@@ -108,7 +108,7 @@ function randomSummary({ servers, random, depth, within }: Bounds): string {
   const chance = 1 / (servers * (servers - 1) * within ** (depth - 1));
   const missed = (1 - chance) ** random;
   return (
-    `The search also tried ${counted(random, "random schedule")}. If a bug needs ${counted(depth, "thing")} to coincide, each such ` +
+    `The search also tried ${counted(random, "random schedule")}. If a bug needs ${counted(depth, "ordering constraint")}, each such ` +
     `schedule finds it with a chance of at least 1 in ${Math.round(1 / chance).toLocaleString("en-US")}. The chance that all of them miss it is at most ${(100 * missed).toFixed(1)}%.`
   );
 }

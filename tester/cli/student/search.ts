@@ -76,6 +76,6 @@ function summaryOf({ runs, situations, once, unseen, unknown, failed, branches }
       : `The search ended after ${counted(runs, "run")}.`,
     `The runs covered ${branches.ran} of the program's ${branches.all} branches and functions.`,
     `They reached ${counted(situations, "distinct situation")}, ${once} of them only once.`,
-    `In one more run, about ${unseenText(unseen)} of the situations would be new.`,
+    `About ${unseenText(unseen)} of the situations in the next run would be new.`,
   ].join("\n");
 }

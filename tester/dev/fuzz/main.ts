@@ -69,7 +69,9 @@ async function campaign(seed: number, total: number, only: string): Promise<numb
   progress.clear();
   checkpoint.write(stage);
   const { done, findings, digest } = stage;
-  say(line`${done} cases of seed ${seed}, ${findings} findings. Hash of all output: ${shownLine(digest.slice(0, 16))}`);
+  say(
+    line`${done} cases with seed ${seed}, ${findings} findings. Hash of all output: ${shownLine(digest.slice(0, 16))}`,
+  );
   if (findings > 0) return EXIT.fail;
   return done < total ? EXIT.unknown : EXIT.pass;
 }

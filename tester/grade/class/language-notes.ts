@@ -25,7 +25,7 @@ export function noteEditions(candidates: readonly Candidate[], labs: readonly st
     const left = labs.filter((lab) => !isInEdition(edition, lab));
     const taken = labs.filter((lab) => !left.includes(lab));
     const takes = `raftlab can grade ${listOf(taken) || "none of these lab parts"}.`;
-    return `in ${language.name} (edition of ${edition.years}): ${takes}${left.length === 0 ? "" : ` No grade for ${listOf(left)}.`}`;
+    return `in ${language.name} (edition: ${edition.years}): ${takes}${left.length === 0 ? "" : ` No grade for ${listOf(left)}.`}`;
   });
   for (const [note, same] of groupBy(notes.sort(), (each) => each))
     listener.note(line`${counted(same.length, "submission")} ${shown(note)}`);
@@ -47,5 +47,5 @@ export function noteOpenScope(candidates: readonly Candidate[], listener: Listen
   if (other === undefined) return;
   const { title, scope } = languageIn(other.impl)!.course;
   listener.note(line`These grades also count tests that go beyond ${shown(title)}.`);
-  listener.note(line`To choose, set scope to "${shown(scope)}" or "all" in raftlab.config.ts.`);
+  listener.note(line`To decide whether they count, set scope to "${shown(scope)}" or "all" in raftlab.config.ts.`);
 }

@@ -44,7 +44,7 @@ function graded(name: string, rows: string, { match = "", gradebookMatch = "", l
 test("an id that only the gradebook knows outweighs an equal name in the roster", () => {
   const { cells, said } = graded("leekim_54", FIRST, { latePenalty: 0 });
   expect(cells).toEqual(["", "20"]);
-  expect(said).toContain("goes to nobody, because the gradebook lists it for Lee, Kim (kl2)");
+  expect(said).toContain("goes to nobody, because the gradebook lists it under Lee, Kim (kl2)");
   expect(said).not.toContain("To confirm it");
 });
 
@@ -74,7 +74,7 @@ test.each([
 ])("%s with %j contradicts an id, and the command says so", (name, options, cell) => {
   const { cells, said } = graded(name, BOTH, options);
   expect(cells).toEqual([cell, ""]);
-  expect(said).toMatch(/counts for .* \(kl1\), although its id or login belongs to .* \(kl2\)\./);
+  expect(said).toMatch(/is credited to .* \(kl1\), although its id or login belongs to .* \(kl2\)\./);
 });
 
 test("a suggested student isn't said to have handed in nothing, and gets one piece of advice", () => {

@@ -86,7 +86,7 @@ export class Publication {
         line`They include files that were edited or added by hand: ${joined(few(edited.map(shownLine), SHOWN_MAX), ", ")}.`,
       );
     if (this.gradebook === undefined && [GRADEBOOK_FILE, CANVAS_FILE].some((path) => this.past.written.has(path)))
-      this.listener.note(line`The old gradebook was removed, because this grading has no --gradebook.`);
+      this.listener.note(line`The old gradebook was removed, because this command has no --gradebook.`);
   }
 
   /** Rewrites the pages to link to the newly drawn timelines. */

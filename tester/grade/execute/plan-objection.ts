@@ -19,7 +19,9 @@ export function planObjection(result: LabGrade, plan: LabPlan): string | undefin
     if (objection !== undefined) return `${plan.lab}/${test.scenario}: ${objection}`;
   }
   const { cap } = scoreOf(result.tests, plan.safetyCap);
-  return result.cap === cap ? undefined : `its cap is ${result.cap ?? "none"}, but its tests give ${cap ?? "none"}`;
+  return result.cap === cap
+    ? undefined
+    : `its cap is ${result.cap ?? "none"}, but its test results imply ${cap ?? "none"}`;
 }
 
 function testObjection(

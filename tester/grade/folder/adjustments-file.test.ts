@@ -39,22 +39,22 @@ test("rows add up, a total replaces, and each has its reason in the notes", () =
 });
 
 test.each([
-  ["aq2,1,,x", 'row 2, cell A2 ("student"): "aq2" matches no submission and no student on the roster'],
+  ["aq2,1,,x", 'cell A2 ("student"): "aq2" matches no submission and no student on the roster'],
   ["x-aq1,1,,x", '"x-aq1" matches no submission'],
-  [",1,,x", 'row 2, cell A2 ("student"): it is empty'],
+  [",1,,x", 'cell A2 ("student") is empty'],
   ["Dov Tal,1,,x", '"Dov Tal" submitted nothing'],
   ["Kim Lee,1,,x", '"Kim Lee" matches 2 students'],
   ["Hal Reed,1,,x", 'has several submissions: name one of "hal", "hal-again"'],
-  ["Cyd Fenn,1,,x", 'is in a team, which has one grade: name its submission, "team-4"'],
-  ["aq1,five,,x", 'row 2, cell B2 ("add"): "five" is not a number of points'],
+  ["Cyd Fenn,1,,x", 'is on a team, which shares one grade: name the team\'s submission, "team-4"'],
+  ["aq1,five,,x", 'cell B2 ("add"): "five" is not a number of points'],
   ["aq1,10%,,x", '"10%" is not a number of points'],
   ['aq1,"1,000",,x', '"1,000" is not a number of points'],
   ["aq1,,+5,x", 'cell C2 ("total"): "+5" has a sign'],
   ["aq1,1,2,x", 'cell C2 ("total"): "2" conflicts with the value in "add"'],
-  ["aq1,,,x", 'cell B2 ("add"): it is empty'],
-  ["aq1,1,,", 'cell D2 ("reason"): it is empty'],
-  ["aq1,1,,ill, with a note", "row 2: it has more cells than the header"],
-  ["aq1,1,,x\n201,,9,y", 'row 3, cell C3 ("total"): "9" is a second row for "quillada_77"'],
+  ["aq1,,,x", 'cell B2 ("add") is empty'],
+  ["aq1,1,,", 'cell D2 ("reason") is empty'],
+  ["aq1,1,,ill, with a note", "row 2 has more cells than the header"],
+  ["aq1,1,,x\n201,,9,y", 'cell C3 ("total"): "9" is a second row for "quillada_77"'],
 ])("the row %j is refused", (row, words) => expect(() => read(`student,add,total,reason\n${row}\n`)).toThrow(words));
 
 test("an id says which of two namesakes is meant", () => {

@@ -82,9 +82,7 @@ export class AdjustmentsTable {
     const found = columns.filter((column) => this.table.text(row, column) !== "");
     if (found.length > 0) return found;
     const [{ index, name }] = columns;
-    throw new RowError(
-      `row ${row.number}, cell ${lettersOf(index)}${row.number} (${inQuotes(name)}): it is empty: ${advice}`,
-    );
+    throw new RowError(`cell ${lettersOf(index)}${row.number} (${inQuotes(name)}) is empty: ${advice}`);
   }
 
   private submissionIn(row: Row): string {
@@ -106,7 +104,7 @@ export class AdjustmentsTable {
     const names = meant.entries.map(({ submission }) => submission);
     if (names.length > 1) throw refused(`has several submissions: name one of ${listOf(names)}`);
     if (meant.isByStudent && meant.entries[0].students.length > 1)
-      throw refused(`is in a team, which has one grade: name its submission, ${listOf(names)}`);
+      throw refused(`is on a team, which shares one grade: name the team's submission, ${listOf(names)}`);
     return names[0];
   }
 
@@ -114,7 +112,11 @@ export class AdjustmentsTable {
     const [, sign, digits] = POINTS.exec(this.table.text(row, column)) ?? [];
     if (digits === undefined) throw this.table.errorAt(row, column, "is not a number of points, such as 5 or 2.5");
     if (kind === "total" && sign !== "")
-      throw this.table.errorAt(row, column, `has a sign, but a total can't have one: put a change in the column "add"`);
+      throw this.table.errorAt(
+        row,
+        column,
+        `has a sign, but a total can't have one: to add or subtract points, use the "add" column`,
+      );
     return Number(digits.replace(",", ".")) * (sign === "" || sign === "+" ? 1 : -1);
   }
 }

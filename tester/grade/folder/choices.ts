@@ -111,7 +111,7 @@ export function saltObjection(remembered: string | undefined, given: SaltGiven):
     return "was graded with hidden seeds, but the salt is missing: set RAFTLAB_SALT or use --salt, or add --forget salt to grade the whole class without them.";
   if (!isForSome && (isTyped || remembered === undefined)) return undefined;
   const source = isTyped ? "--salt" : "RAFTLAB_SALT";
-  const advice = "add --forget salt to grade the whole class with this one.";
+  const advice = "add --forget salt to regrade the whole class with the new salt.";
   if (remembered === undefined) return `was graded without a salt, but ${source} has one: leave it out, or ${advice}`;
   return `was graded with a different salt from the one in ${source}: use the original salt, or ${advice}`;
 }

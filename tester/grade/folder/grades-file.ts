@@ -28,7 +28,7 @@ export function hasGrades(folder: string): boolean {
 /** Reads and validates a folder's grades.json. @throws MachineFault if the file is damaged */
 export function gradesFileIn(folder: string): GradesFile {
   const file = join(folder, GRADES_FILE);
-  if (!hasGrades(folder)) throw new UsageError(`There is no ${file}. Name the folder of an earlier grading.`);
+  if (!hasGrades(folder)) throw new UsageError(`There is no ${file}. Name an output folder of raftlab grade.`);
   const read = parseStored(gradesFileSchema, parsedJson(readFileSync(file, "utf8")));
   if (read.success) return read.data;
   throw new MachineFault(

@@ -150,7 +150,7 @@ export class Recall<T extends MemoryAsked> {
   private tell(): void {
     const words = Object.entries(textsOf(this.remembered)).flatMap(([name, text]) => typedForms(name as Choice, text));
     if (words.length === 0) return;
-    this.listener.note(line`Reusing the options of ${shownLine(this.typed.out)} (--forget drops one):`);
+    this.listener.note(line`Reusing the options saved in ${shownLine(this.typed.out)} (--forget clears them):`);
     for (const each of inLines(words, COLUMNS - 2)) this.listener.note(line`  ${shownLine(each)}`);
   }
 

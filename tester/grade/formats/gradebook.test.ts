@@ -107,7 +107,7 @@ const ALAN = { name: "", id: "", login: "at3", section: "" };
 test("Canvas names one member of a team, and a roster the others, by whatever numbers", () => {
   expectFilled(CANVAS.replaceAll("@", "_70"), [worth("team_4_5012", 70, [ADA, ALAN])]);
   expect(expectFilled(CANVAS.replace("@", "_70").replace("@", ""), [worth("team_4_5012", 70)])[0]).toMatch(
-    /^Only Lovelace, Ada gets the grade of team_4_5012\./,
+    /^Only Lovelace, Ada gets the grade for team_4_5012\./,
   );
 });
 
@@ -171,7 +171,7 @@ test.each([
   ["a,b\n", {}, 'it has no column "name", "id" or "login"; its columns are "a", "b"'],
   ["name,id\n", { gradebookColumn: "id" }, 'its column "id" identifies the students'],
   ['Student,"x\n', {}, "row 1: a cell has an opening quotation mark but no closing one"],
-  ["Student,ID,Raft (1)\nLee, Kim,5,\n", {}, "row 2: it has more cells than the header"],
+  ["Student,ID,Raft (1)\nLee, Kim,5,\n", {}, "row 2 has more cells than the header"],
 ])("a gradebook that makes no sense is refused in a sentence", (book, options, sentence) => {
   expect(() => fillGradebook(book, [ALL], options)).toThrow(sentence);
 });

@@ -129,7 +129,8 @@ function opened(exported: Source, { gradebookStudent: name }: GradebookOptions) 
 function columnNamed(table: Table, wanted: string): Column {
   const found = table.columns.filter(({ name }) => name !== "" && keyOf(name) === keyOf(wanted));
   if (found.length === 1) return found[0];
-  if (found.length > 1) throw new TableError(`it has ${found.length} columns ${inQuotes(wanted)}: remove all but one`);
+  if (found.length > 1)
+    throw new TableError(`it has ${found.length} columns named ${inQuotes(wanted)}: remove all but one`);
   throw new TableError(`it has no column ${inQuotes(wanted)}; its columns are ${namesOf(table.columns)}`);
 }
 
@@ -286,7 +287,7 @@ function teamNotes({ name, canvasId, grades: [{ submission, students = [] }] }: 
   const suffix = `_${canvasId}`;
   if (canvasId === "" || students.length > 1 || !submission.endsWith(suffix)) return [];
   if (mayBeOne(name, submission.slice(0, -suffix.length))) return [];
-  return [`Only ${name} gets the grade of ${submission}. For a team, use a --roster with a "team" column.`];
+  return [`Only ${name} gets the grade for ${submission}. For a team, use a --roster with a "team" column.`];
 }
 
 /** Returns the gradebook's maximum points as written there, or "" if it has none. */

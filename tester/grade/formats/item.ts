@@ -81,7 +81,7 @@ function openResult(test: Displayed<TestGrade>, whole: NonNullable<Item["open"]>
   if (planned === 0) return undefined;
   if (passed === planned) return { status: "passed", message: line`Passed with the open seeds.` };
   if (test.failure === undefined) return whole;
-  return { status: "failed", message: line`Not passed with the open seeds. Run the test yourself to see why.` };
+  return { status: "failed", message: line`Did not pass with the open seeds. Run the test yourself to see why.` };
 }
 
 /**

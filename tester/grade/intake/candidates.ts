@@ -49,8 +49,8 @@ function onLoan(own: SubmittedFile[], lent: Loan | undefined): { files: Submitte
   const files = lent.into(own);
   const note =
     files === undefined
-      ? `${KEEPS_OWN} The course's ${lent.title} doesn't fit its language or edition.`
-      : `The tests ran on the course's ${lent.title}. A replay with your own may behave differently.`;
+      ? `${KEEPS_OWN} The course's ${lent.title} doesn't match its language or edition.`
+      : `The tests ran on the course's ${lent.title}. A replay with your own code may behave differently.`;
   return { files: files ?? own, lending: [note] };
 }
 
@@ -67,7 +67,7 @@ function stagingFault(files: readonly SubmittedFile[], impl: string): string | u
   } catch (error) {
     const code = systemCode(error);
     if (code === undefined) throw error;
-    return code === "ENOENT" ? brokenSeal("it was removed while it was written").message : machineSentence(error);
+    return code === "ENOENT" ? brokenSeal("it was removed while it was being written").message : machineSentence(error);
   }
 }
 

@@ -34,7 +34,7 @@ test("each grade has its students, and a group the time of the member who has mo
   ]);
   expect(found.map(({ lateness }) => lateness)).toEqual([{ days: 2, percent: 20 }, undefined, undefined]);
   expect(found.map((grade) => pointsOf(grade).earned)).toEqual([16, 20, 20]);
-  expect(found[0].notes).toEqual(["The submission was 2 days late, which costs 20 % of its points."]);
+  expect(found[0].notes).toEqual(["The submission was 2 days late, which costs 20% of its points."]);
   expect([absent?.map(({ login }) => login), strangers]).toEqual([["ed4"], ["mallory"]]);
   expect(
     gradesCsv(found, absent)

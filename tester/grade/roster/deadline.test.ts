@@ -32,6 +32,6 @@ test("its student is told", () => {
   expect(latenessInWords({ percent: 0 })).toBe("The submission was late.");
   expect(latenessInWords({ days: 1, percent: 0 })).toBe("The submission was 1 day late.");
   expect(latenessInWords({ days: 2, percent: 20 })).toBe(
-    "The submission was 2 days late, which costs 20 % of its points.",
+    "The submission was 2 days late, which costs 20% of its points.",
   );
 });

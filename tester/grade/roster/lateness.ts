@@ -21,6 +21,6 @@ export interface LateRule extends TimeHabits {
 /** Describes the lateness and its penalty in a sentence for the student. */
 export function latenessInWords({ days, percent }: Lateness): string {
   if (days === undefined) return "The submission was late.";
-  const cost = percent === 0 ? "" : `, which costs ${percent} % of its points`;
+  const cost = percent === 0 ? "" : `, which costs ${percent}% of its points`;
   return `The submission was ${days === 1 ? "1 day" : `${days} days`} late${cost}.`;
 }

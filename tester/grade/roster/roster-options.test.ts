@@ -21,7 +21,7 @@ const ASKED = { due: "2026-12-07 23:59", latePenalty: 10 };
 test("a cell that can mean two things stops the command with file, row and cell, unless the option decides", () => {
   writeFileSync(file, "login,submitted\nal1,\ngh2,11/12/2026 10:00\n");
   expect(() => rosterFrom(file, lateRuleFrom(ASKED), listener)).toThrow(
-    `${file}, row 3, cell B3 ("submitted"): "11/12/2026 10:00" could be 11 December or 12 November: add --date-order`,
+    `${file}, cell B3 ("submitted"): "11/12/2026 10:00" could be 11 December or 12 November: add --date-order`,
   );
   const { students } = rosterFrom(file, lateRuleFrom({ ...ASKED, dateOrder: "day-first" }), listener)!;
   expect(students[1].submittedAtMs).toBe(new Date(2026, 11, 11, 10).getTime());
@@ -74,8 +74,8 @@ test("the command says what it read, who has two submissions, and whose time is 
     '  Rows skipped: "Systems 2026".',
     '"Zoë Lee" goes to Zoë Lee, because the name is the same.',
     '  To confirm it, add --match "Zoë Lee=zl1"',
-    "Zoë Lee has two submissions, and therefore no grade: zl1; Zoë Lee.",
+    "Zoë Lee has two submissions, so there is no grade: zl1; Zoë Lee.",
     "Remove the submissions that don't count, and run the command again.",
-    "These submissions have no known time, so no late days are counted: zl1; Zoë Lee.",
+    "These submissions have no timestamp, so no late days are counted: zl1; Zoë Lee.",
   ]);
 });

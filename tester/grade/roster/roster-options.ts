@@ -95,16 +95,16 @@ export function tellRoster(attributed: Attributed, listener: Listener): void {
   for (const { student, submissions } of doubles) {
     const many = submissions.length === 2 ? line`two` : submissions.length;
     listener.result(
-      line`${nameOf(student)} has ${many} submissions, and therefore no grade: ${listOf(submissions.map(showName))}.`,
+      line`${nameOf(student)} has ${many} submissions, so there is no grade: ${listOf(submissions.map(showName))}.`,
     );
   }
   if (doubles.length > 0) listener.result(line`Remove the submissions that don't count, and run the command again.`);
   if (remote.length > 0)
     listener.result(
-      line`Check the year in --due. These submissions are many months away from it: ${listOf(remote.map(showName))}.`,
+      line`Check the year in --due. These submissions are dated many months from the deadline: ${listOf(remote.map(showName))}.`,
     );
   if (untimed.length > 0)
     listener.result(
-      line`These submissions have no known time, so no late days are counted: ${listOf(untimed.map(showName))}.`,
+      line`These submissions have no timestamp, so no late days are counted: ${listOf(untimed.map(showName))}.`,
     );
 }

@@ -144,12 +144,12 @@ test.each([
   ["", "it has no students in it"],
   ["name,id\n", "it has no students in it"],
   ["one,two\nada,1\n", 'it has no column "name", "id" or "login"; its columns are "one", "two"'],
-  ["name,id\nAda,7\n\nAlan,7\n", 'rows 2 and 4: they have the same id, "7", but a different name'],
-  ["id,extension\n7,1\n7,\n", 'rows 2 and 3: they have the same id, "7", but a different extension'],
-  ["name,id,id\nAda,7,8\n", 'row 2, cell C2 ("id"): "8" differs from "7" in cell B2'],
-  ["name,id\nAda,2.01E+11\n", 'row 2, cell B2 ("id"): "2.01E+11" has lost digits'],
-  ["name,id\nAda,#N/A\n", 'row 2, cell B2 ("id"): "#N/A" is a spreadsheet error'],
-  ["name,extension\nAda,\n,3\n", 'row 3, cell B3 ("extension"): "3" is in a row without a student'],
+  ["name,id\nAda,7\n\nAlan,7\n", 'rows 2 and 4 have the same id, "7", but a different name'],
+  ["id,extension\n7,1\n7,\n", 'rows 2 and 3 have the same id, "7", but a different extension'],
+  ["name,id,id\nAda,7,8\n", 'cell C2 ("id"): "8" differs from "7" in cell B2'],
+  ["name,id\nAda,2.01E+11\n", 'cell B2 ("id"): "2.01E+11" has lost digits'],
+  ["name,id\nAda,#N/A\n", 'cell B2 ("id"): "#N/A" is a spreadsheet error'],
+  ["name,extension\nAda,\n,3\n", 'cell B3 ("extension"): "3" is in a row without a student'],
   ['name,id\n"Ada,7\nAlan",8\n', "spans several rows"],
 ])("the roster %j is refused in a clause", (text, clause) => {
   expect(() => new Roster(text)).toThrow(clause);

@@ -106,7 +106,7 @@ function checkRepeat(first: Listed, next: Listed, shared: string): void {
   if (field !== undefined) {
     const what = field === "submittedAtMs" ? "submission time" : field;
     throw new RowError(
-      `rows ${first.row.number} and ${next.row.number}: they have the same ${shared}, but a different ${what}: keep one row for each student`,
+      `rows ${first.row.number} and ${next.row.number} have the same ${shared}, but a different ${what}: keep one row for each student`,
     );
   }
 }

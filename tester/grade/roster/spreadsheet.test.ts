@@ -102,10 +102,10 @@ test("a workbook's cell that spans rows belongs to each of them", () => {
 const CLASS = { data: [["name"], ["Kim"]], options: {} };
 
 test.each<[string, string | Uint8Array]>([
-  ["row 2: it has more cells than the header", "name,id,login\nLee, Kim,7,kl\nAda,8,al\n"],
-  ["row 3: it has more cells than the header", "name,id,extension\nAda,8,\nLee,Kim,7,\n"],
-  ["row 2: it has more cells than the header", "name,id,extension\nLee, Kim,7,\n"],
-  ['row 3: it separates its cells with ";"', "name,id\nAda,8\nKim;7\n"],
+  ["row 2 has more cells than the header", "name,id,login\nLee, Kim,7,kl\nAda,8,al\n"],
+  ["row 3 has more cells than the header", "name,id,extension\nAda,8,\nLee,Kim,7,\n"],
+  ["row 2 has more cells than the header", "name,id,extension\nLee, Kim,7,\n"],
+  ['row 3 separates its cells with ";"', "name,id\nAda,8\nKim;7\n"],
   ["row 3: a cell has an opening quotation mark", 'name\nKim\n"Ada\nAlan'],
   ["isn't a text file", "%PDF\0\0\0\0\0"],
   ["it is an old .xls workbook", Buffer.from("d0cf11e0a1b11ae1", "hex")],
@@ -118,9 +118,9 @@ test.each<[string, string | Uint8Array]>([
       { name: "B", ...CLASS },
     ]),
   ],
-  ["it has more than 1,000,000 cells", `name\n${"a,".repeat(1_000_000)}b`],
+  ["it exceeds the limit of 1,000,000 cells", `name\n${"a,".repeat(1_000_000)}b`],
   [
-    "it has more than 1,000,000 cells",
+    "it exceeds the limit of 1,000,000 cells",
     workbook(column(...Array.from({ length: 70 }, (_, i) => `<c r="XFD${i + 2}"><v>1</v></c>`))),
   ],
 ])("refused: %s (%#)", (clause, content) => expect(() => rowsIn(content)).toThrow(clause));
@@ -130,7 +130,7 @@ test("a file that is too large is refused, and so is a workbook that unpacks to 
   // The header of a part that claims to have 9 bytes.
   const header = Buffer.from(zipSync({ a: new Uint8Array(9) }).subarray(0, 31));
   header.writeUInt32LE(packed.length, 18);
-  expect(() => rowsIn(Buffer.concat([header, packed]))).toThrow("it unpacks to more than 32 MB");
+  expect(() => rowsIn(Buffer.concat([header, packed]))).toThrow("it exceeds the limit of 32 MB when unpacked");
   truncateSync(file, 17 * 2 ** 20);
   expect(() => spreadsheetIn(file)).toThrow("is too large: the limit is 16 MB.");
 });
@@ -152,16 +152,24 @@ describe("limits hold for the whole file", () => {
   const spanning = column(...Array.from({ length: 400 }, () => "<c/>")).replace(">id<", `>${"x".repeat(100_000)}<`);
 
   test.each<[string, string, string | Uint8Array]>([
-    ["cells in two sheets", "more than 1,000,000 cells", workbook(wide, "", second)],
-    ["many short rows", "more than 100,000 rows", `id${"\n7".repeat(100_000)}`],
-    ["a row far below", "more than 1,000,000 cells", workbook('<sheetData><row r="9000000"><c/></row></sheetData>')],
+    ["cells in two sheets", "exceeds the limit of 1,000,000 cells", workbook(wide, "", second)],
+    ["many short rows", "exceeds the limit of 100,000 rows", `id${"\n7".repeat(100_000)}`],
+    [
+      "a row far below",
+      "exceeds the limit of 1,000,000 cells",
+      workbook('<sheetData><row r="9000000"><c/></row></sheetData>'),
+    ],
     ["one sheet under two names", "two sheets share", workbook(column(), "", sheetsIn([FIRST, FIRST]))],
     [
       "one long text in many cells",
-      "it unpacks to more than 32 MB",
+      "it exceeds the limit of 32 MB when unpacked",
       workbook(`${spanning}<mergeCells><mergeCell ref="A1:A401"/></mergeCells>`),
     ],
-    ["short rows below a wide header", "more than 1,000,000 cells", `id${",x".repeat(1_100)}${"\n7".repeat(1_100)}`],
+    [
+      "short rows below a wide header",
+      "exceeds the limit of 1,000,000 cells",
+      `id${",x".repeat(1_100)}${"\n7".repeat(1_100)}`,
+    ],
   ])("%s", (_what, clause, content) => expect(() => rowsIn(content)).toThrow(clause));
 
   test("a link over whole columns makes no cells", () => {

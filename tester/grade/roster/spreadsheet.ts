@@ -25,7 +25,7 @@ export function spreadsheetIn(file: string): Spreadsheet {
   const start = bytes.toString("hex", 0, 4);
   if (ZIP.test(start)) return { source: workbookSheets(bytes), isLegacy: false };
   if (OLD_OFFICE.test(start))
-    throw new TableError("it is an old .xls workbook, or one with a password: save it as .xlsx or as “CSV UTF-8”");
+    throw new TableError("it is an old .xls workbook or is password-protected: save it as .xlsx or as “CSV UTF-8”");
   const { text, encoding } = textIn(bytes, file);
   return { source: BYTE_ORDER_MARK.test(start) ? `\uFEFF${text}` : text, isLegacy: encoding === "windows-1252" };
 }

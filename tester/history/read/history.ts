@@ -34,8 +34,7 @@ const WORDS: Readonly<Record<ModelName, Vocabulary<unknown, unknown>>> = {
 
 /** A decoder writes this character in place of invalid bytes, so different values may have become equal. */
 const LOST = "\uFFFD";
-const HAS_LOST =
-  "has a key or value with the character U+FFFD, which means that a character was lost to a wrong encoding";
+const HAS_LOST = "has a key or value with the character U+FFFD, which indicates an encoding error";
 /** NUL bytes appear in UTF-16 text, and in files where a crash left a hole. */
 const HAS_ZEROS = "contains NUL bytes, so the file is damaged, mixes encodings or isn't text: save it as UTF-8";
 

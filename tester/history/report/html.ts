@@ -45,7 +45,7 @@ function legend({ verdict }: HistoryReport): string {
   return [
     bar("", "from invocation to return"),
     bar("open", "never returned"),
-    `<span><span class="point">3</span>takes effect here, as number 3 in the order</span>`,
+    `<span><span class="point">3</span>takes effect here, third in the order</span>`,
     ...(verdict === "not" ? [bar("smallest", "◆ smallest set"), bar("stuck", "✕ can’t come next")] : []),
   ].join("\n");
 }

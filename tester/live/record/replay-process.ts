@@ -17,6 +17,7 @@ export async function replayApart(file: string): Promise<Replayed> {
       pipe.on("data", (text: string) => (printed[fd - 1] += text));
     }
   const end = await group.ended;
-  if (end.code !== 0) throw new KitFault(`The replay of the record failed.\n${endInWords(end)}: ${printed[1].trim()}`);
+  if (end.code !== 0)
+    throw new KitFault(`The replay of the recording failed.\n${endInWords(end)}: ${printed[1].trim()}`);
   return JSON.parse(printed[0]) as Replayed;
 }

@@ -36,7 +36,7 @@ export function testFile(test: SavedTest): string {
     `// Put this file in ${OWN_FOLDER}/${lab}/, and run \`make test-mine\`. Its token is ${lab}/${OWN_PREFIX}${name}/${seed}.`,
     `import { ${imported.join(", ")} } from "raftlab/kit";`,
     "",
-    "/** This test fails only if a law is violated. A step that no longer applies does nothing. */",
+    "/** This test fails only if a law is broken. A step that no longer applies does nothing. */",
     "export default myScenario(",
     `  ${JSON.stringify(title)},`,
     `  { ${settings.join(", ")} },`,

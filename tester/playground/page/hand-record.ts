@@ -93,9 +93,8 @@ export class HandRecord {
 }
 
 function verdictOf({ violation, reason, stats }: RunOutcome): string {
-  if (violation === undefined)
-    return reason ?? `Your servers violate no law in the first ${secondsOf(stats.virtualUs)}.`;
+  if (violation === undefined) return reason ?? `Your servers break no law in the first ${secondsOf(stats.virtualUs)}.`;
   if (violation.todo !== undefined)
     return `You still have to write ${violation.todo.what}, so the run stops at ${secondsOf(violation.atUs)}.`;
-  return `At ${secondsOf(violation.atUs)}, your servers violate the law "${violation.title}".`;
+  return `At ${secondsOf(violation.atUs)}, your servers break the law "${violation.title}".`;
 }

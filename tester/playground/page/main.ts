@@ -170,7 +170,7 @@ class Playground {
     const errors = await (await this.language).ask(this.written(asked.files), "errors", role);
     if (errors.length === 0 || asked !== this.asked) return;
     const lines = errors.map((error) => showProblem({ ...error, file: error.file && `starter/${error.file}` }));
-    this.results.errors.add(["The grader gives no points until you fix these type errors:", ...lines].join("\n"));
+    this.results.errors.add(["The grader awards no points until you fix these type errors:", ...lines].join("\n"));
     if (this.isCurrent) say("Type errors");
   }
 

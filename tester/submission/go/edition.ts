@@ -56,7 +56,7 @@ export function targetOf(
     return table !== undefined
       ? { target: table }
       : {
-          gap: "raftlab supports Lab 3 in Go only for the editions up to 2024, so there is no grade. Since 2025, the course's Lab 3 is Lab 2 here.",
+          gap: "raftlab supports Lab 3 in Go only for the editions up to 2024, so there is no grade. In 2025 and later editions, the course's Lab 3 is raftlab's Lab 2.",
         };
   if (table === undefined) return { target: "kv" };
   return {

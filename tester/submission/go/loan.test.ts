@@ -60,8 +60,8 @@ test("another language or edition keeps its own Raft, and the instructor hears w
   noteEditions(all, ["3a", "4b", "5a"], listener);
   noteOwnReplicas(all, listener);
   expect(notes).toEqual([
-    "1 submission in Go (edition of 2021 to 2024): raftlab can grade 3A. No grade for 4B, 5A.",
-    "1 submission in Go (edition of 2025 and 2026): raftlab can grade 4B, 5A. No grade for 3A.",
+    "1 submission in Go (edition: 2021 to 2024): raftlab can grade 3A. No grade for 4B, 5A.",
+    "1 submission in Go (edition: 2025 and 2026): raftlab can grade 4B, 5A. No grade for 3A.",
     expect.stringMatching(/use their own Raft, .*: ada, ada, ada\.$/),
   ]);
 });

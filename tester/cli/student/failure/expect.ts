@@ -18,7 +18,7 @@ const NAMES: Readonly<Record<keyof Identity, string>> = {
   kit: "kit",
   submission: "submission",
   trace: "trace",
-  node: "Node major",
+  node: "Node major version",
 };
 const SAVED_BYTES_MOST = 500 * 1024 * 1024;
 const FORM =

@@ -81,7 +81,7 @@ function svgText(shown: RunOutcome, trace: string, states: Drawn["states"], impl
   const { events } = Trace.parse(trace);
   const endUs = events[events.length - 1].atUs;
   if ((between.fromUs ?? -1) >= endUs)
-    throw new UsageError(`The run ends at ${secondsOf(endUs)}. Give --from an earlier time.`);
+    throw new UsageError(`The run ends at ${secondsOf(endUs)}. Use an earlier time for --from.`);
   const { svg, cutAtUs } = svgOfRun({ account: explain({ shown, trace }), events, states, impl }, between);
   if (cutAtUs !== undefined) {
     sayAside(

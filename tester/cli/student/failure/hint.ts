@@ -66,7 +66,7 @@ function printHints(token: string, impl: string, { rule, known, event, hints }: 
   // Only TypeScript has a debugger.
   const [advice, option] =
     languageIn(impl) !== undefined
-      ? [line`Print what the server knows at that event, and read it in the log:`, line`--log`]
+      ? [line`Print the server's state at that event, and read it in the log:`, line`--log`]
       : [line`A debugger can stop at this event, as docs/students/debugging.md shows:`, line`--break ${event}`];
   const closing = isLast
     ? line`${none} ${advice}`

@@ -40,7 +40,7 @@ test("a smaller run that breaks the same law, the same each time, and replayed b
   expect(code).toBe(1);
   expect(json.smaller.law).toBe("elected-by-a-majority");
   expect(json.smaller.token).toMatch(/^2c\/random-faults\/\d+\+/);
-  expect(stdout).toContain("Searching for a smaller run, for at most 20 s of CPU time");
+  expect(stdout).toContain("Searching for a smaller run, using up to 20 s of CPU time");
   expect(stdout).toContain(`raftlab replay ${json.smaller.token}`);
   expect(json.smaller.faults + json.smaller.commands).toBeLessThanOrEqual(1);
   expect((await shrunk(TOKEN, everyoneLeads)).json.smaller).toEqual(json.smaller);

@@ -34,7 +34,7 @@ export interface ShrinkOptions extends SubmissionAsked {
 function budgetSecondsOf(text: string): number {
   const seconds = /^\d{1,5}$/.test(text) ? Number(text) : 0;
   if (seconds < 1)
-    throw new UsageError(`"${text}" is not a budget. Use a number of CPU seconds, an integer from 1 to 99999.`);
+    throw new UsageError(`"${text}" is not a budget. Use a whole number of CPU seconds from 1 to 99999.`);
   return seconds;
 }
 
@@ -49,7 +49,7 @@ export async function shrink(token: string, options: ShrinkOptions): Promise<num
   const signal = interruptSignal();
   const most = shownLine(options.budget);
   say(
-    line`Searching for a smaller run, for at most ${most} s of CPU time. Press Ctrl-C to stop and see the best so far.`,
+    line`Searching for a smaller run, using up to ${most} s of CPU time. Press Ctrl-C to stop and see the smallest so far.`,
   );
   const progress = progressOn(process.stderr, "CPU seconds");
   const budget = Budget.ofCpuTime(seconds * 1_000, cpuMs);
@@ -125,10 +125,10 @@ function whyNotShrunk({ outcome }: RunReply): Shown {
 function summaryOf(shrunk: Shrunk, { impl, spentMs, isInterrupted }: ReportContext): Shown {
   const { first, best, token, runs, isComplete } = shrunk;
   const effort = line`${counted(runs, "run")}, ${fixed(spentMs / 1_000, 1)} s of CPU time`;
-  const end = isComplete ? "" : isInterrupted ? ", interrupted" : ", when the budget ran out";
+  const end = isComplete ? "" : isInterrupted ? "; interrupted" : "; stopped because the budget ran out";
   return paragraph([
     line`  Before:    ${shown(extentInWords(first!.extent))}`,
-    line`  Smaller:   ${shown(extentInWords(best!.extent))}, after ${effort}${end}`,
+    line`  Smaller:   ${shown(extentInWords(best!.extent))} (${effort}${end})`,
     line`             ${replayCommand(token, impl)}`,
   ]);
 }

@@ -20,7 +20,7 @@ test("each submission is listed once, under its most urgent concern", () => {
     "No grade yet: 1 retry",
     "Rejected: 1 broken(0)",
     "Not repeatable: 1 flaky(0)",
-    "Under half the points: 1 low(0)",
+    "Less than half the points: 1 low(0)",
     "No submission: 1 Dov",
   ]);
 });

@@ -44,7 +44,7 @@ const CONCERNS: readonly Concern[] = [
     applies: ({ labs }) => labs.some(({ tests }) => tests.some(dependsOnMachine)),
   },
   {
-    title: "Under half the points",
+    title: "Less than half the points",
     advice: "Each name links to the student’s failures.",
     applies: (grade) => pointsOf(grade).earned < pointsOf(grade).points / 2,
   },

@@ -14,7 +14,7 @@ const TESTS_SHOWN = 12;
 const CAUSES_SHOWN = 40;
 
 const INTRODUCTION =
-  "Each line names a requirement that submissions broke, the most common first. Open a line to see the students and an example run.";
+  "Each line names a requirement that submissions broke, starting with the most common. Open a line to see the students and an example run.";
 
 interface Context {
   grades: readonly Grade[];

@@ -6,7 +6,7 @@ import type { TestColumn } from "../class-data";
 export function heatSection(submissions: number, tests: readonly TestColumn[]): string {
   if (tests.length === 0) return "";
   return `<section id="heat">
-<h2>Every test of every submission</h2>
+<h2>Results by submission and test</h2>
 <div class="controls">
 <label>Rows <select id="heat-rows"><option value="points">by points</option><option value="name">by name</option></select></label>
 <label>Columns <select id="heat-columns"><option value="lab">by lab, then most failed first</option><option value="rate">most failed first</option></select></label>

@@ -21,7 +21,7 @@ export function submissionsSection(grades: readonly Grade[]): string {
     ...(hasLate ? [sortHead("days late", "number")] : []),
   ];
   return `<section id="submissions">
-<h2>Points of each submission</h2>
+<h2>Points per submission</h2>
 <div class="controls">
 <label>Search by name <input type="search" id="filter-name" autocomplete="off" spellcheck="false"></label>
 <label>Show <select id="filter-status">${filterOptions(grades)}</select></label>

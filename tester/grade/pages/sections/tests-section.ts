@@ -13,7 +13,7 @@ export function testsSection(tests: readonly TestColumn[]): string {
   );
   return `<section id="tests">
 <h2>Tests, most failed first</h2>
-<p class="faint">The numbers for a test count only the submissions that it ran on.</p>
+<p class="faint">Each row counts only the submissions that the test ran on.</p>
 ${extremes(tests)}
 <div class="frame" tabindex="0" role="region" aria-label="Tests">
 ${table('class="sortable lines"', `${sortHead("not passed", "number", "", "descending")}${sortHead("test", "")}${heads.join("")}`, mostFailedFirst(tests).map(rowOf))}
@@ -69,7 +69,7 @@ export function lawsSection(laws: readonly LawCount[]): string {
     sortHead("distinct tests", "number"),
   ];
   return `<section id="laws">
-<h2>Laws, most broken first</h2>
+<h2>Laws, most often broken first</h2>
 ${table('class="sortable lines"', heads.join(""), rows)}
 </section>`;
 }

@@ -18,7 +18,7 @@ export function thoroughnessSection(grades: readonly Grade[]): string {
   return `<p class="aside"><a href="#thoroughness">How thoroughly were the passing submissions tested?</a></p>
 <section id="thoroughness">
 <h2>How thoroughly the passing submissions were tested</h2>
-<p>A situation is a summary of the cluster’s state: which servers are up, which one leads, which ones lag, and which messages are late. “New” estimates the share of situations in one more run that no earlier run has reached. The numbers are medians over the submissions with full points. They don’t give the probability of a bug. To test further, use <code>raftlab search</code>.</p>
+<p>A situation is a summary of the cluster’s state: which servers are up, which one leads, which ones lag, and which messages are late. “New” estimates what share of the next run’s situations would be seen for the first time. The numbers are medians over the submissions with full points. They don’t give the probability of a bug. To test further, use <code>raftlab search</code>.</p>
 <div class="frame" tabindex="0" role="region" aria-label="Thoroughness">
 ${table('class="lines"', `<th>lab</th>${heads}`, rows)}
 </div>

@@ -59,7 +59,7 @@ export function isExact({ owners, reasons }: Match<unknown>): boolean {
 export function overruledInWords(submission: string, owners: readonly Known[], identified: readonly Known[]): string[] {
   if (owners.length === 0 || identified.length === 0 || identified.some((each) => owners.includes(each))) return [];
   const [given, named] = [owners, identified].map((people) => people.map(fullLabelOf).join(" and "));
-  return [`${inQuotes(submission)} counts for ${given}, although its id or login belongs to ${named}.`];
+  return [`${inQuotes(submission)} is credited to ${given}, although its id or login belongs to ${named}.`];
 }
 
 const CANDIDATES_SHOWN = 3;

@@ -23,7 +23,7 @@ function throughGradebook<T extends Known>(directory: Directory<T>, student: Kno
   if (isExact(linked)) return linked;
   // A matching name adds nothing if the submission's own number has already ruled that student out.
   if (linked === NOBODY || (linked.reasons.includes(SAME_NAME) && own.candidates.length === 1)) return own;
-  return { ...linked, reasons: [`the gradebook lists it for ${fullLabelOf(student)}`, ...linked.reasons] };
+  return { ...linked, reasons: [`the gradebook lists it under ${fullLabelOf(student)}`, ...linked.reasons] };
 }
 
 function matchOfName<T extends Known>(directory: Directory<T>, submission: string, clues: Clues): Match<T> {

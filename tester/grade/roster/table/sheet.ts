@@ -44,11 +44,11 @@ export class TableError extends Error {
 export class RowError extends TableError {}
 
 export function tooManyRows(): TableError {
-  return new TableError(`it has more than ${ROWS_MAX.toLocaleString("en-US")} rows, which is the limit`);
+  return new TableError(`it exceeds the limit of ${ROWS_MAX.toLocaleString("en-US")} rows`);
 }
 
 export function tooManyCells(): TableError {
-  return new TableError(`it has more than ${CELLS_MAX.toLocaleString("en-US")} cells, which is the limit`);
+  return new TableError(`it exceeds the limit of ${CELLS_MAX.toLocaleString("en-US")} cells`);
 }
 
 /** Removes invisible characters, surrounding whitespace, and the `="…"` that keeps Excel from dropping zeros. */

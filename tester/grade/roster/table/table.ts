@@ -130,7 +130,7 @@ export class Table {
     const text = this.peek(row, column);
     if (FAILED_FORMULA.test(text)) throw this.errorAt(row, column, "is a spreadsheet error: enter the value instead");
     if (text.length > VALUE_CHARS_MAX)
-      throw this.errorAt(row, column, `has more than ${VALUE_CHARS_MAX} characters, which is the limit`);
+      throw this.errorAt(row, column, `exceeds the limit of ${VALUE_CHARS_MAX} characters`);
     return text;
   }
 
@@ -149,7 +149,7 @@ export class Table {
    * @param clause the words that follow the cell's text
    */
   sentenceAt(row: Row, column: Column, clause: string): string {
-    const place = `row ${row.number}, cell ${lettersOf(column.index)}${row.number} (${inQuotes(column.name)})`;
+    const place = `cell ${lettersOf(column.index)}${row.number} (${inQuotes(column.name)})`;
     return `${place}: ${inQuotes(this.peek(row, column))} ${clause}`;
   }
 
@@ -202,12 +202,12 @@ export class Table {
       if (isSuspect || texts.slice(width).some(Boolean)) {
         const counts = `${counted(texts.length, "cell")} instead of ${width}`;
         const advice = `put quotes around any cell that contains ${JSON.stringify(separator)}, or give the column a name`;
-        throw new RowError(`row ${row.number}: it has more cells than the header (${counts}): ${advice}`);
+        throw new RowError(`row ${row.number} has more cells than the header (${counts}): ${advice}`);
       }
       const other = [",", ";", "\t"].find((each) => texts[0].split(each).length >= width);
       if (width > 1 && texts.length === 1 && !row.cells[0].quoted && other !== undefined) {
         const separators = `${JSON.stringify(other)}, but the header uses ${JSON.stringify(separator)}`;
-        throw new RowError(`row ${row.number}: it separates its cells with ${separators}: use one separator`);
+        throw new RowError(`row ${row.number} separates its cells with ${separators}: use one separator`);
       }
     }
   }

@@ -63,14 +63,14 @@ test.each([
   [
     "submitted",
     ["", "12/9/2026 10:00"],
-    'row 3, cell B3 ("submitted"): "12/9/2026 10:00" could be 12 September or 9 December',
+    'cell B3 ("submitted"): "12/9/2026 10:00" could be 12 September or 9 December',
   ],
   ["submitted", ["11/30/2026", "30/11/2026"], '"30/11/2026" is day-first, but row 2 is month-first'],
   ["submitted", ["26/12/09 10:00"], "write the year with four digits"],
-  ["submitted", ["last night"], 'row 2, cell B2 ("submitted"): "last night" is not a time'],
+  ["submitted", ["last night"], 'cell B2 ("submitted"): "last night" is not a time'],
   ["submitted", ["########"], "is a spreadsheet error"],
   ["submitted;extension", ["2026-12-09;2026-12-09 17:00"], '"2026-12-09" has no time of day'],
-  ["extension", ["yes"], 'row 2, cell B2 ("extension"): "yes" is neither a number of days nor a time'],
+  ["extension", ["yes"], 'cell B2 ("extension"): "yes" is neither a number of days nor a time'],
   ["extension", ["-1"], "is neither"],
   ["extension", ["9.12"], "is neither"],
   ["extension (minutes)", ["90"], "is neither"],
@@ -122,7 +122,7 @@ test("an extension's time includes its minute", () => {
 test("all rows with a wrong year are named at once", () => {
   const rows = ["2025-12-12;2026-12-10 10:00", ";2027-12-07 10:00", ";1796810400000", ";2026-01-05 10:00"];
   expect(() => daysLate("extension;submitted", rows)).toThrow(
-    /^row 2, .*"2025-12-12" is 360 days before.*\nrow 3, .* is 364 days after.*\nrow 5, .* before the deadline: check/,
+    /^cell [A-Z]2 .*"2025-12-12" is 360 days before.*\ncell [A-Z]3 .* is 364 days after.*\ncell [A-Z]5 .* before the deadline: check/,
   );
 });
 
@@ -131,10 +131,10 @@ test("a date that is odd, but may be meant, counts and is named", () => {
   const text = ["login,extension,submitted", ...rows].join("\n");
   const { account } = new Roster(text, { ...RULE, nowMs: new Date(2026, 11, 20).getTime() });
   expect(account.filter((sentence) => sentence.startsWith("Check"))).toEqual([
-    'Check row 2, cell B2 ("extension"): "2026-12-01" is before the deadline, so it has no effect.',
-    'Check row 3, cell C3 ("submitted"): "2026-07-12 10:00" is 149 days before the deadline.',
-    'Check row 4, cell C4 ("submitted"): "2026-12-30 10:00" is in the future.',
-    'Check row 5, cell B5 ("extension"): "90" is 90 days after the deadline.',
+    'Check cell B2 ("extension"): "2026-12-01" is before the deadline, so it has no effect.',
+    'Check cell C3 ("submitted"): "2026-07-12 10:00" is 149 days before the deadline.',
+    'Check cell C4 ("submitted"): "2026-12-30 10:00" is in the future.',
+    'Check cell B5 ("extension"): "90" is 90 days after the deadline.',
   ]);
 });
 

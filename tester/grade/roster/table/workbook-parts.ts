@@ -12,7 +12,7 @@ const EXCEL_ROWS = 2 ** 20;
 const PIECE_BYTES = 4_096;
 
 export function tooLargeUnpacked(): TableError {
-  return new TableError(`it unpacks to more than ${UNPACKED_BYTES_MAX / 2 ** 20} MB, which is the limit`);
+  return new TableError(`it exceeds the limit of ${UNPACKED_BYTES_MAX / 2 ** 20} MB when unpacked`);
 }
 
 /** Returns the parts that cells are read from, by their paths. @throws TableError */
@@ -45,7 +45,7 @@ function unpacked(bytes: Uint8Array): Map<string, string> {
     unzip.push(bytes.subarray(at, at + PIECE_BYTES), at + PIECE_BYTES >= bytes.length);
     if (unpackedBytes > UNPACKED_BYTES_MAX) throw tooLargeUnpacked();
     if (parts.size > PARTS_MAX)
-      throw new TableError(`it has more than ${PARTS_MAX.toLocaleString("en-US")} parts, which is the limit`);
+      throw new TableError(`it exceeds the limit of ${PARTS_MAX.toLocaleString("en-US")} parts`);
   }
   const texts = [...parts].filter(([name]) => /\.(xml|rels|vml)$/i.test(name));
   return new Map(texts.map(([name, pieces]) => [name, Buffer.concat(pieces).toString("latin1")]));
@@ -54,7 +54,7 @@ function unpacked(bytes: Uint8Array): Map<string, string> {
 /** Limits the number of sheets. The library parses a part again for each sheet that refers to it. @throws TableError */
 function checkSheets(workbook: string, relations: string): void {
   const ids = (workbook.match(/<(?:\w+:)?sheet\s[^<>]*>/g) ?? []).map((tag) => /\s\w+:id=["']([^"']*)/.exec(tag)?.[1]);
-  if (ids.length > SHEETS_MAX) throw new TableError(`it has more than ${SHEETS_MAX} sheets, which is the limit`);
+  if (ids.length > SHEETS_MAX) throw new TableError(`it exceeds the limit of ${SHEETS_MAX} sheets`);
   const targets = new Map(
     (relations.match(/<(?:\w+:)?Relationship\s[^<>]*>/g) ?? []).map((tag) => [
       /\sId=["']([^"']*)/.exec(tag)?.[1],

@@ -20,7 +20,7 @@ function tell(operation: PageOperation): void {
       `It is number ${place} in the order${after === undefined ? "" : `, and the value after it is ${after}`}.`,
     );
   if (operation.isStuck)
-    facts.push("Its timing lets it extend the longest valid order, but its result doesn't fit there.");
+    facts.push("Its timing allows it to come next in the longest valid order, but its result doesn't fit there.");
   if (operation.isSmallest) facts.push("◆ It belongs to the smallest set found with no valid order.");
   const first = element("p", "", element("span", "", `${clientName(client)}: `), element("code", "", operation.text));
   find("detail").replaceChildren(first, element("p", "", facts.join(" ")));

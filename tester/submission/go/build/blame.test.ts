@@ -18,7 +18,7 @@ test.each([
   ["could not import plugin (file not found)", "can't build the package plugin"],
   [
     "x redeclared in this block\n\traft/raftlab.go:3:6: other declaration of x",
-    "declares x too, which conflicts with this code",
+    "also declares x, which conflicts with this code",
   ],
 ])("the kit is to blame for %s", (error, gap) => {
   expect(gapFor(`raft/raft.go:6:1: undefined: typo\nraft/raft.go:7:2: ${error}\n`)).toContain(gap);

@@ -64,7 +64,7 @@ function gapOf(error: CompileError, build: FailedBuild): string | undefined {
   if (unbuilt !== undefined) return `can't build the package ${unbuilt} here`;
   const twice = /^(?:method )?(\S+) (?:redeclared|already declared)/.exec(text)?.[1];
   if (twice !== undefined && (isAdded(error) || text.includes(ADDED)))
-    return `declares ${twice} too, which conflicts with this code`;
+    return `also declares ${twice}, which conflicts with this code`;
   return lackingName(error, build);
 }
 
