@@ -1,4 +1,4 @@
-/** Final steps that check that a cluster can still change its leader, whatever the test was about. */
+/** Closing steps for any test. They check that the cluster can still change its leader. */
 import { reliable, type Clerk, type ScenarioContext } from "raftlab/kit";
 
 /** Disconnects the leader, waits for a new one, and reconnects the old one. */
@@ -21,10 +21,10 @@ export async function anotherLeaderCommits({ cluster, demands }: ScenarioContext
   cluster.reconnect(leader);
 }
 
-/** Disconnects the leader. The next leader must accept a client's writes, and know the earlier ones (Raft §8). */
+/** Disconnects the leader. The next leader must accept a client's writes, and must have the earlier ones (Raft §8). */
 export async function anotherServes({ cluster, demands, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
-  // A new leader may back up over a long log one entry at a time (Raft §5.3). With lost messages, it would be deposed before it
-  // finishes.
+  // A new leader may back up over a long log one entry at a time (Raft §5.3). On a lossy network, it would be deposed before it
+  // finished.
   if (cluster.isLossy) cluster.become(reliable);
   await clients.append(clerk, "k9", "(v1)");
   const leader = await demands.leader();

@@ -87,7 +87,7 @@ function carries(cluster: Cluster, json: string, has: "endsWith" | "includes"): 
   return saved.some((snapshot) => json.includes(snapshot) || textsIn(json).some((piece) => snapshot[has](piece)));
 }
 
-/** Returns the strings in a message, except those that may be names or ids. */
+/** Returns the strings in a message, except those that may be names or IDs. */
 function textsIn(json: string): string[] {
   return json.split('"').filter((text, i) => i % 2 === 1 && text.length > 3 && /[^a-zA-Z]/.test(text));
 }

@@ -15,7 +15,7 @@ const STANDS_WITHIN_MS = 3_000;
 
 /**
  * Sets up three servers so that one of them could vote twice in a term (Raft §5.2). Two candidates in the same term are paused,
- * their vote requests are held, and the voter has just restarted. A duel checks nothing itself, and leaves that to the laws.
+ * their vote requests are held, and the voter has just restarted. The duel itself checks nothing; the laws do.
  */
 export class Duel {
   /** The first candidate wins, and the second must lose. */
@@ -28,7 +28,7 @@ export class Duel {
   private readonly stoodAtUs = new Map<NodeId, number>();
   /** The candidates that have asked for votes, in the order in which they asked. */
   private readonly standing: NodeId[] = [];
-  /** The time from which the candidates' replies are no longer held. Some programs send their replies as requests. */
+  /** The time after which the candidates' replies are no longer held. Some programs send their replies as requests. */
   private answersFromUs = Infinity;
 
   private constructor(

@@ -7,7 +7,7 @@ export const GO_LABS_SERVERS = [3, 5, 7];
 /** The base scope for a lab part with a service. MIT's network never duplicates a client's request. */
 export const GO_LABS_SERVICE = { servers: GO_LABS_SERVERS, walksGoBeyond: true };
 
-/** The reasons why a test goes beyond MIT's course. In each, "it" is the course. */
+/** The reasons that a test goes beyond MIT's course. In each sentence, "it" refers to the course. */
 export const BEYOND = {
   loneServer: "its clusters have at least three servers.",
   evenCluster: "its clusters have an odd number of servers.",

@@ -13,11 +13,11 @@ const SENT_WITHIN_MS = 12;
 /** A program may keep some entries from before its snapshot. A server that is this far behind still needs the snapshot. */
 const BEYOND_A_TAIL = 2 * SNAPSHOT_EVERY;
 
-/** Whether the receiver of a late snapshot has only stored the entries that it covers, or knows that they are committed. */
+/** Whether the receiver of a late snapshot has merely stored the covered entries, or also knows that they are committed. */
 export type Knowledge = "stored" | "committed";
 
 /**
- * Delivers a snapshot to a server that has acknowledged later entries, which that acknowledgment commits. Then disconnects the
+ * Delivers a snapshot to a server that has already acknowledged later entries, and thereby committed them. Then disconnects the
  * sender. The next leader must have those entries.
  * @param covered "committed" if the receiver has also just learned that the snapshot's entries are committed
  */
@@ -78,8 +78,9 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
 }
 
 /**
- * Delivers a snapshot to a server that has applied more than it covers, but whose own snapshot covers less. The server needs
- * nothing from it (Raft §7). The server is paused during the setup, and gets the entries before it gets the snapshot.
+ * Delivers a snapshot to a server that has applied more entries than the snapshot covers, but whose own snapshot covers fewer.
+ * The server needs nothing from it (Raft §7). The server is paused during the setup, and gets the entries before it gets the
+ * snapshot.
  */
 export async function overtakenSnapshot(stage: ScenarioContext): Promise<void> {
   const isSent = (await overtake(stage, 0)) || (await overtake(stage, BEYOND_A_TAIL));
@@ -107,7 +108,7 @@ async function overtake(stage: ScenarioContext, extra: number): Promise<boolean>
   );
   await sleeper.refuseHeartbeats();
   await cluster.sleep(ANNOUNCED_WITHIN_MS);
-  // A leader that backs up one entry per rejection sends a snapshot in time only if it covers everything.
+  // A leader that backs up one entry per rejection sends a snapshot soon enough only if the snapshot covers its whole log.
   await cluster.snapshot(leader, extra > 0 ? end : cluster.dice.int(last + 1, end - 1));
   const isSent = await sleeper.untilSnapshot();
   await cluster.sleep(ANNOUNCED_WITHIN_MS);

@@ -1,7 +1,7 @@
-/** Limits on the number of messages between servers. Each link is counted separately, as the handouts say. */
+/** Limits on the number of messages between servers. Each link is counted separately, as the handouts specify. */
 import { QUIET_MESSAGES_A_SECOND, type Capture, type NodeId, type ScenarioContext } from "raftlab/kit";
 
-/** One direction between two servers. Replies count too if the program sends them as requests. */
+/** A one-way link between two servers. Replies count too if the program sends them as requests. */
 interface Link {
   from: NodeId;
   to: NodeId;

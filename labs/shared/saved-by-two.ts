@@ -4,7 +4,7 @@ import { SAVED_MS, type NodeId, type ScenarioContext, type Started } from "raftl
 /** A slow heartbeat, with some slack. */
 export const HEARTBEAT_WITHIN_MS = 1_200;
 
-/** The label of the command that replaces the first entry of an old tail. */
+/** The label of the command that replaces the first of a server's old, uncommitted entries. */
 const REPLACING = "set y";
 
 /** The servers' roles: the leader, the one follower that it can reach, and the server that never gets the entries. */
@@ -52,8 +52,8 @@ export async function savedByTwo(
 }
 
 /**
- * Makes the holder a former leader whose log ends in `length` entries that no other server has. Leaves the holder and the absent
- * server disconnected.
+ * Makes `holder` a former leader whose log ends in `length` entries that no other server has. Leaves `holder` and `absent`
+ * disconnected.
  */
 export async function withAnOldTail({ cluster, demands }: ScenarioContext, length: number): Promise<Cast> {
   const holder = await demands.leader();

@@ -1,6 +1,6 @@
 import { LEADER_WITHIN_MS, type NodeId, type ScenarioContext } from "raftlab/kit";
 
-/** Five servers: two that share entries which the others don't have, and three that have a leader in a later term. */
+/** Five servers: two share entries that the others don't have, and the other three have a leader in a later term. */
 export interface SharedTail {
   /** The server that accepted the entries as leader. */
   former: NodeId;

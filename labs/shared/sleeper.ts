@@ -1,4 +1,4 @@
-/** Makes any leader, whatever its design, send a snapshot to a server that is also about to get the entries. */
+/** Makes any leader, regardless of its design, send a snapshot to a server that is also about to receive the entries. */
 import { ARRIVAL_MS, type Cluster, type Hold, type NodeId, type ScenarioContext, type Selector } from "raftlab/kit";
 import { pieces } from "./compaction";
 import { carriesOneOf, ANNOUNCED_WITHIN_MS } from "./messages";
@@ -31,7 +31,10 @@ export class Sleeper {
     this.answers = cluster.hold({ from: id, to: leader });
   }
 
-  /** Briefly resumes the server for the next heartbeat, if that overtakes the entries. Then delivers the entries. */
+  /**
+   * Briefly resumes the server so that it rejects the next heartbeat, if that heartbeat overtakes the entries. Then delivers the
+   * entries.
+   */
   async refuseHeartbeats(): Promise<void> {
     const { cluster, id } = this;
     const next = cluster.capture(this.requests);
@@ -46,7 +49,10 @@ export class Sleeper {
     cluster.release(this.entries, (caught) => [...caught].sort((a, b) => a.call - b.call));
   }
 
-  /** Delivers the rejections to the leader, and then its snapshot or first piece to the server. Returns whether it sent one. */
+  /**
+   * Delivers the rejections to the leader, and then the leader's snapshot (or its first piece) to the server. Returns whether
+   * there was one.
+   */
   async untilSnapshot(): Promise<boolean> {
     const { cluster } = this;
     cluster.release(this.answers);

@@ -4,7 +4,10 @@ import type { Clerk, NodeId, ScenarioContext } from "raftlab/kit";
 /** The `maxRaftState` in the tests with snapshots, in bytes. */
 export const MAX_RAFT_STATE = 1_000;
 
-/** Raft's state may be this many times `maxRaftState`. MIT's tests allow the same, for entries that arrive during a snapshot. */
+/**
+ * Raft's state may grow to this multiple of `maxRaftState`. MIT's tests allow the same slack, for entries that arrive during a
+ * snapshot.
+ */
 const SLACK = 8;
 
 /** After this long without an operation, every server has applied everything and has had time for a snapshot. */

@@ -6,9 +6,9 @@ import { burst, smallAtRest, SNAPSHOT_EVERY, snapshotsTo, twoSnapshots } from ".
 const HANDLED_MS = 50;
 
 /**
- * The stale snapshot test for protocols in which a lagging server may fetch its snapshot, so that it arrives in a reply. The
- * first snapshot is held, and the server gets another one. The first arrives after the server has moved on by a few entries, by
- * more snapshots, or to another leader. The service must not roll back, and no entry may be lost.
+ * The stale snapshot test for protocols in which a lagging server may fetch its snapshot, which then arrives in a reply. The
+ * first snapshot is held, and the server gets another one. The first arrives after the server has applied a few more entries,
+ * taken more snapshots, or switched to another leader. The service must not roll back, and no entry may be lost.
  */
 export default scenario(
   "a stale snapshot arrives late and repeatedly",

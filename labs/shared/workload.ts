@@ -8,9 +8,9 @@ export interface Workload {
   operations: number;
   /** The number of keys that the clerks share, or `"own"` to give each clerk its own key. */
   keys: "own" | number;
-  /** The longest pause before an operation; 10 by default. */
+  /** The longest pause before an operation. The default is 10 ms. */
   thinkMs?: number;
-  /** The shares of gets and puts, in parts per million: 450,000 and 50,000 by default. The other operations are appends. */
+  /** The fractions of gets and puts, in parts per million: 450,000 and 50,000 by default. The other operations are appends. */
   getPpm?: number;
   putPpm?: number;
 }
@@ -38,7 +38,7 @@ export async function workload(
   await readBack(stage, clerks, workers);
 }
 
-/** Reads every key once, with the first client that used it. */
+/** Reads every key once, using the first client that accessed it. */
 async function readBack(
   { clients }: ScenarioContext,
   clerks: readonly Clerk[],

@@ -1,7 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { readBack, withTraffic } from "../../shared/versioned/traffic";
 
-/** When several puts name the same version, exactly one succeeds. Corresponds to MIT's TestPutConcurrentReliable. */
+/** When several puts specify the same version, exactly one succeeds. Corresponds to MIT's TestPutConcurrentReliable. */
 export default scenario(
   "ten clerks race for one key",
   { points: 12, shows: ["service"], servers: 1, network: reliable, classic: true, quick: 2, grade: 8 },

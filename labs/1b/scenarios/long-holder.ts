@@ -1,7 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { keepsOthersOut, lockUsers } from "../../shared/lock/stories";
 
-/** A lock has no lease. A client that waits for 15 seconds must neither give up nor steal the lock. */
+/** Locks don't expire. A client that waits for 15 seconds must neither give up nor steal the lock. */
 export default scenario(
   "a client holds the lock for a long time",
   { points: 8, shows: ["service"], servers: 1, network: reliable, quick: 1, grade: 4 },

@@ -17,7 +17,7 @@ const COUNTED_MS = 5;
 
 /**
  * One candidate's vote requests arrive after its term already has a leader. Another's arrive after its term has ended. Neither
- * the leader nor the other servers may grant their vote (Raft §5.2). The candidate is paused in the meantime, so it gets all the
+ * the leader nor any other server may grant the vote (Raft §5.2). The candidate is paused in the meantime, so it gets all the
  * replies at once.
  */
 export default scenario(

@@ -17,8 +17,8 @@ import { nextCandidate } from "../../shared/held-vote";
 const SLOW_VOTE_MS = 200;
 
 /**
- * Holds a candidate's votes until it is isolated and has moved to a later term. The old votes must not elect it in that term
- * (Raft §5.2).
+ * Holds the votes for a candidate until it is isolated and has moved to a later term. The old votes must not elect it in that
+ * term (Raft §5.2).
  */
 export default scenario(
   "old votes reach an isolated candidate",
@@ -66,7 +66,9 @@ async function campaignAlone({ cluster, demands }: ScenarioContext, answers: Hol
   if (isLater) await demands.noLeader([candidate], 100);
 }
 
-/** A candidate can reach only one voter, whose replies are slow. That is one vote, no matter how often the candidate asks. */
+/**
+ * A candidate can reach only one voter, whose replies are slow. That counts as one vote, no matter how often the candidate asks.
+ */
 async function oneSlowVoter({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const candidate = await nextCandidate(cluster, leader);

@@ -3,7 +3,7 @@ import { anotherLeads } from "../../shared/change-of-leader";
 
 /**
  * Some links work in only one direction. First the leader receives nothing, and then random links fail. No leader is required
- * during these faults, but no term may have two. After the network heals, there must be a leader (Raft §5.2).
+ * during these faults, but no term may have two leaders. After the network heals, there must be a leader (Raft §5.2).
  */
 export default scenario(
   "one-way link failures",

@@ -1,9 +1,7 @@
 import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS, swarm, SWARM_FAULTS } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 
-/**
- * Injects random faults. Each run picks the kinds of fault and their rates. Then a majority is healed, and must elect a leader.
- */
+/** Injects random faults. Each run picks the fault types and their rates. Then a majority is healed, and must elect a leader. */
 export default scenario(
   "random faults, then a leader",
   { points: 6, shows: ["re-election"], servers: 5, network: reliable, promises: [...SWARM_FAULTS] },

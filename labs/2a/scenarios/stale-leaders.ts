@@ -33,7 +33,7 @@ export default scenario(
 
     cluster.disconnect(second);
     const last = await demands.leader();
-    // In a run with some faults removed, the second leader may still be leader. Its messages aren't old in that case.
+    // In a shortened run, which skips some faults, the second leader may still be leader. Its messages aren't stale in that case.
     if (last === second) return;
     cluster.reconnect(second);
     await isHeard(cluster, last);

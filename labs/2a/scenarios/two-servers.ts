@@ -1,6 +1,6 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 
-/** How long the servers are apart at the start. Many lost elections must not slow a candidate down. */
+/** How long the servers are partitioned at the start. Many lost elections must not slow a candidate down. */
 const APART_MS = 60_000;
 
 /** A cluster of two needs both servers. Neither may become leader alone, and together they must elect a leader. */

@@ -1,7 +1,7 @@
 import { elect, reliable, scenario, type ScenarioContext } from "raftlab/kit";
 import { nextCandidate } from "../../shared/held-vote";
 
-/** Time for a leader to step down, if it does so when it gets no replies: two slow election timeouts, with some slack. */
+/** Time for a leader to step down, in programs that do so when replies stop: two slow election timeouts, with some slack. */
 const ALONE_MS = 2_200;
 
 /**

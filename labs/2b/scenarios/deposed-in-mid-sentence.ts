@@ -96,7 +96,7 @@ async function deposedAtOnce({ cluster, demands }: ScenarioContext): Promise<voi
   await demands.agree("set i");
 }
 
-/** A follower gets an entry, and then immediately two copies of a vote request. Its term ends while it may still be saving. */
+/** A follower gets an entry, immediately followed by two copies of a vote request. Its term ends while it may still be saving. */
 async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const { voter, requests, release } = await holdVote(cluster, leader);
@@ -112,7 +112,9 @@ async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise
   await demands.agree("set k");
 }
 
-/** Checks that a healthy leader steps down only for a higher term. The old leader may cause one by starting an election. */
+/**
+ * Checks that a healthy leader steps down only if it sees a higher term. The old leader may create one by starting an election.
+ */
 async function leadsOn({ cluster, demands }: ScenarioContext, leader: NodeId): Promise<void> {
   const { isLeader, term } = cluster.server(leader);
   if (!isLeader) return;

@@ -9,7 +9,7 @@ export default scenario(
   { points: 4, shows: ["succession"], servers: 5, network: reliable, promises: ["disconnect", "partition"] },
   async ({ cluster, demands }) => {
     await demands.agree("set a");
-    // (a) An entry of the first leader reaches one other server.
+    // (a) An entry from the first leader reaches one other server.
     const first = await demands.leader();
     const [mate, ...others] = cluster.dice.shuffle(cluster.except(first));
     cluster.partition([first, mate], others);

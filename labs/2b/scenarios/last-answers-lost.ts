@@ -1,10 +1,12 @@
 import { committed, reliable, scenario, SETTLE_MS, type NodeId, type ScenarioContext, type Started } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
-/** How long the leader's messages are lost. This is shorter than an election timeout. */
+/** How long the leader's messages are dropped. This is shorter than an election timeout. */
 const DEAF_MS = [5, 150] as const;
 
-/** How long the replies are lost: longer than a slow heartbeat, but too short for a leader to step down for lack of replies. */
+/**
+ * How long the replies are dropped: longer than a slow heartbeat, but too short for a leader to step down for lack of replies.
+ */
 const SILENT_MS = [300, 500] as const;
 
 /** The number of commands that are lost in a row. It is more than a program is likely to have in flight. */
@@ -13,7 +15,7 @@ const MANY = 20;
 /** Every seventh command is large, so a program that limits its message size has to split the batch. */
 const LARGE = { every: 7, bytes: 5_000 };
 
-/** How long one follower's replies are lost. A retry delay that grows without limit is very long by the end. */
+/** How long one follower's replies are dropped. A retry delay that grows without limit would be very long by the end. */
 const LONG_SILENCE_MS = [45_000, 60_000] as const;
 
 /** The gap between two commands, so that no two share a message. */
@@ -27,7 +29,7 @@ interface Round {
   isNewLeader?: true;
 }
 
-/** Every run plays all of these rounds. */
+/** Every run includes all of these rounds. */
 const ROUNDS: readonly Round[] = [
   { loses: "answers", commands: 1 },
   { loses: "commands", commands: MANY },
@@ -92,7 +94,7 @@ async function loseTheCommit({ cluster, demands }: ScenarioContext): Promise<voi
   await demands.appliedWhileLeading(leader, taken);
 }
 
-/** Loses one follower's replies for a long time. The follower still gets heartbeats, so no election resets the leader's state. */
+/** Drops one follower's replies for a long time. The follower still gets heartbeats, so no election resets the leader's state. */
 async function loseForLong({ cluster, demands }: ScenarioContext): Promise<void> {
   await demands.agree("set a");
   const leader = await demands.leader();

@@ -76,7 +76,7 @@ async function toAnEmptyLog({ cluster, demands }: ScenarioContext): Promise<void
   await cluster.sleep(ARRIVAL_MS);
 }
 
-/** Delivers the leader's messages in flight, then the late message, and then disconnects the leader. */
+/** Delivers the leader's in-flight messages, followed by the late message, and then disconnects the leader. */
 async function arriveLast(cluster: Cluster, late: Hold, leader: NodeId): Promise<void> {
   cluster.pause(leader);
   await cluster.sleep(ARRIVAL_MS);

@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 
-/** The number of entries that are committed first, in the old term. It is more than some programs put into one message. */
+/** The number of entries that are committed first, in the old term. It is more than some programs send in one message. */
 const MANY = 20;
 
 /**

@@ -1,7 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
-/** Three of seven servers are disconnected at a time, with entries in flight at every change. */
+/** Three of seven servers are disconnected at a time, with entries in flight whenever that set changes. */
 export default scenario(
   "seven servers, three disconnected",
   {

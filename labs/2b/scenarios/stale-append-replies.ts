@@ -6,13 +6,13 @@ const STORED = 7;
 /** The gap between two of those entries, so that they arrive in order and each gets its own reply. */
 const APART_MS = 10;
 
-/** Time for a leader to commit whatever it believes it can, even if all servers save in the background. */
+/** Time for a leader to commit every entry that it considers replicated, even if all servers save in the background. */
 const COUNTED_MS = 60;
 
 /**
- * A leader is deposed and re-elected, and then gets a reply to a request from its first term. Neither that reply nor what it knew
- * in that term says anything about its followers' current logs (Raft §5.3). The test controls message delivery, so every run
- * checks both.
+ * A leader is deposed and re-elected, and then gets a reply to a request from its first term. That reply says nothing about its
+ * followers' current logs, and neither does anything else it learned in that term (Raft §5.3). The test controls message
+ * delivery, so every run checks both cases.
  */
 export default scenario(
   "replies from a leader's earlier term",
@@ -43,7 +43,8 @@ export default scenario(
     hold.close();
     requests.close();
 
-    // The others commit different entries at those indices, two fewer in total, and all servers adopt them.
+    // The others commit different entries at those indices, ending up with a log that is two entries shorter. All servers adopt
+    // that log.
     cluster.disconnect(leader, mate);
     let index = await demands.agree("set c");
     cluster.heal();
@@ -51,7 +52,7 @@ export default scenario(
 
     // The same server becomes leader again, and stores two more entries on two of five servers. Then the old reply arrives.
     const leadsAgain = await elect(cluster, leader);
-    // Its requests from the first term are rejected now. Those rejections say nothing about a follower's log either.
+    // The leader's requests from its first term are now rejected. Those rejections say nothing about a follower's log either.
     cluster.release(requests);
     if (!leadsAgain) return;
     await cluster.sleep(APART_MS);
@@ -71,8 +72,8 @@ export default scenario(
 );
 
 /**
- * A leader inherits one entry and adds two. All three are replaced, and it is re-elected. A lagging server must get its current
- * log.
+ * A leader inherits one entry and adds two. All three are replaced, and it is re-elected. It must send its current log to a
+ * lagging server.
  */
 async function cutBeforeItsOwnEntries({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();

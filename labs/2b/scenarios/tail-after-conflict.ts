@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 
 /**
  * A follower has three entries from an old term where the leader has one. It must delete the conflicting entry and all that
- * follow (Raft §5.3). Then that follower forms a majority with the server that created the three entries, and a third server.
+ * follow (Raft §5.3). That follower then forms a majority with the server that created the three entries and one other server.
  */
 export default scenario(
   "entries after a conflicting entry are removed too",

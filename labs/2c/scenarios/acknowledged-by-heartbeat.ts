@@ -23,7 +23,7 @@ import {
 /** How long before the next heartbeat the commands are submitted. */
 const AHEAD_MS = [2, 4] as const;
 
-/** The range for the number of follower entries that the leader replaces. */
+/** The minimum and maximum number of follower entries that the leader replaces. */
 const REPLACED = [3, 12] as const;
 
 /** One round of the test: how the follower gets the entry, and whether the leader or the follower restarts. */
@@ -36,7 +36,7 @@ interface Round extends Entries {
   arrivesWith?: "the entry again" | "the next message";
 }
 
-/** Every run plays all of these rounds. */
+/** Every run includes all of these rounds. */
 const ROUNDS: readonly Round[] = [
   { commands: 1, comesBack: "holder" },
   { commands: 1, arrivesWith: "the entry again", comesBack: "holder" },
@@ -79,7 +79,7 @@ export default scenario(
   },
 );
 
-/** Delivers both messages and then pauses the holder, so that its replies go out but no background save finishes. */
+/** Delivers both messages and then pauses the follower (`holder`), so that its replies go out but no background save finishes. */
 async function arriveTogether(
   cluster: Cluster,
   { leader, holder }: Cast,
@@ -118,7 +118,10 @@ async function beforeAHeartbeat({ cluster, demands }: ScenarioContext): Promise<
   return { leader, holder, absent };
 }
 
-/** Extends the follower's old tail just before a heartbeat, so that its last entry is replaced while it is being saved. */
+/**
+ * Appends to the follower's uncommitted entries just before a heartbeat, so that its last entry is replaced while it is being
+ * saved.
+ */
 async function growOldTail({ cluster, demands }: ScenarioContext, { leader, holder }: Cast): Promise<void> {
   await untilNextHeartbeat(cluster, leader, holder);
   await demands.tryAt(holder, cluster.command("set b"));

@@ -55,7 +55,7 @@ export default scenario(
   },
 );
 
-/** The voter gets no messages, starts the next term itself, and crashes between two saves. */
+/** The voter gets no messages, starts an election for the next term, and crashes between two saves. */
 async function asACandidate(cluster: Cluster, { voter }: Duel): Promise<void> {
   cluster.crashWithin(voter, betweenSaves);
   await cluster.reach(

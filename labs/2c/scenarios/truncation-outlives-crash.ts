@@ -3,12 +3,12 @@ import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
 /** Time from `start` to commit on healthy links: two slow heartbeats, with some slack. */
 const COMMIT_WITHIN_MS = 2_000;
 
-/** More entries than most programs put into one message, if they have a limit. */
+/** More entries than most programs send in one message, if they have a limit. */
 const MANY = 140;
 
 /**
- * A follower replaces its old tail with new entries, helps to commit them, and crashes. The old tail must not come back (Raft
- * §5.3 deletes a conflicting entry and all that follow; Figure 2 makes the log persistent).
+ * A follower replaces its old tail (uncommitted entries) with new entries, helps to commit them, and crashes. The old tail must
+ * not reappear (Raft §5.3 deletes a conflicting entry and all that follow; Figure 2 makes the log persistent).
  */
 export default scenario(
   "a replaced tail stays replaced",
@@ -56,9 +56,9 @@ export default scenario(
 );
 
 /**
- * The old tail follows many entries from the same term, and its server has restarted, so it doesn't know what is committed. A
- * leader may resend all those entries in several messages. Each message confirms only the entries that it carries (Raft Figure 2,
- * AppendEntries step 5).
+ * The old tail follows many entries from the same term, and the server that has it has restarted, so it doesn't know what is
+ * committed. A leader may resend all those entries in several messages. Each message confirms only the entries that it carries
+ * (Raft Figure 2, AppendEntries step 5).
  */
 async function afterALongTerm({ cluster, demands }: ScenarioContext): Promise<void> {
   const former = await demands.leader();

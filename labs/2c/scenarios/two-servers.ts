@@ -34,7 +34,8 @@ export default scenario(
 );
 
 /**
- * A follower restarts, and no command follows. It must learn what is committed from heartbeats alone (Figure 2: leaderCommit).
+ * A follower restarts, and no new command is submitted. It must learn what is committed from heartbeats alone (Figure 2:
+ * leaderCommit).
  */
 async function restartWhileIdle({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();

@@ -1,7 +1,7 @@
 import { everyoneRestarts, reliable, scenario } from "raftlab/kit";
 import { Duel } from "../../shared/duel";
 
-/** Time from `start` to commit by two servers: a slow heartbeat, with some slack. */
+/** Time from `start` until two servers commit: a slow heartbeat, with some slack. */
 const COMMIT_WITHIN_MS = 1_000;
 
 /** The maximum gap between the entries and the vote request, and between the vote and the crash: one write to a slow disk. */

@@ -23,7 +23,7 @@ export default scenario(
     for (let round = 0; round < 2; round++) {
       const former = await demands.leader();
       cluster.disconnect(former);
-      // These entries are too few to trigger a snapshot, so the former leader will be sent entries.
+      // These entries are too few to trigger a snapshot, so the former leader will be sent entries rather than a snapshot.
       const count = cluster.dice.int(1, 3);
       const own = count + cluster.dice.int(0, 2);
       for (let i = 0; i < own; i++) await demands.tryAt(former, cluster.command("set a"));

@@ -55,8 +55,8 @@ export default scenario(
 );
 
 /**
- * Two servers miss the log from its start. One installs the snapshot, becomes leader, and sends the snapshot to the other.
- * Returns after the next snapshot.
+ * Two servers miss every entry. One installs the snapshot, becomes leader, and sends the snapshot to the other. This step returns
+ * after the next snapshot is taken.
  */
 async function passedOn(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;

@@ -75,7 +75,7 @@ export default scenario(
     await demands.agree("set b");
     cluster.heal();
     await demands.agree("set c");
-    // The next entry has the index of an old entry that was saved. The new entry must be saved too.
+    // The next entry reuses the index of an old entry that was saved. The new entry must be saved too.
     await savedByTwo(stage, await overALongerLog(stage), { commands: 1, comesBack: "holder" });
     await replacedOnDisk(stage, (holder) => cluster.snapshot(holder));
     await shortenedLogLeads(stage);
@@ -84,7 +84,7 @@ export default scenario(
   },
 );
 
-/** A server whose log has become shorter is elected. Its first entry as leader also has the index of an old, saved entry. */
+/** A server whose log has shrunk is elected. Its first entry as leader also reuses the index of an old, saved entry. */
 async function shortenedLogLeads(stage: ScenarioContext): Promise<void> {
   const { leader, holder, absent } = await overALongerLog(stage);
   const cast = { leader: holder, holder: leader, absent };
@@ -104,7 +104,7 @@ async function snapshotWhileSaving({ cluster, demands }: ScenarioContext): Promi
   await demands.agree("set c");
 }
 
-/** Replaces the holder's longer log with a snapshot. */
+/** Replaces the longer log of one follower (`holder`) with a snapshot. */
 async function overALongerLog(stage: ScenarioContext): Promise<Cast> {
   const { cluster } = stage;
   const cast = await withAnOldTail(stage, SNAPSHOT_EVERY / 2);

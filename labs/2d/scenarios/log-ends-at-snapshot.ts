@@ -9,7 +9,7 @@ const RETRY_MS = 500;
 
 /**
  * A snapshot covers the whole log. Even with no entries left, a server must know the index and term of its last entry. It needs
- * them for elections and for replication, and also after a restart (Raft §5.4.1, §7).
+ * them for elections and for replication, even after a restart (Raft §5.4.1, §7).
  */
 export default scenario(
   "a log that ends with its snapshot",
@@ -67,7 +67,8 @@ export default scenario(
 
 /**
  * A new leader gets no replies from a lagging server, so it keeps sending the same entries. It takes a snapshot after each
- * command. At some point its log therefore starts exactly at those entries, even if it keeps up to one interval of old entries.
+ * command, so at some point its log starts exactly at those entries, even if it retains up to one snapshot interval of old
+ * entries.
  */
 async function snapshotsPassALaggard({ cluster, demands }: ScenarioContext): Promise<void> {
   await demands.agree("set e");

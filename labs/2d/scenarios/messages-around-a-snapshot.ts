@@ -16,11 +16,11 @@ import { lateAnswer } from "../../shared/late-snapshot";
 /** Large enough to need several pieces. Programs that split snapshots usually use pieces of 1 to 4 KB. */
 const SNAPSHOT_BYTES = 12_000;
 
-/** The interval at which messages are redelivered, and for how long. */
+/** How often messages are redelivered, and for how long. */
 const EVERY_MS = 4;
 const FOR_MS = 200;
 
-/** How long replies are lost: one or several heartbeats. */
+/** How long replies are dropped: one or several heartbeats. */
 const SILENT_MS = [120, 400] as const;
 
 /** A fault that happens while a snapshot is in flight. */
@@ -75,7 +75,7 @@ export default scenario(
   },
 );
 
-/** Redelivers the very first entry when all logs end with a snapshot, and so no longer start at index 0. */
+/** Redelivers the very first entry once all logs have been compacted, and so no longer start at index 0. */
 async function firstEntryAgain(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
   const first = cluster.capture({ part: "request" });
@@ -109,7 +109,10 @@ const anotherSnapshot: Trouble = async (stage, leader, absent) => {
   cluster.reconnect(absent);
 };
 
-/** Like `anotherSnapshot`, but a new leader sends the newer one, because some leaders finish the snapshot that they started. */
+/**
+ * Like `anotherSnapshot`, but a new leader sends the newer snapshot, because some leaders finish sending the one that they
+ * started.
+ */
 const ofAnotherLeader: Trouble = async (stage, leader, absent) => {
   await anotherSnapshot(stage, leader, absent);
   stage.cluster.disconnect(leader);
@@ -140,7 +143,7 @@ const beginningOfAnOlder: Trouble = async (stage, leader, absent) => {
   await cluster.deliverAgain(older, { thenWaitMs: EVERY_MS });
 };
 
-/** The receiver restarts and loses the pieces that it had. No new command follows that could trigger a newer snapshot. */
+/** The receiver restarts and loses the pieces that it had. No new command is submitted, so there is no newer snapshot. */
 const restart: Trouble = async (stage, leader, absent) => {
   const { cluster, demands } = stage;
   await secondPiece(stage, leader, absent);
@@ -178,7 +181,7 @@ const lostAnswers: Trouble = async ({ cluster, demands }, leader, absent) => {
   }
 };
 
-/** Loses `tries` attempts to send the first or the last piece. Other messages get through. */
+/** Drops `tries` attempts to send the first or the last piece. Other messages get through. */
 function lost(mark: string, which: typeof pieces, tries: number): Trouble {
   return async (stage, leader, absent) => {
     const { cluster } = stage;
@@ -211,7 +214,9 @@ async function entriesBetweenPieces(stage: ScenarioContext): Promise<void> {
   await stage.cluster.deliverAgain(missed, { thenWaitMs: EVERY_MS });
 }
 
-/** The delayed entry that follows the snapshot arrives right after the last piece, while the snapshot may still be saving. */
+/**
+ * The delayed entry that follows the snapshot arrives right after the last piece, while the snapshot may still be being saved.
+ */
 async function entryAfterTheLastPiece(stage: ScenarioContext): Promise<void> {
   const { cluster } = stage;
   const { absent, missed, covered } = await snapshotAheadOfEntries(stage);

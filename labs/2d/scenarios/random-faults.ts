@@ -4,7 +4,7 @@ import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
 
 /**
  * Injects random faults and crashes while commands are submitted, with a snapshot every ten entries. Then a majority is healed
- * and must reach agreement, and finally the whole cluster must.
+ * and must reach agreement. Finally, the whole cluster must agree.
  */
 export default scenario(
   "random faults, crashes and snapshots",

@@ -3,7 +3,7 @@ import { burst, pieces, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnaps
 import { lateAnswer } from "../../shared/late-snapshot";
 import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 
-/** The interval at which old snapshots are redelivered, and for how long. */
+/** How often old snapshots are redelivered, and for how long. */
 const EVERY_MS = 30;
 const FOR_MS = 1_500;
 

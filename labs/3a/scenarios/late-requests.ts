@@ -47,7 +47,7 @@ export default scenario(
   },
 );
 
-/** Returns the server that received the most requests. The lowest id wins a tie. */
+/** Returns the server that received the most requests. The lowest ID wins a tie. */
 function mostAsked(requests: readonly Message[]): NodeId {
   const counts = [0, 1, 2].map((id) => requests.filter(({ to }) => to === id).length);
   return counts.indexOf(Math.max(...counts));

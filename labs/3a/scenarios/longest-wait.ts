@@ -33,7 +33,7 @@ export default scenario(
         cluster.heal();
         await clients.answered(...clerks.filter(({ open }) => open !== undefined));
       }
-      // Check now, because the workload ends by disconnecting a leader, and the usual time limits apply to that.
+      // Check now, because the workload ends by disconnecting a leader, and the usual time limits apply to that step.
       clients.neverWaitedLongerThan(
         LIMIT_MS,
         `a minority was partitioned for ${AWAY_MS} ms, and then the network healed`,

@@ -4,14 +4,14 @@ import { anotherServes } from "../../shared/change-of-leader";
 /** In the last round, the clients are disconnected for a long time. */
 const ROUNDS = 3;
 
-/** How long replies are lost: enough for several retries, each of which is committed. */
+/** How long replies are dropped: long enough for several retries, each of which is committed. */
 const SILENT_MS = 400;
 
-/** Servers must still recognize a client's retry after this long. Caches often expire after a minute. */
+/** Servers must still detect a client's retry as a duplicate after this long. Caches often expire after a minute. */
 const AWAY_MS = 65_000;
 
 /**
- * All replies to two clients are lost for a while, so their operations succeed without their knowing. They retry, possibly at a
+ * All replies to two clients are lost for a while, so they don't learn that their operations succeeded. They retry, possibly at a
  * new leader, while a third client keeps working. Each append must happen exactly once.
  */
 export default scenario(

@@ -19,13 +19,16 @@ const READING_MS = 300;
 /** A request that is this much longer than the shortest one is assumed to carry an entry. */
 const ENTRY_CHARS = 15;
 
-/** One leader serves more reads than the next one will. A read counter from its term must not confirm a read in the next term. */
+/**
+ * The first leader serves more reads than the next one will. A read counter from its term must not confirm a read in the next
+ * term.
+ */
 const MANY_READS = 40;
 
 /**
- * A leader is partitioned with two clients, which read as soon as a new leader has accepted a write. A leader may serve reads
- * locally for a while, but only as long as no other server can be leader, so it must stop before that write (Raft §8). The new
- * leader's vote request arrives just after the voter has heard from the old leader, or has restarted.
+ * A leader is partitioned along with two clients, which read as soon as a new leader has accepted a write. A leader may serve
+ * reads locally for a while, but only as long as no other server can be leader, so it must stop before that write (Raft §8). The
+ * new leader's vote request arrives just after the voter has heard from the old leader, or has restarted.
  */
 export default scenario(
   "a read right after a new leader is elected",

@@ -63,7 +63,10 @@ async function readAtTheDeposed(stage: ScenarioContext, then?: typeof pastTheMin
   await then?.(stage, reader, writer);
 }
 
-/** The server next to the deposed leader still follows it. Clients that can reach all servers must not get stuck on these two. */
+/**
+ * The server partitioned with the deposed leader still follows it. Clients that can reach all servers must not get stuck on these
+ * two.
+ */
 async function pastTheMinority(
   { cluster, demands, clients }: ScenarioContext,
   reader: Clerk,

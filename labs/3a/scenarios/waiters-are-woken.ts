@@ -2,13 +2,13 @@ import { ARRIVAL_MS, elect, reliable, scenario, SETTLE_MS, type Clerk, type Scen
 import { answeredAt } from "../../shared/reads";
 
 /**
- * The time limit, counted from when a deposed leader is reachable again. It allows one second each for the leader to learn of the
- * new term, to reject its waiting clients, for them to retry elsewhere, and for them to be served. If a handler is never woken,
+ * The time limit, counted from when a deposed leader is reachable again. It allows one second for each of four steps: the leader
+ * learns of the new term, it rejects its waiting clients, they retry elsewhere, and they are served. If a handler is never woken,
  * its client waits until the request times out after 7 s.
  */
 const WITHIN_MS = 4_000;
 
-/** The share of runs in which another entry is committed at the index of the first pending operation. */
+/** The fraction of runs in which another entry is committed at the index of the first pending operation. */
 const MEANWHILE_PPM = 100_000;
 
 /** Time for impatient clients to retry, so that the deposed leader has their requests twice. */
@@ -59,7 +59,7 @@ async function depose(stage: ScenarioContext, { isTimed }: { isTimed: boolean })
   const why = `after ${sinceMs.toFixed(0)} ms, the old leader could learn that it had been deposed`;
   if (isTimed) clients.neverWaitedLongerThan(sinceMs + WITHIN_MS, why);
 
-  // Check that the old leader has the same state as the others, with a client that can reach no other server.
+  // Check that the old leader has the same state as the others, using a client that can reach no other server.
   await elect(cluster, deposed);
   await answeredAt(cluster, deposed, reader, FOUND_WITHIN_MS);
   cluster.heal();

@@ -6,7 +6,7 @@ import { appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../../sha
 /** Time for a client to try each of five servers. */
 const ASKED_WITHIN_MS = 600;
 
-/** The gap between two writes. It lets a leader that waits for replies resend the entries before it discards them. */
+/** The gap between two writes. It gives a leader that waits for replies time to resend the entries before it discards them. */
 const APART_MS = 40;
 
 /**
@@ -35,7 +35,7 @@ export default scenario(
     await cluster.sleep(cluster.dice.int(0, 400));
     cluster.heal();
 
-    // Make entries follow the snapshot immediately, however short the leader's log is.
+    // Make sure that entries follow the snapshot immediately, no matter how short the leader's log is.
     await untilInstalled(cluster, laggard);
     await clients.append(writer, "z", "(v1)");
     await cluster.sleep(600);
@@ -49,7 +49,7 @@ export default scenario(
   },
 );
 
-/** If followers serve reads, sends one a read at the instant it installs a snapshot that covers all committed entries. */
+/** If followers serve reads, sends a read to a follower just as it installs a snapshot that covers all committed entries. */
 async function readAtOnce(stage: ScenarioContext, reader: Clerk, writer: Clerk): Promise<void> {
   const { cluster, demands, clients } = stage;
   const leader = await demands.leader();
@@ -68,7 +68,7 @@ async function readAtOnce(stage: ScenarioContext, reader: Clerk, writer: Clerk):
 }
 
 /**
- * A paused server resumes, and gets enough entries for its own snapshot together with a newer snapshot from its leader. It
+ * A paused server resumes, and receives both enough entries to take its own snapshot and a newer snapshot from its leader. It
  * restarts from the newer one, and becomes leader.
  */
 async function twoSnapshotsAtOnce(stage: ScenarioContext, clerk: Clerk): Promise<void> {

@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
-/** Twice MIT's limit, because JSON needs more space. Two hundred operations would never fit. */
+/** Twice MIT's limit, because JSON needs more space. A history of two hundred operations would never fit. */
 const SNAPSHOT_MAX_BYTES = 1_000;
 
 /**

@@ -5,8 +5,8 @@ import { allServersCount, increment, strand, submitAt } from "../../shared/count
 const SUBMITS = 20;
 
 /**
- * The time limit for programs with their own message formats, whose waits no law checks. MIT's course allows 1 s here, and a
- * timeout may add to that.
+ * The time limit for programs with their own message formats, for which no law checks waiting times. MIT's course allows 1 s
+ * here, and a timeout may add to that.
  */
 const RETURN_MS = 5_000;
 

@@ -3,7 +3,10 @@ import { anotherServes } from "../../shared/replicated/stories";
 import { restartAll } from "../../shared/versioned/restart";
 import { put } from "../../shared/versioned/traffic";
 
-/** A clerk that sleeps 10 ms after trying all three servers stays below this rate. One that never sleeps sends twice as many. */
+/**
+ * A clerk that sleeps 10 ms after trying all three servers stays below this rate. One that never sleeps sends twice as many
+ * requests.
+ */
 const REQUESTS_A_SECOND = 200;
 
 /** No leader can be elected, and every server rejects requests immediately. The clerk must neither give up nor flood them. */

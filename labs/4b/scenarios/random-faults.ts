@@ -2,7 +2,7 @@ import { reliable, scenario, swarm } from "raftlab/kit";
 import { anotherServes } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
-/** Injects random faults while clerks work. Each run picks the kinds of fault and their rates. */
+/** Injects random faults while clerks read and write. Each run picks the fault types and their rates. */
 export default scenario(
   "random faults while clerks work",
   {

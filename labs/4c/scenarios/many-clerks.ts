@@ -3,7 +3,7 @@ import { snapshotsServe, untilSnapshots } from "../../shared/replicated/stories"
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { put } from "../../shared/versioned/traffic";
 
-/** The allowance for versions and indices that gain digits. */
+/** The allowance for version numbers and indices growing by a few digits. */
 const SLACK_BYTES = 60;
 
 /** Twenty clerks write the same key, one after another. The snapshot must not grow. */

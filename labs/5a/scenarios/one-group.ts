@@ -3,7 +3,7 @@ import { keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 
 /**
- * One group owns all shards. Get and put must work as specified, also after its leader crashes. Corresponds to MIT's
+ * One group owns all shards. Get and put must work as specified, even after its leader crashes. Corresponds to MIT's
  * TestStaticOneShardGroup5A.
  */
 export default scenario(

@@ -3,7 +3,7 @@ import { withGroups } from "../../shared/sharded/deployment";
 import { interruptedChanges } from "../../shared/sharded/stories";
 
 /**
- * A disconnected controller returns after another one has finished its change and made the next. Corresponds to MIT's
+ * A disconnected controller comes back after another one has finished its change and made a new one. Corresponds to MIT's
  * TestPartitionRecoveryUnreliableClerks5C.
  */
 export default scenario(

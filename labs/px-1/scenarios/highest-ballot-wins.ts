@@ -24,7 +24,8 @@ export default scenario(
     const taken = await demands.tryAt(leader, cluster.command("set c"));
     await committed(cluster, leader, taken, DECIDED_WITHIN_MS);
 
-    // Cut off the leader that knows the decision and one of its acceptors. That leaves one acceptor with the two old servers.
+    // Disconnect the leader that knows the decision, and one of its acceptors. That leaves its other acceptor with the two old
+    // servers.
     const [witness, ...gone] = cluster.dice.shuffle(others.filter((id) => id !== leader));
     cluster.heal();
     cluster.partition([old, mate, witness], [leader, ...gone]);

@@ -1,6 +1,6 @@
 import { committed, reliable, scenario } from "raftlab/kit";
 
-/** Time to elect a new leader, or to decide its command: the handout's full limit. */
+/** Time to elect a new leader, or to decide its command: the full time limit from the handout. */
 const DECIDED_WITHIN_MS = 5_000;
 
 /**

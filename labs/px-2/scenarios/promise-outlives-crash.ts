@@ -25,7 +25,7 @@ export default scenario(
     late.close();
     cluster.disconnect(former);
 
-    // At the instant the new leader is elected, its acceptor has promised that ballot but accepted nothing in it.
+    // At the instant the new leader is elected, its acceptor has promised that ballot but hasn't accepted any proposal with it.
     const leader = await demands.leader();
     const [acceptor] = cluster.except(former, leader);
     cluster.disconnect(leader);

@@ -34,7 +34,10 @@ export async function allServersCount(stage: ScenarioContext, clerk: Clerk): Pro
   demands.noSnapshot();
 }
 
-/** Partitions the leader and `stranded` from the other servers and `free`. Returns the leader. */
+/**
+ * Partitions the network: the leader and the clerk `stranded` on one side, the other servers and `free` on the other. Returns the
+ * leader.
+ */
 export async function strand({ cluster, demands }: ScenarioContext, stranded: Clerk, free: Clerk): Promise<NodeId> {
   const leader = await demands.leader();
   cluster.partition([leader, stranded.id], [...cluster.except(leader), free.id]);

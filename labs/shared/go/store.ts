@@ -1,11 +1,9 @@
-/**
- * The names that the versioned stores have in MIT's 2025 and 2026 Go labs, and the clients that drive a student's clerk and lock.
- */
+/** The versioned stores' identifiers in MIT's 2025 and 2026 Go labs, and the clients that drive a student's clerk and lock. */
 import type { ServiceTables } from "raftlab/kit";
 
 export type GoTable = NonNullable<ServiceTables["go"]>;
 
-/** The messages that the single, replicated and sharded stores share. */
+/** The messages that the single-server, replicated and sharded stores share. */
 export const STORE_MESSAGES = {
   receiver: "KVServer",
   methods: { Get: "get", Put: "put" },

@@ -4,7 +4,7 @@ import { smallStateAtRest } from "../small-state";
 import { restartAll } from "../versioned/restart";
 import { put, read, readBack, write } from "../versioned/traffic";
 
-/** The limit for the average operation, which should wait for a round trip to a majority and not for a heartbeat. */
+/** The limit on the average latency. An operation should wait for a round trip to a majority, not for a heartbeat. */
 const EACH_MS = 33.3;
 
 /** Together, these puts are more than twice as large as `maxRaftState`. */
@@ -13,7 +13,7 @@ const FILLER = { key: "filler", puts: 24, sizeBytes: 100 };
 /** The final step of a test without snapshots: the leader is disconnected, and the next one must have all keys. */
 export async function anotherServes(stage: ScenarioContext, clerk: Clerk, keys: readonly string[]): Promise<void> {
   const { cluster, demands } = stage;
-  // A new leader may back up over a long log one entry at a time. With lost messages, it would be deposed before it finishes.
+  // A new leader may back up over a long log one entry at a time. On a lossy network, it would be deposed before it finished.
   if (cluster.isLossy) cluster.become(reliable);
   await write(stage, clerk, keys[0]);
   const leader = await demands.leader();

@@ -220,7 +220,8 @@ class Returns {
   }
 
   /**
-   * Whether another proposal may have claimed the number. Its controller is still running, or crashed and hasn't been replaced.
+   * Whether a rival proposal may have claimed the configuration number: its controller is still running, or crashed and hasn't
+   * been replaced.
    */
   private hasRival(operation: Operation): boolean {
     if (operation.op !== "changeConfigTo") return false;

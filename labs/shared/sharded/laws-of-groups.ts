@@ -13,7 +13,7 @@ function isOnKey({ method }: Call): boolean {
   return method === "ShardServer.get" || method === "ShardServer.put";
 }
 
-/** Returns the first freeze that the group accepted since the last install was sent to it, with the reply. */
+/** Returns the first freeze request that the group accepted since it was last sent an install, along with the reply. */
 function frozenBy(moves: Moves, shard: number, group: string): { step: Step; answer: Answer } | undefined {
   const installed = moves.highest(shard, { verb: "install", group });
   const step = moves

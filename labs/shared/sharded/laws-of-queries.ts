@@ -80,7 +80,9 @@ class Duties {
     return this.isSuperseded(operation, others) ? 0 : numberOf(operation);
   }
 
-  /** Whether another controller may still be running, or may have left a claim that no initController has seen since. */
+  /**
+   * Whether another controller may still be running, or may have left an unfinished change that no initController has seen since.
+   */
   private mayInterfere(other: Operation, operation: Operation, all: readonly Operation[]): boolean {
     if ((other.ended?.n ?? Infinity) < operation.began.n) return false;
     const arrivals = other.calls.flatMap(({ answers, delivered }) => [...answers, ...delivered]);
@@ -107,7 +109,7 @@ class Duties {
   }
 }
 
-/** Checks that queries show a controller's change once it has returned, unless it had a rival. */
+/** Checks that queries reflect a controller's change once its call has returned, unless it had a rival. */
 export function queriesShowChanges(history: History): Watcher {
   const duties = new Duties(history);
   const owed: { operation: Operation; num: number }[] = [];

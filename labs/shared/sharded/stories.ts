@@ -16,13 +16,15 @@ export const SOME_SHARDS: readonly number[] = [2, 5, 7, 11];
 
 /**
  * Waits for an old controller's last message to arrive, since a new controller can't know about a message in flight. It avoids
- * `sleep`, which a shortened run may cut short.
+ * `sleep`, whose duration a shortened run may reduce.
  */
 function untilArrived({ stage }: Deployment): Promise<void> {
   return stage.cluster.waitUpTo(IN_FLIGHT_MS, () => false);
 }
 
-/** Shuts a group down. The other groups' keys must stay readable, and a read of its own key must wait until it restarts. */
+/**
+ * Shuts a group down. The other groups' keys must stay readable, and a read of one of its own keys must wait until it restarts.
+ */
 export async function outage(store: Deployment, group: string): Promise<void> {
   const { cluster, clients } = store.stage;
   cluster.step(`${group} is shut down`);
@@ -211,7 +213,7 @@ export async function crashAfterMessage(
   return !cluster.isUp(client.id);
 }
 
-/** The maximum number of messages that a test follows into a change. A change that moves two shards needs about 16. */
+/** The maximum number of a change's messages that a test steps through. A change that moves two shards needs about 16. */
 export const MESSAGES_MAX = 40;
 
 /**
@@ -277,7 +279,7 @@ export async function changeOnceMore(store: Deployment, shards: readonly number[
   await store.change(store.shuffling(shards));
 }
 
-/** The Go course's network never loses many replies in a row, so a program for that course may limit its retries. */
+/** MIT's network never loses many replies in a row, so a program written for the Go labs may limit its retries. */
 const LOST_IN_A_ROW = 3;
 
 /** Checks that the controllers return, even though the replies to their successful writes to the store are lost. */

@@ -30,23 +30,23 @@ export interface Call {
   to: NodeId;
   method: string;
   args: Fields;
-  /** The client's operation at the time of sending. */
+  /** The operation that the client was running when it sent the request. */
   operation: Operation | undefined;
   /** The deliveries that the server hasn't replied to yet. A duplicate may arrive long after the original. */
   delivered: (Moment & { isCopy: boolean })[];
   answers: Answer[];
   /** Whether a reply has reached the client. */
   isReturned: boolean;
-  /** The last thing that the network did to a reply that hasn't arrived. */
+  /** Whether a reply that hasn't arrived was most recently lost or held. */
   replyFate?: "lost" | "held";
 }
 
 export interface Answer extends Moment {
   server: NodeId;
   reply: Fields;
-  /** The earliest time at which the request can have been delivered. */
+  /** The earliest time at which the request could have been delivered. */
   delivered: Moment;
-  /** Whether this is certainly the reply to a duplicate that the network made, not to the client's original request. */
+  /** Whether this reply is known to answer a network duplicate rather than the client's original request. */
   isToCopy: boolean;
 }
 
@@ -66,7 +66,7 @@ export function fieldsOf(value: unknown): Fields {
   return typeof value === "object" && value !== null ? (value as Fields) : {};
 }
 
-/** Returns a value as JSON, shortened to `max` characters. It cuts from the middle, because ids often differ only at one end. */
+/** Returns a value as JSON, shortened to `max` characters. It cuts from the middle, because IDs often differ only at one end. */
 export function show(value: unknown, max = TEXT_MAX): string {
   // A string that contains JSON is easier to read without its escapes.
   const text = typeof value === "string" && /^\{"[ -~]*\}$/.test(value) ? value : (JSON.stringify(value) ?? "nothing");
@@ -94,7 +94,7 @@ function showOutcome({ answers, delivered }: Call): string {
   return delivered.length > 0 ? "no reply" : "never arrived";
 }
 
-/** Groups items by key. The groups are ordered by their last items. */
+/** Groups items by key. The groups are ordered by the position of their last item. */
 function grouped<Item>(items: readonly Item[], keyOf: (item: Item) => string): Item[][] {
   const groups = new Map<string, Item[]>();
   for (const item of items) {
@@ -177,8 +177,8 @@ export class History {
     return { evidence, evidenceAt: shown.map(({ n }) => n) };
   }
 
-  // Several laws pass in the same event. Each method below records it once, and returns the operation or request that it belongs
-  // to.
+  // Several laws report the same event. Each method below records it only once, and returns the operation or request that it
+  // belongs to.
 
   invoke(event: EventOf<"invoke">): Operation {
     const { n, atUs, server: client, operation: number, op } = event;
@@ -227,7 +227,7 @@ export class History {
   answer({ n, atUs, server, call: number, reply }: EventOf<"answer">): Call | undefined {
     const call = this.calls.get(number);
     if (call === undefined || call.answers.at(-1)?.n === n) return call;
-    // Duplicates may get replies in any order, so keep the earliest delivery until all have one.
+    // Duplicates may be answered in any order, so keep the earliest delivery until all of them have a reply.
     const isToCopy = call.delivered.every(({ isCopy }) => isCopy);
     call.answers.push({ n, atUs, server, reply: fieldsOf(JSON.parse(reply)), delivered: call.delivered[0], isToCopy });
     call.delivered.pop();

@@ -1,4 +1,4 @@
-/** The laws of every versioned store: single, replicated or sharded. */
+/** The laws of every versioned store: single-server, replicated or sharded. */
 import type { LawFinding } from "raftlab/kit";
 import { fieldsOf, lawOnHistory, lawOnMessages, show, showResult } from "./history";
 import type { Call, Fields, History, Line, Operation } from "./history";
@@ -75,7 +75,7 @@ function isWellFormed({ op, result }: Operation): boolean {
   return op === "put" || status === "ErrNoKey" || (status === "OK" && isCount(version));
 }
 
-/** Checks linearizability with versions. ErrVersion and ErrNoKey guarantee that a put had no effect, and ErrMaybe doesn't. */
+/** Checks linearizability with versions. ErrVersion and ErrNoKey guarantee that a put had no effect; ErrMaybe doesn't. */
 export function versionsAreLinearizable(whereabouts = NOWHERE): ReturnType<typeof lawOnHistory> {
   return lawOnHistory("Each key has one history of versions", (history) => {
     const registers = new Map<unknown, Register>();
@@ -117,8 +117,8 @@ function restoreBehind({ isLost, witnesses }: Objection, { calls }: Operation, r
 }
 
 /**
- * Returns evidence lines for an operation's attempts that succeeded or ended like the last one. Adds the operation's own result
- * if it differs.
+ * Returns evidence lines for the attempts that succeeded or had the same outcome as the last attempt. Adds the operation's own
+ * result if it differs.
  */
 function linesOf(operation: Operation, history: History): Line[] {
   const attempts = attemptsOf(operation);
@@ -138,8 +138,8 @@ function attemptsOf({ op, args: [key], calls }: Operation, server?: string): Cal
 }
 
 /**
- * Checks that a clerk returns what a server replied. It may return ErrMaybe only with a reason, and must never deny a write that
- * happened.
+ * Checks that a clerk returns what a server replied. It may return ErrMaybe only when justified, and must never report failure
+ * for a write that took effect.
  */
 export function clerksReportTheReply(server: string, whereabouts = NOWHERE): ReturnType<typeof lawOnHistory> {
   return lawOnHistory("A clerk reports what a server has answered", (history) => ({
@@ -188,8 +188,8 @@ const RESULTS: Readonly<Record<string, readonly unknown[]>> = {
 };
 
 /**
- * Checks a clerk that has its own message formats. Such a clerk may rewrite values, and may send requests that no law can parse.
- * So this rejects only an invalid result, and an ErrMaybe that the put's parsable attempts don't justify.
+ * Checks a clerk that has its own message formats. Such a clerk may rewrite values, and may send requests that no law can parse,
+ * so this rejects only an invalid result, or an ErrMaybe that the put's parsable attempts don't justify.
  */
 function objectionToOwnReport(operation: Operation, attempts: readonly Call[]): LawFinding | undefined {
   const { op, result, calls } = operation;

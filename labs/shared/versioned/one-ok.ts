@@ -3,8 +3,8 @@ import { lawOnHistory, show, type Line } from "./history";
 import { STORE } from "./store";
 
 /**
- * A server that replies OK to a repeated put has either recognized it or written it twice. For programs with their own message
- * formats, this law checks only the single store, because their course may allow duplicate tables in the others.
+ * A server that replies OK to a repeated put has either deduplicated it or applied it twice. For programs with their own message
+ * formats, this law checks only the single-server store, because their course may allow duplicate tables in the other stores.
  */
 export function oneOkPerVersion(server: string): ReturnType<typeof lawOnHistory> {
   return lawOnHistory("A version is accepted only once", (history) => {

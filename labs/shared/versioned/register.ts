@@ -1,12 +1,11 @@
 /**
- * Checks the operations on one key as they return. Versions order the writes, so checking linearizability needs no search.
- *
- * It never rejects a linearizable history. It rejects every other history, provided that each put has a unique value, and a
- * version that either some clerk has seen or the key never reaches.
+ * Checks the operations on one key as they return. Versions order the writes, so checking linearizability needs no search. The
+ * check never rejects a linearizable history. It rejects every other history, provided that each put has a unique value, and that
+ * each put's version either was seen by some clerk or is never reached.
  */
 import { fieldsOf, show, showResult, type Operation } from "./history";
 
-/** The reason why a result isn't linearizable. */
+/** Why a result isn't linearizable. */
 export interface Objection {
   /** The rest of a sentence whose subject is the operation. */
   what: string;
@@ -24,7 +23,7 @@ const isRefused = ({ result }: Operation): boolean => result === "ErrVersion" ||
 export class Register {
   /** All operations on the key, in the order in which they started. */
   readonly operations: Operation[] = [];
-  /** For each version from 1 on, the first operation whose result proves that the key has reached it. */
+  /** For each version, starting at 1, the first operation whose result proves that the key has reached that version. */
   private readonly proofs: Operation[] = [];
   /** The put that created each version, where known, and the operation that revealed it. */
   private readonly writers = new Map<number, { put: Operation; shownBy: Operation }>();
@@ -127,7 +126,7 @@ export class Register {
     return { what, expected, witnesses: [this.proofs[floor - 1], ...writes.slice(-2)], isLost: true };
   }
 
-  /** Whether some put that wasn't rejected can have created `version` in time. */
+  /** Whether some put that wasn't rejected could have created `version` in time. */
   private canReach(version: number): boolean {
     return version === 0 || this.putsAt(version - 1).some((put) => !isRefused(put) && this.floors.get(put)! < version);
   }

@@ -1,4 +1,4 @@
-/** A step that reveals what the servers have saved. */
+/** A step that restarts all servers, to test what they have saved. */
 import type { Cluster } from "raftlab/kit";
 
 /** Crashes all servers at once, and restarts them. */

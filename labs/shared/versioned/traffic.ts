@@ -1,4 +1,4 @@
-/** Reads and writes for the tests of the single and the replicated store. The laws check every result. */
+/** Reads and writes for the tests of the single-server and replicated stores. The laws check every result. */
 import type { Clerk, ScenarioContext } from "raftlab/kit";
 import { versionIn, type GetResult, type PutResult } from "./operations";
 
@@ -27,7 +27,7 @@ export async function write(stage: ScenarioContext, clerk: Clerk, key: string): 
 }
 
 /**
- * Reads each key. Then tries two puts on the first key, one with an outdated version and one with a version that it never
+ * Reads each key. Then tries two puts on the first key, one with an outdated version and one with a version that the key never
  * reaches.
  */
 export async function readBack(stage: ScenarioContext, clerk: Clerk, keys: readonly string[]): Promise<void> {

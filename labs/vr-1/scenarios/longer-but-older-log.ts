@@ -7,9 +7,9 @@ const NEVER_COMMITTED = 6;
 const COMMIT_WITHIN_MS = 1_500;
 
 /**
- * A replica returns with many operations from an old view, and meets one with a shorter log from a later view (VR §4.2 step 3).
- * The last operation in the shorter log is committed, but neither replica knows that, so only choosing the right log preserves
- * it. Each of the two is the next primary in one round.
+ * A replica returns with many operations from an old view, and joins a replica that has a shorter log from a later view (VR §4.2
+ * step 3). The last operation in the shorter log is committed, but neither replica knows that, so it survives only if the right
+ * log is chosen. Each of the two replicas gets one round as the next primary.
  */
 export default scenario(
   "a longer but older log",

@@ -2,8 +2,8 @@ import { reliable, scenario } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /**
- * The primary of view v is replica v mod n (VR §4). Disconnects the primary together with the next one or two. The others must
- * skip them with successive view changes.
+ * The primary of view v is replica v mod n (VR §4). This test disconnects the primary together with the next one or two in line.
+ * The others must skip them with successive view changes.
  */
 export default scenario(
   "the next primaries are down, too",

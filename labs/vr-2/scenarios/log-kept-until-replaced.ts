@@ -60,7 +60,7 @@ export default scenario(
   },
 );
 
-/** Resumes the paused replica with a message from the new primary. The message lacks the command, unless every message has it. */
+/** Resumes the paused replica with a message from the new primary. If possible, it picks a message that lacks the command. */
 async function hearsOfTheView(cluster: Cluster, primary: NodeId, late: NodeId, command: string): Promise<void> {
   const sent = cluster.hold({ from: primary, to: late, part: "request" });
   const isWithout = ({ text }: { text: string }): boolean => !text.includes(command);

@@ -43,7 +43,7 @@ export default scenario(
 /** The possible events. An event's probability is proportional to the number of times it is listed. */
 const EVENTS = [oneIsAway, oneIsAway, oneIsAway, oneMissesACommand, oneAsksAndCrashes, oneAsksAndCrashes] as const;
 
-/** Disconnects one replica. The other two continue until shortly after one of them is primary. */
+/** Disconnects one replica. The other two run until shortly after one of them becomes primary. */
 async function oneIsAway(stage: ScenarioContext, late: Hold[]): Promise<void> {
   const { cluster } = stage;
   const { dice } = cluster;
@@ -89,7 +89,7 @@ async function oneAsksAndCrashes({ cluster }: ScenarioContext, late: Hold[]): Pr
   await cluster.restart(asking);
 }
 
-/** Usually delivers the oldest held messages of a replica that has crashed. */
+/** Delivers the oldest held messages from a crashed replica, most of the time. */
 function arriveLate(cluster: Cluster, late: Hold[]): void {
   if (late.length > 0 && cluster.dice.chance(700_000)) cluster.release(late.shift()!);
 }

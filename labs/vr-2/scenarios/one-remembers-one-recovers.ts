@@ -5,8 +5,9 @@ const ASKED_MS = 10;
 
 /**
  * Two of three replicas have an operation, and one of them crashes. It restarts without its log, and can reach only the third
- * replica, which never had the operation (VR §4.3). The two are a majority, but must not act as one, because a recovering replica
- * can't take part. In one round it also briefly reaches the replica that has the operation, while the third is in a view change.
+ * replica, which never had the operation (VR §4.3). Those two form a majority, but must not make progress, because a recovering
+ * replica can't take part. In one round it also briefly reaches the replica that has the operation, while the third is in a view
+ * change.
  */
 export default scenario(
   "a majority lacks a committed operation",

@@ -54,7 +54,8 @@ export default scenario(
 );
 
 /**
- * Waits for a server to send a request, and crashes it. Returns the hold with its "late" messages, and drops the "never" ones.
+ * Waits for a server to send a request, and then crashes it. Messages classed as "never" are dropped; returns the hold with the
+ * "late" ones.
  */
 async function askAndCrash(
   cluster: Cluster,
