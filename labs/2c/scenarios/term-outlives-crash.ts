@@ -3,7 +3,7 @@ import { reliable, scenario } from "raftlab/kit";
 /** Time for every server to send a message in the new term: several slow heartbeats. */
 const SPOKEN_MS = 2_000;
 
-/** Time for a candidate that has lost to ask again, and time for its request and the reply to arrive. */
+/** Time for a losing candidate to request votes again, and for one request and its reply to arrive. */
 const ASKED_WITHIN_MS = 2_000;
 const ANSWERED_MS = 4;
 

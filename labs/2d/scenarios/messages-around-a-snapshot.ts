@@ -214,9 +214,7 @@ async function entriesBetweenPieces(stage: ScenarioContext): Promise<void> {
   await stage.cluster.deliverAgain(missed, { thenWaitMs: EVERY_MS });
 }
 
-/**
- * The delayed entry that follows the snapshot arrives right after the last piece, while the snapshot may still be being saved.
- */
+/** The delayed entry that follows the snapshot arrives right after the last piece, while the receiver may still be saving. */
 async function entryAfterTheLastPiece(stage: ScenarioContext): Promise<void> {
   const { cluster } = stage;
   const { absent, missed, covered } = await snapshotAheadOfEntries(stage);

@@ -33,7 +33,7 @@ interface Clerks {
   late: Clerk;
 }
 
-/** Performs the write, and then both reads at a follower that gets no entries. */
+/** Performs the write and the two reads. Both reads go to a follower that gets no entries. */
 type Lag = (cluster: Cluster, leader: NodeId, laggard: NodeId, clerks: Clerks) => Promise<void>;
 
 /**

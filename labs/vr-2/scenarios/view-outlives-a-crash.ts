@@ -54,8 +54,8 @@ export default scenario(
 );
 
 /**
- * Waits for a server to send a request, and then crashes it. Messages classed as "never" are dropped; returns the hold with the
- * "late" ones.
+ * Waits for a server to send a request, and then crashes it. Its requests are dropped or held, according to each recipient's
+ * `fate`. Returns the hold.
  */
 async function askAndCrash(
   cluster: Cluster,

@@ -17,7 +17,7 @@ export interface NodeServices {
   record: RecordWriter;
   /** Undefined for a clerk. */
   disk: SavedFile | undefined;
-  /** Sends effects to the switchboard. They have been written by the time this returns. */
+  /** Sends effects to the switchboard immediately, without queuing them. */
   tell: (told: FromNode) => void;
   /** Queues the event for a timer that has fired. */
   later: (event: EventIn) => void;

@@ -12,7 +12,8 @@ export class AppliedEntries extends Detector {
   /** The event in which each server last applied an entry or a snapshot. */
   private readonly appliedAt = new Map<NodeId, number>();
   /**
-   * The last snapshot that each server received. Some services don't reveal in the trace whether Raft delivers an old snapshot.
+   * The last snapshot that each server received. For some languages, the trace doesn't show whether Raft delivers an old
+   * snapshot.
    */
   private readonly installs = new Map<NodeId, { n: number; index: number }>();
 
