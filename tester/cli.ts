@@ -577,10 +577,10 @@ export function program(): Command {
   return raftlab;
 }
 
-/** The commands whose result is in files. They keep running even if nothing reads their output. */
+/** The commands that write their results to files. They keep running even if nothing reads their output. */
 const WRITERS = new Set(["grade", "grade-one", "merge", "worker", "bundle", "handout", "jplag-export", "mutants"]);
 
-/** `--watch` always takes options from the environment. They come first, so that those on the command line win. */
+/** `--watch` always reads options from the environment. They are inserted first, so that command-line options override them. */
 function withVariables(argv: readonly string[]): string[] {
   const isWatch = argv[2] === "test" && argv.includes("--watch");
   const words = isWatch ? [...argv.slice(0, 3), VARIABLES, ...argv.slice(3)] : argv;
@@ -589,7 +589,7 @@ function withVariables(argv: readonly string[]): string[] {
 
 export function main(): void {
   watchOutput(() => WRITERS.has(process.argv[2]));
-  // Make sure that we can read the files that we write, whatever the shell's umask is.
+  // Make sure that we can read the files that we write, regardless of the shell's umask.
   const umask = process.umask(0o077);
   process.umask(umask & 0o077);
 

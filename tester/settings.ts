@@ -1,6 +1,6 @@
 /** The types of the settings in raftlab.config.ts. */
 
-/** A limit that submissions must meet, and the reason for its value. */
+/** A limit that submissions must meet, and the rationale for its value. */
 interface Bound {
   is: number;
   because: string;
@@ -25,8 +25,9 @@ export type RaftRules =
   "raft" | "raft-by-threes" | "raft-own-terms" | "raft-no-ops" | "raft-renamed" | "raft-tie-breaker";
 
 /**
- * Limits what the tests require: `all` that the kit can check, or only what MIT's `go-labs` require. `auto` is like `all`, except
- * that the students' commands use the usual course's scope for a submission that isn't in TypeScript.
+ * Limits what the tests require: `all` means everything that the kit can check, and `go-labs` means only what MIT's labs require.
+ * `auto` is like `all`, except that for a submission that isn't in TypeScript, the students' commands use the scope of that
+ * language's usual course.
  */
 export type Scope = "auto" | "all" | "go-labs";
 
@@ -44,15 +45,15 @@ export interface TestSettings {
 export interface Grading {
   /** The weight of each lab part in the total. A part that isn't listed is graded only if `--labs` names it. */
   labs: Readonly<Record<string, number>>;
-  /** `all`: every seed must pass; `fraction`: a test earns the share of its seeds that pass. */
+  /** `all`: every seed must pass; `fraction`: a test earns points in proportion to the seeds that pass. */
   credit: "all" | "fraction";
   /**
    * The maximum score, out of 100, for a lab part in which a run violates a safety law, or an audit or a walk fails. With
-   * `"none"` there is no cap, and a failed audit or walk costs the points of its test. The default is 80.
+   * `"none"` there is no cap, and a test earns no points if one of its audits or walks fails. The default is 80.
    */
   safetyCap?: number | "none";
   pages: {
-    /** The failed runs that get a timeline page: the first of each lab part, all or none. */
+    /** Which failed runs get a timeline page: the first in each lab part, all, or none. */
     timelines: "first" | "all" | "none";
     /** Whether students see hidden runs in full. */
     showHiddenRuns: boolean;

@@ -12,7 +12,8 @@ export class Checkpoint<State extends object> {
   ) {}
 
   /**
-   * Returns the saved state. If it is missing, damaged or from a different kit, it returns undefined and the work starts over.
+   * Returns the saved state. Returns undefined if it is missing, corrupted or from a different kit, and the work then starts
+   * over.
    */
   read(): State | undefined {
     if (!existsSync(this.file)) return undefined;

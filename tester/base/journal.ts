@@ -5,7 +5,7 @@ import { withFile } from "./machine-error";
 import { makeFolder } from "./make-folder";
 import { parsedJson } from "./text/json";
 
-/** Defines the lines of one kind of journal. */
+/** Defines the line format of one kind of journal. */
 export interface JournalFormat<Entry> {
   /** If two entries have the same key, the later one wins. */
   keyOf(entry: Entry): string;
@@ -82,7 +82,7 @@ export class Journal<Entry> {
   }
 }
 
-/** Returns the complete lines. It removes a partial last line from the file, so that the next line isn't appended to it. */
+/** Returns the complete lines. Also removes a partial last line from the file, so that the next entry isn't appended to it. */
 function wholeLines(file: string): string[] {
   const bytes = readFileSync(file);
   const end = bytes.lastIndexOf("\n") + 1;

@@ -6,7 +6,7 @@ export const BUILT = ".raftlab";
 /** The folder of the students' website. */
 export const SITE = `${BUILT}/site`;
 
-/** The folder of the site's parts that are the same for every course. */
+/** The folder of the website files that are the same for every course. */
 export const SITE_PARTS = `${BUILT}/site-parts`;
 
 /** The runtime of a build output: Node, a simulated server's realm, or a browser. `bundling.ts` has the options for each. */
@@ -14,7 +14,7 @@ export type Runner = "node" | "realm" | "page";
 
 /**
  * A distribution, whose files are built or shipped together: the instructor's repository, the handout, the package that a packed
- * handout installs, the Gradescope bundle, or the site's parts.
+ * handout installs, the Gradescope bundle, or the website's shared files.
  */
 export type Place = "kit" | "handout" | "package" | "gradescope" | "site";
 
@@ -31,7 +31,7 @@ const FOR_STUDENTS = ["kit", "handout", "package"] as const;
 const FOR_GRADERS = ["kit", "gradescope"] as const;
 
 const TABLE = {
-  // Running a test, and checking a submission beforehand.
+  // Running tests, and checking a submission before it runs.
   "cli.js": { entry: "tester/cli.ts", runner: "node", shippedIn: EVERYWHERE },
   "front.js": { entry: "tester/old-front.ts", runner: "node", shippedIn: ["kit", "handout"] },
   "cached-start.js": { entry: "tester/base/platform/cached-start.ts", runner: "node", shippedIn: FOR_STUDENTS },
@@ -101,7 +101,9 @@ export type OutputName = keyof typeof TABLE;
 
 export const OUTPUTS: Readonly<Record<OutputName, Output>> = TABLE;
 
-/** The packages that are loaded from node_modules instead of bundled, and the distributions besides the kit that need them. */
+/**
+ * The packages that are loaded from node_modules instead of bundled, and the distributions (other than the kit) that need them.
+ */
 export const EXTERNALS: Readonly<Record<string, readonly Place[]>> = {
   "cli-progress": ["handout", "package", "gradescope"],
   esbuild: ["handout", "package", "gradescope"],

@@ -34,7 +34,7 @@ export function sumsOf(contents: Contents): string {
 
 /**
  * Returns the checksums that an earlier run of the same command wrote.
- * @throws UsageError if they list none of this command's files, and so come from another program
+ * @throws UsageError if they list none of this command's files, which means that another program wrote them
  */
 function writtenBefore(folder: string, contents: Contents): Sums {
   const file = join(folder, SUMS);
@@ -60,7 +60,7 @@ export function checkFree(folder: string, { force = false }: { force?: boolean }
 /** A file that the user has changed, and that is therefore not overwritten. */
 export interface KeptFile {
   path: string;
-  /** The path to which its new version was written, if there is one. */
+  /** The path to which the file's new version was written, if there is one. */
   beside?: string;
 }
 
@@ -131,9 +131,9 @@ class Update {
 }
 
 /**
- * Writes `contents` and their {@link SUMS} into `folder`. With `force`, the folder needn't be empty: files from an earlier run
- * are replaced, and all others are kept. A file that the user has changed is kept, and its new version is written beside it. The
- * same goes for any file that `isGivenOnce` accepts, because it may have been changed in a clone of the folder.
+ * Writes `contents` and their {@link SUMS} into `folder`. With `force`, the folder doesn't have to be empty: files from an
+ * earlier run are replaced, and all others are kept. A file that the user has changed is kept, and its new version is written
+ * next to it. The same goes for any file that `isGivenOnce` accepts, because it may have been changed in a clone of the folder.
  * @returns the changed files, and one SHA-256 hash for all of `contents`
  */
 export function updateFolder(
@@ -147,7 +147,8 @@ export function updateFolder(
 }
 
 /**
- * Like `updateFolder`, but writes all files or none. Use it for files that belong together, such as programs and their key.
+ * Like `updateFolder`, but writes all files or none. Use it for files that belong together, such as programs and their answer
+ * key.
  * @throws UsageError if the user has changed one of them
  */
 export function writeFolder(folder: string, contents: Contents, options: { force?: boolean }): void {

@@ -49,7 +49,7 @@ export function withAdded(part: LabPart, found: Found): LabPart {
   });
   // Students get lab.ts, so it can't name a hidden test.
   const openNames = [...listedNames(part), ...open.map(([name]) => name)];
-  // `walks` includes the entries of its old name `searched`, so check `searched` first to name the right field.
+  // `walks` includes the entries given under its old name `searched`, so check `searched` first to report the right field.
   for (const field of ["searched", "walks"] as const)
     checkNames(
       `the field ${field} of labs/${found.lab}/lab.ts`,
@@ -66,7 +66,7 @@ export function withAdded(part: LabPart, found: Found): LabPart {
 
 /**
  * Divides `total` into whole numbers in proportion to `weights` (Adams's method). Each point goes to the weight with the smallest
- * share so far, and the earlier one wins a tie. So every test gets one point before any gets two.
+ * relative share so far, and the earlier one wins a tie. So every test gets one point before any gets two.
  */
 function apportioned(weights: readonly number[], total: number): number[] {
   const points = weights.map(() => 0);
@@ -78,8 +78,8 @@ function apportioned(weights: readonly number[], total: number): number[] {
 
 /**
  * Returns a lab part's tests with their final points. Added tests keep their points, and so do tests whose points are in the
- * settings. The other tests share the rest of the 100 proportionally. If only the settings change points, the other tests keep
- * theirs.
+ * settings. The other tests share the remainder of the 100 points proportionally. If the settings are the only change, the other
+ * tests keep their original points.
  * @param isScoped whether a scope has changed the list of tests
  */
 export function withSharedPoints<T extends ScenarioDefinition>(

@@ -26,7 +26,10 @@ export function partsNamed(name: string): readonly Lab[] {
   return parts;
 }
 
-/** Returns the default lab parts of a command that this handout includes. If it has none of them, returns its last part. */
+/**
+ * Returns those of a command's default lab parts that this handout includes. If it includes none, returns the handout's last
+ * part.
+ */
 export function amongReleased(defaults: readonly Lab[]): readonly Lab[] {
   return defaults.some(isLab) ? defaults.filter(isLab) : defaultLabs().slice(-1);
 }
@@ -68,7 +71,7 @@ export function chooseScenarios(names: readonly string[]): Scenario[] {
 }
 
 /**
- * Returns the scenarios whose name or title contains `part`, ignoring case. If none match, it tries the tests beyond the scope.
+ * Returns the scenarios whose name or title contains `part`, ignoring case. If none match, it tries the tests outside the scope.
  */
 export function filterScenarios(scenarios: readonly Scenario[], part: string): Scenario[] {
   const wanted = part.toLowerCase();

@@ -10,7 +10,8 @@ export interface Course {
   /** The setting `scope`, which limits what the tests require. The default is `auto`. */
   scope?: Scope | undefined;
   /**
-   * The setting `continuations`. The default is false, because an older course's handouts don't state what continuations require.
+   * The setting `continuations`. The default is false, because older courses' handouts don't list the requirements that
+   * continuations check.
    */
   continuations?: boolean | undefined;
   /** Overrides of a test's points and seeds, keyed by `lab/test`. */

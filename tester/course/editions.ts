@@ -4,7 +4,7 @@ import { labNames, labPart, scenariosOf } from "./registry";
 import { roleInterface } from "./roles";
 
 /**
- * Returns why a lab part can't be graded for this edition, or undefined if it can. TypeScript has no edition, and no such limit.
+ * Returns why a lab part can't be graded for this edition, or undefined if it can. TypeScript has no editions, so it always can.
  */
 export function gapOfEdition(edition: CourseEdition | undefined, lab: string): string | undefined {
   return edition?.gapIn(lab, roleInterface(labPart(lab).role), scenariosOf(lab));

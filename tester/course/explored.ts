@@ -12,7 +12,7 @@ const ACTIVE_MS = 800;
 /** The time between two commands. It is shorter than a heartbeat interval, so that a command is always in flight. */
 const COMMAND_EVERY_MS = 90;
 
-/** The final period without needless elections, which spans several heartbeats. */
+/** The length of the final period, in which no unnecessary election may occur. It spans several heartbeats. */
 const CALM_MS = 300;
 
 /** All servers boot together, so that a few deviations are enough to get two candidates at once. */

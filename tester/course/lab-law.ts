@@ -39,7 +39,7 @@ export interface LawContext {
   groups: readonly Group[];
   /**
    * Set if the submission's language lets students design the service's messages. A law about messages must then ignore any that
-   * it can't read.
+   * it can't parse.
    */
   hasOwnMessages?: true | undefined;
 }
@@ -48,7 +48,7 @@ export interface LawContext {
 export interface LawFinding {
   /** One sentence that says who did what. */
   what: string;
-  /** The servers involved. By default it is the server of the event. */
+  /** The servers involved. Defaults to the event's server. */
   servers?: readonly NodeId[];
   /** The behavior of a correct program. */
   expected?: string;
@@ -62,7 +62,7 @@ export interface LawFinding {
   often?: string;
 }
 
-/** A handler for each kind of event that the law checks. It returns a finding or a sentence if the law is violated. */
+/** A handler for each kind of event that the law checks. A handler returns a finding or a sentence if the law is violated. */
 export type LawHandlers = {
   [Kind in Exclude<TraceEvent["kind"], "run">]?: (event: EventOf<Kind>) => LawFinding | string | undefined;
 };
@@ -128,7 +128,7 @@ function checked(owner: string, handlers: LawHandlers): LawHandlers {
   return handlers;
 }
 
-/** Calls the handler for an event. An exception is the course's mistake, not the student's, so the run gets no verdict. */
+/** Calls the handler for an event. An exception is a bug in the course, not in the student's code, so the run gets no verdict. */
 function callHandler(owner: string, handlers: LawHandlers, event: TraceEvent): Finding | undefined {
   const handler = (handlers as Record<string, ((event: TraceEvent) => unknown) | undefined>)[event.kind];
   if (handler === undefined) return undefined;

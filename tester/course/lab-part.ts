@@ -49,25 +49,25 @@ export interface LabDefinition {
   search?: SearchAbilities;
   /**
    * Whether tests audit their passing runs. An audit continues a run from a chosen point with the worst faults that the handout
-   * allows, and the laws check that run too. It needs `search`, or a service with a `walk` or with groups.
+   * allows, and the laws check that run too. Requires `search`, or a service with a `walk` or with groups.
    */
   isAudited?: boolean;
   /**
-   * The tests that follow each passing run with short runs of random faults, and each test's budget in events. It needs `search`,
-   * or a service with a `walk`.
+   * The tests whose passing runs are followed by short runs with random faults, and each test's budget in events. Requires
+   * `search`, or a service with a `walk`.
    */
   walks?: Readonly<Record<string, number>>;
   /** @deprecated The old name of `walks`. */
   searched?: Readonly<Record<string, number>>;
-  /** The number of times that each audited run may be picked, at random, for a continuation. The default is 1. */
+  /** The number of chances that each audited run has to be randomly picked for a continuation. The default is 1. */
   sequels?: number;
-  /** The part's differences for each value of the setting `scope`. It is unchanged under any value that isn't listed. */
+  /** The part's overrides for each value of the setting `scope`. A value that isn't listed changes nothing. */
   scopes?: Readonly<Record<string, LabScope>>;
   /** The starter files that must have a `todo` for this lab part. */
   gaps?: readonly string[];
   /** The benchmark's CPU time target for the median run of a classic test. */
   targetCpuMs?: number;
-  /** For each diagnosis rule, the place where the handout teaches it: "What to build", or the hint with this number. */
+  /** For each diagnosis rule, where the handout teaches it: in "What to build", or in the hint with this number. */
   teaches?: Readonly<Record<string, "build" | number>>;
 }
 
@@ -125,7 +125,10 @@ export function lab(definition: LabDefinition): LabPart {
   return { ...definition, scenarios, laws, role, protocol, standsOn, gaps, targetCpuMs, teaches, walks };
 }
 
-/** Checks that audits and walks know which operations they may issue. An audit of groups only reads, so it needs nothing. */
+/**
+ * Checks that the lab part defines the operations that audits and walks may issue. An audit of groups only reads, so it needs
+ * none.
+ */
 function checkFollowUps(owner: string, { service, search, isAudited, searched, walks }: LabDefinition): void {
   if ((service === undefined ? search : service.walk) !== undefined) return;
   const field = isAudited && !service?.interface.hasGroups ? "isAudited" : walks ? "walks" : searched && "searched";

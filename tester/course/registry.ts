@@ -47,7 +47,7 @@ export function protocolOfLab(name: string): string {
   return protocol === familyOf(chosen) ? chosen : protocol;
 }
 
-/** Returns the one protocol that students implement in these lab parts, or undefined if there are several or none. */
+/** Returns the protocol that students implement in these lab parts, or undefined unless there is exactly one. */
 export function protocolBuiltIn(names: readonly string[]): string | undefined {
   const built = new Set(names.filter((name) => labPart(name).role === "raft").map(protocolOfLab));
   return built.size === 1 ? [...built][0] : undefined;
@@ -91,7 +91,7 @@ export function currentScope(): string {
   return chosenScope ?? currentCourse().scope ?? "auto";
 }
 
-/** Returns a lab part's differences under the active scope. */
+/** Returns a lab part's overrides for the active scope. */
 export function scopeIn(lab: string): LabScope {
   return (isLab(lab) ? labPart(lab).scopes?.[currentScope()] : undefined) ?? {};
 }
@@ -107,7 +107,7 @@ export function inheritedFields(lab: string, name: string, part = labPart(lab)) 
   return { ...fieldsFromPart(part, placing), lab, name, labProtocol: protocolOfLab(lab) };
 }
 
-/** The tests of a lab part under one scope. Only the first list has points. */
+/** The tests of a lab part under one scope. Only the tests in the first list are worth points. */
 interface Tests {
   counted: readonly Scenario[];
   beyond: readonly Scenario[];
@@ -115,7 +115,7 @@ interface Tests {
   foreign: readonly Scenario[];
 }
 
-/** Gives a test its measured number of grade seeds, if it has one. The quick tier gets fewer, but isn't cut below two. */
+/** Gives a test its measured number of grade seeds, if it has one. The quick tier gets fewer, but isn't reduced below two. */
 function withSeeds<Test extends SeedCounts>(test: Test, grade: number | undefined): Test {
   if (grade === undefined) return test;
   return { ...test, grade, quick: Math.min(test.quick ?? DEFAULT_SEEDS.quick, Math.max(2, grade - 1)) };
@@ -162,12 +162,12 @@ function testsIn(lab: string): Tests {
   return lists.get(key) ?? lists.set(key, testsOf(lab, labPart(lab), scope)).get(key)!;
 }
 
-/** Returns a lab part's tests within the scope, in order. The objects are the same on each call. An unknown part has none. */
+/** Returns a lab part's tests within the scope, in order. Each call returns the same objects. An unknown part has no tests. */
 export function scenariosOf(lab: string): readonly Scenario[] {
   return testsIn(lab).counted;
 }
 
-/** Returns a lab part's tests that go beyond the scope. */
+/** Returns a lab part's tests that are outside the scope. */
 export function testsBeyond(lab: string): readonly Scenario[] {
   return testsIn(lab).beyond;
 }
@@ -186,13 +186,13 @@ export function courseSafetyCap(): number | undefined {
   return safetyCap === "none" ? undefined : safetyCap;
 }
 
-/** Returns the points of a lab part's hidden tests: whatever the handout's tests leave of the 100. */
+/** Returns the points of a lab part's hidden tests: 100 minus the points of the handout's tests. */
 export function pointsElsewhere(lab: string): number {
   const own = scenariosOf(lab).reduce((sum, { points }) => sum + points, 0);
   return isLab(lab) ? Math.max(0, LAB_POINTS - own) : 0;
 }
 
-/** Finds a scenario by name. That includes the unlisted ones: generated scenarios, and a student's loaded tests. */
+/** Finds a scenario by name, including unlisted ones: generated scenarios, and a student's loaded tests. */
 export function findScenario(lab: string, name: string): Scenario | undefined {
   const found = everyTestOf(lab).find((scenario) => scenario.name === name) ?? ownTest(lab, name);
   if (found !== undefined || !isLab(lab)) return found;

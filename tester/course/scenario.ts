@@ -14,7 +14,7 @@ import type { ServiceInterface } from "../engine/realm/entries";
 
 /** The settings of a scenario. Test lists and score sheets are generated from them. */
 export interface ScenarioData extends ClusterSetting {
-  /** The test's score. The tests of a built-in lab part add up to 100. */
+  /** The points that the test is worth. The tests of a built-in lab part add up to 100. */
   points: number;
   /**
    * The behaviors that a run must show in order to pass, so that a program that does nothing fails. It is empty for a scenario
@@ -27,7 +27,7 @@ export interface ScenarioData extends ClusterSetting {
   quick?: number;
   /** The number of seeds in the grade tier. The default is 20. */
   grade?: number;
-  /** The kinds of faults that occur in at least some of its runs. Some kinds can't be run on real processes. */
+  /** The kinds of faults that occur in at least some of the scenario's runs. Some kinds can't be injected into real processes. */
   promises?: readonly FaultKind[];
   /** The test measures the speed of operations, so it doesn't run on real processes. */
   measuresSpeed?: true;
@@ -61,7 +61,10 @@ export interface Abilities {
   isAudited: boolean;
   mayStart: boolean;
   mayCrash: boolean;
-  /** The number of times that each audited run may be picked for a continuation. It is 0 if the course disables them. */
+  /**
+   * The number of chances that each audited run has to be picked for a continuation. It is 0 if the course disables
+   * continuations.
+   */
   sequels: number;
   /** The budget of the test's walks on each seed, in events. It is 0 if the test has no walks. */
   walkEvents: number;
@@ -102,9 +105,9 @@ export interface Scenario extends ScenarioDefinition {
   service?: ServiceInterface | undefined;
   /** The laws of its lab part and of that part's service. */
   laws?: readonly Law[] | undefined;
-  /** @internal The lab part's protocol, which tokens leave out. The default is `raft`. */
+  /** @internal The lab part's protocol, which tokens omit. The default is `raft`. */
   labProtocol?: string;
-  /** @internal The reason why the test goes beyond the course, if it does. */
+  /** @internal Why the test requires more than the course does, if it does. */
   beyond?: string;
   /** @internal Inherited from its lab part. */
   abilities?: Abilities | undefined;

@@ -8,17 +8,20 @@ import { isScenario, type ScenarioDefinition } from "./scenario";
 /** The values of the setting `scope`. */
 export const SCOPES = ["auto", "all", "go-labs"] as const satisfies Scope[];
 
-/** A lab part's differences under one scope. A scope only selects runs, and never changes one. */
+/** A lab part's overrides for one scope. A scope only selects runs, and never changes them. */
 export interface LabScope {
   /** The cluster sizes that random walks and shrunk runs may use. By default any size is allowed. */
   servers?: readonly number[];
-  /** Whether the walks of `raftlab search` go beyond the course. A test's own walks use that test's settings, and still count. */
+  /**
+   * Whether the walks of `raftlab search` require more than the course does. A test's own walks use that test's settings, and
+   * still count.
+   */
   walksGoBeyond?: boolean;
   /** The tests that require more than the course does, each with the reason. They have no points, and run only on request. */
   beyond?: Readonly<Record<string, string>>;
   /** The course's own number for this lab part, if it differs, keyed by the year in which that numbering started. */
   numbers?: Readonly<Record<number, string>>;
-  /** Tests that exist only in this scope, such as a milder version of a test that goes beyond it. */
+  /** Tests that exist only in this scope, such as a milder version of a test that is outside the scope. */
   scenarios?: Readonly<Record<string, ScenarioDefinition>>;
 }
 

@@ -33,7 +33,7 @@ type Call = readonly [op: string, ...args: Json[]];
 export interface Walk {
   /** A read whose result reflects the earlier writes. */
   read: Call;
-  /** Returns a write that the given string distinguishes from all other writes. */
+  /** Returns a write operation that includes `unique`, so that it differs from all other writes. */
   write(unique: string): Call;
 }
 
@@ -42,9 +42,12 @@ type Signatures = Readonly<Record<string, Partial<OperationSignature>>>;
 
 /** The definition of a service. */
 export interface ServiceDefinition<State> {
-  /** The name in traces: `kv`. Two different services of a course need different names. */
+  /** The service's name in traces, such as `kv`. Each service in a course needs a distinct name. */
   name: string;
-  /** The server's class. It is constructed with `(servers, me, persister, maxRaftState)` and holds its replica, unless it `isPlain`. */
+  /**
+   * The server's class. It is constructed with `(servers, me, persister, maxRaftState)`, and holds its replica unless `isPlain`
+   * is set.
+   */
   server: ServerClass;
   /** The clerk's class. It is constructed with `(servers)` and has an async method for each operation. */
   clerk: ExportedClass;
@@ -65,13 +68,13 @@ export interface ServiceDefinition<State> {
   /** Makes failures say whether the replica or the service above it is at fault. */
   tellsLayers?: true;
   /**
-   * Allows audits to redeliver old client requests. After all faults end, audits may also require that reads return, and so must
-   * the operations of `otherClients`. With a `walk`, its writes must return too, and the default is true.
+   * Allows audits to redeliver old client requests. After all faults end, audits may also require that reads and the operations
+   * of `otherClients` return. If the service has a `walk`, the walk's writes must return too, and this option defaults to true.
    */
   outlastsFaults?: boolean;
   /** The model against which the clerks' history must be linearizable, or a law that checks the results itself. */
   model: ServiceModel<State> | Law;
-  /** Allows `raftlab search` in the lab parts of this service. */
+  /** Enables `raftlab search` in the lab parts that use this service. */
   walk?: Walk;
   /** The service's names in each language other than TypeScript that students may use. */
   languages?: ServiceTables;

@@ -11,7 +11,7 @@ export const DEFAULT_SEEDS: Readonly<Record<Tier, number>> = { quick: 5, grade: 
 /** The default number of quick seeds in an audited lab part. It is lower, because audits add runs. */
 export const AUDITED_QUICK_SEEDS = 3;
 
-/** The largest seed. Hidden seeds come from the whole range, which is too large to search during a run or afterwards. */
+/** The largest seed. Hidden seeds come from the whole range, which is too large to search during a run or afterward. */
 export const MAX_SEED = Number.MAX_SAFE_INTEGER;
 
 /** The maximum number of seeds for one scenario in one command. */

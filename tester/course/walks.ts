@@ -14,12 +14,12 @@ import { scenario, type ScenarioContext, type ScenarioDefinition, type Walkable 
 import type { Walk } from "./service";
 
 /**
- * The walks' names, which end in the number of servers. `walk-3` is repeated to make it likelier, because it finds the most per
- * run.
+ * The walks' names, which end in the number of servers. `walk-3` is repeated to make it more likely, because it finds the most
+ * bugs per run.
  */
 export const WALKS: readonly string[] = ["walk-3", "walk-3", "walk-3", "walk-3", "walk-4", "walk-5"];
 
-/** Occasionally a command is too large to share a message with others. */
+/** The rate and size of occasional large commands, which are too big to share a message with other commands. */
 const LARGE = { ppm: 10_000, bytes: 5_000 };
 
 /** The number of episodes in a named walk. A walk with clerks has half as many. */
@@ -105,7 +105,8 @@ async function withCommands(
 }
 
 /**
- * Runs a walk with clerks. In the background, half of them only read, so that no pending write keeps them from a deposed leader.
+ * Runs a walk with clerks. Half of the background clerks only read, so that a pending write never keeps them from reaching a
+ * deposed leader.
  */
 async function withClients(
   { cluster, clients }: ScenarioContext,

@@ -24,21 +24,23 @@ interface Judging<Input> {
   outputOf(ok: EventOf<"ok">, input: Input): string | undefined;
   /** Looks for a simple reason why the operations of one part aren't linearizable. */
   anomalyOf?(operations: ClerkOperation<Input>[], instantOf: (event: number) => string): Anomaly<Input> | undefined;
-  /** Returns the operations to list in a failure, by invocation. `earlier` describes the ones that don't fit in the list. */
+  /**
+   * Returns the operations to list in a failure, sorted by invocation. `earlier` describes the ones that don't fit in the list.
+   */
   toldOf(verdict: NotLinearizable<Input>): readonly ClerkOperation<Input>[];
   earlier: string;
   /** Describes a violation that isn't a known anomaly. */
   wordsOf(verdict: NotLinearizable<Input>, tell: (operation: ClerkOperation<Input>) => string): Words;
 }
 
-/** A failure lists at most this many operations, the latest ones. */
+/** The maximum number of operations that a failure lists. The latest ones are shown. */
 const EVIDENCE_LINES = 12;
 /** Longer descriptions of an operation are shortened. */
 const TEXT_MAX = 100;
 
 /**
- * Returns the law that the clerks' history is linearizable: every operation takes effect once, at one instant between its
- * invocation and its return (Raft §8). The history is checked at the end of the run, or when a demand isn't met.
+ * Returns the law that requires the clerks' history to be linearizable: every operation takes effect once, at one instant between
+ * its invocation and its return (Raft §8). The history is checked at the end of the run, or when a demand isn't met.
  */
 export function linearizabilityLaw<Input>(judging: Judging<Input>): Law {
   return {

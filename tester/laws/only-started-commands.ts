@@ -5,7 +5,7 @@ import type { Law } from "./law";
 
 /**
  * Checks that every applied command was passed to `start`. Raft adds no entries of its own (docs/students/interface.md#applych).
- * The tester can't see the commands that a key/value service starts, so there it checks the clerks' history instead.
+ * The tester can't see the commands that a key/value service submits, so it checks the clerks' history instead.
  */
 export const onlyStartedCommands: Law = {
   name: "only-started-commands",
@@ -15,7 +15,10 @@ export const onlyStartedCommands: Law = {
   fold: foldWith([]),
 };
 
-/** Returns the same law for a protocol that fills gaps in its log with a no-op. `noOp` is that command, as JSON. */
+/**
+ * Returns a variant of {@link onlyStartedCommands} for a protocol that fills gaps in its log with a no-op. `noOp` is that
+ * command, as JSON.
+ */
 export function onlyStartedCommandsOr(noOp: JsonText): Law {
   return { ...onlyStartedCommands, source: "", fold: foldWith([noOp]) };
 }

@@ -3,7 +3,7 @@ import type { NodeId, TraceEvent } from "../engine/trace/event";
 import type { Majority } from "../engine/trace/majority";
 import { isWrite } from "../engine/trace/operations";
 
-/** A behavior that a test is about, such as an election. A run passes only if it shows that behavior. */
+/** A behavior that a test exercises, such as an election. A run passes only if it shows that behavior. */
 export interface PointWords {
   /** The section of the paper. */
   source: string;
@@ -14,7 +14,7 @@ export interface PointWords {
   fold(majority: Majority): (event: TraceEvent) => boolean;
 }
 
-/** All behaviors by name. Each is detected from events that every correct program produces, whatever it calls its methods. */
+/** All behaviors by name. Each is detected from events that every correct program produces, regardless of its method names. */
 export const POINTS = {
   election: {
     source: "Raft §5.2",
@@ -111,7 +111,8 @@ class Agreements {
   constructor(private readonly majority: Majority) {}
 
   /**
-   * Returns "no" unless this event applies an entry that a majority has now applied. Then it returns the entry's term, if known.
+   * If this event applies an entry that a majority has now applied, returns the entry's term (or "of any term" if unknown).
+   * Otherwise returns "no".
    */
   see(event: TraceEvent): number | "of any term" | "no" {
     if (event.kind === "start") this.commands.set(event.server, canonical(event.command));
@@ -140,8 +141,8 @@ class Writes {
 const DISTINCTIVE_LENGTH = 8;
 
 /**
- * Detects log compaction. A saved state can also shrink through a vote or a truncated log. So a save without a snapshot doesn't
- * count while it still contains the first command that the server applied.
+ * Detects log compaction. Saved state can also shrink because of a vote or a truncated log, so a save without a snapshot doesn't
+ * count if it still contains the first command that the server applied.
  */
 function foldOfCompaction(): (event: TraceEvent) => boolean {
   const sizes = new Map<NodeId, number>();

@@ -3,7 +3,7 @@ import type { DemandName } from "../engine/trace/event";
 import type { Law } from "./law";
 import type { Violation } from "./violation";
 
-/** These demands say that something must never happen. The others require progress or efficiency. */
+/** These demands require that something never happens. The others require progress or efficiency. */
 const SAFETY_DEMANDS: readonly string[] = [
   "no-leader-without-majority",
   "no-commit-without-majority",

@@ -18,7 +18,9 @@ export interface ServiceModel<State> {
    * separately, which is much faster.
    */
   partOf?(op: string, args: readonly Json[]): string;
-  /** Whether this result means that the operation may or may not have taken effect. It then counts as one that never returned. */
+  /**
+   * Whether this result means that the operation may or may not have taken effect. If so, it is treated as never having returned.
+   */
   isUncertain?(result: Json, op: string): boolean;
 }
 
@@ -36,7 +38,7 @@ interface Step {
   result: string;
 }
 
-/** A step may parse and serialize a state, so this budget has fewer steps than that of the key/value store. */
+/** A step may parse and serialize a state, so this budget allows fewer steps than the key/value store's. */
 const BUDGET: Budget = { steps: 500_000, memoryBytes: 64 * 1024 * 1024 };
 
 /** The maximum total length of the states that one operation caches. */
@@ -72,7 +74,7 @@ export function linearizableAs<State>(name: string, model: ServiceModel<State>):
       const result = resultOf(ok);
       return model.isUncertain?.(result, op) ? undefined : canonical(JSON.stringify(result));
     },
-    // A custom model has no search hints, so few operations can be left out. The list ends where the longest valid order does.
+    // A custom model has no search hints, so few operations can be omitted. The list stops at the end of the longest valid order.
     toldOf: ({ prefix, stuck }) => [...prefix, ...stuck].sort((a, b) => a.invokedAt - b.invokedAt),
     earlier: "earlier operations",
     wordsOf({ part, prefix, stuck }, tell) {

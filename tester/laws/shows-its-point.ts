@@ -10,7 +10,7 @@ export function showsPoints(points: Readonly<Record<Point, PointWords>>): Law {
 }
 
 /**
- * Checks that a run shows the behavior that its test is about, which the run's first event names. A program that does nothing
+ * Checks that a run shows the behavior that its test exercises, as listed in the run's first event. A program that does nothing
  * violates no safety law, but that proves nothing. A run with edits is exempt, because the edits may have removed the behavior.
  * If the scenario ended early, the verdict is unknown.
  */

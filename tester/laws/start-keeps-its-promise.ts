@@ -37,7 +37,7 @@ export const startKeepsItsPromise: Law = {
   source: "Raft §5.3",
   fold: ({ servers }) => {
     const known = new Map<NodeId, ServerRecord>();
-    /** The servers whose latest input was a call of `start`. */
+    /** The servers whose latest input was a call to `start`. */
     const starting = new Set<NodeId>();
     const lastCommand = new Map<NodeId, string>();
     // A turn's effects are recorded before its final state, and a leader may step down and then apply another leader's entry. So

@@ -10,7 +10,7 @@ export const submissionErrors: Law = {
   fold: ({ servers }) => {
     const sends = new Map<number, EventOf<"send">>();
     const current = new Map<number, number>();
-    /** The last time that a call of each server returned without a reply. */
+    /** For each server, the last time that one of its RPCs got no reply. */
     const unanswered = new Map<number, number>();
     return (event) => {
       if (event.kind === "send") sends.set(event.call, event);
@@ -43,7 +43,7 @@ function usualCauseOf(text: string, isUnanswered: boolean): string {
   return "";
 }
 
-/** Collapses runs of equal stack frames. */
+/** Collapses consecutive identical stack frames. */
 function shortened(frames: readonly string[]): string[] {
   const isRepeated = (i: number): boolean => frames[i] === frames[i + 1];
   return frames.flatMap((frame, i) => {

@@ -1,7 +1,10 @@
 import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
 import type { Finding, Law } from "./law";
 
-/** Checks that a server's term never decreases between two boots. The protocol decides whether it must also survive a crash. */
+/**
+ * Checks that a server's term never decreases between two boots. Whether the term must also survive a crash depends on the
+ * protocol.
+ */
 export const termsNeverGoBack: Law = {
   name: "terms-never-go-back",
   title: "A server's term never goes back",

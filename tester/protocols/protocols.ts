@@ -22,7 +22,7 @@ export const dialects: readonly Dialect[] = [byThrees, ownTerms, noOps, renamed,
 
 export const protocols: readonly Protocol[] = [raft, vr, px, plain, ...dialects];
 
-/** Returns the protocol with this name. An unknown name, as in a trace from a later version, gives `plain`. */
+/** Returns the protocol with this name. Returns `plain` for an unknown name, such as one in a trace from a later version. */
 export function protocolOf(name: string): Protocol {
   return protocols.find((each) => each.name === name) ?? plain;
 }

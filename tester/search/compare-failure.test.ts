@@ -12,7 +12,7 @@ const RUN_MS = 60_000;
 
 const SILENT = { begins: () => undefined, foundSmaller: () => undefined };
 
-/** Returns the number of runs that the comparison makes for a Raft that never elects a leader. */
+/** Returns the number of runs that the comparison executes for a Raft that never elects a leader. */
 async function runsWithin(cpuMs: number): Promise<number> {
   const program = new LoadedProgram(await programOf({ "raft.ts": raftWith("begin() {}") }));
   let runs = -1;

@@ -21,8 +21,8 @@ interface Listener {
 }
 
 /**
- * Returns a comparer that handles only one failure: the one that `choose` picks in the first failing lab part. It takes at most
- * {@link SHRINK_WITHIN_S}.
+ * Returns a comparer that handles only one failure: the one that `choose` picks in the first failing lab part. The comparison
+ * takes at most {@link SHRINK_WITHIN_S}.
  */
 export function firstFailureComparer(
   choose: (failed: readonly ExplainedResult[]) => ExplainedResult | undefined,
@@ -46,7 +46,7 @@ export function firstFailureComparer(
   };
 }
 
-/** Runs both searches. The caller closes the runner afterwards, which cancels any runs still in progress. */
+/** Runs both searches. The caller closes the runner afterward, which cancels any runs still in progress. */
 async function compare(name: RunName, runner: Runner, cpuMs: number): Promise<Compared> {
   const withinMs = Math.min(SHRINK_WITHIN_S * 1_000, cpuMs);
   let timer: NodeJS.Timeout | undefined;

@@ -16,7 +16,7 @@ import { withPool, type PoolOptions } from "../run/child/with-pool";
 /** The number of random schedules in one batch. */
 const BATCH = 100;
 
-/** The search space: all schedules with a limited number of early deviations from the fault-free one. */
+/** The search space: all schedules with a limited number of early deviations from the fault-free schedule. */
 export interface Bounds {
   lab: string;
   servers: number;
@@ -25,7 +25,7 @@ export interface Bounds {
   deviations: number;
   /** Deviations occur only within this many events from the start. */
   within: number;
-  /** The number of random priority schedules (engine/net/priorities.ts) to run afterwards. `depth` is their bug depth. */
+  /** The number of random priority schedules (engine/net/priorities.ts) to run afterward. `depth` is their bug depth. */
   random: number;
   depth: number;
 }
@@ -33,7 +33,10 @@ export interface Bounds {
 /** The progress of a search. */
 export interface Coverage {
   runs: number;
-  /** The number of schedules that weren't extended, because they equal an earlier one up to the order of independent events. */
+  /**
+   * The number of schedules that weren't extended because they differ from an earlier one only in the order of independent
+   * events.
+   */
   alike: number;
   /** The runs that violated a law, in the order in which they were found. */
   found: RunOutcome[];
@@ -45,7 +48,7 @@ interface ExploreOptions extends PoolOptions {
   /** Ignore the journal of an earlier search. */
   isFresh: boolean;
   stopsAtFirst: boolean;
-  /** Called first if an earlier search finished some groups of schedules. */
+  /** Called at the start if an earlier search already finished some groups of schedules. */
   resumes(groups: number): void;
   progress(runs: number, total: number): void;
 }

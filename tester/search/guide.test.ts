@@ -1,4 +1,4 @@
-/** Tests the search in a model world with one path to the failure, where each random fault must get the right random number. */
+/** Tests the search in a toy model with a single path to the failure, on which each random fault must draw the right number. */
 import type { Situation } from "../run/situations";
 import type { RunName } from "../course/run-name";
 import { Randomness } from "../engine/sim/random";

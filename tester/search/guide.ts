@@ -1,6 +1,7 @@
 /**
  * Steers a search toward rarely seen behavior. A run with random faults reaches cluster situations, executes branches of the
- * submission, and may break a diagnosis rule. The search replays a run up to a rare one of these, then continues with new faults.
+ * submission, and may break a diagnosis rule. The search replays a run up to a rare situation, branch or broken rule, and then
+ * continues with new faults.
  */
 import { allowsServers, findScenario, scopeIn } from "../course/registry";
 import type { Situation } from "../run/situations";
@@ -10,9 +11,11 @@ import { WALKS } from "../course/walks";
 import type { Stream } from "../engine/sim/random";
 import { parseEdits, printEdits } from "../engine/trace/edit";
 
-/** One run in this many starts from scratch, with a new seed. */
+/** One out of every `FRESH_RUN_EVERY` runs starts from scratch, with a new seed. */
 const FRESH_RUN_EVERY = 2;
-/** The search samples this many places, and continues from the rarest. Branches need a large sample, because most are common. */
+/**
+ * The search samples this many discoveries, and continues from the rarest. Branches need a large sample, because most are common.
+ */
 const CANDIDATES = { met: 4, branches: 40, rules: 2 };
 type Kind = keyof typeof CANDIDATES;
 const KINDS = Object.keys(CANDIDATES) as Kind[];
@@ -32,7 +35,7 @@ interface Discovery {
   runs: number;
   /** The number of times that the search has continued from it. */
   chosen: number;
-  /** A run that reached it. `fault` is the random fault during which it did. */
+  /** A run that reached it, and the number of the random fault during which that happened. */
   run: RunName;
   fault: number;
 }
@@ -40,7 +43,7 @@ interface Discovery {
 /** The state of a search, which is saved between commands. */
 export interface Knowledge {
   runs: number;
-  /** The situations. */
+  /** The situations that the search has reached. */
   met: Discovery[];
   branches: Discovery[];
   rules: Discovery[];
@@ -71,7 +74,7 @@ export class Guide {
     for (const kind of KINDS) for (const each of known?.[kind] ?? []) this.add(kind, each);
   }
 
-  /** Returns the next run to make. */
+  /** Returns the next run to execute. */
   next(): RunName {
     const place = this.dice.int(1, FRESH_RUN_EVERY) === 1 ? undefined : this.rarePlace();
     return place === undefined ? this.newRun() : branchedOff(place, this.draw());
@@ -133,7 +136,7 @@ export class Guide {
   }
 }
 
-/** Returns a run that is the same up to the given place, and has different faults after it. */
+/** Returns a run that is identical up to the given discovery, and has different faults after it. */
 function branchedOff({ run, fault }: Discovery, draw: number): RunName {
   const kept = parseEdits(run.edits).filter((edit) => edit.kind !== "redraw" || edit.fault <= fault);
   return { ...run, edits: printEdits([...kept, { kind: "redraw", fault: fault + 1, draw }]) };

@@ -22,7 +22,7 @@ import { withPool, type PoolOptions } from "../run/child/with-pool";
 /** The number of runs in a batch. The search learns only between batches, so its result doesn't depend on the number of jobs. */
 const BATCH = 16;
 
-/** Out of this many runs, one is audited and one is diagnosed. Each of those costs as much as one or two more runs. */
+/** In every group of this many runs, one is audited and one is diagnosed. Each costs as much as one or two extra runs. */
 const INSPECT_EVERY = 4;
 
 export interface GuidedResult extends Thoroughness {
@@ -30,7 +30,7 @@ export interface GuidedResult extends Thoroughness {
   unknown: number;
   /** The number of branches and functions in the program, and the number that have run. */
   branches: { all: number; ran: number };
-  /** The diagnosis rules that passing runs of this command broke, without duplicates. */
+  /** The diagnosis rules that were broken in this command's passing runs, without duplicates. */
   suspicions: Suspicion[];
 }
 
@@ -63,7 +63,7 @@ export async function searchGuided(
   return { ...guide.thoroughness, unknown, failed, branches, suspicions: [...suspicions.values()] };
 }
 
-/** Builds a request. An audited run doesn't record branches, because those of its audits would be mixed in. */
+/** Builds a request. An audited run doesn't record branches, because its audits' branches would be mixed in. */
 function requestOf(name: RunName, position: number): RunRequest {
   const turn = position % INSPECT_EVERY;
   const more = turn === 1 ? ({ followsUp: true } as const) : ({ branches: true } as const);

@@ -12,7 +12,7 @@ export interface Suspicion extends Pick<Broken, "rule" | "words" | "source" | "w
 }
 
 /**
- * Returns the first certain violation of each diagnosis rule. Returns none in a bug hunt, where finding them is the student's
+ * Returns the first definite violation of each diagnosis rule. Returns none in a bug hunt, where finding them is the student's
  * task.
  */
 export function brokenRulesIn(events: readonly TraceEvent[]): Broken[] {

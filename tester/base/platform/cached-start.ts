@@ -18,13 +18,13 @@ const PACKAGES = /[\\/]node_modules[\\/](esbuild|typescript)[\\/]lib[\\/]/;
 
 const isChosen = (file: string): boolean => dirname(file) === __dirname || PACKAGES.test(file);
 
-// A worker process compiles all its functions at once, and saves them before it receives a submission. Other programs compile
-// lazily, so they save at exit.
+// A worker process compiles all its functions up front, and saves the cache before it receives a submission. Other programs
+// compile lazily, so they save the cache at exit.
 if (/^(live-)?child$/.test(program)) requireThrough(cache, isChosen, () => cache.save());
 else if (isMainThread) {
   requireThrough(cache, isChosen);
   process.once("exit", () => cache.save());
 }
 
-// Forked programs inherit these options, and they may not be ours.
+// Forked processes would inherit these options, and they may not be raftlab programs.
 process.execArgv = process.execArgv.filter((word) => !word.includes(basename(__filename)));

@@ -1,6 +1,6 @@
 /**
- * Caches V8's compiled code for a program's modules, so that the next start needn't compile them. Node has a built-in cache only
- * from version 22 on, and writes it at exit, which is too late for a process that runs a submission.
+ * Caches V8's compiled code for a program's modules, so that the next start doesn't have to compile them. Node's built-in cache
+ * requires version 22 or later, and is written at exit, which is too late for a process that runs a submission.
  */
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -17,12 +17,15 @@ interface Entry {
 
 const DIGEST_BYTES = 20;
 
-/** Detects damage and changes. It needn't resist forgery, because anyone who can write the cache can also write the program. */
+/**
+ * Detects corruption and changes. It doesn't need to resist forgery, because anyone who can write the cache can also write the
+ * program.
+ */
 function digestOf(data: string | Uint8Array): Buffer {
   return createHash("sha1").update(data).digest();
 }
 
-/** Reads the cache file. V8 would run damaged code, so the file is used only if its digest matches. */
+/** Reads the cache file. V8 would run corrupted code, so the file is used only if its digest matches. */
 function entriesIn(file: string): Map<string, Entry> {
   try {
     const bytes = readFileSync(file);

@@ -12,7 +12,7 @@ type Owner = (reason: unknown) => void;
 let owner: Owner | undefined;
 let installed = false;
 
-/** Whether a promise was created by the kit rather than by a submission. A malicious prototype may throw, which counts as no. */
+/** Whether a promise was created by the kit rather than by a submission. Returns false if a malicious prototype throws. */
 function isHosts(promise: unknown): boolean {
   try {
     return promise instanceof Promise;
@@ -77,7 +77,7 @@ export function endOfEvent(): Promise<void> {
   });
 }
 
-/** Runs `work` in a context in which {@link endEventNow} succeeds, if this Node version has one. */
+/** Runs `work` in a context where {@link endEventNow} succeeds, if this Node version supports that. */
 export function outsideMicrotasks(work: () => void | Promise<void>): Promise<void> {
   return new Promise((resolve, reject) => {
     const run = (): void => {

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
 
-/** Writes each text to a file of that name, and creates the folder if needed. @throws Error if the system refuses */
+/** Writes each text to the file named by its key, and creates the folder if needed. @throws Error if a write fails */
 export function writeTexts(folder: string, texts: Readonly<Record<string, string>>): void {
   mkdirSync(folder, { recursive: true });
   for (const [name, text] of Object.entries(texts)) writeFileSync(join(folder, name), text);

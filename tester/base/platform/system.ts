@@ -1,4 +1,4 @@
-/** The differences between Linux, macOS and Windows. No other product file checks the operating system. */
+/** The differences between Linux, macOS and Windows. No other non-test file checks the operating system. */
 
 /** The capabilities of one operating system. */
 export interface System {

@@ -4,7 +4,7 @@ import { type Decoded, decodeText } from "../text/decode";
 import { UsageError } from "../usage-error";
 import { systemCode } from "./system-error";
 
-/** A file can't be used. The message is one sentence that names the file. */
+/** An error for a file that can't be used. The message is one sentence that names the file. */
 export class FileError extends UsageError {
   override readonly name = "FileError";
 }

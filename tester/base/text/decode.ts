@@ -12,9 +12,9 @@ export interface Decoded {
 const UTF8_MARK = [0xef, 0xbb, 0xbf];
 const UTF16_MARKS = { "utf-16le": [0xff, 0xfe], "utf-16be": [0xfe, 0xff] };
 
-/** UTF-16 without a byte order mark is recognized by this many bytes at the start. */
+/** The number of leading bytes that are examined to detect UTF-16 without a byte order mark. */
 const SAMPLE_BYTES = 4_096;
-/** Every engine accepts this many arguments in one call of `String.fromCharCode`. */
+/** Every engine accepts this many arguments in one call to `String.fromCharCode`. */
 const UNITS_IN_A_CALL = 8_192;
 
 function startsWith(bytes: Uint8Array, mark: readonly number[]): boolean {
@@ -30,8 +30,8 @@ function textOf(units: Uint8Array | Uint16Array): string {
 }
 
 /**
- * Returns the byte order if the bytes are UTF-16. Without a byte order mark, it counts zero bytes. In UTF-16, each ASCII
- * character has one, always on the same side. Text in the other encodings has none.
+ * Returns the byte order if the bytes are UTF-16. Without a byte order mark, it counts zero bytes: in UTF-16, each ASCII
+ * character has a zero byte, always on the same side, and text in the other encodings has none.
  */
 function byteOrderOf(bytes: Uint8Array): keyof typeof UTF16_MARKS | undefined {
   if (bytes.length % 2 === 1) return undefined;

@@ -22,7 +22,7 @@ const UNSEEN_IN_LINES = new RegExp(`(?!\\n)${UNSEEN.source}`, UNSEEN.flags);
 /** The fast path: text made only of these characters needs no escaping. */
 const PLAIN = /^[ -"$-9;-~]*$/;
 
-/** JSON has a short escape for these. */
+/** The characters for which JSON has a short escape. */
 const SHORT = /[\b\f\n\r\t]/;
 
 /** Returns the JSON escape of a character, with one escape for each UTF-16 unit. */

@@ -19,7 +19,7 @@ export interface Anomaly {
   got: string;
   /** The get that returned the wrong value. */
   get: KeyValueOperation;
-  /** The wrong get, the write in question, and another get that saw the write, if they exist. Sorted by invocation. */
+  /** The incorrect get, the write in question, and another get that saw the write, if they exist. Sorted by invocation time. */
   operations: KeyValueOperation[];
 }
 
@@ -27,9 +27,9 @@ export interface Anomaly {
 export type InstantOf = (event: number) => string;
 
 /**
- * Checks one key for anomalies that need no search. A reported anomaly can't occur in a linearizable history that starts with an
- * empty store, but some violations are missed. Returns undefined if a value doesn't identify its write, because it is empty,
- * equal to another value, or a prefix of one.
+ * Checks one key for anomalies that can be found without a search. A reported anomaly can't occur in a linearizable history that
+ * starts with an empty store, but some violations are missed. Returns undefined if a value doesn't identify its write because it
+ * is empty, equal to another value, or a prefix of one.
  * @param operations the operations on one key
  */
 export function anomalyOf(operations: readonly KeyValueOperation[], instantOf: InstantOf): Anomaly | undefined {

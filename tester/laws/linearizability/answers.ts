@@ -1,18 +1,18 @@
 import { Grams } from "./grams";
 
-/** The result of a lookup when no answer has the prefix. */
+/** The result of a lookup when no returned value has the prefix. */
 export const NOWHERE = -1;
 
 /** The estimated size of a node, including its entry in the parent's map. */
 const NODE_BYTES = 256;
 
 /**
- * A radix tree of the values that gets returned. Each node is a prefix of such an answer, and is identified by a number. Node 0
- * is the empty prefix. Edges are split on demand, when a lookup ends in the middle of one.
+ * A radix tree of the answers (the values that gets returned). Each node is a prefix of an answer, and is identified by a number.
+ * Node 0 is the empty prefix. Edges are split on demand, when a lookup ends in the middle of one.
  */
 export class Answers {
   private nodeBytes = 0;
-  /** For each node, an answer that has its prefix. `length` has the length of that prefix. */
+  /** For each node, an answer that starts with the node's prefix. `length` holds the length of that prefix. */
   private readonly text: string[] = [""];
   private readonly length: number[] = [0];
   /** For each node, its children, keyed by the next character code. */

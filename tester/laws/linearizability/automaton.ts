@@ -1,4 +1,4 @@
-/** Returned in place of a state if the operation can't have given its result. */
+/** Returned instead of a state if the operation couldn't have produced its result. */
 export const WRONG = -1;
 
 /**

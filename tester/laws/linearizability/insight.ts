@@ -3,14 +3,14 @@ import type { Operation } from "./operation";
 
 /**
  * Optional knowledge about a model's operations. It lets the search detect dead ends early, and report a violation with few
- * operations. Without it the verdicts are the same, but take longer.
+ * operations. Without it, the verdicts are the same but the search is slower.
  */
 export interface Insight<Input, Output, State extends string | number> {
-  /** Whether an operation with this result is an observer: it never changes the state. A get is one. */
+  /** Whether an operation with this result is an observer, which never changes the state. A get is an observer. */
   observes(input: Input, output: Output | undefined): boolean;
   /**
    * Returns false only if no sequence of operations leads from `state` to one in which the observer returns `output`. Operations
-   * that {@link reopens} accepts don't count.
+   * for which {@link reopens} is true don't count.
    */
   canReach(state: State, input: Input, output: Output): boolean;
   /** Whether {@link reopens} can be true for this operation. */

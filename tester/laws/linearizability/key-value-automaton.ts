@@ -3,7 +3,10 @@ import { WRONG, type Automaton } from "./automaton";
 import type { KeyValueInput, KeyValueOutput } from "./model-operations";
 import type { Operation } from "./operation";
 
-/** States for a value that is no prefix of any answer: one for strings, and one for other values. No get is valid until a put. */
+/**
+ * The states for a value that isn't a prefix of any answer: one for strings, and one for other values. No get is valid until the
+ * next put.
+ */
 const LOST_TEXT = -2;
 const LOST_OTHER = -3;
 /** Marks a put whose node hasn't been looked up yet. */
@@ -12,11 +15,11 @@ const BYTES_PER_OPERATION = 4;
 
 /**
  * The states of one key. Each prefix of a value that a get returned is a state (a node of {@link Answers}). All other strings
- * share one state, which appends can't leave, and all values that aren't strings share another.
+ * share one state, which no append can leave, and all non-string values share another.
  */
 export class KeyValueAutomaton implements Automaton {
   private readonly answers: Answers;
-  /** For each operation, the node that a get returned or that a put leads to. */
+  /** For each operation, the node of the value that a get returned or that a put wrote. */
   private readonly nodes: Int32Array;
 
   /** See `keyValueStoreInsight` for `mark` and `hasOnlyTexts`. */
@@ -49,7 +52,7 @@ export class KeyValueAutomaton implements Automaton {
         return this.put(operation);
       case "append": {
         const after = this.append(state, input.value);
-        // An append that never returned may not have taken effect, so the search needn't try it here.
+        // An append that never returned may not have taken effect, so the search doesn't need to try it here.
         return after === LOST_TEXT && returnedAt === undefined ? WRONG : after;
       }
     }
@@ -62,7 +65,7 @@ export class KeyValueAutomaton implements Automaton {
   mayHelp(operation: number): boolean {
     const { op, value } = this.operations[operation].input;
     if (op === "append") return this.answers.mayHold(value);
-    // If some values aren't strings, any put may be what makes a later append valid.
+    // If some values aren't strings, any put could be needed to make a later append valid.
     return op === "put" && (!this.hasOnlyTexts || this.put(operation) >= 0);
   }
 

@@ -5,17 +5,16 @@ import type { KeyValueOperation, Reading } from "./reading";
 export interface Missing {
   get: KeyValueOperation;
   write: KeyValueOperation;
-  /** Another put may have overwritten the write before the get. */
+  /** Whether another put may have overwritten the write before the get. */
   mayBeHidden: boolean;
   /** The gets that saw the write, in order of return. */
   seen: readonly KeyValueOperation[];
 }
 
 /**
- * Finds the first get that misses a write which must precede it, and which no put can have overwritten. A write must precede a
- * get if it had already returned, or if another get had already seen it.
- *
- * For speed, the first pass only counts how many writes each get must see and how many it does see.
+ * Finds the first get that misses a write that must precede it and that no put could have overwritten. A write must precede a get
+ * if it had already returned, or if another get had already seen it. For speed, the first pass only counts how many writes each
+ * get must see and how many it does see.
  */
 export function firstMissing(readings: readonly Reading[], writes: readonly KeyValueOperation[]): Missing | undefined {
   const shown = new Shown(readings, writes);
@@ -24,7 +23,7 @@ export function firstMissing(readings: readonly Reading[], writes: readonly KeyV
   if (first === undefined) return undefined;
   const isShown = new Set(first.shows);
   const missed = writes.filter((each) => !isShown.has(each) && shown.isDue(each, first));
-  // The last of these puts overwrote all earlier writes, so the get needn't see those.
+  // The last of these puts overwrote all earlier writes, so the get doesn't need to see them.
   const puts = missed.filter(({ input }) => input.op === "put");
   const lastPut = puts.reduce((latest, { invokedAt }) => Math.max(latest, invokedAt), 0);
   const write = missed.find((each) => shown.dueAt.get(each)! >= lastPut)!;
@@ -57,8 +56,8 @@ class Shown {
   /** Whether a get must see the write. */
   isDue(write: KeyValueOperation, { get, base }: Reading): boolean {
     if (this.dueAt.get(write)! >= get.invokedAt) return false;
-    // The put that the result starts with may have overwritten the write. No other put can have, because the others came before
-    // that put or after the get.
+    // The put that the result starts with may have overwritten the write. No other put could have, because each of them came
+    // before that put or after the get.
     return base === undefined || isAfter(write, base) || this.behind.get(base)!.has(write);
   }
 

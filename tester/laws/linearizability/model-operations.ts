@@ -12,7 +12,7 @@ export interface KeyValueInput {
 /** The value that a get returned, as a state of the model. It is `""` for a completed put or append. */
 export type KeyValueOutput = string;
 
-/** An operation on a register. Values are strings, exactly as the history writes them. */
+/** An operation on a register. Values are strings, exactly as they appear in the history. */
 export type RegisterInput =
   | { op: "read"; key: string }
   | { op: "write"; key: string; value: string }

@@ -16,14 +16,15 @@ export interface Narrowed {
 
 /** Parts up to this size are small enough to minimize without narrowing. */
 const SHORT = 1_000;
-/** The number of operations in the first window. Each further window is twice as large. */
+/** The number of operations in the first window. Each later window is twice as large as the previous one. */
 const FIRST_TRY = 32;
 /** The maximum number of earlier writes to keep. They show where a returned value came from. */
 const SOURCES_MAX = 100;
 
 /**
- * Looks for a short window of a long part that still isn't linearizable, so that minimizing needn't consider 100,000 operations.
- * The window starts at a write that overwrites the whole state, and ends no later than where the search got stuck.
+ * Looks for a short window of a long part that still isn't linearizable, so that minimization doesn't have to consider 100,000
+ * operations. The window starts at a write that overwrites the whole state, and ends at or before the point where the search got
+ * stuck.
  * @param search the search that found no valid order
  * @param spent accumulates the steps of these searches
  */
@@ -80,8 +81,8 @@ export class Cut {
   }
 
   /**
-   * Adds the latest writes before the window whose values its results may contain. They don't affect the verdict, because they
-   * are overwritten. But without them, a result would look like a value that was never written.
+   * Adds the latest writes before the window whose values may appear in the window's results. They don't affect the verdict,
+   * because they are overwritten. But without them, a result would look like a value that was never written.
    */
   withSources(): Narrowed {
     const { operations, returned, returnedAt, invokedAt, insight } = this.part;

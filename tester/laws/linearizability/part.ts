@@ -23,7 +23,7 @@ export class Part<Input, Output, State extends string | number> {
   readonly observers: readonly number[];
   /** The operations that can make a result reachable again, in order of invocation. */
   readonly writes: readonly number[];
-  /** 1 for each completed operation that isn't valid in every state. These are the results that an order must explain. */
+  /** 1 for each completed operation that isn't valid in every state. A valid order must explain these operations' results. */
   readonly isAnswer: Uint8Array;
   /**
    * The pending operations, grouped by input, so the members of a group are interchangeable. Each group is in order of
@@ -82,7 +82,7 @@ export class Part<Input, Output, State extends string | number> {
     const groups = new Map<string, number[]>();
     for (let i = this.returned; i < operations.length; i++) {
       const { input } = operations[i];
-      // A read that never returned gives no information.
+      // A read that never returned provides no information.
       if (insight?.observes(input, undefined) === true || automaton.mayHelp?.(i) === false) continue;
       const does = JSON.stringify(input);
       const group = groups.get(does);

@@ -15,7 +15,7 @@ export interface Reading {
 
 /** Splits a get's result into the values that were written. */
 export class Writers {
-  /** The writes, sorted by value. No value is a prefix of another, so a result has only one split. */
+  /** The writes, sorted by value. No value is a prefix of another, so a result can be split in only one way. */
   private readonly sorted: readonly KeyValueOperation[];
 
   private constructor(sorted: readonly KeyValueOperation[]) {

@@ -1,4 +1,4 @@
-/** Numbers the states of a register for the search. */
+/** Assigns numbers to a register's states for the search. */
 import { WRONG, type Automaton } from "./automaton";
 import type { Operation } from "./operation";
 import type { RegisterInput, RegisterOutput } from "./model-operations";

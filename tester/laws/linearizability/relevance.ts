@@ -43,7 +43,8 @@ export class Relevance {
   }
 
   /**
-   * Returns the results that a write can affect, or undefined if unknown. The latest come first, because they stay open longest.
+   * Returns the results that a write can affect, or undefined if unknown. The latest come first, because they stay unexplained
+   * the longest.
    */
   answersThat(write: number): Answers | undefined {
     return this.answers[write];

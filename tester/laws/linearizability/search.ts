@@ -15,8 +15,8 @@ const WORD_BYTES = 4;
  * operation may be any one that was invoked before the earliest return among the remaining operations.
  *
  * Five optimizations prune the search. All but the second need the model's insight.
- * 1. A valid observer is taken at once, without alternatives. It changes no state, so moving it to the front keeps any order
- * valid. A write of the current value is no observer, because the order may need it in a different state.
+ * 1. A valid observer is taken immediately, without trying alternatives. It changes no state, so moving it to the front keeps any
+ * order valid. A write of the current value isn't an observer, because the order may need it in a different state.
  * 2. Pending operations are tried last, and never if they would leave the state unchanged.
  * 3. The search backtracks as soon as an observer's result is unreachable.
  * 4. A write that affects no remaining result is taken just before an operation that overwrites it.
@@ -62,7 +62,7 @@ export class OrderFinder {
   private barrier = -1;
   /** For each observer, a write that is known to make its result reachable again, or −1. */
   private readonly reopener: Int32Array;
-  /** A stack of the candidates at each depth. `after` has the state that each candidate leads to. */
+  /** A stack of the candidates at each depth. `after` holds the state that each candidate leads to. */
   private candidates = new Int32Array(256);
   private after = new Int32Array(256);
   private top = 0;
@@ -275,8 +275,8 @@ export class OrderFinder {
 
   /**
    * Records the current position, and returns false if it was visited before. The operations in progress identify a position: all
-   * others that were invoked before the earliest return are done, and no later one is. For pending operations, the key holds the
-   * progress of each unfinished group.
+   * other operations that were invoked before the earliest return are done, and none that was invoked later is. For pending
+   * operations, the key holds the progress of each unfinished group.
    */
   private isNew(state: number): boolean {
     const { count, next } = this;

@@ -42,7 +42,7 @@ export function smallestOf(
 
   // One pass is enough, because removing writes later never makes a needed observer unnecessary.
   takeAway(all.filter(observes));
-  // Repeat, because removing one write may free another.
+  // Repeat, because removing one write may make another removable.
   for (let before = -1, left = all; left.length !== before;) {
     before = left.length;
     const answers = left.filter((i) => !insight.isAlwaysRight(operations[i].input));

@@ -17,7 +17,7 @@ test("grows, forgets nothing, and counts its bytes", () => {
   const addAll = (): boolean[] => Array.from({ length: 5_000 }, (_, i) => set.add(words(i), words(i).length));
   expect(addAll().every((isNew) => isNew)).toBe(true);
   const { bytes } = set;
-  // Each entry averages three words plus its length. The index and unused space take at most as much again.
+  // An entry averages three words, plus one for its length. The index and unused space at most double that.
   expect(bytes).toBeGreaterThan(5_000 * 4 * 4 + empty);
   expect(bytes).toBeLessThan(5_000 * 4 * 4 * 5);
   expect(addAll().some((isNew) => isNew)).toBe(false);

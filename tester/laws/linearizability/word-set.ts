@@ -1,6 +1,6 @@
 import { imul, scramble } from "./hash";
 
-/** The first page is small, because most searches are. Each further page doubles in size, up to `PAGE_WORDS`. */
+/** The first page is small, because most searches are small. Each later page doubles in size, up to `PAGE_WORDS`. */
 const FIRST_PAGE_WORDS = 1 << 10;
 const PAGE_WORDS = 1 << 18;
 const WORD_BYTES = 4;

@@ -1,4 +1,4 @@
-/** A protocol about which the kit knows only the interface. Only the general laws apply to it. */
+/** A generic protocol, of which the kit knows only the interface. Only the general laws apply to it. */
 import type { Protocol } from "../protocol";
 
 export const plain: Protocol = {

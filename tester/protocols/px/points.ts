@@ -1,4 +1,4 @@
-/** The behaviors that runs must show, in the terms of Multi-Paxos. */
+/** The behaviors that runs must show, in Multi-Paxos terms. */
 import { POINTS, type Point, type PointWords } from "../../laws/points";
 import { SIMPLE } from "./law-words";
 

@@ -1,5 +1,5 @@
 /**
- * Multi-Paxos, as described by Lamport and by van Renesse and Altinbuken. This folder has everything that affects its verdicts.
+ * Multi-Paxos, as described by Lamport and by van Renesse and Altinbuken. This folder holds everything that affects its verdicts.
  */
 import { onlyStartedCommandsOr } from "../../laws/only-started-commands";
 import { showsPoints } from "../../laws/shows-its-point";

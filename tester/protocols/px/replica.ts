@@ -1,4 +1,4 @@
-/** The class that a Multi-Paxos submission must export, and the fields that pictures show. */
+/** The class that a Multi-Paxos submission must export, and the fields that diagrams show. */
 import type { ReplicaClass } from "../../engine/realm/entries";
 
 export const replica: ReplicaClass = {

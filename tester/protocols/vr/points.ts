@@ -1,4 +1,4 @@
-/** The behaviors that runs must show, in the terms of Viewstamped Replication. */
+/** The behaviors that runs must show, in Viewstamped Replication terms. */
 import { POINTS, type Point, type PointWords } from "../../laws/points";
 
 export const points: Readonly<Record<Point, PointWords>> = {

@@ -6,7 +6,7 @@ import { methodName, nameOf, type EventOf, type NodeId, type TraceEvent } from "
 /** A server's action in a situation that can also occur in another run. */
 interface Decision {
   event: TraceEvent;
-  /** A key for the situation. Two runs were in the same situation exactly if their keys are equal. */
+  /** A key for the situation. Two runs were in the same situation if and only if their keys are equal. */
   situation: string;
   /** A readable description of the situation, without the outcome. */
   what: string;

@@ -10,11 +10,11 @@ import { Trace } from "../../engine/trace/trace";
 import { shortText } from "../shrink/edit-list";
 import { divergenceOf } from "./first-divergence";
 
-/** The number of faults to try removing, one per run. The last ones are tried, because they are the likeliest cause. */
+/** The number of faults to try removing, one per run. The latest faults are tried, because they are the most likely cause. */
 const FAULTS_MAX = 10;
 /** The number of neighboring seeds to try. */
 const SEEDS_MAX = 4;
-/** The number of concurrent runs. The first passing run in request order wins, whichever finishes first. */
+/** The number of concurrent runs. The first passing run in request order wins, regardless of which finishes first. */
 const CONCURRENT_RUNS = 2;
 
 /** Returns the most similar passing run and the point of divergence, or undefined if none was found in time. */
@@ -44,8 +44,8 @@ export async function contrastTo(name: RunName, plan: SearchPlan): Promise<Contr
 }
 
 /**
- * Returns variants of the run with one fault removed. After an unmet demand, only message losses are undone, because a scenario
- * without a fault may pass simply by demanding less.
+ * Returns variants of the run with one fault removed. After an unmet demand, only message losses are undone, because removing one
+ * of the scenario's faults could make it pass simply by requiring less.
  */
 function withOneFaultLess(name: RunName, { dispensable }: Extent, events: readonly TraceEvent[]): RunName[] {
   const kinds = events.at(-1)?.kind === "unmet" ? (["pardon"] as const) : (["fault", "pardon"] as const);

@@ -27,11 +27,11 @@ export interface Finding {
   runs: number;
 }
 
-/** The reason why there is no answer. */
+/** Why there is no answer. */
 export interface NoAnswer {
   answer?: undefined;
   why: "passed before" | "not judged" | "stopped";
-  /** The run that passed before, or that has no verdict. */
+  /** The run that passed with the old code, or that has no verdict. */
   run?: RunOutcome;
 }
 
@@ -85,7 +85,7 @@ export async function checkFix(
   return isWhole || found.answer === "masked" ? found : { why: "stopped" };
 }
 
-/** Only a passing run shows that the law holds. A run that ends early may not have got far enough to violate it. */
+/** Only a passing run shows that the law holds. A run that ends early may not have gotten far enough to violate it. */
 function answerFrom(failed: RunOutcome, runs: readonly RunOutcome[]): Finding | NoAnswer {
   const facts = { failed, now: runs[0], runs: runs.length };
   const alike = runs.find((run) => isSameViolation(failed, run));
@@ -100,7 +100,7 @@ function isJudged({ verdict }: RunOutcome): boolean {
   return verdict === "pass" || verdict === "fail";
 }
 
-/** Whether two runs violate the same law. Exceptions are compared without their numbers, because every edit moves lines. */
+/** Whether two runs violate the same law. Numbers in exceptions are ignored, because any code change shifts line numbers. */
 function isSameViolation({ violation: a }: RunOutcome, { violation: b, verdict }: RunOutcome): boolean {
   if (a === undefined || b === undefined || verdict !== "fail" || a.law !== b.law) return false;
   return a.frames.length === 0 || a.what.replace(/\d+/g, "0") === b.what.replace(/\d+/g, "0");

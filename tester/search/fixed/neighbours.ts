@@ -6,7 +6,7 @@ import { editsWith, shortText } from "../shrink/edit-list";
 
 /** The maximum number of runs that remove one more step from the failed run. */
 const EDITED_MAX = 35;
-/** The total number of runs. The remainder are the unedited scenario on other seeds. */
+/** The total number of runs. Any that are left over run the unedited scenario on other seeds. */
 const ALL = 100;
 /** The number of other seeds for the shrunk run. These runs are short. */
 const SHRUNK_SEEDS = 20;

@@ -7,7 +7,7 @@ import type { Explanation } from "../../explain/diagnosis";
 /** Finds the cause of a failed run. */
 type Diagnose = (events: readonly TraceEvent[], violation: Violation) => Explanation;
 
-/** Returns a function that gives the diagnosis rule that a run certainly broke, if any. It caches the result for each run. */
+/** Returns a function that finds the diagnosis rule that a run definitely broke, if any. It caches the result for each run. */
 function certainRuleBy(diagnose: Diagnose): (reply: RunReply) => string | undefined {
   const known = new WeakMap<RunReply, { rule: string | undefined }>();
   return (reply) => {
@@ -24,8 +24,8 @@ function certainRuleBy(diagnose: Diagnose): (reply: RunReply) => string | undefi
 }
 
 /**
- * Returns a function that checks whether two runs fail the same way. They must violate the same law, and throw at the same place
- * if they throw. If the first run certainly broke a diagnosis rule, the other must break the same one.
+ * Returns a function that checks whether two runs fail the same way. They must violate the same law, and any exception must come
+ * from the same location. If the first run definitely broke a diagnosis rule, the other must break the same one.
  */
 export function sameFailureBy(diagnose: Diagnose): (first: RunReply, other: RunReply) => boolean {
   const ruleOf = certainRuleBy(diagnose);

@@ -17,25 +17,25 @@ interface Failing {
   reply: RunReply;
 }
 
-/** Whether a run fails like the first one: by the same law, and by the same diagnosis rule if that is known. */
+/** Whether a run fails like the first one: it violates the same law, and breaks the same diagnosis rule if that is known. */
 type SameFailure = (first: RunReply, other: RunReply) => boolean;
 
 /** The result of shrinking. */
 export interface Shrunk {
-  /** The original run. It is undefined if the run violates no law, so that there is nothing to shrink. */
+  /** The original run. It is undefined if the run violates no law, in which case there is nothing to shrink. */
   first: Failing | undefined;
   best: Failing | undefined;
   /** The token of the smallest run. */
   token: string;
-  /** The number of runs that were made. */
+  /** The number of runs executed. */
   runs: number;
-  /** True if shrinking finished, so that no single step can be removed. */
+  /** True if shrinking finished, meaning that no single step can be removed. */
   isComplete: boolean;
   /** The result of the original run. */
   reply: RunReply;
 }
 
-/** The shrinker also tries seeds 1 to this number, in case the scenario fails the same way with a smaller run. */
+/** The shrinker also tries seeds 1 through `SEEDS`, in case one of them fails the same way with a smaller run. */
 const SEEDS = 8;
 /** The number of starting points. The smallest failing runs are used, each with its own seed. */
 const STARTS = 3;
@@ -59,7 +59,7 @@ const REMOVED_WHOLE: readonly (readonly Edit["kind"][])[] = [
   ["pardon"],
 ];
 
-/** The sets of step kinds that it removes in chunks of decreasing size, in this order. */
+/** The sets of step kinds that the shrinker removes in chunks of decreasing size, in this order. */
 const REMOVED_IN_CHUNKS: typeof REMOVED_WHOLE = [["node"], REMOVED_WHOLE[0], ["command"], ["fault"], ["wait"]];
 
 /** Shrinks a run. If the search stops early, it returns the smallest run so far, or undefined if the first run was canceled. */
@@ -157,7 +157,7 @@ class Shrinker {
     }
   }
 
-  /** Undoes each edit that removes no step, if the failure doesn't need it. */
+  /** Undoes each edit that doesn't remove a step, unless the failure depends on it. */
   private *takeBack(): Strategy {
     for (const edit of this.bestEditsBut("shorten", ...REMOVED_WHOLE[0]))
       yield* this.tryFirst([this.best.edits.filter((each) => !isSameEdit(each, edit))]);
@@ -201,7 +201,7 @@ class Shrinker {
     }
   }
 
-  /** Runs several candidates at once. The first smaller one becomes the best. @returns its index */
+  /** Runs several candidates concurrently. The first smaller one becomes the new best run. @returns its index */
   private *tryFirst(candidates: readonly (readonly Edit[])[]): Strategy<number | undefined> {
     const { best, tried } = this;
     const { seed } = best.reply.outcome;
@@ -211,7 +211,7 @@ class Shrinker {
     const replies = untried.length === 0 ? [] : yield untried.map((edits) => this.requestOf(edits, seed));
     for (const [i, edits] of untried.entries()) {
       const failing = failingOf(replies[i], edits);
-      // Check the size first, because comparing failures is slow. A run that isn't smaller now never will be.
+      // Check the size first, because comparing failures is slow. The best run only shrinks, so a larger run can be discarded.
       const counts =
         failing !== undefined && isSmaller(failing, best) && this.isSameFailure(this.reply!, failing.reply);
       tried.set(keyOf(edits), counts ? failing : undefined);

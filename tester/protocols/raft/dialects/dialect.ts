@@ -26,7 +26,10 @@ export interface Dialect extends Protocol {
   handout: readonly HandoutChange[];
 }
 
-/** The differences from standard Raft. The first law checks the changed rule, and its title starts the rule's description. */
+/**
+ * The differences from standard Raft. The first law checks the changed rule, and its title is the start of the rule's
+ * description.
+ */
 interface Changed {
   name: string;
   laws: readonly [Law, ...Law[]];

@@ -1,9 +1,11 @@
-/** A dialect in which half of an even-sized cluster is a majority if it includes S0. */
+/** A dialect in which half of an even-sized cluster counts as a majority if that half includes S0. */
 import type { Law } from "../../../laws/law";
 import { HALF } from "../../../engine/cluster/demands";
 import { dialect } from "./dialect";
 
-/** Rewords the unmet demands that only this dialect makes: that such a half elects a leader and commits entries. */
+/**
+ * Rewords the unmet demands that are specific to this dialect: the half that includes S0 must elect a leader and commit entries.
+ */
 const server0BreaksTies: Law = {
   name: "server-0-breaks-ties",
   title: "Server 0 breaks ties",

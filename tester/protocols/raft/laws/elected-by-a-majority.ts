@@ -7,7 +7,7 @@ import type { Finding, Law } from "../../../laws/law";
 /** A server's current term. */
 interface Standing {
   term: number;
-  /** The epoch in which the server entered that term. It can't have requested votes for the term earlier. */
+  /** The epoch in which the server entered that term. It couldn't have requested votes for the term any earlier. */
   epoch: number;
 }
 
@@ -15,7 +15,7 @@ interface Standing {
 interface TermArrival {
   server: NodeId;
   epoch: number;
-  /** True if the server neither learned of the term from another server nor has sent a request since. */
+  /** True if the server didn't learn of the term from another server, and hasn't sent a request since entering it. */
   isSilent: boolean;
 }
 
@@ -63,7 +63,7 @@ class TermArrivals {
       for (const arrival of arrivals) if (term > savedTerm && arrival.server === server) arrival.isSilent = false;
   }
 
-  /** Whether the server can have voted in the term. */
+  /** Whether the server could have voted in the term. */
   canVote(server: NodeId, term: number): boolean {
     return !this.byTerm.get(term)?.some((each) => each.server === server && each.isSilent);
   }
@@ -74,10 +74,10 @@ class TermArrivals {
  * path counts: replies, separate RPCs, or messages through other servers. A term that a server reports again after a crash keeps
  * its original start.
  *
- * A server normally enters a term by learning of it or by requesting votes. If a majority does neither, for example because it
- * derives the term from the clock, there was no election. But a correct server may occasionally raise its term without a
- * campaign, and then vote in it. So this fails a run only at its end, and only if it holds for several terms and for most of the
- * run's leaders.
+ * A server normally enters a term by learning of it or by requesting votes. If a majority does neither (for example, because it
+ * derives the term from the clock), there was no election. But a correct server may occasionally increase its term without
+ * starting an election, and then vote in that term. So this check fails a run only at the end, and only if the pattern holds for
+ * several terms and for most of the run's leaders.
  */
 export const electedByAMajority: Law = {
   name: "elected-by-a-majority",

@@ -19,10 +19,10 @@ interface Shown {
 }
 
 /**
- * Checks that a server's term never decreases (Raft §5.1). That also holds across a crash, because the term is saved before the
+ * Checks that a server's term never decreases (Raft §5.1). This also holds across a crash, because the term is saved before the
  * server replies (Figure 2). But a term that the server hasn't revealed may be lost. A term counts as revealed once a reply that
- * carries it has arrived. It also counts if the server kept sending for a long time, because the tester can't read every reply
- * format.
+ * carries it has arrived. Because the tester can't read every reply format, a term also counts as revealed if the server kept
+ * sending messages long after entering it.
  */
 export const termsNeverGoBack: Law = {
   name: "terms-never-go-back",

@@ -1,4 +1,4 @@
-/** Finds the terms that a server has revealed to other servers, from the replies that arrived, in any format. */
+/** Finds the terms that a server has revealed to other servers. It reads the replies that arrived, regardless of their format. */
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 
 /** A field must match this many different terms to count as the term field. A constant could match a single term. */
@@ -33,7 +33,7 @@ export class ToldTerms {
       this.shown.set(event.server, event.term);
       for (const answer of this.ofTurn(event)) answer.shown = event.term;
     }
-    // The term at the end of the turn is unknown. NaN equals no number in a reply.
+    // The term at the end of the turn is unknown, so use NaN, which matches no number in a reply.
     if (event.kind === "crash" && event.cut > 0) for (const answer of this.ofTurn(event)) answer.shown = NaN;
   }
 
