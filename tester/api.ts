@@ -46,7 +46,7 @@ type Handler<Method> = Method extends `${infer Class}.${infer Name}`
 type ArgsOf<Method> =
   Handler<Method> extends (args: infer Args) => unknown ? (unknown extends Args ? object | Json : Args) : object | Json;
 
-// eslint-disable-next-line @typescript-eslint/no-explicit-any -- the reply of a method that nobody declared
+// eslint-disable-next-line @typescript-eslint/no-explicit-any -- the reply of an undeclared method
 type ReplyOf<Method> = Handler<Method> extends (...args: never) => infer Reply ? Awaited<Reply> : any;
 
 /** The default type argument of `call`, which makes it infer the reply's type. */
@@ -57,7 +57,7 @@ interface Inferred {
 /** A handle for calling one server of the cluster, from another server or from a clerk. `peers[me]` is the server itself. */
 export interface Peer {
   /**
-   * Calls a public method of the peer. `"Raft.x"` is method `x` of its Raft, and `"KVServer.x"` is that of its key/value server.
+   * Calls a public method of the peer. `"Raft.x"` calls `x` on its Raft, and `"KVServer.x"` calls `x` on its key/value server.
    *
    * `args` is sent as JSON, so the peer gets a copy. A value that JSON can't represent throws a TypeError that names it. If the
    * class is declared in {@link Callable}, the reply has the method's return type. You can also give the type yourself:
