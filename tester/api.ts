@@ -9,8 +9,8 @@
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json };
 
 /**
- * The classes whose methods peers can call. Declare yours, as the starter does, and `call` knows the arguments and the reply
- * of each method:
+ * The classes whose methods peers can call. If you declare yours, as the starter does, `call` knows the argument and reply
+ * types of each method:
  *
  *     declare module "raftlab" {
  *       interface Callable {
