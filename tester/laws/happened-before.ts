@@ -84,8 +84,10 @@ class NodeKnowledge {
  * The happened-before relation of a run (Lamport 1978). Each message carries a vector clock (Fidge, Mattern 1988), and the last
  * known clock of every server. A message is assumed to carry everything that its sender knew, regardless of its contents, and a
  * crash erases no knowledge. This is an upper bound on what a node knows, so every correct program passes a law that requires
- * such knowledge. A node's local time is measured in epochs. A new epoch starts whenever other nodes may need to learn something:
- * a command is submitted, a clerk invokes an operation, or a server enters a term.
+ * such knowledge.
+ *
+ * A node's local time is measured in epochs. A new epoch starts whenever other nodes may need to learn something: a command is
+ * submitted, a clerk invokes an operation, or a server enters a term.
  */
 export class HappenedBefore {
   private readonly knowers: NodeKnowledge[] = [];

@@ -41,8 +41,10 @@ export interface Boot {
 }
 
 /**
- * The events that a host delivers to a realm. A request for a method that the submission lacks causes a `throw` effect of type
- * "misuse". Its text omits the caller, which only the host knows: `called "Raft.x", but class Raft has no public method x`.
+ * The events that a host delivers to a realm.
+ *
+ * A request for a method that the submission lacks causes a `throw` effect of type "misuse". Its text omits the caller, which
+ * only the host knows: `called "Raft.x", but class Raft has no public method x`.
  */
 export type EventIn =
   | [kind: "boot", boot: JsonText]

@@ -12,9 +12,10 @@ export interface Missing {
 }
 
 /**
- * Finds the first get that misses a write that must precede it and that no put could have overwritten. A write must precede a get
- * if it had already returned, or if another get had already seen it. For speed, the first pass only counts how many writes each
- * get must see and how many it does see.
+ * Finds the first get that misses a write that must precede it and that no put could have overwritten.
+ *
+ * A write must precede a get if it had already returned, or if another get had already seen it. For speed, the first pass only
+ * counts how many writes each get must see and how many it does see.
  */
 export function firstMissing(readings: readonly Reading[], writes: readonly KeyValueOperation[]): Missing | undefined {
   const shown = new Shown(readings, writes);

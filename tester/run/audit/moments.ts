@@ -1,7 +1,8 @@
 /**
- * Finds the events in a passing run where a server made a promise, and signs that it may not keep that promise. This module knows
- * nothing about a program's fields. It searches for a command's text in saves and messages, and for `true` in replies. A sign
- * only selects where to audit, so a wrong guess costs time but never affects the score.
+ * Finds the events in a passing run where a server made a promise, and signs that it may not keep that promise.
+ *
+ * This module knows nothing about a program's fields. It searches for a command's text in saves and messages, and for `true` in
+ * replies. A sign only selects where to audit, so a wrong guess costs time but never affects the score.
  */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import { majorityIn } from "../../protocols/protocols";

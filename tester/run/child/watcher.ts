@@ -1,5 +1,6 @@
 /**
  * The watcher thread of a monitored child. It reports which server is running and, when the run nears a limit, the code location.
+ *
  * The main thread may be stuck in an endless loop. V8's debugger can still pause it, both in a synchronous loop and in an endless
  * chain of promises. A sample can land anywhere in the loop's body, so the watcher takes several. It reports the innermost
  * function common to all of them, at the earliest line seen.
