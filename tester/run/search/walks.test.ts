@@ -17,7 +17,7 @@ test("a lab part takes `searched` as the old name of `walks`", () => {
   const search = { mayStart: true, mayCrash: false };
   expect(lab({ title: "old", search, searched: { any: 100 } }).walks).toEqual({ any: 100 });
   expect(lab({ title: "both", search, searched: { a: 1 }, walks: { b: 2 } }).walks).toEqual({ a: 1, b: 2 });
-  expect(() => lab({ title: "old", searched: { any: 100 } })).toThrow("searched needs search");
+  expect(() => lab({ title: "old", searched: { any: 100 } })).toThrow("searched needs a service with a walk");
 });
 
 test("the tests that search are tests of their lab parts", () => {
