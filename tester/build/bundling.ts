@@ -56,7 +56,7 @@ export async function bundled(
     return (await build({ ...options, write: false })).outputFiles;
   });
   const hashes = hashesFile(kit, names, parts);
-  // A broken source fails both the hashing and the bundling. Throw the bundler's error, which has already been printed.
+  // A broken source file makes both hashing and bundling fail. Throw the bundler's error, which has already been printed.
   hashes.catch(() => undefined);
   const files = [...(await Promise.all(built)).flat(), ...(await hashes)];
   return licenses === undefined ? files : [...files, dataFile(kit, LICENSES, licenses.text())];
@@ -76,7 +76,7 @@ async function hashesFile(
   return [dataFile(kit, "hashes.json", jsonFile(await hashKit(kit, parts)))];
 }
 
-/** Returns a built file's path in a package or a bundle. The licenses go at the top, where users look for them. */
+/** Returns a built file's path in a package or a bundle. The licenses go in the top folder, where users look for them. */
 export function shippedPath(name: string): string {
   return name === LICENSES ? name : `${BUILT}/${name}`;
 }

@@ -14,7 +14,7 @@ test.each(pagesOf(root))("%s links to pages and sections that exist", (page) => 
 test("sources cite pages and sections that exist", () => {
   const own = ["tester", "labs", "starter", "solutions-private/tools", "solutions-private/programs/mutants"];
   const files = own.flatMap((folder) => sourcesUnder(root, folder));
-  // This test mentions pages that don't exist, and other tests create hidden ones.
+  // Skip this file, which mentions nonexistent pages, and ignore pages in `hidden/`, which other tests create.
   const dead = files
     .filter((file) => file !== "tester/build/doc-page.test.ts")
     .flatMap((file) => deadLinks(root, citationsIn(read(file))).map((end) => `${file}: ${end}`));

@@ -15,7 +15,7 @@ import { escape } from "../report/markup";
 const SEARCH_DATA = "handbook-search.js";
 
 const markdown = new MarkdownIt({
-  // The pages have HTML comments that say which commands a test runs.
+  // Enable HTML, because the pages use HTML comments to say which commands a test runs.
   html: true,
   highlight: (code, language) =>
     hljs.getLanguage(language) === undefined ? "" : hljs.highlight(code, { language }).value,

@@ -8,8 +8,8 @@ import { kitRoot } from "../base/kit-root";
 export const NEEDS_NO_MORE = "RAFTLAB_NEEDS_NO_MORE";
 
 /**
- * Call this before loading one of the remaining packages. If npm fails, it prints why, and the command continues as far as it
- * can.
+ * Call this before loading one of the remaining packages. If npm fails, it prints the reason, and the command continues without
+ * them.
  */
 export function installRest(): void {
   const script = join(kitRoot(), "tester", "build", "install.cjs");

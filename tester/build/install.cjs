@@ -36,7 +36,7 @@ function firstLock(lock) {
 /** Runs npm from its cache first, which is much faster. If the cache is stale, retries with the registry. */
 function npm(verb, cwd) {
   const command = `npm ${verb} --include=dev --ignore-scripts --no-audit --no-fund`;
-  // On Windows, npm is a script for the shell.
+  // On Windows, npm is a script that needs a shell.
   const how = { cwd, shell: true, stdio: ["ignore", "ignore", "inherit"] };
   const tries = ["--prefer-offline --loglevel=silent", "--loglevel=error"];
   return tries.some((options) => spawnSync(`${command} ${options}`, how).status === 0);
@@ -65,11 +65,11 @@ function installFirst() {
   return true;
 }
 
-/** Does nothing unless only the first step has run. */
+/** Installs the remaining packages, if only the first step has run so far. */
 function installRest() {
   if (!existsSync(FIRST_MARK)) return true;
   process.stderr.write("Installing the other packages in package-lock.json ...\n");
-  // `npm ci` would first delete the installed packages, which leaves none if the network is down.
+  // `npm ci` would first delete the installed packages, leaving none if the network is down.
   if (!npm("install --no-save", KIT)) return false;
   rmSync(FIRST_MARK, { force: true });
   writeFileSync(WHOLE_MARK, "");

@@ -17,7 +17,7 @@ const JUDGING = /^tester\/((api|kit|load-course)\.ts$|(base|engine|submission|la
 
 const GRADE_SEEDS = "tester/course/grade-seeds.json";
 
-/** The first two files only locate other files. A handout has only part of the last one, so it is hashed per test. */
+/** The first two files only locate other files. A handout has only part of the last file, so that one is hashed per test. */
 const LEFT_OUT = ["tester/base/outputs.ts", "tester/base/kit-root.ts", GRADE_SEEDS];
 
 /** Scenarios that no graded test uses: those for `explore`, the playground and students' own tests. */
@@ -46,7 +46,10 @@ const JUDGES = [
   "tester/kit.ts",
 ];
 
-/** The entry points of the code that produces a grading's messages and timelines. A handout has no grader, so it lacks some. */
+/**
+ * The entry points of the code that produces a grading's messages and timelines. A handout has no grader, so it lacks some of
+ * them.
+ */
 const EXPLAINERS = [
   "tester/grade/execute/failure.ts",
   "tester/grade/pages/timelines.ts",
@@ -54,7 +57,7 @@ const EXPLAINERS = [
   OUTPUTS["timeline-page.css"].entry,
 ];
 
-/** The settings that a verdict depends on, not yet validated. */
+/** The settings that a verdict depends on, before validation. */
 interface Judged {
   bounds?: Partial<Bounds>;
   raft?: unknown;
@@ -94,7 +97,7 @@ class KitHasher {
     );
   }
 
-  /** Hashes a lab part as students get it, and separately its hidden tests. */
+  /** Returns two hashes: one of a lab part as students get it, and one of its hidden tests. */
   async lab({ lab, scenarios, laws, hidden }: LabFiles): Promise<[open: string, hidden: string]> {
     // An added test or law is named after its file, so these paths are part of the hash.
     const hashed = async (paths: readonly string[]): Promise<string> => {

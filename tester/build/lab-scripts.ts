@@ -9,12 +9,12 @@ type Scripts = Readonly<Record<string, string>>;
 /** Matches the names of the lab scripts: `test-2a`, `test-2`, `watch-2a`, `test-vr-1`. */
 const LAB_SCRIPT = /^(pretest|test|watch)-/;
 
-/** The lab parts of the kit in `root`. */
+/** Returns the lab parts of the kit in `root`. */
 export function labParts(root: string): string[] {
   return findLabs(root).map(({ lab }) => lab);
 }
 
-/** These parts, and the labs that they belong to: `2` for `2a`, and `vr` for `vr-1`. The Makefile has the same rule. */
+/** Returns these parts plus the labs that they belong to: `2` for `2a`, and `vr` for `vr-1`. The Makefile uses the same rule. */
 export function withWholeLabs(parts: readonly string[]): string[] {
   return [...new Set([...parts, ...parts.map((part) => part.replace(/(\d)[a-z]$|-\d$/, "$1"))])].sort();
 }

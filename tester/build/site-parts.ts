@@ -83,7 +83,7 @@ async function builtParts(kit: string, esbuildWasm: string): Promise<Map<string,
   return parts.set(LICENSES, licenses.text());
 }
 
-/** Hashes the assets' sources. The lock file represents the packages. */
+/** Hashes the assets' sources. The lock file stands in for the packages. */
 function hashOfSources(kit: string): string {
   const sources = [LOCK, ...packedFiles(kit).filter((path) => path.startsWith("tester/"))];
   return sha256(sources.flatMap((path) => [path, "\0", readFileSync(join(kit, path), "utf8"), "\0"]));

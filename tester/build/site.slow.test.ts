@@ -273,7 +273,7 @@ else
       await other.close();
     });
 
-    /** Opens a page, with animations off, on which the user drives a program by hand. */
+    /** Opens a page where the user drives a program by hand, with animations off. */
     async function driving(lab: string, group: string, files: Record<string, string>): Promise<Page> {
       const own = await (await browser.newContext({ reducedMotion: "reduce" })).newPage();
       own.setDefaultTimeout(120_000);
@@ -392,7 +392,7 @@ else
         await page.selectOption("#lab", lab);
         const driver = new KeyboardDriver(page);
         await driver.press("Drive your own code");
-        // The starter of Lab 1 has no `todo` in a constructor, so it takes an operation to reach one.
+        // Lab 1's starter has no `todo` in a constructor, so an operation is needed to reach one.
         if (lab === "1a" || lab === "1b") await driver.make("Send request", "+1 s");
         expect([lab, await page.innerText("#verdict")]).toEqual([
           lab,

@@ -21,11 +21,11 @@ export function withoutNode(kit: string, typescript?: "with TypeScript") {
         if (kind === "entry-point" || (!isBuiltin(path) && !absent.includes(path))) return undefined;
         return { path: path.replace("node:", ""), namespace: NODES };
       });
-      // Other languages need their compilers and Node.
+      // Other languages need their compilers and Node, so leave them out.
       build.onLoad({ filter: /submission[\\/]language-list\.ts$/ }, () => ({
         contents: "export const LANGUAGE_LIST = [];",
       }));
-      // Use CommonJS, so that the stub needn't export names that are imported but never used.
+      // Use CommonJS, so that the stub doesn't have to export names that are imported but never used.
       build.onLoad({ filter: /.*/, namespace: NODES }, ({ path }) => {
         const exports = existsSync(join(playground, "node", `${path}.ts`)) ? `require("./node/${path}")` : "{}";
         return { contents: `module.exports = ${exports};`, resolveDir: playground };

@@ -22,7 +22,7 @@ export function isSecret(path: string): boolean {
   return /^labs[\\/][^\\/]+[\\/]hidden([\\/]|$)/i.test(path);
 }
 
-/** Returns the error message for a file that students get but that imports a hidden file. */
+/** Returns the error message for a student-visible file that imports a hidden file. */
 export function secretImport(importer: string, imported: string): string {
   return `${importer} imports ${imported}, but students don't get the files in hidden/. Move the shared code out of hidden/.`;
 }

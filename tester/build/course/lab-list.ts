@@ -31,7 +31,7 @@ export function labList(parts: readonly LabFiles[]): string {
  * @param texts keyed by path, relative to `kit`
  */
 export function withTexts(kit: string, texts: ReadonlyMap<string, string>): Plugin {
-  // esbuild reports paths with their links resolved.
+  // esbuild reports paths with symlinks resolved.
   const root = realpathSync(kit);
   const pathOf = (file: string): string => relative(root, file).replaceAll("\\", "/");
   const names = [...texts.keys()].map((path) => basename(path).replaceAll(".", "\\."));

@@ -51,7 +51,7 @@ export class LabSource {
     return [...imports].flatMap(([, path]) => this.meantBy(path));
   }
 
-  /** Returns how often a name appears in the code. */
+  /** Returns how many times a name appears in the code. */
   count(name: string): number {
     return this.code.split(/[^\w$]+/).filter((word) => word === name).length;
   }

@@ -1,4 +1,4 @@
-/** Computes the course as students get it: only the released lab parts, with no sign of the hidden tests. */
+/** Computes the students' view of the course: only the released lab parts, with no trace of the hidden tests. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "esbuild";
@@ -58,7 +58,7 @@ function openTests(parts: readonly LabFiles[]): { key: string; points: number; i
 
 /**
  * Returns the students' settings. If a lab part has hidden tests, its open tests get explicit points, so that they match the
- * grade.
+ * grader's.
  */
 function settingsFor(
   parts: readonly LabFiles[],

@@ -5,14 +5,14 @@ import type { LabSource } from "./lab-source";
 /** A file that the build ignores. */
 export interface Unused {
   sentence: string;
-  /** Whether the author probably meant the file to count. If so, the command fails. Otherwise it only prints a note. */
+  /** Whether the author probably meant the file to be loaded. If so, the command fails. Otherwise it only prints a note. */
   isMistake: boolean;
 }
 
 export const WHERE_THEY_BELONG =
   "Put a test in labs/PART/scenarios/NAME.ts or labs/PART/hidden/NAME.ts, a law in labs/PART/laws/NAME.ts, and a lab part in labs/PART/lab.ts.";
 
-/** Matches folders for helpers and drafts, whose files aren't expected to count on their own. */
+/** Matches folders for helpers and drafts, whose files aren't expected to be loaded on their own. */
 const SET_ASIDE = /\/(shared|drafts?|old|unused|disabled|archive|attic)\//i;
 
 type Sources = ReadonlyMap<string, LabSource>;

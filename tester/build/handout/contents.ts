@@ -67,7 +67,7 @@ function manifestOf({ root, labs }: Release, files: ReadonlySet<string>, choice:
   };
 }
 
-/** The part of the kit's lock file that the handout's packages need. */
+/** Returns the part of the kit's lock file that the handout's packages need. */
 function lockOf(root: string, { name, version, license, dependencies, bin, engines }: KitManifest): object {
   const top = { name, version, license, dependencies, bin, engines };
   const { lockfileVersion, packages } = lockFor(top, kitLock(root), NEVER_LOADED);
@@ -87,7 +87,7 @@ function tsconfigOf(root: string): object {
 function jestConfigOf(root: string): object {
   const config = JSON.parse(readFileSync(join(root, "tester/jest.config.json"), "utf8")) as { testMatch: string[] };
   const testMatch = config.testMatch.filter((path) => !path.includes("solutions-private"));
-  // A handout has only one suite of the kit's own, and has neither tester/dev/ nor the library.
+  // A handout has only one of the kit's own test suites, and includes neither tester/dev/ nor the library.
   const setupFiles = ["<rootDir>/tester/load-course.ts"];
   return { ...config, testMatch, setupFiles, testEnvironment: undefined, globalSetup: undefined };
 }

@@ -14,7 +14,7 @@ const ENTRIES = ["tester/kit.ts", OUTPUTS["testing.js"].entry];
 /** Matches side-effect imports, which contribute no types and would pull in the course's labs. */
 const FOR_EFFECTS = new RegExp('^import ".*";\\n', "gm");
 
-/** Returns a `.d.ts` for each tester file that these types need, keyed by path. Each is generated from its own source alone. */
+/** Returns a `.d.ts` for each tester file that these types need, keyed by path. Each file is processed in isolation. */
 export function declarationsOf({ root }: Release): Map<string, string> {
   const declarations = new Map<string, string>();
   const files = new Set(ENTRIES);

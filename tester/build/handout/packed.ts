@@ -110,7 +110,7 @@ function starterConfig(root: string): object {
   const paths = { raftlab: [`../${INSTALLED}/tester/api.ts`] };
   return {
     compilerOptions: { ...config.compilerOptions, paths },
-    // Not in `include`, which never reaches into node_modules.
+    // Use `files`, because `include` never looks inside node_modules.
     files: [`../${INSTALLED}/tester/realm/globals.d.ts`],
     include: ["**/*.ts"],
     exclude: config.exclude,

@@ -4,7 +4,7 @@ import type { Bounds } from "../../settings";
 /** One place where a page quotes a limit. */
 interface Limit {
   file: string;
-  /** Matches the text right before the number. A space matches any white space. */
+  /** Matches the text right before the number. A space matches any whitespace. */
   after: RegExp;
   bound: keyof Bounds;
 }

@@ -26,7 +26,8 @@ export function withDependencies(labs: readonly string[]): string[] {
 }
 
 /**
- * Checks that a starter file still has its `todo` calls. A solved one gives that lab part away, even if it isn't released yet.
+ * Checks that a starter file still has its `todo` calls. A completed file would give away the solution, even for an unreleased
+ * part.
  */
 function checkGaps(root: string, file: string): void {
   if (!existsSync(join(root, file)))
@@ -41,8 +42,8 @@ function checkGaps(root: string, file: string): void {
 }
 
 /**
- * Returns the starter files that a lab part needs. A part that lists none uses those of the first part with its protocol and
- * role.
+ * Returns the starter files that a lab part needs. A part that lists none uses the files of the first part with the same protocol
+ * and role.
  */
 function gapsOf(lab: string): string[] {
   const gapsBelow = (name: string) => withDependencies([name]).flatMap((each) => labPart(each).gaps);

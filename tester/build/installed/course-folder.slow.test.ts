@@ -1,4 +1,4 @@
-/** Follows an instructor's first week, in folders outside the repository. npm installs all packages from its cache. */
+/** Simulates an instructor's first week, in folders outside the repository. npm installs all packages from its cache. */
 import { spawnSync } from "node:child_process";
 import {
   cpSync,
@@ -84,13 +84,13 @@ function repository(): Source {
   const git = `git --git-dir "${join(folder, ".git")}" -c user.name=t -c user.email=t@example.org`;
   // npm fetches the repository three times, and git would compress it again each time.
   shell(folder, "git init -q && git config core.compression 0 && git config pack.window 0");
-  // Commit the site's assets, so that the clone needn't build them. Only `make test-long` tests that build.
+  // Commit the site's assets, so that the clone doesn't have to build them. Only `make test-long` tests that build.
   const built = process.env.WHOLE === undefined ? `${git} add -f ${SITE_PARTS} &&` : "";
   shell(kitRoot(), `${git} add -A && ${built} ${git} commit -qm kit`);
   const spec = `git+${pathToFileURL(folder).href}#${shell(folder, "git rev-parse HEAD").trim()}`;
   if (process.env.WHOLE !== undefined) return { args: spec };
-  // npm installs all development packages in its clone, and only `make test-long` waits for that. Otherwise an npm variable marks
-  // them as installed, and the clone finds this checkout's packages in a folder above the cache.
+  // npm installs all development packages in its clone, which is slow, so only `make test-long` does that. Otherwise an npm
+  // variable marks them as installed, and the clone finds this checkout's packages in a folder above the cache.
   const above = folderWith({});
   symlinkSync(join(kitRoot(), "node_modules"), join(above, "node_modules"), "junction");
   return { args: `--cache "${join(above, "cache")}" ${spec}`, env: { _PACOTE_NO_PREPARE_: spec } };

@@ -56,7 +56,7 @@ function removeUnused(kits: string): void {
       renameSync(join(kits, name), gone);
       rmSync(gone, { recursive: true, force: true });
     } catch {
-      // Another command was faster, or Windows holds a file open. The next build tries again.
+      // Another command removed it first, or Windows is holding a file open. The next build tries again.
     }
   }
 }
@@ -99,7 +99,7 @@ function builtKit(kit: string, course: string): string {
     runBuild(kit, [draft, course, ...overlay.labSources()]);
     renameSync(draft, folder);
   } catch (error) {
-    // Another command may have built the same kit meanwhile.
+    // Another command may have built the same kit in the meantime.
     if (!existsSync(folder)) throw error;
   } finally {
     rmSync(draft, { recursive: true, force: true });

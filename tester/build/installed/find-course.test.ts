@@ -23,7 +23,7 @@ function found(kit: string, program: string, cwd: string): string | undefined {
   return findCourse({ kit: join(top, kit), program: join(top, program), cwd: join(top, cwd) });
 }
 
-/** Returns the course that the command installed in `folder` finds. */
+/** Returns the course that is found by the command installed in `folder`. */
 function foundBy(folder: string, cwd: string): string | undefined {
   return found(`${folder}/node_modules/raftlab`, `${folder}/node_modules/.bin/raftlab`, cwd);
 }

@@ -55,7 +55,7 @@ function hasSettings(folder: string | undefined): folder is string {
 interface Invocation {
   /** The folder of the running package or checkout. */
   kit: string;
-  /** The path by which the program was started, with links unresolved. */
+  /** The path that was used to start the program, without resolving symlinks. */
   program: string;
   cwd: string;
 }

@@ -1,4 +1,4 @@
-/** An installed raftlab runs no command itself. It delegates to the kit that it builds for the course. */
+/** An installed raftlab doesn't run commands itself. It delegates to the kit that it builds for the course. */
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";

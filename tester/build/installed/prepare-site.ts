@@ -5,6 +5,6 @@ import { siteParts } from "../site-parts";
 
 siteParts(kitRoot()).catch((error: Error) => {
   process.stderr.write(`raftlab: ${error.message}\n`);
-  // Don't fail an installation without the development packages, which can still grade.
+  // Don't fail an installation that lacks the development packages. It can still grade.
   if (!(error instanceof UsageError && process.argv.includes("--if-possible"))) process.exitCode = 1;
 });

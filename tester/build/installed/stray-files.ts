@@ -10,7 +10,9 @@ const DEPTH_MAX = 4;
 /** A folder with one of these entries is a kit, a handout, a student's copy or a grading's output, and isn't searched. */
 const FOREIGN = ["package.json", "my-tests", "grading.json", "grades.json"];
 
-/** Ignores read errors. A course folder may contain other users' files, and an unreadable file isn't one of its tests. */
+/**
+ * Ignores read errors. A course folder may contain other users' files, and an unreadable file can't be one of the course's tests.
+ */
 function orElse<T>(read: () => T, fallback: T): T {
   try {
     return read();

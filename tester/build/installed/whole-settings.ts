@@ -51,7 +51,7 @@ export function wholeSettings(kit: string, course: string): string {
       `The export "${strange}" is not a setting. The settings are ${SETTING_NAMES.join(", ")}`,
     );
   const built = join(kit, builtPath("settings.js"));
-  // Default to false, because the handouts of a course that predates continuations don't state their requirements.
+  // Default to false, because a course that predates continuations has handouts that don't state what continuations check.
   const defaults = { ...(createRequire(built)(built) as Settings), continuations: false };
   return settingsText(completed(given, defaults) as Settings);
 }
