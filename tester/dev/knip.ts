@@ -1,4 +1,4 @@
-/** Tells knip what `make lint` reports as dead code: unreachable files, unused exports and unused packages. */
+/** Configures knip, which `make lint` uses to find dead code: unreachable files, unused exports and unused packages. */
 import { OUTPUTS } from "../base/outputs";
 
 export default {

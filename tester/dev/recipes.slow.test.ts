@@ -192,7 +192,7 @@ describe.each(["slurm-array.sh", "slurm-merge.sh"])("%s", (file) => {
   });
 });
 
-/** For each system, the command that it would run for a shard. Shards are numbered from 1. */
+/** The command that each system would run for a shard. Shards are numbered from 1. */
 const SYSTEMS: readonly [string, (shard: number) => { script: string; env: object; out: string }][] = [
   [
     "GitHub",

@@ -1,7 +1,7 @@
 /**
  * Lets the kit's own suites share compile and type-check results. The suites grade the same few programs repeatedly, and every
- * grading starts with the same control program. The first command for a given set of files and sandbox really runs, and any
- * identical command after it gets the cached output. suite-environment.ts loads this file into every process that a suite starts.
+ * grading starts with the same control program. The first command for a given set of files and sandbox actually runs, and later
+ * identical commands get the cached output. suite-environment.ts loads this file into every process that a suite starts.
  */
 const childProcess = require("node:child_process");
 const { createHash } = require("node:crypto");
@@ -51,7 +51,7 @@ function keepAnswer(child, command, args, file) {
       writeFileSync(`${file}.${process.pid}`, answer);
       renameSync(`${file}.${process.pid}`, file);
     } catch {
-      // Some tests limit what a command may write.
+      // Ignore write errors, because some tests limit what a command may write.
     }
   });
 }

@@ -2,7 +2,7 @@
 import TestSequencer from "@jest/test-sequencer";
 import type { Test } from "@jest/test-result";
 
-/** Runs long and slow suites first. One that started last would keep a single worker busy while the others sit idle. */
+/** Runs long and slow suites first. If one started last, it would keep a single worker busy while the others sat idle. */
 export default class SlowFirst extends TestSequencer {
   override async sort(tests: Test[]): Promise<Test[]> {
     const sorted = await super.sort(tests);

@@ -29,7 +29,7 @@ const others = [
 
 let salt = "";
 
-/** Runs commands until one fails. One test with one seed replaces all of Lab 2A. */
+/** Runs commands until one fails. For speed, a single test with one seed stands in for all of Lab 2A. */
 function run(commands: readonly string[]) {
   const script = commands.join("\n").replaceAll("--labs 2a", "--labs 2a/re-election --seeds 1 --sandbox none");
   return spawnSync("bash", ["-ec", `npx() { shift; node "$CLI" "$@"; }\n${script}`], {

@@ -6,7 +6,7 @@ const TAG = /<\/?[a-z][^<>]*>/g;
 /** Matches strings that contain code or regular expressions. */
 const CODE = /=>|\bconst |\\[sdwb]|\(\?/;
 
-/** Strings with fewer words are names or fragments. */
+/** Strings with fewer words than this are names or fragments. */
 const WORDS_LEAST = 4;
 
 /** Returns the distinct strings of a source that look like sentences. `…` replaces each interpolated value. */

@@ -7,7 +7,7 @@ import { gradeOf, paragraphsOf } from "./readability";
 const { syllable } = loadEsm<{ syllable: (text: string) => number }>("syllable");
 
 const GRADE_MOST = 9;
-/** In a shorter text, one long word such as "operation" would dominate the grade level. */
+/** In text shorter than this, one long word such as "operation" would dominate the grade level. */
 const WORDS_LEAST = 20;
 
 const read = (page: string): string => readFileSync(join(kitRoot(), page), "utf8");

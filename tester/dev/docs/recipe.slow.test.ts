@@ -68,7 +68,7 @@ test("all types are right", () => {
 const REFERENCE = join(kitRoot(), "solutions-private", "reference");
 const ONE_TEST = "--labs 2a/lone-server --seeds 1 --sandbox none".split(" ");
 
-/** A command, and what it prints if the example works. */
+/** Commands, each with the output that it prints if the example works. */
 const USES: [title: string, args: string[], printed: RegExp][] = [
   [
     "the reference passes the test and both laws",

@@ -1,4 +1,4 @@
-/** Lists the boundaries to fuzz, and generates their cases from a seed. */
+/** Lists the input boundaries to fuzz, and generates their test cases from a seed. */
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { archives } from "./archives";

@@ -8,7 +8,7 @@ import { obeyed } from "../../base/text/nasty.fixture";
 
 /** A place where the kit reads untrusted input. */
 export interface Boundary<Case = never> {
-  /** Also the name of the boundary's folder in the corpus. */
+  /** The boundary's name, which is also the name of its folder in the corpus. */
   name: string;
   /** How often this boundary is chosen, relative to the others. */
   weight: number;

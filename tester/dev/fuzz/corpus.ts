@@ -1,6 +1,6 @@
 /**
- * The stored cases. Each once revealed a bug or represents a class of inputs. There is a JSON file per case and a folder per
- * boundary.
+ * The corpus of stored cases. Each case once revealed a bug or represents a class of inputs. There is one JSON file per case and
+ * one folder per boundary.
  */
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";

@@ -10,7 +10,7 @@ interface Case {
   model: string;
   lines: string[];
   edits: Edit[];
-  /** Whether to render the HTML page. Only some cases do, because it takes as long as everything else. */
+  /** Whether to render the HTML page. Only some cases do, because rendering takes as long as everything else combined. */
   isDrawn: boolean;
 }
 

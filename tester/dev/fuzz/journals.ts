@@ -46,7 +46,7 @@ const LINES = {
   explore: [SEARCHED, { edits: "l0-1.3" }, { edits: "e0.1,h1-0.2" }],
 };
 
-/** Checks that a newly added record can be read back, whatever the file contained before. */
+/** Checks that a newly added record can be read back, no matter what the file contained before. */
 function goOn(whose: Case["whose"], file: string): void {
   if (whose === "grade") {
     const journal = new GradeJournal(file, GROUND);

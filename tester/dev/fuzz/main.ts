@@ -20,7 +20,7 @@ import { CASES_FD, CaseProcess, type Answer } from "./case-process";
 import { keep } from "./corpus";
 import { Checkpoint } from "../../base/checkpoint";
 
-/** The CPU time limit for both runs of a case together. Legitimate cases take less than a second. */
+/** The combined CPU time limit for both runs of a case. Legitimate cases take less than a second. */
 const LIMIT_MS = 20_000;
 /** The number of cases between checkpoints. */
 const NOTED_EVERY = 100;
@@ -31,7 +31,7 @@ const TOLD_MAX = 2_000;
 interface CaseProgress {
   done: number;
   findings: number;
-  /** The hash, in hex, of all output so far. Two runs had the same output exactly if their digests are equal. */
+  /** The hash, in hex, of all output so far. Two runs had the same output if and only if their digests are equal. */
   digest: string;
 }
 
@@ -43,7 +43,7 @@ function hashOf(...texts: readonly (string | Buffer)[]): string {
 
 async function campaign(seed: number, total: number, only: string): Promise<number> {
   const file = join(kitRoot(), ".raftlab", "fuzz", `${seed}${only}.json`);
-  // The cases reach far more code than the kit's hash covers.
+  // Hash the built files, because the cases reach far more code than the kit's hash covers.
   const kit = hashOf(...(["fuzz.js", "cli.js", "child.js", "inside.js"] as const).map((name) => builtFile(name)));
   const checkpoint = new Checkpoint<CaseProgress>(file, kit);
   const stage = (process.env.FRESH ? undefined : checkpoint.read()) ?? { done: 0, findings: 0, digest: "" };

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { NASTY } from "../../base/text/nasty.fixture";
 
-/** The units in which an edit counts. */
+/** The units in which an edit's length is measured. */
 const UNITS = { character: /[^]/uy, token: /\w+|\s+|[^\w\s]/uy, line: /[^\n]*\n?/y } as const;
 
 /** One edit, which replaces `cut` units at a position with other text. */
