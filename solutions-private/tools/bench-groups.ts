@@ -13,11 +13,11 @@ import { say } from "./commands";
 const COUNTS = [3, 10, 30];
 const ROUNDS = 9;
 
-/** Servers live equally long in all runs, because V8 runs the code of a young server more slowly. */
+/** Servers have the same lifetime in all runs, because a new server's code is slower until V8 has warmed up. */
 const LIFE_MS = 6_000;
 const OPERATIONS_A_GROUP = 2;
 
-/** Every group elects a leader and sends heartbeats, and a clerk writes. With no operations the run only boots. */
+/** Every group elects a leader and sends heartbeats, while a clerk writes. With no operations, the run only boots the servers. */
 function storyOf(count: number, operations: number): Scenario {
   const groups = Array.from({ length: count }, (_, i) => ({ name: `G${i + 1}`, size: 3 }));
   const config = { num: 1, shards: new Array<string>(12).fill("G1"), groups: { G1: ["S1", "S2", "S3"] } };
@@ -78,7 +78,7 @@ export async function benchGroups(): Promise<number> {
   say("groups  events    µs per event: in tester  in the servers");
   for (let seed = 0; seed <= ROUNDS; seed++)
     for (const [i, count] of COUNTS.entries()) samples[i].push(await costAfterBoots(program, count, seed));
-  // The first round warms V8 up.
+  // The first round warms up V8.
   for (const [i, [, ...costs]] of samples.entries()) {
     const median = (of: (cost: Cost) => number): number => medianOf(costs.map(of))!;
     const us = (name: keyof Cost): string => median((cost) => (1_000 * cost[name]) / cost.events).toFixed(1);

@@ -50,7 +50,7 @@ function targetsOf(measured: readonly MeasuredTest[]): object[] {
   });
 }
 
-/** @param parts the figures of bench-parts.ts */
+/** @param parts the measurements from bench-parts.ts */
 export function benchJson(impl: string, measured: readonly MeasuredTest[], parts: object): object {
   const runs = measured.flatMap((each) => each.runs);
   const speed = {

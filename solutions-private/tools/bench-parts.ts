@@ -100,7 +100,7 @@ function judgingOf(history: string): object {
   return { history, operations: plain.length, verdict: judge(), targetMs: 5, wallMs };
 }
 
-/** Returns the longest time between two frames while the page scrolls through the whole run, ms. */
+/** Returns the longest time between two frames, in ms, while the page scrolls through the whole run. */
 const SCROLL = `(async () => {
   const frame = document.getElementById("frame");
   const next = () => new Promise((resolve) => requestAnimationFrame(resolve));
@@ -113,7 +113,7 @@ const SCROLL = `(async () => {
   return longest;
 })()`;
 
-/** Measures the timeline page of an idle cluster. Returns no figures if Chromium isn't installed. */
+/** Measures the timeline page of an idle cluster. Returns no results if Chromium isn't installed. */
 async function pageFigures(program: LoadedProgram, seconds: number): Promise<object[]> {
   if (!hasChromium) return [];
   const states: Inspected[] = [];

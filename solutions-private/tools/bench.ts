@@ -52,7 +52,7 @@ async function programFor(test: Scenario, impl: string): Promise<LoadedProgram> 
   return new LoadedProgram(compiled.program);
 }
 
-/** Makes the runs in this process, without audits or search. */
+/** Executes the runs in this process, without audits or search. */
 async function measure(test: Scenario, program: LoadedProgram): Promise<TimedRun[]> {
   const runs: TimedRun[] = [];
   while (runs.length < SEEDS) {
@@ -64,7 +64,7 @@ async function measure(test: Scenario, program: LoadedProgram): Promise<TimedRun
   return runs;
 }
 
-/** Only the classic tests have a target. */
+/** Only the classic tests have a speed target. */
 function noteOn(test: Scenario, runs: readonly Run[]): string {
   if (runs.some(({ verdict }) => verdict !== "pass")) return "not all runs pass";
   const { targetCpuMs } = labPart(test.lab);
@@ -112,7 +112,7 @@ export async function bench({ only, impl, against, json }: BenchOptions): Promis
     if (json !== undefined) measured.push({ test, runs, drawing: await drawingRatio(program, test) });
   }
   if (json === undefined || measured.length === 0) return EXIT.pass;
-  // The microbenchmarks always use a Raft, whichever tests were selected.
+  // The microbenchmarks always use a Raft, regardless of which tests were selected.
   const [ofRaft] = chooseScenarios(["2b"]);
   const hasRaft = measured.some(({ test }) => /^[23]/.test(test.lab));
   const parts = await partsOf(await programFor(ofRaft, resolve((hasRaft && impl) || referenceOf(ofRaft))));

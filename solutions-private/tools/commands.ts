@@ -14,7 +14,7 @@ export function say(...lines: readonly string[]): void {
   process.stdout.write(`${lines.join("\n")}\n`);
 }
 
-/** Prints a notice that a released measurement has been removed, and names its replacement. */
+/** Prints a notice that a measurement from an earlier release has been removed, and names its replacement. */
 export function sayReplaced(old: string, nearest: string): void {
   process.stderr.write(`${old} has been removed. Running ${nearest} instead.\n`);
 }
@@ -32,7 +32,7 @@ export function raftlab(...args: readonly string[]): number {
   return run(process.execPath, [builtPath("cli.js"), ...args]);
 }
 
-/** Runs the kit's suites whose paths match, with their long tests. @returns jest's exit code */
+/** Runs the kit's suites whose paths match `pattern`, including their long tests. @returns jest's exit code */
 export function runSuites(pattern: string, variables: Variables = {}, node = process.execPath): number {
   const jest = ["node_modules/jest/bin/jest.js", "--config", "tester/jest.config.json", "--watchman=false"];
   const suites = ["--testPathIgnorePatterns", "/node_modules/", "--testPathPatterns", pattern];

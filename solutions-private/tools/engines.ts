@@ -1,5 +1,6 @@
 /**
- * `make engines`: makes the same runs in QuickJS and in each Node that `npm run nodes` has installed, and compares the traces.
+ * `make engines`: executes the same runs in QuickJS and in each Node version that `npm run nodes` has installed, and compares the
+ * traces.
  */
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -44,7 +45,7 @@ function runsOf(changed: Mutant | Variant, count: number): PlannedRun[] {
   return new Randomness(1).stream("search").sample(ownRunsOf(changed, SEEDS), count);
 }
 
-/** Makes a program's runs in this process. */
+/** Executes a program's runs in this process. */
 export async function hashedRuns(name: string, count: number, host?: string): Promise<Hashed[]> {
   const changed = programs().find((each) => each.name === name)!;
   const hashed: Hashed[] = [];
@@ -84,7 +85,7 @@ async function compared(name: string, count: number, nodes: Map<string, string>)
   );
 }
 
-/** Makes at most `count` runs of each program and writes engines.json. Resumes after an interrupt. @returns the exit code */
+/** Executes at most `count` runs of each program and writes engines.json. Resumes after an interrupt. @returns the exit code */
 export async function compareEngines(count: number, all = programs(), nodes = otherNodes()): Promise<number> {
   const results = await resumed(`engines-${count}-${nodes.size}`, all, ({ name }) => compared(name, count, nodes));
   const hosts = [...groupBy(results.flat(), ({ host }) => host)].map(([host, runs]) => {

@@ -46,7 +46,7 @@ function whole(text: string): number {
   throw new InvalidArgumentError("It must be a whole number above 0.");
 }
 
-/** Wraps a function that returns an exit code as a command's action. */
+/** Turns a function that returns an exit code into a command's action. */
 function exitWith<Args extends unknown[]>(tool: (...args: Args) => number | Promise<number>) {
   return async (...args: Args): Promise<void> => {
     mkdirSync(join(kitRoot(), RESULTS), { recursive: true });

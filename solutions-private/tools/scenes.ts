@@ -16,7 +16,7 @@ import { buildProgram } from "../programs/build";
 
 const SEED = 1;
 
-/** Moves as a token writes them, and the caption for their result. scenes.test.ts checks the captions' claims. */
+/** Moves in token syntax, and the caption for their result. scenes.test.ts checks the captions' claims. */
 type Beat = readonly [moves: string, caption: string];
 
 const SCRIPTS: Readonly<Record<string, readonly Beat[]>> = {

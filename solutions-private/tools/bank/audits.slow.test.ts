@@ -1,4 +1,6 @@
-/** Tests audits with whole programs: an audit proves what a passing run only suggests, and it replays like any other run. */
+/**
+ * Tests audits with whole programs: an audit confirms what a passing run only suggests, and can be replayed like any other run.
+ */
 import { findScenario, labPart } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import type { TraceEvent } from "../../../tester/engine/trace/event";

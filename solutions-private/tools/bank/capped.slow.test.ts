@@ -1,6 +1,4 @@
-/**
- * Tests the scores of whole programs: no audit or walk is dropped, and a mistake costs the points that the safety cap specifies.
- */
+/** Tests the scores of whole programs: no audit or random walk is skipped, and a mistake costs what the safety cap specifies. */
 import { findScenario } from "../../../tester/course/registry";
 import { labScores } from "../../../tester/report/terminal/summary";
 import { Pool } from "../../../tester/run/child/pool";
@@ -13,7 +11,7 @@ import type { Changed } from "../../programs/change";
 
 jest.setTimeout(120_000);
 
-/** The test itself has five servers, and most of its walks have three. */
+/** The test itself has five servers, and most of its random walks have three. */
 const SEARCHED = { lab: "2b", scenario: "random-faults", seed: 1, edits: "", trace: "never", followsUp: true } as const;
 
 async function outcomeWithThreeServersThat(statement: string) {

@@ -14,7 +14,7 @@ export function readMatrix(file: string): Matrix {
   }
 }
 
-/** Returns each program's result as a string that can be compared: `2a/re-election seed 3: one-leader-a-term`. */
+/** Returns each program's result as a comparable string: `2a/re-election seed 3: one-leader-a-term`. */
 function fatesOf({ mutants, variants }: Pick<Matrix, "mutants" | "variants">): Map<string, string> {
   const fates = new Map<string, string>();
   for (const { name, first } of mutants) {

@@ -1,4 +1,4 @@
-/** Counts the points that a fake earns. */
+/** Counts the points that a fake (a program that only pretends to solve a lab) earns. */
 import { scenariosOf } from "../../../tester/course/registry";
 import { nameOfCell } from "./matrix/cell";
 import type { Fake } from "../../programs/change";
@@ -8,7 +8,7 @@ import type { Manner, Played } from "./matrix/runner";
 /** The maximum number of undeserved points that a fake may earn, out of a lab part's 100. */
 export const BEYOND_MAX = 5;
 
-/** The settings for running a fake. A failed audit or walk doesn't cost a test its points, so only the test's own runs count. */
+/** The settings for running a fake. A test keeps its points if only an audit or walk fails, so only the test's own runs count. */
 export const FOR_POINTS = { until: "cell", ownRunsOnly: true } as const satisfies Partial<Manner>;
 
 /** Returns a fake's score in each of its lab parts. As in grading, a test earns its points if it passes on every seed. */

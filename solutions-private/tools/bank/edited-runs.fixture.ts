@@ -1,13 +1,13 @@
 import { Randomness, type Stream } from "../../../tester/engine/sim/random";
 
-/** The number of kinds of edit. */
+/** The number of different edit types. */
 const KINDS = 7;
 
 /** The number of clerks that may be removed. Their ids follow the servers' ids. */
 const CLERKS = 5;
 
 /**
- * Generates random edits like those that shrinking makes: skipped faults, commands and waits, shorter waits, messages spared from
+ * Generates random edits like those that shrinking makes: skipped faults, commands and waits, shorter waits, messages exempt from
  * faults, fewer servers, and nodes that never boot. Correct programs must pass with any of them.
  */
 export function drawEdits(draw: number, servers: number): string {

@@ -3,7 +3,7 @@ import { findScenario } from "../../../tester/course/registry";
 import { allProtocols, bankOf } from "../../programs/bank";
 import { errorsWith, testsOf } from "./errors";
 
-/** Each program runs one in this many tests. Its neighbors in the list break the same rule and run the other tests. */
+/** Each program runs one in this many tests. Adjacent programs in the list break the same rule, and they run the other tests. */
 const ONE_IN = 10;
 
 describe.each(allProtocols)("%s", (protocol) => {

@@ -71,7 +71,7 @@ export interface ErrorsOptions {
   seed: number;
   /** Leaves out the audits and the search that follow a passing run. */
   plain?: boolean;
-  /** The number of programs to run; all by default. The sample is the same each time. */
+  /** The number of programs to run; all by default. The same programs are sampled each time. */
   sample?: number;
   /** The number of programs to skip, in order to continue after an earlier sample. */
   skip?: number;

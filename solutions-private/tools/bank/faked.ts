@@ -12,7 +12,7 @@ export interface Earned {
 
 export interface FakedReport {
   format: "raftlab/fakes/1";
-  /** The first digits of the kit's hash. */
+  /** A prefix of the kit's hash. */
   kit: string;
   seeds: { choice: string; base: number };
   /** The most undeserved points that a fake may earn in a lab part. */

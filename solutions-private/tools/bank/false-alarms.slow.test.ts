@@ -1,4 +1,4 @@
-/** Runs in which a test once failed a correct program. */
+/** Regression tests for runs in which a test once wrongly failed a correct program. */
 import { findScenario, labPart } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { runOnce } from "../../../tester/run/run";
@@ -8,7 +8,7 @@ import { buildProgram } from "../../programs/build";
 test.each([
   // This Raft starts an election as soon as it is deposed, so the leader may not be the server that the scenario chose.
   ["nobody has to keep a lead that it has lost for a good reason", "deadlines", "2d/stale-snapshots", 3],
-  // A service on a slow Raft, whose last leader has to back up over a long log.
+  // A service on a slow Raft, whose last leader has to backtrack through a long log.
   ["the limit for the longest wait doesn't hold while a leader stays away", "unhurried", "3a/longest-wait", 900_002],
   [
     "the last leader backs up over a reliable network",

@@ -1,4 +1,4 @@
-/** Tests that a grade reports the same failures as the student's terminal, however the grading was run. */
+/** Tests that a grade reports the same failures as the student's terminal, no matter how the grading was run. */
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -69,7 +69,7 @@ test("the output, including timelines, is identical with other job counts and sa
 
 test("a grader that is killed while rendering leaves no partial page, and the next one renders the rest", async () => {
   await raftlab(argsFor("killed", "--timelines", "none"));
-  // The output folder has stored the earlier setting, "none".
+  // The output folder remembers the earlier setting, "none".
   const drawing = argsFor("killed", "--timelines", "first");
   for (const ms of [900, 1_300, 1_700, 2_100]) {
     await killedAfter(ms, drawing);

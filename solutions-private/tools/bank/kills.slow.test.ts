@@ -11,7 +11,7 @@ import { playParts } from "./matrix/play-parts";
 const CHANCES: Readonly<Record<string, object | undefined>> = evidence.raft.programs;
 const GRADE = { seeds: { kind: "tier", tier: "grade" }, base: 1, isIn: () => true } as const;
 
-/** Makes the runs of a grade until one fails, starting with the tests that have caught this mutant before. */
+/** Executes the grade tier's runs until one fails, starting with the tests that have caught this mutant before. */
 async function isCaught(mutant: Mutant): Promise<boolean> {
   const likely = new Map([[mutant.name, Object.keys(CHANCES[mutant.name] ?? {})]]);
   const manner = { until: "first", kit: frozenKit(), signal: new AbortController().signal } as const;

@@ -71,7 +71,7 @@ function isFolder(path: string | undefined): path is string {
   return path !== undefined && statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
-/** Runs the programs and tests that both checkouts have, in each checkout, and prints the differences. */
+/** Runs the programs and tests that the two checkouts have in common, once in each, and prints the differences. */
 async function compare(
   selection: BankSelection,
   folder: string,

@@ -77,7 +77,7 @@ function stopped(args: readonly string[], signal: NodeJS.Signals): Promise<{ cod
 }
 
 test.each(["SIGINT", "SIGKILL"] as const)("after %s it resumes without repeating runs", async (signal) => {
-  const seeds = signal === "SIGINT" ? "3" : "4"; // one journal each
+  const seeds = signal === "SIGINT" ? "3" : "4"; // a separate journal for each signal
   const few = ["--lab", "2a", "--no-variants", "--scenario", "2a/lone-server"];
   const args = [...few, "--jobs", "1", "--seeds", seeds, "--base", BASE];
   const { code, stderr } = await stopped(args, signal);

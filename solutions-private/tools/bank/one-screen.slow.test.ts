@@ -8,7 +8,7 @@ import { bankOf, sourcesOf } from "../../programs/bank";
 import type { Mutant } from "../../programs/change";
 
 const COLUMNS = 80;
-/** make's own last line is the 36th. */
+/** The screen has 36 rows, and make prints the last one. */
 const ROWS_MAX = 35;
 const LONG_PATH = "Documents/university/distributed-systems-fall-term/labs/my-second-attempt";
 

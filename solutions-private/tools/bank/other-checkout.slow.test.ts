@@ -11,7 +11,7 @@ test                  points servers seeds  title
                            8       3  8/60  a snapshot
 `;
 
-/** A mutant that the first test catches, and one that only the second does. */
+/** A mutant that the first test catches, and one that only the second test catches. */
 const NAMES = ["candidate-says-leader", "always-truncate"];
 const TESTS = "2a/re-election,2b/late-append-entries";
 const asked = parseSelection(NAMES, { tier: "quick", base: "1", until: "first", scenario: TESTS, jobs: "1" });

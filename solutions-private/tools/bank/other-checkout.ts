@@ -25,7 +25,7 @@ export interface Shared {
   selection: BankSelection;
   /** The programs, by name. */
   names: readonly string[];
-  /** The tests, as `2a/re-election`. */
+  /** The test names, such as `2a/re-election`. */
   tests: readonly string[];
 }
 

@@ -16,8 +16,8 @@ import type { Mutant } from "../../programs/change";
 import { REFERENCE } from "../../programs/bank";
 
 /**
- * `right` is the reference. `partial` fixes only one server. `masking` changes only the timers, if possible in a way that makes
- * the failed run pass.
+ * `right` is the reference. `partial` fixes only one server. `masking` changes only the timers, ideally so that the failed run
+ * passes.
  */
 export const PATCHES = ["right", "partial", "masking"] as const;
 type Patch = (typeof PATCHES)[number];

@@ -12,7 +12,7 @@ const shortHash = (): string => kitIdentity().hash.slice(0, 12);
 
 /**
  * Returns each program's result.
- * @param name the journal's name, which must cover the tool and every input except the kit
+ * @param name the journal's name, which must identify the tool and every input except the kit
  */
 export async function resumed<Program extends { name: string }, Result>(
   name: string,

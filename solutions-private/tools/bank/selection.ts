@@ -1,4 +1,4 @@
-/** Turns the options of `raftlab mutants` into the programs and runs to make. */
+/** Turns the options of `raftlab mutants` into a selection of programs and runs. */
 import {
   electiveLabs,
   type Lab,
@@ -122,7 +122,7 @@ export function parseSelection(names: readonly string[], options: MutantsOptions
   };
 }
 
-/** @throws UsageError if a named program runs in none of the scenarios, which would otherwise look like a pass */
+/** @throws UsageError if a named program wouldn't run in any scenario, which would otherwise look like a pass */
 function checkRun(
   names: readonly string[],
   { mutants, variants }: Pick<BankSelection, "mutants" | "variants">,

@@ -1,4 +1,4 @@
-/** Measurements that consist of several runs of `raftlab mutants`. They can resume, because each of those runs can. */
+/** Measurements that consist of several runs of `raftlab mutants`. They are resumable, because each of those runs is. */
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
@@ -25,7 +25,7 @@ export function checkMargins(): number {
   const fileOf = (base: number): string => join(kitRoot(), RESULTS, `grade-${base}.json`);
   return inTurn(BASES, (base) => {
     say(`Seeds from ${base}:`);
-    // The tests that caught a program on the first base run first, which saves most of the time.
+    // The tests that caught a program with the first base seed run first, which saves most of the time.
     const first = base !== BASES[0] && existsSync(fileOf(BASES[0])) ? ["--start-with", fileOf(BASES[0])] : [];
     const options = ["--tier", "grade", "--until", "third", "--base", String(base), "--json", fileOf(base)];
     return raftlab("mutants", ...WRONG, ...options, ...first);

@@ -1,6 +1,6 @@
 /**
- * A step that misses its mark doesn't fail the run, so only this test notices it. Steps must reach their marks with every correct
- * design in the bank. Otherwise a buggy program of that design could pass.
+ * A step that fails to set up its intended situation (its mark) doesn't fail the run, so only this test notices. Steps must reach
+ * their marks with every correct design in the bank. Otherwise a buggy program with that design could pass.
  */
 import { reliable } from "../../../tester/engine/net/profile";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
@@ -35,7 +35,7 @@ describe.each(["raft", ...otherProtocols])("the marks that a design of %s never 
 
 const SEEDS = 3;
 
-/** The steps that many tests share. In a plain setting they must work on every seed. */
+/** The steps that many tests share. In a simple setting, they must work on every seed. */
 const STEPS: Readonly<Record<string, (stage: ScenarioContext) => Promise<boolean>>> = {
   "elects the server that is wanted": async ({ cluster, demands }) =>
     elect(cluster, cluster.dice.pick(cluster.except(await demands.leader()))),

@@ -1,6 +1,6 @@
 /**
- * Finds the marks that a correct program never reaches. The test doesn't set up its situation there, so a buggy program of that
- * design may pass.
+ * Finds the marks (intended situations) that a test never reaches with a correct program. A buggy program with the same design
+ * may then pass the test.
  */
 import { labNames, labPart, protocolOfLab, scenariosOf } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
@@ -12,7 +12,7 @@ import { bankOf, sourcesOf } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Variant } from "../../programs/change";
 
-/** A mark counts as never reached if the seeds from 1 to this one all miss it. */
+/** A mark counts as never reached if seeds 1 through this number all miss it. */
 const SEEDS = 3;
 
 const isMissed = ({ reached }: Mark): boolean => reached === 0;
@@ -39,7 +39,10 @@ export class SteeringCheck {
     [this.reference] = bankOf(protocol).variants;
   }
 
-  /** Whether a test is worth running: it has marks, and the design should pass it and differs from the reference in that lab. */
+  /**
+   * Whether a test is worth running: it has marks, the design should pass it, and the design differs from the reference in that
+   * lab.
+   */
   async applies(design: Variant, test: Scenario): Promise<boolean> {
     if (design === this.reference) return true;
     if (design.exempt?.includes(nameOfTest(test))) return false;

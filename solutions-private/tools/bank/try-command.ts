@@ -23,7 +23,7 @@ async function failingToken(mutant: Mutant): Promise<string> {
 }
 
 interface Trial {
-  /** The lab parts whose mistakes the command can show. */
+  /** The lab parts in which the command can expose bugs. */
   labs: RegExp;
   words(mutant: Mutant, folder: string): string[] | Promise<string[]>;
 }

@@ -30,7 +30,9 @@ test("a walk finds the bug of Figure 8", async () => {
   expect(await firstLawBroken(mutant, "2b", 100)).toBe("same-command-same-index");
 });
 
-/** A server that answers "ok" for whatever is applied at a request's index, as long as it leads at that moment. */
+/**
+ * A server that replies "ok" no matter which command is applied at the request's index, as long as it is the leader at that time.
+ */
 const TRUSTS_ITS_LEAD: Changed = {
   name: "waiter-trusts-the-lead",
   changes: [

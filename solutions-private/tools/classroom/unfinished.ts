@@ -67,7 +67,7 @@ function importing(text: string): string {
   return /^import \{[^}]*\btodo\b/m.test(text) ? text : `import { todo } from "raftlab";\n${text}`;
 }
 
-/** Returns programs in which either one method or one whole file is still the starter's. */
+/** Returns programs in which one method or one whole file is still the starter's version. */
 export function unfinished(reference: Sources): Unfinished[] {
   const files = Object.keys(starter) as SourceFile[];
   const gaps = files.flatMap(gapsIn).flatMap((gap): Unfinished[] => {

@@ -1,6 +1,6 @@
 /**
  * Disguises a bank program without changing its behavior. It removes the comments, which would give away the bug, and renames and
- * reorders the methods. So two students can't find their bugs by diffing their programs.
+ * reorders the methods, so that two students can't find their bugs by diffing their programs.
  */
 import * as estree from "prettier/plugins/estree";
 import * as typescript from "prettier/plugins/typescript";
@@ -86,7 +86,7 @@ function reordered(text: string, draw: Draw): string {
   return parts.join("\n\n");
 }
 
-/** The class without its members. */
+/** Returns the class without its members. */
 function emptied(declaration: ts.ClassDeclaration): ts.ClassDeclaration {
   const { modifiers, name, typeParameters, heritageClauses } = declaration;
   return ts.factory.updateClassDeclaration(declaration, modifiers, name, typeParameters, heritageClauses, []);

@@ -10,7 +10,9 @@ import { dealt } from "./deal";
 import { exerciseFor } from "./exercise";
 import type { Bug } from "./pool";
 
-/** Returns this hunt's existing exercises in a folder, by student. Another version may have made them from other programs. */
+/**
+ * Returns this hunt's existing exercises in a folder, by student. An earlier version may have generated them from other programs.
+ */
 function handedOut(out: string, { lab, salt }: Pick<HuntKey, "lab" | "salt">): Map<string, Exercise> {
   const file = join(out, "key.json");
   const earlier = existsSync(file) ? huntKeyIn(file) : undefined;

@@ -1,4 +1,4 @@
-/** Selects the mutants that make good exercises, and a run that shows each one's bug. */
+/** Selects the mutants that make good exercises, each with a run that exposes its bug. */
 import { progressOn } from "../../../tester/report/terminal/progress";
 import { labPart, labsAbout, type Lab } from "../../../tester/course/registry";
 import { rulesBrokenBy } from "../../programs/also-broken";
@@ -32,7 +32,7 @@ const RUNS_TRIED = 3;
 /** Failures that make poor exercises. An exception gives away the line, and a runaway points to no rule. */
 const NOT_TELLING = ["submission", "budget", "endless-event", "runaway"];
 
-/** Laws that restate a rule. If such a law fails, its message gives away the answer. */
+/** Laws that restate a rule. If such a law is violated, its message gives away the answer. */
 const SAYS: Readonly<Partial<Record<string, RuleName>>> = {
   "terms-never-go-back": "terms-only-grow",
   "elected-by-a-majority": "majority-elects",
@@ -109,7 +109,7 @@ function isRiddle(law: string, rule: RuleName): boolean {
   return !NOT_TELLING.includes(law) && SAYS[law] !== rule;
 }
 
-/** Counts the programs that each test catches. The name of a test that catches many reveals little about the bug. */
+/** Counts the programs that each test catches. If a test catches many, its name reveals little about the bug. */
 function popularity(caught: readonly Caught[]): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const name of caught.flatMap(({ tests }) => tests.map(nameOfCell)))
@@ -118,8 +118,8 @@ function popularity(caught: readonly Caught[]): ReadonlyMap<string, number> {
 }
 
 /**
- * Finds a run whose diagnosis first names, with certainty, the planted rule or one that it implies. Returns `undefined` if none
- * does.
+ * Finds a run whose first diagnosis is certain and names the planted rule or one that it implies. Returns `undefined` if there is
+ * none.
  */
 async function bugIn({ mutant, tests }: Caught, counts: ReadonlyMap<string, number>): Promise<Bug | undefined> {
   const program = await buildProgram(mutant, "raft");

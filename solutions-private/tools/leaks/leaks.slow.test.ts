@@ -16,7 +16,7 @@ import { longTest } from "../../../tester/dev/sample.fixture";
 
 jest.setTimeout(600_000);
 
-/** Matches that aren't leaks, each with its reason. */
+/** Search hits that aren't leaks, each with its reason. */
 const ALLOWED: readonly { path: string; excerpt: string; because: string }[] = [
   {
     path: "tester/engine/net/calls.ts",

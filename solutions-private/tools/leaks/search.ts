@@ -10,7 +10,7 @@ export interface FileText {
 
 /** The material that must not leak. */
 export interface Secrets {
-  /** Solutions. The search finds their lines and their code, even if it is renamed or reformatted. */
+  /** The solutions. The search finds their lines and their code, even after renaming or reformatting. */
   programs: readonly FileText[];
   /** The mutants' code changes and descriptions, matched line by line. */
   snippets: readonly string[];
@@ -22,7 +22,7 @@ export interface Secrets {
   shared: readonly FileText[];
 }
 
-/** A match. */
+/** A piece of private material that the search found. */
 export interface Leak {
   path: string;
   kind: "code" | "renamed code" | "line" | "word" | "checksum";
@@ -30,7 +30,7 @@ export interface Leak {
   excerpt: string;
 }
 
-/** The number of identical consecutive tokens that counts as a leak. With 20, the interface's signatures match. */
+/** The number of identical consecutive tokens that counts as a leak. A limit of 20 would flag the interface's signatures. */
 const SAME_TOKENS = 24;
 /**
  * The number of consecutive tokens that counts as a leak when names and strings are ignored. 28 gave false matches; 30 gave none.
@@ -114,7 +114,7 @@ function checksumsOf({ text }: FileText): string[] {
   ]);
 }
 
-/** An index of the secrets that can be searched for in other texts. */
+/** An index of the secrets, used to search for them in other text. */
 export class LeakSearch {
   private readonly kinds = new Set<number>();
   private readonly same = new Set<string>();

@@ -12,7 +12,7 @@ const folder = mkdtempSync(join(tmpdir(), "diagnose-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /**
- * True findings in programs that still pass. role-objects creates a new follower, with a new timer, for every higher term,
+ * Genuine findings in programs that still pass. role-objects creates a new follower, with a new timer, for every higher term,
  * although Figure 2 doesn't reset the timer there. With pre-votes, the delay is too short to fail a test.
  */
 const DEPARTURES: Readonly<Record<string, RegExp | undefined>> = {

@@ -22,7 +22,7 @@ export function testsIn(parts: readonly Pick<Part, "runs">[]): Scenario[] {
   return names.length === 0 ? [] : chooseScenarios(names);
 }
 
-/** The number of a correct program's passing runs, and the broken rules that the detectors find in them. */
+/** The number of a correct program's passing runs, and any broken rules that the detectors report in them. */
 export interface Silence {
   runs: number;
   alarms: { name: string; token: string; rule: string; n: number; what: string }[];

@@ -1,4 +1,6 @@
-/** `raftlab mutants --diagnose` and `--diagnose-folder`: the mutation tool, for programs of the bank and for a folder of programs. */
+/**
+ * `raftlab mutants --diagnose` and `--diagnose-folder`: runs the mutation tool on the bank's programs or on a folder of programs.
+ */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonFile } from "../../../tester/base/text/json";
@@ -124,7 +126,7 @@ function mutantsToDiagnose(
   return (variants as readonly Style[]).flatMap((style) => fitting(asked, style).slice(0, count));
 }
 
-/** Returns the mutants that can be rewritten in a style. A style with its own source files fits none. */
+/** Returns the mutants that can be rewritten in a style. If the style has its own source files, there are none. */
 function fitting(mutants: readonly Mutant[], style: Style): Mutant[] {
   if (style.folder !== undefined) return [];
   const styled = mutants.filter(({ lab }) => style.labs.includes(lab)).map((mutant) => inStyle(mutant, style));
@@ -137,7 +139,7 @@ function fitting(mutants: readonly Mutant[], style: Style): Mutant[] {
   });
 }
 
-/** Mutates the correct programs, by default the reference. */
+/** Mutates the correct programs (by default, the reference). */
 async function studiesOf(
   isNamed: boolean,
   { variants, protocol, field, rightField, jobs }: BankSelection,

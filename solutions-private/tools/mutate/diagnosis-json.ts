@@ -1,4 +1,6 @@
-/** The two forms that `raftlab mutants --diagnose --json` writes. Scripts read them, so fields are only added. */
+/**
+ * The two formats that `raftlab mutants --diagnose --json` writes. Scripts read them, so fields may be added but never removed.
+ */
 import type { Account } from "../../../tester/explain/account";
 import type { ExplainedResult } from "../../../tester/explain/explain";
 import { showSeeds } from "../../../tester/course/tiers";
@@ -54,14 +56,17 @@ export function isFrozen({ name }: { name: string }): boolean {
   return frozen.some((each) => each.name === name);
 }
 
-/** The form without `--styles`. */
+/** Returns the format used without `--styles`. */
 export function bankJson(rows: readonly Row[], silences: readonly Silence[]): object {
   const runs = silences.reduce((sum, each) => sum + each.runs, 0);
   const silence = { runs, alarms: silences.flatMap(({ alarms }) => alarms) };
   return { rows: rows.filter((row) => !isFrozen(row)), frozen: rows.filter(isFrozen), silence };
 }
 
-/** The form with `--styles`. A cell's name is `mutant@style`. @param silences one for each style */
+/**
+ * Returns the format used with `--styles`. A cell's name is `mutant@style`.
+ * @param silences the findings in passing runs, one entry per style
+ */
 export function stylesJson(
   cells: readonly Row[],
   silences: readonly Silence[],
@@ -78,8 +83,8 @@ export function stylesJson(
 }
 
 /**
- * Totals the cells. A certain finding is right if it names a rule that the program breaks. A hint counts as silence, and is right
- * only if it names the planted rule.
+ * Totals the cells. A certain finding is correct if it names a rule that the program breaks. A hint counts as no finding, and is
+ * correct only if it names the planted rule.
  */
 function sumsOf(cells: readonly Row[], { runs, alarms }: Silence): object {
   const caught = cells.filter(({ law }) => law !== undefined);

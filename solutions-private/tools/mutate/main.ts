@@ -1,4 +1,4 @@
-/** `npm run tools -- mutate`: plants mechanical bugs in a correct program and scores their diagnosis. */
+/** `npm run tools -- mutate`: plants automatically generated bugs in a correct program and scores their diagnosis. */
 import { existsSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";

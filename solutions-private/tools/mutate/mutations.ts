@@ -1,11 +1,11 @@
-/** Lists the mechanical changes to a TypeScript file. No change moves a line. */
+/** Lists the possible mutations of a TypeScript file. No mutation changes line numbers. */
 import * as ts from "typescript";
 
 type Operator = "drop" | "negate" | "weaken" | "shift";
 
 /** One change to one file. */
 export interface Mutation {
-  /** `raft.ts:88:negate`. The second such change in a line is `raft.ts:88:negate2`. */
+  /** An id such as `raft.ts:88:negate`. The second mutation of that kind on the line is `raft.ts:88:negate2`. */
   id: string;
   file: string;
   operator: Operator;
@@ -71,12 +71,12 @@ function negations(parent: ts.Node): Edit[] {
   return [{ operator: "negate", node, text: `!(${node.getText()})` }];
 }
 
-/** Leaves out one operand of `&&` or `||`. */
+/** Drops one operand of `&&` or `||`. */
 function weakenings(node: ts.Node): Edit[] {
   if (!ts.isBinaryExpression(node) || !["&&", "||"].includes(operatorOf(node))) return [];
   const { left, right } = node;
   const withoutRight: Edit = { operator: "weaken", node: right, text: "", from: left.end };
-  // In `a && b && c`, the inner expression leaves out `a` and `b`.
+  // In `a && b && c`, dropping `a` or `b` is handled by the inner expression.
   if (operatorOf(left) === operatorOf(node)) return [withoutRight];
   return [{ operator: "weaken", node: left, text: "", to: right.getStart() }, withoutRight];
 }
@@ -92,14 +92,14 @@ function isStep(node: ts.Node): node is ts.BinaryExpression {
   return ts.isBinaryExpression(node) && ["+", "-"].includes(operatorOf(node)) && node.right.getText() === "1";
 }
 
-/** Moves the boundary of a comparison, leaves out a `+ 1` or a `- 1`, or adds 1 to a stored number. */
+/** Shifts the boundary of a comparison, drops a `+ 1` or a `- 1`, or adds 1 to a stored number. */
 function shifts(node: ts.Node, checker: ts.TypeChecker): Edit[] {
   const operator = "shift";
   const boundary = BOUNDARIES[operatorOf(node)];
   if (boundary !== undefined) return [{ operator, node: (node as ts.BinaryExpression).operatorToken, text: boundary }];
   if (isStep(node)) return [{ operator, node: node.right, text: "", from: node.left.end }];
   if (!isStored(node) || !(checker.getTypeAtLocation(node).flags & ts.TypeFlags.NumberLike)) return [];
-  // One more millisecond is no mistake.
+  // Larger literals are usually durations, and one extra millisecond isn't a bug.
   if (ts.isNumericLiteral(node) && Number(node.text) > 1) return [];
   const isLoose = ts.isBinaryExpression(node) || ts.isConditionalExpression(node);
   return [{ operator, node, text: isLoose ? `(${node.getText()}) + 1` : `${node.getText()} + 1` }];
@@ -141,7 +141,7 @@ function mutantOf({ operator, node, text: put, from = node.getStart(), to = node
   };
 }
 
-/** Returns the mutants of a file, in a fixed order. `checker` belongs to a program with that file. */
+/** Returns the mutants of a file, in a fixed order. `checker` must come from a program that includes the file. */
 export function mutantsOf(file: string, source: ts.SourceFile, checker: ts.TypeChecker): Mutant[] {
   const edits: Edit[] = [];
   const visit = (node: ts.Node): void => {

@@ -1,4 +1,4 @@
-/** Finds the runs of the correct program that reach a mutant's changed code. The mutant must pass all other runs too. */
+/** Finds the runs of the correct program that reach a mutant's changed code. The mutant is certain to pass all other runs. */
 import type { Journal } from "../../../tester/base/journal";
 import { UsageError } from "../../../tester/base/usage-error";
 import { findScenario, labPart } from "../../../tester/course/registry";
@@ -22,7 +22,7 @@ export interface Covered extends Reached {
   program: Program;
 }
 
-/** Makes the runs with the correct program, unless the journal has them. @throws UsageError if one doesn't pass */
+/** Executes the runs with the correct program, unless the journal already has them. @throws UsageError if one doesn't pass */
 export async function cover(trial: Trial, runs: readonly RunRequest[], journal: Journal<Reached>): Promise<Covered[]> {
   const covered: Covered[] = [];
   for (const run of runs) {
@@ -62,8 +62,8 @@ export function likeliestFirst(covered: readonly Covered[]): RunRequest[] {
 }
 
 /**
- * Chooses the runs that decide whether a mutant survives. In each lab part, they use `effort` percent of the cost of all its
- * runs. The part's first run is always chosen, and the others are chosen by points per event.
+ * Chooses the runs that decide whether a mutant survives. In each lab part, they add up to `effort` percent of the cost of all
+ * its runs. The part's first run is always chosen, and the others are chosen by points per event.
  */
 export function probesOf(reaching: readonly Covered[], all: readonly Covered[], effort: number): RunRequest[] {
   const chosen = new Set<Covered>();

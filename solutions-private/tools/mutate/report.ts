@@ -32,7 +32,7 @@ function share(part: number, whole: number): string {
   return `${part} of ${whole}${whole === 0 ? "" : ` (${Math.round((100 * part) / whole)} %)`}`;
 }
 
-/** @param total the number of all mutants, tried or not */
+/** @param total the total number of mutants, including untried ones */
 export function summaryText(entries: readonly Entry[], total: number): string {
   const count = (isMeant: (entry: Entry) => unknown): number => entries.filter(isMeant).length;
   const inClass = (name: Said["class"]): number => count(({ said }) => said?.class === name);
@@ -54,7 +54,7 @@ export function summaryText(entries: readonly Entry[], total: number): string {
   ].join("\n");
 }
 
-/** Formats places as `raft.ts:3-5,9`. */
+/** Formats source locations, such as `raft.ts:3-5,9`. */
 function placesText(places: readonly Place[]): string {
   const files = [...new Set(places.map(({ file }) => file))].map((name) => {
     const lines = [...new Set(places.filter(({ file }) => file === name).map(({ line }) => line))].sort(

@@ -21,7 +21,7 @@ export interface Said {
   /** The violation's message. */
   what: string;
   class: (typeof CLASSES)[number];
-  /** The rule that is named first, and its sentence. */
+  /** The first rule that the diagnosis names, and its explanation. */
   rule?: string | undefined;
   sentence?: string | undefined;
   facts: { kind: string; text: string }[];
@@ -39,7 +39,8 @@ function placesIn(frame: string | undefined): Place[] {
 }
 
 /**
- * Returns the executed lines that the student's terminal shows. They only get the rows that the rest of the message leaves free.
+ * Returns the executed lines that the student's terminal shows. Only as many appear as fit on screen with the rest of the
+ * message.
  */
 function linesOnScreen(result: ExplainedResult): Place[] {
   let screen = "";
@@ -47,7 +48,7 @@ function linesOnScreen(result: ExplainedResult): Place[] {
   const options = { write, verbose: false, impl: "starter", paint: paintFor(false), draw: () => "timeline.html" };
   // make prints one more row.
   new TerminalReport({ ...options, rowsTaken: () => 1 }).early(result);
-  // A row begins with the number of its line, or with a range: `- 128 false*`, `171-173`.
+  // A row starts with a line number or a range: `- 128 false*`, `171-173`.
   const rows = [...screen.matchAll(/^ {2}[- ] +(\d+)(?:-(\d+))? .*/gm)];
   const isPrinted = ({ line, text }: RanLine): boolean =>
     rows.some(

@@ -27,7 +27,7 @@ export interface Entry extends Mutation {
   /** The number of runs and their CPU time. */
   runs?: number;
   cpuMs?: number;
-  /** The run that failed, if the diagnosis wasn't scored. */
+  /** The token of the failed run, if the diagnosis wasn't scored. */
   token?: string;
   said?: Said;
   /** Whether the lines in `said` contain the mutation. */
@@ -45,11 +45,14 @@ export interface Plan {
   effort: number;
   /** The study stops after this many mutants have failed. */
   failing: number;
-  /** Tries no new mutants. For each failing one, "run" replays the reported run, and "choice" selects that run again. */
+  /**
+   * If set, no new mutants are tried. For each failing one, "run" replays the reported run, and "choice" redoes the choice of
+   * run.
+   */
   rescore: "run" | "choice" | undefined;
-  /** Retries mutants that survived with another version of the kit. */
+  /** Whether to retry mutants that survived under another version of the kit. */
   retries: boolean;
-  /** Scores the diagnosis of each failure. If false, any failing run is enough. */
+  /** Whether to score the diagnosis of each failure. If false, any failing run is enough. */
   scores: boolean;
   jobs: number;
   /** The `performance.now()` time after which no mutant starts. */
@@ -85,7 +88,7 @@ export class Study {
   private readonly scoredWith = hashOf(readFileSync(__filename, "utf8"));
   private covered: Promise<Covered[]> | undefined;
 
-  /** @param mutants in the order of the sample */
+  /** @param mutants the mutants, in sampling order */
   constructor(
     private readonly subject: Subject,
     private readonly mutants: readonly Mutant[],

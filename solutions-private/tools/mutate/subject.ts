@@ -1,4 +1,4 @@
-/** A program's files in memory. It compiles them, checks their types and lists their mutants. */
+/** A program's files in memory, with methods to compile them, type-check them and list their mutants. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import * as ts from "typescript";

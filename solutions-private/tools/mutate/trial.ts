@@ -1,4 +1,4 @@
-/** Runs a program until it knows which failure a student would be shown. */
+/** Runs a program's tests until it is clear which failure a student would be shown. */
 import { everyTestOf, findScenario, labPart } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
 import { seedsFor, type SeedChoice } from "../../../tester/course/tiers";
@@ -12,7 +12,7 @@ import { Tally } from "../../../tester/run/order/tally";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
 import type { Subject } from "./subject";
 
-/** After a failure without a certain cause, later tests get this much CPU time to find one. Only message floods use it up. */
+/** After a failure with no certain cause, later tests get this much CPU time to find one. Only message floods reach the limit. */
 const LOOKING_ON_MS = 3_000;
 
 /** Returns the runs of some tests, in lab order. */
@@ -25,9 +25,9 @@ export function runsOf(tests: readonly Scenario[], seeds: SeedChoice, base: numb
   );
 }
 
-/** The runs of one program. Trials can share their child processes, which then stay warm. */
+/** Executes the runs of one program. Trials can share their child processes, which then stay warm. */
 export class Trial {
-  /** The runs so far, and their CPU time. */
+  /** The number of runs so far, and their CPU time. */
   runs = 0;
   cpuMs = 0;
   private readonly failures = new Map<RunRequest, ExplainedResult | undefined>();
@@ -68,7 +68,7 @@ export class Trial {
     return undefined;
   }
 
-  /** Makes one run, and explains it if it fails. */
+  /** Executes one run, and explains it if it fails. */
   async failureOf(run: RunName | RunRequest): Promise<ExplainedResult | undefined> {
     const reply = await this.run({ ...run, trace: "unless passed" });
     if (reply.outcome.verdict !== "fail") return undefined;
@@ -102,7 +102,7 @@ export class Trial {
     return firstToFix(results);
   }
 
-  /** Returns the first failure of these runs. It makes no run twice. */
+  /** Returns the first failure among these runs. No run is executed twice. */
   private async firstOf(runs: readonly RunRequest[]): Promise<ExplainedResult | undefined> {
     for (const run of runs) {
       if (!this.failures.has(run)) this.failures.set(run, await this.failureOf(run));

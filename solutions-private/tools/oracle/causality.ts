@@ -44,7 +44,8 @@ export class Causality {
   }
 
   /**
-   * Returns the nodes on any causal path from `origin` to `end`, inclusive. `end` can know that they have learned of `origin`.
+   * Returns the nodes on any causal path from `origin` to `end`, inclusive. At `end`, these nodes are known to have learned of
+   * `origin`.
    */
   between(origin: Step, end: Step): Set<NodeId> {
     const after = new Set([origin]);

@@ -26,7 +26,7 @@ interface Tally {
   failing: number;
   /** The number of runs that break a law that the specification covers. */
   unsafe: number;
-  /** A line for each run that is judged differently. */
+  /** A line for each run on which the laws and the specification disagree. */
   differing: string[];
 }
 

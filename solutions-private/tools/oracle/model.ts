@@ -27,7 +27,7 @@ export function isPrefix(part: readonly number[], log: readonly number[]): boole
   return part.every((term, i) => log[i] === term);
 }
 
-/** §5.4.1 */
+/** The up-to-date check of §5.4.1. */
 function isUpToDate(log: readonly number[], other: readonly number[]): boolean {
   return ((log.at(-1) ?? 0) - (other.at(-1) ?? 0) || log.length - other.length) >= 0;
 }
@@ -53,7 +53,7 @@ function after(before: State, { kind, by, peer }: Action): State {
   else {
     [other.term, other.isLeader] = [own.term, false];
     if (!isPrefix(own.log, other.log)) other.log = own.log;
-    // §5.4.2: only an entry of the leader's own term is committed by counting.
+    // §5.4.2: only an entry from the leader's own term is committed by counting replicas.
     if (own.log.at(-1) === own.term) state.committed = own.log;
   }
   return state;

@@ -10,13 +10,13 @@ import { Causality, type Step } from "./causality";
 export const PROPERTIES = {
   /** Each term has at most one leader. */
   "election-safety": ["one-leader-a-term"],
-  /** A leader has communicated with a majority since it entered its term and since it booted. */
+  /** A leader has communicated with a majority both since it entered its term and since it booted. */
   "elected-by-many": ["elected-by-a-majority", "begins-as-follower"],
   /** All servers apply the same command at an index. */
   "state-machine-safety": ["same-command-same-index"],
   /** A server applies its log in order from the start. A snapshot only skips forward, over entries that were applied (§7). */
   "applied-one-by-one": ["applied-in-order", "snapshots-cover-what-was-applied"],
-  /** A server that applies an entry can know that a majority had it. */
+  /** A server applies an entry only if it could know that a majority had the entry. */
   "committed-by-many": ["committed-by-a-majority"],
   /** A server's term never decreases while the server is up. */
   "terms-grow": ["terms-never-go-back"],
@@ -34,7 +34,7 @@ interface Server {
   term: number;
   /** The step in which the server entered its term. */
   came: Step;
-  /** A step that a crash cut short. The server may have entered any term in it. */
+  /** A step that was interrupted by a crash. The server may have entered any term during that step. */
   cut: Step | undefined;
   /** The last applied index, or `undefined` after a snapshot that covers an unknown number of entries. */
   applied: number | undefined;
@@ -133,7 +133,7 @@ class Specification {
     const first = this.commands.get(index);
     if (first === undefined) this.commands.set(index, command);
     else if (!isSame(first, command)) broken.push("state-machine-safety");
-    // A service calls start() inside the servers, so the trace doesn't show those calls.
+    // In a service, start() is called inside the server, so the trace doesn't show those calls.
     if (this.run.role === "raft" && !this.isCommitted(command, this.causality.stepOf(id)))
       broken.push("committed-by-many");
     return broken;

@@ -8,7 +8,7 @@ import { reliable } from "../../../tester/engine/net/profile";
 import { scenario, type Scenario } from "../../../tester/course/scenario";
 import { SERVERS, type Action, type Schedule, type State } from "./model";
 
-/** A few round trips, ms. */
+/** Enough time for a few round trips, in ms. */
 const EXCHANGE_MS = 40;
 
 /** A candidate learns its voter's term in the first attempt and exceeds it in the second. */
@@ -40,7 +40,8 @@ async function act(cluster: ClusterEngine, { kind, by, peer }: Action): Promise<
   if (kind === "start") return void (await cluster.start(by, cluster.command("model")));
   if (kind === "crash") return cluster.crash(by);
   if (kind === "replicate") {
-    // A peer that leads a later term deposes the sender with its reply. Hold its own requests, which are a separate action.
+    // A peer that is leader in a later term deposes the sender with its reply. Hold the peer's own requests, which are a separate
+    // action.
     const own = cluster.hold({ from: peer, part: "request", where: ({ isAnswer }) => !isAnswer });
     await meet(cluster, by, peer, SETTLE_MS);
     await cluster.sleep(EXCHANGE_MS);

@@ -24,13 +24,13 @@ export const FAILURES: readonly Failure[] = [
   { name: "the-log-stays", mutant: "max-raft-state-ignored", token: "3b/snapshot-size/1" },
 ];
 
-/** The README shows one of them as an animation. */
+/** The failure that the README shows as an animation. */
 export const ANIMATED = { name: "an-older-log-wins", file: "docs/students/a-failure.svg" };
 
-/** The size of a picture, px. */
+/** The size of a screenshot, in pixels. */
 export const WINDOW = { width: 1_100, height: 760 };
 
-/** Returns the path of a failure's picture, from the page's folder. */
+/** Returns the path of a failure's screenshot, relative to the page's folder. */
 export function pictureFile({ name }: Failure): string {
   return `failures/${name}.png`;
 }

@@ -34,7 +34,7 @@ export function messageOf({ outcome, trace }: RunReply): string {
   return failureText(explain({ shown: outcome, trace }), { impl: IMPL, paint: paintFor(false), timeline }).slice(1);
 }
 
-/** Returns what `raftlab export --to svg` writes. */
+/** Returns the output of `raftlab export --to svg`. */
 export function animationOf({ outcome, trace, states }: RunReply): string {
   const { events } = traceOf(outcome, trace!);
   return svgOfRun({ account: explain({ shown: outcome, trace }), events, states, impl: IMPL }).svg;

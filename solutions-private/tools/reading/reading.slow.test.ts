@@ -54,7 +54,7 @@ test("there are no unused pictures", () => {
   expect(readdirSync(folder).sort()).toEqual(FAILURES.map(({ name }) => `${name}.png`).sort());
 });
 
-/** The minimum length at which a line of a mutant's change identifies it. */
+/** The minimum length for a line of a mutant's change to count as identifying the mutant. */
 const TELLING = 20;
 
 test("the page contains no mutant's name, description or code", () => {

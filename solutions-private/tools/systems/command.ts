@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { builtPath } from "../../../tester/base/outputs";
 import { kitRoot } from "../../../tester/base/kit-root";
 
-/** The timeout for expected output, ms. */
+/** The timeout for expected output, in ms. */
 const PATIENCE_MS = 180_000;
 const LOOK_EVERY_MS = 100;
 

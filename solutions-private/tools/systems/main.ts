@@ -1,4 +1,4 @@
-/** Tries the main commands of the kit with this Node on this system. */
+/** Smoke-tests the kit's main commands on the current Node version and operating system. */
 import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -12,7 +12,7 @@ export interface Setting {
   folder: string;
   /** The number of copies of the reference to grade. */
   copies: number;
-  /** More options for `raftlab grade`. */
+  /** Extra options for `raftlab grade`. */
   gradeOptions: readonly string[];
 }
 

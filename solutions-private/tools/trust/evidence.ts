@@ -1,14 +1,14 @@
-/** The files in solutions-private/evidence from which the trust page is written. */
+/** The files in solutions-private/evidence from which the trust page is generated. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import { kitRoot } from "../../../tester/base/kit-root";
 
-/** Relative to the kit's folder. */
+/** The evidence file, relative to the kit's folder. */
 export const EVIDENCE_FILE = "solutions-private/evidence/trust.json";
 const FIRST_SIGHT_FILE = "solutions-private/evidence/first-sight.json";
 
-/** The errors that a campaign counts, as the page names them and in its order. */
+/** The kinds of error that a campaign counts, with the names and in the order that the page uses. */
 export const ERRORS = {
   missed: "A buggy program passes the graded tests",
   falseAlarm: "A run of a correct program doesn't pass",
@@ -36,7 +36,7 @@ export type Findings = Partial<Record<ErrorName, Finding>>;
 
 const evidenceSchema = z.strictObject({
   format: z.literal("raftlab/trust/1"),
-  /** The first digits of the kit's hash. */
+  /** A prefix of the kit's hash. */
   kit: z.string(),
   day: z.string(),
   /** The campaign's total running time, including earlier invocations. */

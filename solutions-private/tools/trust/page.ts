@@ -1,4 +1,4 @@
-/** Writes the text of docs/instructors/trust.md from the evidence. */
+/** Generates the text of docs/instructors/trust.md from the evidence. */
 import { table, thousands } from "../bank/markdown";
 import { boundText, upperBound } from "./bound";
 import { ERROR_NAMES, ERRORS, EVIDENCE_FILE, type Evidence, type FirstSight } from "./evidence";
@@ -14,7 +14,7 @@ export function defectsIn({ findings }: Pick<Evidence, "findings">): string[] {
   return ERROR_NAMES.flatMap((name) => findings[name].cases.map((text) => `${ERRORS[name]}: ${text}`));
 }
 
-/** Returns a row for each error: its name, how often it happened, and the bound of its rate. */
+/** Returns a row for each kind of error: its name, how often it happened, and the upper bound on its rate. */
 export function rowsOf({ findings }: Pick<Evidence, "findings">): string[][] {
   return ERROR_NAMES.map((name) => {
     const { trials, cases } = findings[name];

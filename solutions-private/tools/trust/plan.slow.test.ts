@@ -1,4 +1,4 @@
-/** A campaign's samples, with real runs: each kind of error is seen where a program has it. */
+/** Tests a campaign's samples with real runs: each kind of error is detected in a program that has it. */
 import { allMutants, REFERENCE } from "../../programs/bank";
 import { frozenKit } from "../bank/frozen-kit";
 import { sampleCorrect, sampleWrong } from "./plan";

@@ -1,4 +1,4 @@
-/** Plans a campaign: one series each for buggy programs, correct programs and fakes. */
+/** Plans a campaign: one series of samples each for buggy programs, correct programs and fakes. */
 import { labPart, labsAbout } from "../../../tester/course/registry";
 import { tokenOf } from "../../../tester/course/token";
 import { Trace } from "../../../tester/engine/trace/trace";
@@ -40,7 +40,7 @@ export const BANK_SIZE: Evidence["bank"] = {
 
 type Run = Pick<PlannedRun, "lab" | "scenario" | "seed">;
 
-/** The folder of the built kit that makes the runs, and the signal that aborts them. */
+/** The folder of the built kit that executes the runs, and the signal that aborts them. */
 interface Means {
   kit: string;
   signal: AbortSignal;
@@ -126,7 +126,7 @@ function through<Program extends Changed>(
   };
 }
 
-/** @param kit the folder of the built kit that makes the runs */
+/** @param kit the folder of the built kit that executes the runs */
 export function planFor(kit: string): Series[] {
   const owed = mutants.filter(isOwed);
   const wrong = through(owed, (mutant, _, signal) => sampleWrong(mutant, { kit, signal }));

@@ -1,6 +1,6 @@
 import { samplesOf, spend, type Ledger, type Paid, type Series } from "./schedule";
 
-/** A campaign with a fake clock that only its samples advance. */
+/** Returns a campaign with a fake clock that advances only when a sample runs. */
 function campaign() {
   const kept = new Map<string, Paid>();
   const ledger: Ledger = { get: (key) => kept.get(key), add: (sample) => void kept.set(sample.key, sample) };

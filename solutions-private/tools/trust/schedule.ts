@@ -9,7 +9,7 @@ export interface Sample {
 
 /** A sample with its cost: the time that it took, divided by the number of samples that ran at once. */
 export interface Paid extends Sample {
-  /** The series and the index: `wrong 7`. */
+  /** The series name and the sample's index, such as `wrong 7`. */
   key: string;
   costMs: number;
 }
@@ -40,7 +40,7 @@ export interface Sitting {
   tell(series: Series, sample: Sample, spentMs: number): void;
 }
 
-/** Returns the samples of a series up to the first that is missing. Later ones would favor programs that end early. */
+/** Returns a series' samples up to the first missing one. Including later ones would favor programs that finish quickly. */
 export function samplesOf({ name }: Series, ledger: Ledger): Paid[] {
   const samples: Paid[] = [];
   for (let next = ledger.get(`${name} 0`); next !== undefined; next = ledger.get(`${name} ${samples.length}`))

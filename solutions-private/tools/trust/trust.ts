@@ -22,7 +22,7 @@ const MINUTE_MS = 60_000;
 export interface TrustOptions {
   minutes: number;
   jobs: number;
-  /** The name of the one series that gets more samples. */
+  /** If set, only the series with this name gets more samples. */
   only?: string;
   fresh?: boolean;
 }
@@ -72,7 +72,7 @@ export function showStatus(minutes: number): number {
   return EXIT.pass;
 }
 
-/** @returns the exit code: 1 if the campaign found a defect of the kit, 2 if it was interrupted */
+/** @returns the exit code: 1 if the campaign found a defect in the kit, 2 if it was interrupted */
 export async function trust({ minutes, jobs, only, fresh = false }: TrustOptions): Promise<number> {
   const plan = planFor(frozenKit());
   const ledger = openLedger(fresh);

@@ -1,6 +1,6 @@
 /** The benchmark's settings and results. */
 
-/** The older kit, and this one. */
+/** A pair of values: one for the older kit, and one for the current kit. */
 export type Pair<T> = readonly [before: T, now: T];
 
 export interface Bench {
@@ -10,11 +10,11 @@ export interface Bench {
   /** The number of measurements per median. */
   rounds: number;
   wrong: number;
-  /** The folder of a correct solution in TypeScript, which is graded beside the reference. */
+  /** The folder of a correct solution in TypeScript, which is graded in addition to the reference. */
   impl?: string;
   /** The folder of a correct solution in Go. */
   go?: string;
-  /** The seeds of each test in a grade, if not those of the grade tier. */
+  /** The seeds per test for grading. Defaults to the grade tier's. */
   seeds?: string;
 }
 
@@ -23,7 +23,7 @@ export interface Figure {
   what: string;
   unit: "s" | "CPU s";
   values: Pair<number>;
-  /** The maximum acceptable ratio of new to old. */
+  /** The maximum acceptable ratio of the new time to the old time. */
   target: number;
   /** This kit's wall time in seconds, if `values` are CPU times. */
   wallS?: number;

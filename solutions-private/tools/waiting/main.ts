@@ -1,4 +1,7 @@
-/** `make bench`: compares this kit's waiting times with an older commit's. docs/internals/speed.md describes the method. */
+/**
+ * `make bench`: compares how long users wait with this kit and with an older commit. docs/internals/speed.md describes the
+ * method.
+ */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { availableParallelism, cpus, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -12,7 +15,7 @@ import { firstFailure, labInGo, labParts } from "./rows";
 import { comparedLine, headLine, pageTable } from "./tables";
 import { finished } from "./timed";
 
-/** The commit that the targets refer to. */
+/** The baseline commit for the speed targets. */
 const BEFORE = "fb025b1c";
 
 const ROWS = { lab: labParts, failure: firstFailure, go: labInGo, grade: oneGrade };
@@ -22,7 +25,7 @@ type RowName = keyof typeof ROWS;
 const OLD_ROWS: Readonly<Record<string, RowName>> = { clone: "lab", seed: "lab", watch: "failure", class: "grade" };
 
 export interface WaitingOptions extends Omit<Bench, "kits" | "scratch"> {
-  /** A built checkout of the older commit, in place of a new clone. */
+  /** A built checkout of the older commit, to use instead of a new clone. */
   old?: string;
 }
 

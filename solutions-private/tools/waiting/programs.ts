@@ -13,7 +13,7 @@ export const WRONG = allMutants.filter(
 
 let edits = 0;
 
-/** Changes the compiled code of a file. */
+/** Edits a file so that its compiled code changes. */
 export function edit(impl: string, file = "raft.ts"): void {
   const declaration = file.endsWith(".go") ? "var" : "export const";
   appendFileSync(join(impl, file), `\n${declaration} edit${++edits} = "${Date.now()}";\n`);

@@ -1,4 +1,4 @@
-/** Measures a student's waiting times, alternating between an older kit and this one. */
+/** Measures how long a student waits for results, alternating between an older kit and this one. */
 import { readdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
@@ -68,7 +68,7 @@ export async function* firstFailure(bench: Bench): AsyncGenerator<Figure> {
       return { s, impl, text: command.text };
     });
     all.push(pair);
-    // A failure is shown only when the tests before it have passed.
+    // A failure is shown only after the tests before it have passed.
     floors.push(await floorOf(bench.kits[1], bench.scratch, [program.lab, "--first", "--impl", pair[1].impl]));
   }
   const [before, now] = [0, 1].map((side) => median(all.map((each) => each[side].s)));
@@ -110,7 +110,7 @@ export async function* labInGo({ kits, scratch, go }: Bench): AsyncGenerator<Fig
   };
 }
 
-/** Adds up the number that a pattern finds, as each lab part may print its own. */
+/** Adds up all numbers that a pattern matches, since each lab part may print its own. */
 function sumOf(text: string, pattern: RegExp): number {
   return [...text.matchAll(new RegExp(pattern, "gm"))].reduce((sum, [, number]) => sum + Number(number), 0);
 }

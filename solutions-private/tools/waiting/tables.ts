@@ -1,4 +1,4 @@
-/** The benchmark's two tables: the ratios to the older kit, and today's times for the manual. */
+/** The benchmark's two tables: the ratios to the older kit, and the current times for the manual. */
 import { table } from "../bank/markdown";
 import type { Figure, Skipped } from "./figure";
 

@@ -4,7 +4,7 @@ import { cpus } from "node:os";
 import type { Readable } from "node:stream";
 import { builtPath } from "../../../tester/base/outputs";
 
-/** The variables to drop, since the make that started the benchmark exports its own. */
+/** The environment variables to drop, since the make process that started the benchmark exports its own. */
 const NOT_INHERITED =
   /^(MAKE.*|MFLAGS|SEEDS?|TEST|BEYOND|IMPL|PROTOCOL|FIRST|ALL|SHRINK|VERBOSE|JOBS|BASE|RAFTLAB_SALT|npm_(?!config_).*)$/;
 
@@ -42,12 +42,12 @@ export class Timed {
     void this.ended.catch(() => undefined).then(() => process.off("exit", kill));
   }
 
-  /** Null unless the command has exited by itself. */
+  /** Null unless the command has exited on its own. */
   get exitCode(): number | null {
     return this.child.exitCode;
   }
 
-  /** Returns the machine's CPU time since the command began. */
+  /** Returns the machine's CPU time since the command started. */
   cpuS(): number {
     return busyS() - this.busyAtFirstS;
   }

@@ -1,4 +1,4 @@
-/** Tests that a mutant's parts run in order, using real child processes. */
+/** Tests that a mutant's batches of runs ("parts") execute in order, using real child processes. */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -16,7 +16,10 @@ import { isOver, isSettled } from "./until";
 export interface Row<C extends Changed = Changed> {
   changed: C;
   parts: readonly Part[];
-  /** True for a mutant, whose parts run in order because a kill ends a cell or the row. Other programs' parts run in parallel. */
+  /**
+   * True for a mutant, whose parts run in order because a kill can end a cell or the whole row. Other programs' parts run in
+   * parallel.
+   */
   isInOrder: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** The result of one program in one scenario. */
+/** A cell of the kill matrix: the result of one program in one scenario. */
 import * as z from "zod";
 
 export const count = z.number().int().nonnegative();
@@ -9,7 +9,7 @@ const killSchema = z.strictObject({
   /** The seed's position among the scenario's seeds, starting at 1. */
   number: count,
   seed: count,
-  /** The edits of the audit or search that failed after this seed had passed. */
+  /** If the seed itself passed, the edits of the follow-up audit or search that failed. */
   edits: z.string().optional(),
   /** `runaway` if the watchdog killed the run for using too much CPU time or memory. */
   law: z.string(),
@@ -34,8 +34,8 @@ export const cellSchema = z.strictObject({
 });
 
 /**
- * A program's first kill. Runs go in seed order: the first seed of every scenario, then the second, and so on. `runs` and `cpuMs`
- * count the runs of all scenarios up to and including this one.
+ * A program's first kill. Runs are in seed order: the first seed of every scenario, then the second, and so on. `runs` and
+ * `cpuMs` count the runs of all scenarios up to and including this one.
  */
 export const firstKillSchema = killSchema.extend({ lab: z.string(), scenario: z.string(), runs: count });
 

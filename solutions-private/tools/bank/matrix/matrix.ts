@@ -17,7 +17,7 @@ const mutantSchema = playedSchema.extend({
   lab: z.string(),
   sin: z.string(),
   source: z.string(),
-  /** The reason why no test has to kill this mutant. */
+  /** If set, the reason why no test is required to kill this mutant. */
   indistinguishable: z.string().optional(),
   /** The number of runs that failed before the measurement stopped. */
   kills: count.default(0),
@@ -39,7 +39,7 @@ const scenarioSchema = z.strictObject({
   /** The number of mutants that ran in this scenario, and the number that it killed. */
   mutants: count,
   kills: count,
-  /** Mutants that nothing else kills. */
+  /** The mutants that only this scenario kills. */
   onlyKillerOf: z.array(z.string()),
   runs: count,
   cpuMs: ms,
@@ -51,7 +51,7 @@ const totalsSchema = z.strictObject({
   owed: count,
   killed: count,
   survivors: z.array(z.string()),
-  /** Mutants that too few runs killed to rule out luck. Only filled in with `--until third`. */
+  /** Mutants that were killed by so few runs that it may have been luck. Filled in only with `--until third`. */
   seldom: z.array(z.string()).default([]),
   indistinguishable: z.array(z.string()),
   /** The number of required mutants that the classic scenarios alone kill. */
@@ -72,7 +72,10 @@ export const matrixSchema = z.strictObject({
   format: z.literal("raftlab/mutants/1"),
   kit: z.strictObject({ version: z.string(), hash: z.string(), nodeMajor: count }),
   seeds: z.strictObject({ choice: z.string(), base: count }),
-  /** `cell`, `cell-third`: each cell ends at its own first or third kill. `first`, `third`: a mutant's row ends there. */
+  /**
+   * When to stop. `cell` and `cell-third` stop each cell at its first or third kill. `first` and `third` stop the mutant's whole
+   * row.
+   */
   until: z.enum(UNTIL),
   /** The law that was disabled. */
   without: z.string().optional(),

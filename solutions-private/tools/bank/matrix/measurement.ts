@@ -15,7 +15,7 @@ import { tally, type Harvest } from "./tally";
 import { lawNamesOf, type BankSelection } from "../selection";
 
 export interface Circumstances {
-  /** Ignores earlier results. */
+  /** Whether to ignore earlier results. */
   isFresh: boolean;
   withCanaries: boolean;
   signal: AbortSignal;

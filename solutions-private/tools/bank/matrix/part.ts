@@ -23,7 +23,7 @@ export interface PlannedRun {
   number: number;
 }
 
-/** A batch of one program's runs. One child process makes them in order, and the journal stores them as one entry. */
+/** A batch of one program's runs. One child process executes them in order, and the journal stores them as one entry. */
 export interface Part {
   role: Role;
   runs: readonly PlannedRun[];
@@ -35,15 +35,15 @@ export interface Field {
   base: number;
   /** Whether a scenario is selected. */
   isIn: (scenario: Scenario) => boolean;
-  /** Runs each mutant only in its own lab part, and not in later ones. */
+  /** Whether to run each mutant only in its own lab part, skipping later ones. */
   isOwnLabAlone?: boolean;
   /** For each mutant, the tests to run first. This only reorders the runs, so that kills come sooner. */
   likely?: ReadonlyMap<string, readonly string[]> | undefined;
 }
 
 /**
- * The maximum number of runs in a part. They take at least 30 s, so the second that V8 needs to warm up in a new child process
- * hardly matters. With 500 runs, it was a tenth of the time.
+ * The maximum number of runs in a part. This many take at least 30 s, so V8's one-second warm-up in a new child process hardly
+ * matters. With 500 runs, warm-up would take a tenth of the time.
  */
 const RUNS_A_PART = 2_000;
 
@@ -69,7 +69,7 @@ export function partsOfMutant({ name, lab }: Mutant, field: Field): Part[] {
   );
 }
 
-/** Whether a program uses the reference's Raft. If so, its Lab 2 runs equal the reference's and add no evidence. */
+/** Whether a program uses the reference's Raft. If so, its Lab 2 runs are identical to the reference's and add no evidence. */
 function hasReferencesRaft({ folder, changes }: Changed): boolean {
   const isOfService = ({ file }: Change): boolean => file === "server.ts" || file === "client.ts";
   return folder === undefined && changes.length > 0 && changes.every(isOfService);
@@ -92,7 +92,7 @@ export function partsOfVariant(variant: Changed & Partial<Variant>, field: Field
   });
 }
 
-/** Returns the runs on the first `count` seeds. A mutant gets only those of its own lab part. */
+/** Returns the runs for the first `count` seeds. A mutant gets only the runs of its own lab part. */
 export function ownRunsOf(changed: Mutant | Variant, count: number): PlannedRun[] {
   const field: Field = { seeds: { kind: "count", count }, base: 1, isIn: () => true, isOwnLabAlone: true };
   return ("lab" in changed ? partsOfMutant(changed, field) : partsOfVariant(changed, field)).flatMap(
@@ -100,7 +100,7 @@ export function ownRunsOf(changed: Mutant | Variant, count: number): PlannedRun[
   );
 }
 
-/** Returns a fake's parts. They cover all its lab parts, regardless of its score in the first. */
+/** Returns a fake's batches of runs. They cover all its lab parts, even if it fails the first one. */
 export function partsOfFake({ labs }: Fake, field: Field): Part[] {
   return partsOfLabs(labs, field);
 }
@@ -122,7 +122,7 @@ function partsOf(role: Role, runs: readonly PlannedRun[]): Part[] {
   return parts;
 }
 
-/** Seed-major: every scenario on its first seed, then every one on its second, and so on. */
+/** Orders the runs by seed: every scenario on its first seed, then every scenario on its second, and so on. */
 function runsOf(scenarios: readonly Scenario[], { seeds: choice, base, isIn }: Field): PlannedRun[] {
   const runs = scenarios.filter(isIn).flatMap((scenario) =>
     seedsFor(choice, base, scenario).map((seed, i) => ({

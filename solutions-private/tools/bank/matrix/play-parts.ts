@@ -1,4 +1,4 @@
-/** Makes all runs of one program, without a journal. */
+/** Executes all runs of one program, without a journal. */
 import { KitFault } from "../../../../tester/base/fault";
 import { buildProgram } from "../../../programs/build";
 import type { Changed } from "../../../programs/change";

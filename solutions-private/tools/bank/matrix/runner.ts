@@ -1,4 +1,4 @@
-/** Makes a program's runs in a child process, and counts the kills. */
+/** Executes a program's runs in a child process, and counts the kills. */
 import type { Program } from "../../../../tester/engine/realm/program";
 import type { RunOutcome } from "../../../../tester/run/outcome";
 import { RUN_CPU_LIMIT_MS } from "../../../../tester/run/limits";
@@ -9,7 +9,7 @@ import { isOver, isSettled, type Until } from "./until";
 
 export interface Manner {
   until: Until;
-  /** The law or demand to disable. */
+  /** The law, or the individual check (demand), to disable. */
   without?: string | undefined;
   /** Skips the audits and walks that follow a run. */
   ownRunsOnly?: boolean;
@@ -37,7 +37,10 @@ const FAULT = "tester";
 /** Marks a run that the watchdog killed because no deterministic budget stopped it. It isn't a law and can't be disabled. */
 const RUNAWAY = "runaway";
 
-/** Makes one part's runs in a child process, and starts a new one after a runaway. @returns `undefined` after an interrupt */
+/**
+ * Executes one part's runs in a child process, and starts a new process after a runaway.
+ * @returns `undefined` after an interrupt
+ */
 export async function play(program: Program, runs: readonly PlannedRun[], manner: Manner): Promise<Played | undefined> {
   const { until, without, ownRunsOnly, kit, signal } = manner;
   const played: Played = { cells: [], kills: 0, cpuMs: 0, runs: 0 };
@@ -74,7 +77,7 @@ function cellFor({ lab, scenario }: PlannedRun, cells: Map<string, Cell>): Cell 
   return cell;
 }
 
-/** @param isLawDisabled a law is disabled, so a run may crash after the point where it would have failed; that isn't a kill */
+/** @param isLawDisabled if true, a run may crash after the point where it would have failed, which doesn't count as a kill */
 function endOf(ending: Ending, isLawDisabled: boolean): RunEnd {
   if (ending.kind === "reply") return endOfOutcome(ending.reply.outcome);
   if (ending.kind === "fault") return isLawDisabled ? { cpuMs: 0 } : { cpuMs: 0, law: FAULT, what: ending.text };

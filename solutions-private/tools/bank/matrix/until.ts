@@ -1,7 +1,7 @@
 /** The stopping rules, which decide when a program needs no more runs. */
 import type { Cell } from "./cell";
 
-/** A mutant with fewer kills than this is caught by luck, and may survive the next change to the kit. */
+/** A mutant with fewer kills than this may have been caught by luck, and may survive the next change to the kit. */
 export const KILLS_WANTED = 3;
 
 /** The number of kills at which each rule stops, per program or per cell. */

@@ -6,10 +6,10 @@
  */
 export type Chances = Readonly<Record<string, number>>;
 
-/** Makes one run with its audits and walks, and returns whether it fails. */
+/** Executes one run with its audits and walks, and returns whether it fails. */
 export type Fails = (test: string, seed: number) => Promise<boolean>;
 
-/** The maximum number of seeds on which a test tries for its first catch. */
+/** The maximum number of seeds to try before concluding that a test doesn't catch the program. */
 const SEEDS = 4;
 
 /** The number of extra seeds for a test that has caught the program. The estimate uses only these, to avoid selection bias. */
@@ -18,7 +18,7 @@ const FURTHER_SEEDS = 6;
 /** The measurement stops once the probability of a miss, with two seeds per test, is below this value. */
 const SAFE = 0.005;
 
-/** Returns how likely it is that all runs pass. */
+/** Returns the probability that all runs pass. */
 export function chanceOfMiss(chances: Chances, seedsOf: (test: string) => number): number {
   return Object.entries(chances).reduce((all, [test, chance]) => all * (1 - chance) ** seedsOf(test), 1);
 }

@@ -64,7 +64,7 @@ export class Measurement {
   private readonly children = new SpareChildren(UNCONFINED);
   private readonly signal = interruptSignal();
   private readonly journal = new Journal<Measured>(join(kitRoot(), RESULTS, "seeds.jsonl"), {
-    // These hashes leave out the table of seeds.
+    // These hashes exclude the table of seed counts.
     head: labHashes("graded"),
     keyOf: ({ key }) => key,
     read: (value) => value as Measured,

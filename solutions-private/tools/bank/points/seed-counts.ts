@@ -1,15 +1,19 @@
-/** Chooses each test's number of grading seeds greedily: the next seed goes to the test that catches the most per CPU time. */
+/**
+ * Chooses each test's number of grading seeds greedily: the next seed goes to the test that catches the most bugs per unit of CPU
+ * time.
+ */
 import { chanceOfMiss, type Chances } from "./catches";
 
-/** Half of the seeds are hidden, so a test needs two. */
+/** Half of the seeds are hidden, so a test needs at least two. */
 const LEAST = 2;
 
 /**
- * The maximum per test. More seeds of a tiny test would add overhead that wasn't measured: requests, reports, and boots in Go.
+ * The maximum number of seeds per test. More seeds for a tiny test would add unmeasured overhead: requests, reports, and booting
+ * Go programs.
  */
 const MOST = 6;
 
-/** To allow for unknown bugs, each test is assumed to be the only one that catches a fraction of one more program. */
+/** To allow for unknown bugs, each test is credited with a fraction of an extra program that only it catches. */
 const UNKNOWN = { programs: 0.25, chance: 0.3 };
 
 /** The number of cross-validation folds for {@link heldOut}. */

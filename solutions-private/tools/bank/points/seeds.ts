@@ -22,7 +22,7 @@ const AT_LEAST: Readonly<Record<string, number>> = { "2c/partitioned-pair-crashe
 type ByProtocol = Record<string, Evidence>;
 
 export interface SeedsOptions {
-  /** Folders of correct programs whose mechanical mutants count too. */
+  /** Folders of correct programs whose automatically generated mutants are also included. */
   mutated?: string[];
   /** Recomputes the seed counts from the stored evidence without running anything. */
   choose?: boolean;

@@ -8,7 +8,7 @@ import { nameOfCell } from "../matrix/cell";
 import type { Matrix } from "../matrix/matrix";
 import { aligned } from "../matrix/table";
 
-/** The points of a lab part that are split equally among its tests, so that simple tests are worth something too. */
+/** The number of a lab part's points that are split equally among its tests, so that simple tests are worth something too. */
 const SHARED_ALIKE = 50;
 
 /** How far a test's points may differ from the formula. Points are integers, and some are a matter of judgment. */

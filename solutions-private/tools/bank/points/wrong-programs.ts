@@ -1,4 +1,4 @@
-/** The buggy programs that seed counts are chosen with: the bank's, and mechanical mutants that failed in `mutate`. */
+/** The buggy programs used to choose seed counts: those in the bank, and generated mutants that failed in `mutate`. */
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { kitRoot } from "../../../../tester/base/kit-root";
@@ -14,7 +14,7 @@ import { isOwed } from "../matrix/matrix";
 
 export interface WrongProgram {
   name: string;
-  /** The lab part that should catch it. */
+  /** The lab part that should catch the program. */
   lab: string;
   subject: Subject;
 }
@@ -27,7 +27,7 @@ export function wrongInBank(protocol: string): WrongProgram[] {
   return owed.map((mutant) => ({ name: mutant.name, lab: mutant.lab, subject: subjectOf(mutant) }));
 }
 
-/** Reads the journals that `mutate --verdicts` has left for a folder. @throws UsageError if there is none */
+/** Reads the journals that `mutate --verdicts` wrote for a folder. @throws UsageError if there are none */
 export function mutantsIn(folder: string): WrongProgram[] {
   const name = basename(resolve(folder));
   const failed = entriesOf(name).filter(({ token, runs = 0 }) => token !== undefined && runs > EASY_RUNS);
