@@ -21,7 +21,7 @@ let found: string | undefined;
 export function kitRoot(): string {
   for (let folder = __dirname; found === undefined; folder = dirname(folder)) {
     if (isKit(folder)) found = folder;
-    else if (dirname(folder) === folder) throw new Error(`no folder above ${__dirname} is raftlab's`);
+    else if (dirname(folder) === folder) throw new Error(`can't find raftlab's root folder above ${__dirname}`);
   }
   return found;
 }

@@ -26,7 +26,7 @@ const SENTENCES: Readonly<Record<string, (at: string) => string>> = {
     `${at} can't be opened, because too many files are open on this machine: close other programs, ${AGAIN}.`,
   ENAMETOOLONG: (at) => `${at} is too long a path for this system: choose a shorter path, ${AGAIN}.`,
   ELOOP: (at) => `${at} can't be reached, because its path has a loop of symbolic links: remove them, ${AGAIN}.`,
-  ENOMEM: () => `The machine has no memory left: close other programs or use fewer --jobs, ${AGAIN}.`,
+  ENOMEM: () => `The machine is out of memory: close other programs or use fewer --jobs, ${AGAIN}.`,
   EAGAIN: () => `The machine can't start another process: close other programs or use fewer --jobs, ${AGAIN}.`,
   EIO: (at) => `${at} can't be read or written, because its disk reports an error: check the disk, ${AGAIN}.`,
   ESTALE: (at) => `${at} is on a network drive that has changed: reconnect the drive, ${AGAIN}.`,

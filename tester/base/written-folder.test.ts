@@ -23,7 +23,7 @@ test("a folder that holds something is left alone, unless forced; then what isn'
   expect(first).toMatch(/^[0-9a-f]{64}$/);
   writeFileSync(join(folder, "mine.txt"), "mine");
   const next = contentsOf({ "a.ts": "three" });
-  expect(() => writeFolder(folder, next, {})).toThrow(/ is not empty\. Name another folder, or use --force /);
+  expect(() => writeFolder(folder, next, {})).toThrow(/ is not empty\. Choose another folder, or use --force /);
   expect(readFileSync(join(folder, "a.ts"), "utf8")).toBe("one");
 
   expect(updateFolder(folder, next, { force: true }).hash).not.toBe(first);
@@ -48,7 +48,7 @@ test("nothing outside of the folder is taken away, whatever its sums say", () =>
 test("a file is no folder", () => {
   const file = join(scratch, "file");
   writeFileSync(file, "");
-  expect(() => writeFolder(file, contentsOf({}), { force: true })).toThrow(/ is a file\. Name a folder /);
+  expect(() => writeFolder(file, contentsOf({}), { force: true })).toThrow(/ is a file\. Choose an empty or new folder/);
 });
 
 describe("a file that somebody changed", () => {

@@ -41,7 +41,7 @@ function writtenBefore(folder: string, contents: Contents): Sums {
   if (!existsSync(file)) return new Map();
   const lines = [...readFileSync(file, "utf8").matchAll(/^([0-9a-f]{64}) {2}(.+)$/gm)];
   if (!lines.some(([, , path]) => contents.has(path)))
-    throw new UsageError(`${file} lists files that this command doesn't write. Name another folder.`);
+    throw new UsageError(`${file} lists files that this command doesn't write. Choose another folder.`);
   // We never write a path that leads out of the folder, so ignore such lines.
   const inside = lines.filter(([, , path]) => !path.split(/[/\\]/).includes("..") && !path.startsWith("/"));
   return new Map(inside.map(([, sum, path]) => [path, sum]));
@@ -50,10 +50,10 @@ function writtenBefore(folder: string, contents: Contents): Sums {
 /** @throws UsageError if the path is a file, or if the folder isn't empty and `force` isn't set */
 export function checkFree(folder: string, { force = false }: { force?: boolean }): void {
   if (!existsSync(folder)) return;
-  if (!statSync(folder).isDirectory()) throw new UsageError(`${folder} is a file. Name a folder that is empty or new.`);
+  if (!statSync(folder).isDirectory()) throw new UsageError(`${folder} is a file. Choose an empty or new folder.`);
   if (force || readdirSync(folder).length === 0) return;
   throw new UsageError(
-    `${folder} is not empty. Name another folder, or use --force to replace what an earlier run wrote there. Other files in it stay.`,
+    `${folder} is not empty. Choose another folder, or use --force to replace what an earlier run wrote there. Other files in it stay.`,
   );
 }
 

@@ -72,7 +72,7 @@ test("it leaves out the lines and the files that the starter gave", async () => 
 
 test("it lists nothing while a later lab part is written and has not run", async () => {
   expect((await after("", { labs: ["2a"] })).told).toBe(
-    "The tests ran 4 of your 9 branches: see lcov.info. Lab 2D's tests run more.",
+    "The tests ran 4 of your 9 branches: see lcov.info. Lab 2D's tests cover more.",
   );
 });
 

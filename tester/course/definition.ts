@@ -13,7 +13,10 @@ export function isObject(value: unknown): value is Record<string, unknown> {
 }
 
 export const TEXT: Rule = { wanted: "a string", fits: (value) => typeof value === "string" };
-export const TITLE: Rule = { wanted: "a few words", fits: (value) => typeof value === "string" && value.trim() !== "" };
+export const TITLE: Rule = {
+  wanted: "a non-empty string",
+  fits: (value) => typeof value === "string" && value.trim() !== "",
+};
 export const OBJECT: Rule = { wanted: "an object", fits: isObject };
 export const FUNCTION: Rule = { wanted: "a function", fits: (value) => typeof value === "function" };
 export const FLAG: Rule = { wanted: "true or false", fits: (value) => typeof value === "boolean" };

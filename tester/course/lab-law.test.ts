@@ -47,7 +47,7 @@ test.each([
     `In the law "x", "aply" isn't a kind of event. Did you mean apply?`,
   ],
   [() => law("x", {}, undefined as never), `In the law "x", the third argument must be a function, but is missing.`],
-  [() => lab({} as never), "In a lab, title must be a few words, but is missing."],
+  [() => lab({} as never), "In a lab, title must be a non-empty string, but is missing."],
   [() => lab({ title: "x", standOn: [] } as never), `"standOn" isn't a known field. Did you mean standsOn?`],
   [() => lab({ title: "x", scenarios: { myTest: idle } }), `lowercase letters, digits and hyphens, but is "myTest".`],
   [
@@ -55,7 +55,10 @@ test.each([
     "laws must be a list of laws made with law(), but is [an object].",
   ],
   [() => scenario("x", { ...DATA, servers: 0 }, idle.body), "servers must be a whole number of at least 1, but is 0."],
-  [() => scenario("x", { ...DATA, shows: ["fun" as never] }, idle.body), "shows must be a list of some of election, "],
+  [
+    () => scenario("x", { ...DATA, shows: ["fun" as never] }, idle.body),
+    "shows must be a list of values from election, ",
+  ],
 ])("a bad definition gets one sentence (%#)", (define, sentence) => {
   expect(define).toThrow(sentence);
 });

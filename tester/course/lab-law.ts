@@ -77,7 +77,7 @@ const FINDING = {
   expected: optional(TEXT),
   got: optional(TEXT),
   evidence: optional(listOf("lines", TEXT.fits)),
-  evidenceAt: optional(listOf("numbers of events", isCount)),
+  evidenceAt: optional(listOf("event numbers", isCount)),
   often: optional(TEXT),
 };
 

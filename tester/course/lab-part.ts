@@ -82,18 +82,18 @@ export interface LabPart extends Required<Omit<LabDefinition, WithoutDefault>>, 
 }
 
 const EVENTS_BY_TEST = optional({
-  wanted: "an object with a number of events under the name of each test",
+  wanted: "an object that maps test names to event counts",
   fits: (value) => isObject(value) && Object.values(value).every(COUNT.fits),
 });
 
 const FIELDS: Readonly<Record<keyof LabDefinition, Rule>> = {
   title: TITLE,
-  scenarios: optional({ ...OBJECT, wanted: "an object with a scenario under each name" }),
+  scenarios: optional({ ...OBJECT, wanted: "an object that maps names to scenarios" }),
   laws: optional(listOf("laws made with law()", isLaw)),
   service: optional({ wanted: "made with service()", fits: isService }),
   protocol: optional(NAME),
   standsOn: optional(listOf("names of lab parts", NAME.fits)),
-  isElective: optional({ wanted: "true, or left out", fits: (value) => value === true }),
+  isElective: optional({ wanted: "true or omitted", fits: (value) => value === true }),
   search: optional({
     wanted: "{ mayStart, mayCrash }, each true or false",
     fits: (value) => isObject(value) && typeof value.mayStart === "boolean" && typeof value.mayCrash === "boolean",

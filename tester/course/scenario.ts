@@ -142,7 +142,7 @@ export function canBeReal({
 
 const FIELDS: Readonly<Partial<Record<keyof ScenarioData, Rule>>> = {
   points: { wanted: "a number of at least 0", fits: (value) => Number.isFinite(value) && (value as number) >= 0 },
-  shows: listOf(`some of ${Object.keys(POINTS).join(", ")}`, (point) => Object.hasOwn(POINTS, point as string)),
+  shows: listOf(`values from ${Object.keys(POINTS).join(", ")}`, (point) => Object.hasOwn(POINTS, point as string)),
   servers: COUNT,
   groups: optional(
     listOf(

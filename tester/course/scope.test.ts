@@ -87,8 +87,8 @@ const story = scenario("a story", { points: 100, shows: [], servers: 3, network:
 
 test.each([
   [{ beyond: { stroy: "so." } }, /"stroy" isn't a test that the lab part lists/],
-  [{ servers: [2, 4] }, /servers must be a list of cluster sizes with 3 or 5/],
-  [{ scenarios: { story } }, /the name of a scenario must be a new one/],
+  [{ servers: [2, 4] }, /servers must be a list of cluster sizes that includes 3 or 5/],
+  [{ scenarios: { story } }, /the name of a scenario must be unique/],
 ])("a lab part with the scope %j is refused", (scope, sentence) => {
   expect(() => lab({ title: "a lab", scenarios: { story }, scopes: { "go-labs": scope } })).toThrow(sentence);
 });

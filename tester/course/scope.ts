@@ -30,17 +30,17 @@ const WALKED = [3, 5];
 
 const FIELDS = {
   servers: optional({
-    wanted: `a list of cluster sizes with ${WALKED.join(" or ")} among them`,
+    wanted: `a list of cluster sizes that includes ${WALKED.join(" or ")}`,
     fits: (sizes) => Array.isArray(sizes) && sizes.every(COUNT.fits) && WALKED.some((size) => sizes.includes(size)),
   }),
   walksGoBeyond: optional(FLAG),
-  numbers: optional({ wanted: "an object with a name under each year", fits: isObject }),
+  numbers: optional({ wanted: "an object that maps years to names", fits: isObject }),
   beyond: optional({
-    wanted: "an object with a reason under the name of each test",
+    wanted: "an object that maps test names to reasons",
     fits: (value) => isObject(value) && Object.values(value).every(TITLE.fits),
   }),
   scenarios: optional({
-    wanted: "an object with a scenario under each name",
+    wanted: "an object that maps names to scenarios",
     fits: (value) => isObject(value) && Object.values(value).every(isScenario),
   }),
 };
@@ -57,7 +57,7 @@ export function checkScopes(owner: string, scopes: Readonly<Record<string, LabSc
     checkNames(where, "test that the lab part lists", scope.beyond, tests);
     for (const test of Object.keys(scope.scenarios ?? {})) {
       checkValue(where, "the name of a scenario", test, NAME);
-      checkValue(where, "the name of a scenario", test, { wanted: "a new one", fits: () => !taken.has(test) });
+      checkValue(where, "the name of a scenario", test, { wanted: "unique", fits: () => !taken.has(test) });
       taken.add(test);
     }
   }

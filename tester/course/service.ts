@@ -92,9 +92,9 @@ export interface Service {
   outlastsFaults: boolean;
 }
 
-const IDENTIFIER = matching(/^[A-Za-z]\w*$/, "a name of letters and digits");
+const IDENTIFIER = matching(/^[A-Za-z]\w*$/, "made of letters and digits");
 
-const FLAG = optional({ wanted: "true, or left out", fits: (value) => value === true });
+const FLAG = optional({ wanted: "true or omitted", fits: (value) => value === true });
 
 const FIELDS: Readonly<Record<keyof ServiceDefinition<Json>, Rule>> = {
   name: {
@@ -174,7 +174,7 @@ export function service<State>(definition: ServiceDefinition<State>): Service {
 function checkServer(owner: string, which: string, server: ServerClass): void {
   checkDefinition(`${which} of ${owner}`, server, { ...CLASS, isPlain: FLAG });
   if (["Raft", "Replica"].includes(server.className))
-    throw new UsageError(`In ${owner}, ${which} can't have the name of its replica's class.`);
+    throw new UsageError(`In ${owner}, ${which} can't have the same name as its replica's class.`);
 }
 
 function withDefaults(owner: string, signatures: Signatures): Record<string, OperationSignature> {

@@ -21,7 +21,7 @@ const everyLaw: readonly Law[] = protocols.flatMap((protocol) => lawsOf(protocol
 
 const WORDS = new Map<string, LawWords>([...Object.entries(PROGRAM_LAWS), ...Object.entries(DEMANDS)]);
 
-const UNNAMED: LawWords = { title: "A law was violated", source: "" };
+const UNNAMED: LawWords = { title: "A law was broken", source: "" };
 
 /** Finds a law defined by a lab part. If two parts have a law with this name, the title in `said` picks one. */
 function lawOfLab(name: string, said?: LawWords): Law | undefined {

@@ -42,7 +42,7 @@ test("a write is answered by one server alone, which has applied it", () => {
   expect(breach(...told)).toEqual({
     law: "answered-by-the-service",
     servers: [C0],
-    what: `C0's put("x", "1") was answered, but no majority can have stored it.`,
+    what: `C0's put("x", "1") was answered, but no majority could have stored it.`,
     expected: "at least 2 of 3 servers known to have received it",
     got: "S0",
   });

@@ -50,7 +50,7 @@ function onAnswer(
   if (!isWrite(invoke) || value === "") return undefined;
   if (!majority.isMadeBy(reached)) {
     const expected = `at least ${majority.size} of ${servers} servers known to have received it${majority.weightsNote}`;
-    return found(`${words} was answered, but no majority can have stored it.`, expected);
+    return found(`${words} was answered, but no majority could have stored it.`, expected);
   }
   if (before.hasApplied(clerk, clerk, epoch)) return undefined;
   const what = `${words} was answered, but no server had applied it.`;

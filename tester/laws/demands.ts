@@ -21,7 +21,7 @@ export const DEMANDS: Readonly<Record<DemandName, DemandWords>> = {
     what: "A leader was elected, but some healthy servers are in another term.",
   },
   calm: {
-    title: "No needless election",
+    title: "No unnecessary elections",
     source: "Raft §5.2",
     what: "The leader changed although nothing was wrong.",
   },
@@ -33,10 +33,10 @@ export const DEMANDS: Readonly<Record<DemandName, DemandWords>> = {
   "no-commit-without-majority": {
     title: "Nothing is committed without a majority",
     source: "Raft §5.3",
-    what: "An entry was applied although no majority can have stored it.",
+    what: "An entry was applied although no majority could have stored it.",
   },
   agreement: {
-    title: "A healthy majority agrees in time",
+    title: "A healthy majority reaches agreement in time",
     source: "Raft §5.3",
     what: "A majority is up and connected, but a command isn't applied on every server that should have it.",
   },
@@ -81,17 +81,17 @@ export const DEMANDS: Readonly<Record<DemandName, DemandWords>> = {
     what: "A client waited too long although a majority could have served it.",
   },
   "operation-speed": {
-    title: "An operation takes much less time than a heartbeat",
+    title: "An operation takes much less time than a heartbeat interval",
     source: "Raft §8",
     what: "Operations on a healthy network are slow.",
   },
   recovery: {
     title: "A restarted replica recovers in time",
     source: "VR §4.3",
-    what: "A majority that remembers the log has a primary, but a replica that restarted executes nothing new.",
+    what: "A majority still has the log and a primary, but a restarted replica executes nothing new.",
   },
   own: {
-    title: "The test's own check holds",
+    title: "The test's own check must pass",
     source: "",
     what: "A check made with demands.that() failed.",
   },

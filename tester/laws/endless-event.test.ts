@@ -28,5 +28,5 @@ test("a loop in Go hears of the lock, and of no thread, because a server has onl
 
 test("functions without a loop are named, too", () => {
   const found = thrown({ frames: ["at again (raft.ts:8:3)"] });
-  expect(found?.what).toBe("S1 is stuck in endless calls: again at raft.ts:8 keeps being called.");
+  expect(found?.what).toBe("S1 is stuck in an endless chain of calls: again at raft.ts:8 keeps being called.");
 });

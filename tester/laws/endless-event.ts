@@ -42,5 +42,5 @@ function loopOf({ text: loop, frames }: Thrown): string {
   const [, name, file, line] = /^at (?:async )?(?:(.*) \()?(.*?):(\d+)(?::\d+)?\)?$/.exec(frames[0] ?? "") ?? [];
   const at = file === undefined ? "" : ` at ${file}:${line}`;
   if (loop !== "") return `a loop${at}: ${loop}`;
-  return `endless calls: ${name ?? "a function"}${at} keeps being called.`;
+  return `an endless chain of calls: ${name ?? "a function"}${at} keeps being called.`;
 }

@@ -21,7 +21,7 @@ test.each<[string, TimedHappening]>([
     law: "killed-is-silent",
     servers: [1],
     what: "S1 was killed, but it keeps running.",
-    expected: "no calls, saves or applied entries later than 1,000 ms after kill()",
+    expected: "no calls, saves or applied entries more than 1,000 ms after kill()",
     got: `S1 ${did} 1001 ms after kill()`,
   });
 });

@@ -61,7 +61,7 @@ test("a long listing keeps its end", () => {
   letters.forEach((letter, i) => told.push(invoke(0, i, "append", letter), ok(0, i)));
   const swapped = `ba${letters.slice(2).join("")}`;
   const { evidence } = judged(...told, invoke(1, 99, "get"), ok(1, 99, swapped), END)!;
-  expect(evidence![0]).toBe("and 5 earlier operations on the same key, then:");
+  expect(evidence![0]).toBe("5 earlier operations on the same key, then:");
   expect(evidence).toHaveLength(13);
   expect(evidence!.at(-1)).toBe(`3.300 s to 3.400 s      C1  get("k") → "${swapped}"`);
 });

@@ -131,7 +131,7 @@ class OperationLog<Input> {
     const shown = told.slice(-EVIDENCE_LINES);
     const lines = shown.map((each) => `${this.spanOf(each)}  ${each.client}  ${this.tell(each)}`);
     const earlier = told.length - shown.length;
-    return earlier === 0 ? lines : [`and ${earlier} ${this.judging.earlier}, then:`, ...lines];
+    return earlier === 0 ? lines : [`${earlier} ${this.judging.earlier}, then:`, ...lines];
   }
 
   private spanOf({ invokedAt, returnedAt }: ClerkOperation<Input>): string {

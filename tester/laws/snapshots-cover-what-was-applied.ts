@@ -8,7 +8,7 @@ import type { Law } from "./law";
  */
 export const snapshotsCoverWhatWasApplied: Law = {
   name: "snapshots-cover-what-was-applied",
-  title: "Raft keeps the service's snapshots as they are, each with its index",
+  title: "Raft keeps each snapshot unchanged and with the right index",
   source: "Raft §7",
   kinds: ["snapshot", "applySnapshot", "save"],
   fold: ({ servers, role }) => {

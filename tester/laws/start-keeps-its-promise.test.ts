@@ -22,8 +22,8 @@ test("start says leader, getState doesn't", () => {
   expect(broken(state(0, 3, false), start(0, '"a"'), started(0, 1, 3))).toEqual({
     law,
     servers: [0],
-    what: "S0 reports from start() that it leads term 3, but getState disagrees.",
-    expected: "isLeader: false (S0 follows in term 3)",
+    what: "S0's start() reports that it leads term 3, but getState disagrees.",
+    expected: "isLeader: false (S0 isn't the leader in term 3)",
     got: "isLeader: true, index 1, term 3",
   });
 });
@@ -46,7 +46,7 @@ test("indices of one term follow one another", () => {
   expect(broken(...TAKEN, start(0, '"c"'), started(0, 7, 3))).toEqual({
     law,
     servers: [0],
-    what: "In term 3, S0 gives a command index 7, right after index 5.",
+    what: "In term 3, S0 assigns index 7 to a command, right after index 5.",
     expected: "index 6",
     got: "index 7",
   });

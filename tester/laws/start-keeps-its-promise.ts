@@ -99,8 +99,10 @@ function onStarted(
   if (!leads(known, term)) {
     return {
       servers: [server],
-      what: `${name} reports from start() that it leads term ${term}, but getState disagrees.`,
-      expected: known.isLeader ? `term ${known.term}` : `isLeader: false (${name} follows in term ${known.term})`,
+      what: `${name}'s start() reports that it leads term ${term}, but getState disagrees.`,
+      expected: known.isLeader
+        ? `term ${known.term}`
+        : `isLeader: false (${name} isn't the leader in term ${known.term})`,
       got: `isLeader: true, index ${index}, term ${term}`,
     };
   }
@@ -108,7 +110,7 @@ function onStarted(
   if (known.lastIndex > 0 && index !== expected) {
     return {
       servers: [server],
-      what: `In term ${term}, ${name} gives a command index ${index}, right after index ${known.lastIndex}.`,
+      what: `In term ${term}, ${name} assigns index ${index} to a command, right after index ${known.lastIndex}.`,
       expected: `index ${expected}`,
       got: `index ${index}`,
     };

@@ -48,6 +48,6 @@ function shortened(frames: readonly string[]): string[] {
   const isRepeated = (i: number): boolean => frames[i] === frames[i + 1];
   return frames.flatMap((frame, i) => {
     if (i > 0 && frames[i - 1] === frame) return [];
-    return [isRepeated(i) ? `${frame}, again and again` : frame];
+    return [isRepeated(i) ? `${frame}, repeatedly` : frame];
   });
 }

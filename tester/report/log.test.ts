@@ -61,7 +61,7 @@ test("topics choose what is shown: a reply goes with its call, a clerk's call wi
   expect(texts({ topics: new Set(["client"]) }).slice(4)).toEqual(["-> S1 get #3 {}", "-> C0 reply #3 {}", ""]);
   expect(texts({ topics: new Set(["log", "timer"]) }).slice(4)).toEqual([
     "-> S1 appendEntries #2 {}",
-    "timer 4 in 1.0 ms",
+    "timer 4 set for 1.0 ms",
     "",
   ]);
 });

@@ -27,6 +27,6 @@ test("law, rule and times stay, with the servers", () => {
 
 test("a law whose name nobody knows is a law, and a pass has no outline", () => {
   const violation = { ...FAILED.violation!, law: "__proto__", title: SECRET, often: SECRET };
-  expect(outlineText(accountOf({ ...FAILED, violation }))).toBe("A law was violated\n    at 1.204 s, S0 and S2");
+  expect(outlineText(accountOf({ ...FAILED, violation }))).toBe("A law was broken\n    at 1.204 s, S0 and S2");
   expect(outlineText(accountOf(outcomeWith()))).toBe("");
 });

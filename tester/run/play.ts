@@ -22,7 +22,8 @@ export async function play(
     // If edits have removed everything that the scenario is waiting for, this timeout is simply the next event.
     if (cluster.edits.changesScenario) return end();
     // Each demand has a deadline, but a program that barely meets every deadline can take more than an hour in total.
-    if (cluster.sleptMs < RUN_LIMIT_MS / 2) return cluster.unmet("end", [], "an end within an hour", "none");
+    if (cluster.sleptMs < RUN_LIMIT_MS / 2)
+      return cluster.unmet("end", [], "the test to finish within an hour", "it is still running");
     stumble(new Error(`scenario ${scenario.lab}/${scenario.name} doesn't end within an hour of virtual time`));
   });
   const demands = new Demands(cluster);

@@ -74,7 +74,7 @@ test("entries that are applied at once are one line, and snapshots that the serv
   trace.record(1_000_000, { kind: "apply", server: 1, index: 1, command: "1" });
   trace.record(2_000_000, { kind: "snapshot", server: 0, index: 4, snapshot: "" });
   expect(storyOf(trace, violation(5, 0, 1), 3)).toEqual([
-    "1.000 s  S0 applies index 1 to 4",
+    "1.000 s  S0 applies indices 1 to 4",
     "1.000 s  S1 applies index 1: 1",
     "2.000 s  the service gives S0 a snapshot of everything up to index 4",
   ]);
@@ -104,7 +104,7 @@ test("tells restarts, crashes within an event, snapshots, and what the clerks co
     { kind: "ok", server: 3, operation: 3, value: "v" },
   ];
   expect(storyOf(traceOf(happenings), violation(8, 0, 3), 3)).toEqual([
-    "1.000 s  tester: crash S0, in the middle of an event: 2 of its 5 effects happen",
+    "1.000 s  tester: crash S0 mid-event, after 2 of 5 effects",
     "2.000 s  tester: restart S0",
     "3.000 s  S0 applies a snapshot of everything up to index 20",
     '4.000 s  C0 calls append("k", "v")',

@@ -51,7 +51,7 @@ function linesOf(burst: readonly TraceEvent[], describer: EventDescriber, server
 
 function burstWords(first: TraceEvent, last: TraceEvent, servers: number): string | undefined {
   if (first.kind === "apply" && last.kind === "apply")
-    return `${nameOf(last.server, servers)} applies index ${first.index} to ${last.index}`;
+    return `${nameOf(last.server, servers)} applies indices ${first.index} to ${last.index}`;
   if (first.kind !== "started" || last.kind !== "started") return undefined;
   return `${nameOf(last.server, servers)} accepts commands at indices ${first.index} to ${last.index} in term ${last.term}`;
 }

@@ -3,7 +3,7 @@ import { ODD_TEXTS, readBack, writeOddTexts } from "../../shared/versioned/traff
 
 /** One clerk writes unusual strings as keys and values, and a second clerk reads them back. */
 export default scenario(
-  "any key and any value",
+  "arbitrary keys and values",
   { points: 8, shows: ["service"], servers: 1, network: reliable, quick: 2, grade: 8 },
   async (stage) => {
     const { clients } = stage;

@@ -3,7 +3,7 @@ import { anotherLeads } from "../../shared/change-of-leader";
 
 /** Splits four servers into two pairs. Half of a cluster isn't a majority, so neither pair may elect a new leader (Raft §5.2). */
 export default scenario(
-  "an even cluster split in half",
+  "an even-sized cluster split in half",
   {
     points: 5,
     shows: ["re-election"],

@@ -21,7 +21,7 @@ const COUNTED_MS = 5;
  * replies at once.
  */
 export default scenario(
-  "late requests for votes",
+  "late vote requests",
   {
     points: 5,
     shows: ["re-election"],

@@ -4,7 +4,7 @@ import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
  * Two of four servers aren't a majority. Neither half may commit, and no committed entry is lost when they rejoin (Raft §5.3).
  */
 export default scenario(
-  "an even cluster split in half",
+  "an even-sized cluster split in half",
   { points: 3, shows: ["succession"], servers: 4, network: reliable, promises: ["disconnect", "partition"] },
   async ({ cluster, demands }) => {
     const before = await demands.agree("set a");

@@ -36,7 +36,7 @@ export default scenario(
       2 * heartbeatsIn(seconds),
       tried.seen.length,
       what,
-      "that allows for the heartbeats and as many retries, each after a delay",
+      "the limit allows for the heartbeats plus one delayed retry for each",
     );
     cluster.reconnect(absent);
     await demands.agree("set c");

@@ -5,7 +5,7 @@ import { reliable, scenario } from "raftlab/kit";
  * §5.3).
  */
 export default scenario(
-  "rejoin of a partitioned leader",
+  "a partitioned leader rejoins",
   {
     points: 3,
     shows: ["succession"],

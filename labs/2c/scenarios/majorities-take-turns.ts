@@ -5,7 +5,7 @@ import { reliable, scenario } from "raftlab/kit";
  * of the three. Every majority includes a server that has all committed entries (Raft §5.4).
  */
 export default scenario(
-  "majorities take turns",
+  "the majority keeps changing",
   {
     points: 3,
     shows: ["recovery"],

@@ -11,7 +11,7 @@ const MANY = 140;
  * not reappear (Raft §5.3 deletes a conflicting entry and all that follow; Figure 2 makes the log persistent).
  */
 export default scenario(
-  "a replaced tail stays replaced",
+  "a replaced log tail stays replaced",
   {
     points: 6,
     shows: ["recovery"],

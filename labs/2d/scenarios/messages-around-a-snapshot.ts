@@ -32,7 +32,7 @@ type Trouble = (stage: ScenarioContext, leader: NodeId, receiver: NodeId) => Pro
  * pieces of the same snapshot (Raft §7, Figure 13).
  */
 export default scenario(
-  "old messages while a snapshot arrives",
+  "old messages arrive along with a snapshot",
   {
     points: 10,
     shows: ["compaction"],

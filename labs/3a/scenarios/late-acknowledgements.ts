@@ -43,7 +43,7 @@ type Lag = (cluster: Cluster, leader: NodeId, laggard: NodeId, clerks: Clerks) =
  * Finally, clients read from a follower that is missing a write.
  */
 export default scenario(
-  "a read and late acknowledgments",
+  "late acknowledgments during a read",
   {
     points: 5,
     shows: ["failover"],

@@ -12,7 +12,7 @@ const LIMIT_MS = AWAY_MS + LEADER_WITHIN_MS + AGREE_WITHIN_MS;
  * waiting clients have been served. No client may wait longer than one round takes.
  */
 export default scenario(
-  "the longest wait of any client",
+  "no client waits too long",
   {
     points: 3,
     shows: ["failover"],

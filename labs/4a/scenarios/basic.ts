@@ -3,7 +3,7 @@ import { allServersCount, increment } from "../../shared/counter/stories";
 
 /** Each increment returns the next count, and all servers execute it. Corresponds to MIT's TestBasic4A. */
 export default scenario(
-  "increments in a row",
+  "sequential increments",
   { points: 8, shows: ["service"], servers: 3, network: reliable, classic: true, quick: 2, grade: 8 },
   async (stage) => {
     const { clients } = stage;

@@ -4,7 +4,7 @@ import { ODD_TEXTS, writeOddTexts } from "../../shared/versioned/traffic";
 
 /** Writes unusual strings as keys and values. The next leader must return them unchanged. */
 export default scenario(
-  "any key and any value",
+  "arbitrary keys and values",
   { points: 3, shows: ["failover"], servers: 3, network: reliable, quick: 1, grade: 4, promises: ["disconnect"] },
   async (stage) => {
     const { clients } = stage;

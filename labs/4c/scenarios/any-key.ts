@@ -5,7 +5,7 @@ import { ODD_TEXTS, writeOddTexts } from "../../shared/versioned/traffic";
 
 /** Unusual keys and values, at different versions, must come back from a snapshot unchanged. */
 export default scenario(
-  "any key survives in a snapshot",
+  "arbitrary keys survive in a snapshot",
   {
     points: 6,
     shows: ["compaction"],

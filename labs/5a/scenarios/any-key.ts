@@ -7,7 +7,7 @@ import { untilSnapshots } from "../../shared/sharded/stories";
 const ODD_TEXTS = ["__proto__", "constructor", "", "0", 'a "quoted"\nline', "größe 😀", "config"];
 
 export default scenario(
-  "any key moves with its version",
+  "arbitrary keys move with their versions",
   {
     points: 3,
     shows: ["service"],

@@ -9,7 +9,7 @@ import { STEER_MS, toAllServers, untilSnapshots } from "../../shared/sharded/sto
  * after it restarts from a snapshot.
  */
 export default scenario(
-  "a shard between two owners",
+  "a shard in transit between two groups",
   {
     points: 5,
     shows: ["service"],

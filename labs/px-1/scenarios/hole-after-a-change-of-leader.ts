@@ -6,7 +6,7 @@ import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
  * that sends all pending commands together has no such hole.
  */
 export default scenario(
-  "a hole after a change of leader",
+  "a hole in the log after a leader change",
   { points: 6, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
   async ({ cluster, demands }) => {
     await demands.agree("set a");

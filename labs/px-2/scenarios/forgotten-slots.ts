@@ -6,7 +6,7 @@ import { elect, reliable, scenario, SETTLE_MS } from "raftlab/kit";
  * Complex §4.2).
  */
 export default scenario(
-  "a candidate that has missed forgotten slots",
+  "a candidate lacks slots that others have discarded",
   {
     points: 6,
     shows: ["succession"],

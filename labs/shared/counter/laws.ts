@@ -1,6 +1,7 @@
 /** The laws of the state machine layer. They read only the provided counter's replies, never the layer's log entries. */
 import type { LawFinding } from "raftlab/kit";
 import { fieldsOf, lawOnHistory, show, type Answer, type Call, type History, type Line } from "../versioned/history";
+import { withId } from "../versioned/law-id";
 import { isCount } from "../versioned/laws";
 
 export const SUBMIT = "CounterServer.submit";
@@ -75,16 +76,19 @@ function shownBy({ method }: Call, { reply }: Answer): [id: unknown, count: numb
     : [];
 }
 
-export const oneOrder = lawOnHistory("All servers carry out the same requests in the same order", (history) => {
-  const order = new Order(history);
-  return {
-    sent: ({ method, args }) => void (method === SUBMIT && order.submitted.add(args.id)),
-    answered(call, answer) {
-      for (const [id, count] of shownBy(call, answer)) {
-        const finding = order.note(id, count, answer);
-        if (finding !== undefined) return finding;
-      }
-      return undefined;
-    },
-  };
-});
+export const oneOrder = withId(
+  "all-servers-carry-out-the-same-requests-in-the-same-order",
+  lawOnHistory("All servers execute the same requests in the same order", (history) => {
+    const order = new Order(history);
+    return {
+      sent: ({ method, args }) => void (method === SUBMIT && order.submitted.add(args.id)),
+      answered(call, answer) {
+        for (const [id, count] of shownBy(call, answer)) {
+          const finding = order.note(id, count, answer);
+          if (finding !== undefined) return finding;
+        }
+        return undefined;
+      },
+    };
+  }),
+);

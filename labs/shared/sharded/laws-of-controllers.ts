@@ -1,6 +1,7 @@
 /** The laws of controllers. They check a controller's messages, and when its operations return. */
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { fieldsOf, lawOnMessages, show, type History, type Line, type Operation } from "../versioned/history";
+import { withId } from "../versioned/law-id";
 import { ALL_SHARDS, textOf, type Config } from "./config";
 import { differenceOf } from "./laws-of-groups";
 import { isChange, queriesCountUp, queriesShowChanges } from "./laws-of-queries";
@@ -32,54 +33,57 @@ function storeLines(history: History): Line[] {
   ]);
 }
 
-export const oneConfigPerNumber = lawOnMessages("Shards move for only one configuration of each number", (history) => {
-  const moves = movesIn(history);
-  const fits = (config: Config, { verb, shard, num, group }: Step): boolean => {
-    const [from, to] = [moves.published(num - 1)?.shards[shard], config.shards[shard]];
-    return from !== undefined && from !== to && group === (verb === "install" ? to : from);
-  };
-  /** The distinct steps so far, by configuration number. */
-  const acted = new Map<number, Step[]>();
-  const clash = (what: string, earlier: Step): LawFinding => {
-    const evidence = history.evidence(storeLines(history), [moves.lineOf(earlier)]);
-    return {
-      what: `${what}, but earlier ${tell(history, earlier)}, as part of a different proposal.`,
-      ...evidence,
+export const oneConfigPerNumber = withId(
+  "shards-move-for-only-one-configuration-of-each-number",
+  lawOnMessages("For each configuration number, only one proposal may move shards", (history) => {
+    const moves = movesIn(history);
+    const fits = (config: Config, { verb, shard, num, group }: Step): boolean => {
+      const [from, to] = [moves.published(num - 1)?.shards[shard], config.shards[shard]];
+      return from !== undefined && from !== to && group === (verb === "install" ? to : from);
     };
-  };
-  return {
-    sent(call) {
-      const step = moves.stepOf(call);
-      if (step === undefined) return undefined;
-      const before = acted.get(step.num) ?? [];
-      if (before.some(({ verb, shard, group }) => verb === step.verb && shard === step.shard && group === step.group))
-        return undefined;
-      acted.set(step.num, [...before, step]);
-      const fitting = moves
-        .proposals(step.num)
-        .map(configOf)
-        .filter((config) => fits(config, step));
-      if (fitting.length === 0) return needless(history, step);
-      const published = moves.published(step.num);
-      if (published !== undefined && !fits(published, step))
-        return moves.about(
-          step.shard,
-          { what: `${tell(history, step)}, but a different proposal with that number has been published.` },
-          storeLines(history),
+    /** The distinct steps so far, by configuration number. */
+    const acted = new Map<number, Step[]>();
+    const clash = (what: string, earlier: Step): LawFinding => {
+      const evidence = history.evidence(storeLines(history), [moves.lineOf(earlier)]);
+      return {
+        what: `${what}, but earlier ${tell(history, earlier)}, as part of a different proposal.`,
+        ...evidence,
+      };
+    };
+    return {
+      sent(call) {
+        const step = moves.stepOf(call);
+        if (step === undefined) return undefined;
+        const before = acted.get(step.num) ?? [];
+        if (before.some(({ verb, shard, group }) => verb === step.verb && shard === step.shard && group === step.group))
+          return undefined;
+        acted.set(step.num, [...before, step]);
+        const fitting = moves
+          .proposals(step.num)
+          .map(configOf)
+          .filter((config) => fits(config, step));
+        if (fitting.length === 0) return needless(history, step);
+        const published = moves.published(step.num);
+        if (published !== undefined && !fits(published, step))
+          return moves.about(
+            step.shard,
+            { what: `${tell(history, step)}, but a different proposal with that number has been published.` },
+            storeLines(history),
+          );
+        if (fitting.some((config) => before.every((each) => fits(config, each)))) return undefined;
+        return clash(
+          tell(history, step),
+          before.find((each) => !fits(fitting[0], each))!,
         );
-      if (fitting.some((config) => before.every((each) => fits(config, each)))) return undefined;
-      return clash(
-        tell(history, step),
-        before.find((each) => !fits(fitting[0], each))!,
-      );
-    },
-    answered(call) {
-      const { config } = moves.publications.find((each) => each.call === call) ?? {};
-      const other = config && acted.get(config.num!)?.find((step) => !fits(config as Config, step));
-      return other && clash(`${history.run.nameOf(call.client)} published configuration ${config!.num}`, other);
-    },
-  };
-});
+      },
+      answered(call) {
+        const { config } = moves.publications.find((each) => each.call === call) ?? {};
+        const other = config && acted.get(config.num!)?.find((step) => !fits(config as Config, step));
+        return other && clash(`${history.run.nameOf(call.client)} published configuration ${config!.num}`, other);
+      },
+    };
+  }),
+);
 
 function needless(history: History, step: Step): LawFinding {
   const moves = movesIn(history);

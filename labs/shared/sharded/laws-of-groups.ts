@@ -83,7 +83,7 @@ function onFreeze(history: History, step: Step, answer: Answer): LawFinding | un
   if (put === undefined) return undefined;
   const arrival = { ...answer.delivered, text: `the freeze reaches ${history.run.nameOf(answer.server)}` };
   const write = history.lineOfCall(put);
-  const what = `${freeze} is missing a write that got OK.`;
+  const what = `${freeze} is missing a write that was acknowledged with OK.`;
   const kept = [write, arrival, moves.lineOf(step, answer)];
   return {
     what,

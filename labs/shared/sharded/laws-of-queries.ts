@@ -55,7 +55,7 @@ export function queriesCountUp(history: History): Watcher {
       earlier.push(query);
       if (rival !== undefined)
         return {
-          what: `${returns} a configuration ${config.num} that differs from an earlier query's.`,
+          what: `${returns} configuration ${config.num}, but an earlier query returned a different one with that number.`,
           ...evidenceOf(history, rival, query),
         };
       if (newer === undefined) return undefined;

@@ -142,18 +142,21 @@ function attemptsOf({ op, args: [key], calls }: Operation, server?: string): Cal
  * for a write that took effect.
  */
 export function clerksReportTheReply(server: string, whereabouts = NOWHERE): ReturnType<typeof lawOnHistory> {
-  return lawOnHistory("A clerk reports what a server has answered", (history) => ({
-    ended(operation) {
-      const attempts = isOnKey(operation) ? attemptsOf(operation, server) : undefined;
-      const judge = history.run.hasOwnMessages ? objectionToOwnReport : objectionToReport;
-      const objection = attempts && judge(operation, attempts);
-      if (objection === undefined) return undefined;
-      const { sentence, lines } = whereabouts(history, operation.args[0] as string);
-      const kept = [...history.linesOfCalls(attempts!), history.lineOf(operation)];
-      const what = `${history.tell(operation)} returned ${showResult(operation.result)}, but ${objection.what}${sentence}`;
-      return { ...objection, what, ...history.evidence(lines, kept) };
-    },
-  }));
+  return withId(
+    "a-clerk-reports-what-a-server-has-answered",
+    lawOnHistory("A clerk's result matches the servers' replies", (history) => ({
+      ended(operation) {
+        const attempts = isOnKey(operation) ? attemptsOf(operation, server) : undefined;
+        const judge = history.run.hasOwnMessages ? objectionToOwnReport : objectionToReport;
+        const objection = attempts && judge(operation, attempts);
+        if (objection === undefined) return undefined;
+        const { sentence, lines } = whereabouts(history, operation.args[0] as string);
+        const kept = [...history.linesOfCalls(attempts!), history.lineOf(operation)];
+        const what = `${history.tell(operation)} returned ${showResult(operation.result)}, but ${objection.what}${sentence}`;
+        return { ...objection, what, ...history.evidence(lines, kept) };
+      },
+    })),
+  );
 }
 
 function objectionToReport({ op, args, result }: Operation, attempts: readonly Call[]): LawFinding | undefined {
@@ -195,7 +198,7 @@ function objectionToOwnReport(operation: Operation, attempts: readonly Call[]): 
   const { op, result, calls } = operation;
   const { status = result } = fieldsOf(result);
   if (!RESULTS[op].includes(status))
-    return { what: "that isn't a result that a clerk may return.", expected: `one of ${RESULTS[op].join(", ")}` };
+    return { what: "a clerk must never return that result.", expected: `one of ${RESULTS[op].join(", ")}` };
   const isQuery = ({ method }: Call): boolean => method.endsWith(".get");
   const [only] = attempts;
   const isAlone = attempts.length === 1 && calls.every((call) => call === only || isQuery(call));

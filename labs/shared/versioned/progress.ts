@@ -30,27 +30,30 @@ function isRead(answer: Answer | undefined): boolean {
 }
 
 /** Describes an operation that timed out. The test itself enforces the time limit. */
-export const operationsEnd = lawOnHistory(
-  "Every operation ends in time",
-  (history) => ({
-    unmet({ demand, servers, expected }) {
-      const operation = demand === "operation" ? history.open.get(servers[0]) : undefined;
-      if (operation === undefined) return undefined;
-      const { client, calls } = operation;
-      // A client that polls gets many replies, and only the last one shows what it is waiting for.
-      const isPolling = calls.filter(({ answers }) => isRead(answers[0])).length > 1;
-      const polls = history.linesOfCalls(calls.filter(({ isReturned }) => isReturned)).slice(-1);
-      const lines = isPolling ? [...putsBehind(history, operation), ...polls] : stuckLines(history, operation);
-      return {
-        what: `${history.tell(operation)} didn't return.`,
-        servers: [client],
-        expected: `a result ${expected.slice(expected.lastIndexOf("within"))}`,
-        got: `none, after ${calls.length} ${calls.length === 1 ? "request" : "requests"}`,
-        ...history.evidence([history.lineOf(operation)], lines),
-      };
-    },
-  }),
-  { isSafety: false },
+export const operationsEnd = withId(
+  "every-operation-ends-in-time",
+  lawOnHistory(
+    "Every operation finishes in time",
+    (history) => ({
+      unmet({ demand, servers, expected }) {
+        const operation = demand === "operation" ? history.open.get(servers[0]) : undefined;
+        if (operation === undefined) return undefined;
+        const { client, calls } = operation;
+        // A client that polls gets many replies, and only the last one shows what it is waiting for.
+        const isPolling = calls.filter(({ answers }) => isRead(answers[0])).length > 1;
+        const polls = history.linesOfCalls(calls.filter(({ isReturned }) => isReturned)).slice(-1);
+        const lines = isPolling ? [...putsBehind(history, operation), ...polls] : stuckLines(history, operation);
+        return {
+          what: `${history.tell(operation)} didn't return.`,
+          servers: [client],
+          expected: `a result ${expected.slice(expected.lastIndexOf("within"))}`,
+          got: `none, after ${calls.length} ${calls.length === 1 ? "request" : "requests"}`,
+          ...history.evidence([history.lineOf(operation)], lines),
+        };
+      },
+    }),
+    { isSafety: false },
+  ),
 );
 
 /** Returns a law that gives its own title and message to a test's failed check, if the check's `expected` contains `phrase`. */

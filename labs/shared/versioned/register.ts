@@ -84,7 +84,7 @@ export class Register {
       return { what, expected: "one write per version", witnesses: [proof, put] };
     }
     if (!this.canReach(version - 1)) {
-      const what = `${shows}, but no put can have created version ${version - 1}.`;
+      const what = `${shows}, but no put could have created version ${version - 1}.`;
       return { what, expected: "consecutive versions", witnesses: [put] };
     }
     this.writers.set(version, { put, shownBy });
@@ -110,7 +110,7 @@ export class Register {
     const reached = put.result === "ErrNoKey" ? 0 : version <= floor ? version + 1 : 1;
     const needed = version < this.proofs.length ? version + 1 : reached;
     if (this.canReach(needed)) return void this.prove(reached, put);
-    const what = `${returned}, but no other put can have created version ${needed}.`;
+    const what = `${returned}, but no other put could have created version ${needed}.`;
     const expected = needed === version + 1 ? "OK or ErrMaybe" : "ErrNoKey";
     return { what, expected, witnesses: this.putsAt(needed - 1) };
   }

@@ -15,7 +15,7 @@ const OPERATIONS_SENT_MAX = 4 * 2 * SNAPSHOT_EVERY;
  * own or the primary's, and the operations after it. It must not be sent every operation since the start.
  */
 export default scenario(
-  "a checkpoint in place of the log",
+  "a checkpoint is sent instead of the log",
   {
     points: 6,
     shows: ["compaction", "recovery"],

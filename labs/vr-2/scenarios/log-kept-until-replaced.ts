@@ -19,7 +19,7 @@ const ACTED_MS = 50;
  * its log in the meantime, the operation is lost. A correct program keeps it.
  */
 export default scenario(
-  "a replica needs its log until the new one arrives",
+  "a replica keeps its log until the new one arrives",
   {
     points: 8,
     shows: ["succession"],

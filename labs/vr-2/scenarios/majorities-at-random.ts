@@ -16,7 +16,7 @@ const MOMENT_MS = 6;
  * committed operation may be lost (VR §8).
  */
 export default scenario(
-  "majorities take turns at random",
+  "the majority keeps changing at random",
   {
     points: 4,
     shows: ["recovery", "succession"],

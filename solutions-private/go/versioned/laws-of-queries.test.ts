@@ -55,7 +55,7 @@ describe("queries count up", () => {
     ["a configuration that no controller was given.", proposed().query(null)],
     ["a configuration that no controller was given.", new Story().query(SECOND).propose(C0, SECOND)],
     [
-      "a configuration 2 that differs from an earlier query's.",
+      "configuration 2, but an earlier query returned a different one with that number.",
       proposed().propose(C1, RIVAL).query(SECOND).query(RIVAL),
     ],
     ["configuration 1, but an earlier query returned 2.", proposed().query(SECOND).query(FIRST)],

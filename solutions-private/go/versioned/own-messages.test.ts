@@ -89,8 +89,8 @@ describe("a clerk with messages of its own", () => {
       "its only attempt was rejected",
       attempt(REFUSED, putting().call(C0, STORE, "Store.get", { key: "config" }, OK)).end(C0, "ErrMaybe"),
     ],
-    ["that isn't a result that a clerk may return", attempt().end(C0, "ErrWrongLeader")],
-    ["that isn't a result that a clerk may return", new Script().begin(C0, "get", KEY).end(C0, { status: "ErrMaybe" })],
+    ["a clerk must never return that result", attempt().end(C0, "ErrWrongLeader")],
+    ["a clerk must never return that result", new Script().begin(C0, "get", KEY).end(C0, { status: "ErrMaybe" })],
   ])("is wrong if %s", (why, script) => {
     expect(script.breachOf(law)?.what).toContain(`, but ${why}`);
   });

@@ -67,7 +67,7 @@ test.each([
   [
     "waits-for-a-group-that-left",
     "5c/old-controller-returns",
-    /Every operation ends in time[^]*it sent requests to G2, which is down/,
+    /Every operation finishes in time[^]*it sent requests to G2, which is down/,
   ],
 ])("%s fails %s, and Raft is not blamed", async (name, test, words) => {
   const text = await failureIn(

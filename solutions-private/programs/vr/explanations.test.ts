@@ -10,7 +10,7 @@ test.each([
   [
     "prepare-never-sent-again",
     "vr-1/operation-of-the-old-view",
-    /^S\d sends operation \d+ for the last time, but never commits it$/,
+    /^S\d sends operation \d+ for the last time, and never commits it$/,
   ],
   ["gaps-stay", "vr-1/concurrent-starts", /^S\d has operations only up to \d+, but S\d has them up to \d+$/],
   ["commit-unheard", "vr-1/basic-agreement", /^S\d has operation 1, which S0 has committed, but doesn't execute it$/],

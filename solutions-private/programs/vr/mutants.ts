@@ -285,7 +285,7 @@ const recovery: readonly Mutant[] = [
     lab: "vr-2",
     sin: "As the paper has it: over a crash a replica forgets that it asked for a view.",
     rule: "view-outlives-a-crash",
-    source: "Michael and others, DISC 2017",
+    source: "Michael et al., DISC 2017",
     changes: [
       { find: "JSON.stringify({ view, checkpointNumber })", replace: "JSON.stringify({ view: 0, checkpointNumber })" },
     ],

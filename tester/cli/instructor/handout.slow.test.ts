@@ -48,7 +48,7 @@ test("the command says how many files there are, and one hash of them all", () =
 longTest("what is there already is spared, unless forced", async () => {
   expect(await raftlab(["handout", out])).toEqual({
     stdout: "",
-    stderr: `raftlab: ${out} is not empty. Name another folder, or use --force to replace what an earlier run wrote there. Other files in it stay.\n`,
+    stderr: `raftlab: ${out} is not empty. Choose another folder, or use --force to replace what an earlier run wrote there. Other files in it stay.\n`,
     code: 1,
   });
   expect(await raftlab(["handout", out, "--force"])).toEqual({ stdout, stderr: "", code: 0 });

@@ -120,7 +120,7 @@ describe("calm", () => {
     expect(await unmet({ ...LED, 2: [[1_500, state(1, false)]] }, calm)).toEqual({
       demand: "same-term",
       servers: [2],
-      expected: "all servers in S0's term 1, 1000 ms after there is a leader",
+      expected: "all servers to be in term 1 (S0's term) within 1000 ms of the election",
       got: "S0 leads term 1, S1 is in term 1, S2 is in term 0",
     });
   });
@@ -132,7 +132,7 @@ describe("calm", () => {
     expect(await unmet({ ...LED, 0: [...LED[0], [2_500, change]] }, calm)).toMatchObject({
       demand: "calm",
       servers: [0],
-      expected: "S0 still leads term 1, because all links and servers are fine",
+      expected: "S0 still leads term 1, because all links and servers are healthy",
     });
   });
 
@@ -312,7 +312,7 @@ test("notCommitted: nobody applies at or above an index", async () => {
   expect(await unmet({ 1: [[500, apply(1, "a"), apply(2, "b")]] }, story)).toMatchObject({
     demand: "no-commit-without-majority",
     servers: [1],
-    expected: "nobody applies index 2, because no majority can have stored it",
+    expected: "no server applies index 2, because no majority could have stored it",
   });
 });
 

@@ -115,7 +115,7 @@ export class Demands {
     const isAstray = (id: NodeId): boolean => cluster.server(id).term !== term;
     const astray = cluster.differences.ownTerms === undefined ? members.filter(isAstray) : [];
     if (astray.length > 0 && !this.isWaived("command", "wait")) {
-      const expected = `all servers in ${cluster.name(leader)}'s term ${term}, ${SETTLE_MS} ms after there is a leader`;
+      const expected = `all servers to be in term ${term} (${cluster.name(leader)}'s term) within ${SETTLE_MS} ms of the election`;
       cluster.unmet("same-term", astray, expected, this.terms(members));
     }
     await this.keeps(leader, forMs);
@@ -132,7 +132,7 @@ export class Demands {
     };
     if (cluster.edits.changesScenario) this.owing();
     if ((await cluster.untilOver(moved, forMs)) && !this.isWaived("command", "wait")) {
-      const expected = `${cluster.name(leader)} still leads term ${term}, because all links and servers are fine`;
+      const expected = `${cluster.name(leader)} still leads term ${term}, because all links and servers are healthy`;
       cluster.unmet("calm", [leader], expected, this.terms(cluster.servers));
     }
   }
@@ -228,7 +228,7 @@ export class Demands {
     await this.applied(taken.index, () => !server.isLeader || server.term !== taken.term);
   }
 
-  /** Requires that no server applies `index` or a later entry for `forMs`, because no majority can have stored it. */
+  /** Requires that no server applies `index` or a later entry for `forMs`, because no majority could have stored it. */
   async notCommitted(index: number, forMs: number): Promise<void> {
     const { cluster } = this;
     const few = this.weightedMajority();
@@ -237,7 +237,7 @@ export class Demands {
     // Another leader may have filled this index with a no-op.
     const isOwed = cluster.differences.noOps === undefined || cluster.healthy() === undefined;
     if (isApplied && isOwed && !this.isWaived("fault", "command", "wait")) {
-      const expected = `nobody applies index ${index}, because no majority can have stored it`;
+      const expected = `no server applies index ${index}, because no majority could have stored it`;
       cluster.unmet("no-commit-without-majority", cluster.appliedBy(index), expected, this.progress(cluster.servers));
     }
   }

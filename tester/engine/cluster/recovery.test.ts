@@ -38,7 +38,7 @@ test("a server that never recovers gets a verdict of its own", async () => {
   expect(unmet).toMatchObject([
     {
       demand: "recovery",
-      expected: "S1 applies up to index 1, like S0, within 10000 ms",
+      expected: "S1 catches up with S0 (index 1) within 10000 ms",
       got: "S1 applied up to index 0",
     },
   ]);

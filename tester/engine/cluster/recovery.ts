@@ -111,7 +111,7 @@ export class Recoveries {
     if (Math.max(applied, mayHave) >= owed) {
       this.timedOut.set(id, incarnation);
     } else {
-      const expected = `${cluster.name(id)} applies up to index ${owed}, like ${cluster.name(leader)}, within ${withinMs} ms`;
+      const expected = `${cluster.name(id)} catches up with ${cluster.name(leader)} (index ${owed}) within ${withinMs} ms`;
       cluster.unmet("recovery", [id], expected, `${cluster.name(id)} applied up to index ${applied}`);
     }
     return true;

@@ -22,7 +22,7 @@ const EDITS_FORM = [
   "i412.2-0     let only S2 and S0 continue after event 412",
   "q412.7.loss  run version 7 of the named continuations after event 412",
   "u…           repeat the moves that the playground recorded",
-  "The maximum is 1000000000 for a number, and 9 for a depth",
+  "Numbers can be at most 1000000000, and depths at most 9",
 ].join("\n");
 
 /** The largest number allowed in an edit. No run gets near it, and a random position must be below 2³². */

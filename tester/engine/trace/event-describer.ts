@@ -78,7 +78,7 @@ const VOCABULARY: Vocabulary = {
 
   boot: {
     label: ({ incarnation }) => (incarnation === 1 ? "boots" : "▸ restarts"),
-    line: ({ incarnation }) => (incarnation === 1 ? "boots" : `boots again (incarnation ${incarnation})`),
+    line: ({ incarnation }) => (incarnation === 1 ? "boots" : `boots again (boot ${incarnation})`),
     sentence: ({ incarnation, server }, { name }) =>
       incarnation === 1 ? undefined : `tester: restart ${name(server)}`,
   },
@@ -86,10 +86,7 @@ const VOCABULARY: Vocabulary = {
     label: ({ kept, cut }) => (cut === 0 ? "✕ crash" : `✕ crash: ${kept} of ${counted(kept + cut, "effect")}`),
     line: ({ kept, cut }) => (cut === 0 ? "CRASHES" : `CRASHES after ${kept} of ${counted(kept + cut, "effect")}`),
     sentence({ server, kept, cut }, { name }) {
-      const how =
-        cut === 0
-          ? ""
-          : `, in the middle of an event: ${kept} of its ${counted(kept + cut, "effect")} ${kept === 1 || kept + cut === 1 ? "happens" : "happen"}`;
+      const how = cut === 0 ? "" : ` mid-event, after ${kept} of ${counted(kept + cut, "effect")}`;
       return `tester: crash ${name(server)}${how}`;
     },
   },
@@ -141,8 +138,8 @@ const VOCABULARY: Vocabulary = {
       `${name(server)} applies ${numbers.index} ${index}: ${brief(command)}`,
   },
   applySnapshot: {
-    label: ({ index }) => `● applies snapshot to ${index}`,
-    line: ({ index, term }) => `applies snapshot to ${index}, term ${term}`,
+    label: ({ index }) => `● applies snapshot up to ${index}`,
+    line: ({ index, term }) => `applies snapshot up to ${index}, term ${term}`,
     sentence: ({ server, index }, { name, numbers }) =>
       `${name(server)} applies a snapshot of everything up to ${numbers.index} ${index}`,
   },
@@ -177,8 +174,8 @@ const VOCABULARY: Vocabulary = {
   log: { label: ({ text }) => `| ${brief(text, 48)}`, line: ({ text }) => `| ${text}` },
 
   fire: { line: ({ timer }) => `timer ${timer} fires` },
-  arm: { line: ({ timer, delayUs }) => `timer ${timer} in ${(delayUs / 1_000).toFixed(1)} ms` },
-  disarm: { line: ({ timer }) => `timer ${timer} off` },
+  arm: { line: ({ timer, delayUs }) => `timer ${timer} set for ${(delayUs / 1_000).toFixed(1)} ms` },
+  disarm: { line: ({ timer }) => `timer ${timer} cleared` },
 
   send: {
     line: ({ to, method, call, args }, { name }) => `-> ${name(to)} ${methodName(method)} #${call} ${args}`,

@@ -278,7 +278,7 @@ export class Watch {
     if (place > index && place < Infinity) {
       const isForgotten = this.snapshots.has(place - 1);
       const rule = isForgotten ? "decisions-reach-everybody" : "applied-once-in-order";
-      const what = `${this.findings.name(server)} applies the command of slot ${place} at slot ${index}`;
+      const what = `${this.findings.name(server)} applies the command from slot ${place} at slot ${index}`;
       const why = isForgotten ? `, and a snapshot ends at slot ${place - 1}` : "";
       return this.findings.add(rule, { n, atUs }, [server], `${what}${why}`, { index, isHint: true });
     }
@@ -315,7 +315,7 @@ export class Watch {
       ballot === term
         ? `${counted(promisers, "other server has", "other servers have")} promised that ballot`
         : `its last Prepare had ballot ${ballot}`;
-    const what = `${this.findings.name(server)} says in getState that it leads with ballot ${term}, but ${but}`;
+    const what = `${this.findings.name(server)} reports in getState that it leads with ballot ${term}, but ${but}`;
     this.findings.add("majority-promises", event, [server], what, { term });
   }
 }

@@ -8,7 +8,7 @@ export const messageWordsIn = (world: World): MessageWords => ({
     const request = world.requestOf(send);
     if (request?.kind === "vote") {
       const log = request.log && `, with a log that ends at index ${request.log.index} (term ${request.log.term})`;
-      const asks = isProbe(world, send) ? `asks ${whom} whether it would vote for it` : `asks ${whom} for its vote`;
+      const asks = isProbe(world, send) ? `asks ${whom} for a pre-vote` : `asks ${whom} for its vote`;
       return `${who} ${asks} in term ${request.term}${log ?? ""}`;
     }
     if (request?.kind === "append") return `${who}, in term ${request.term}, sends ${whom} ${appendWords(request)}`;

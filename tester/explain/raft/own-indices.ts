@@ -7,7 +7,7 @@ import type { RuleName } from "./rule";
 import type { World } from "./world";
 
 export const OWN_INDICES =
-  "The log and the service give a command different indices, so the tester can't look for mistakes in the log.";
+  "The log and the service use different indices for the same command, so the tester can't look for mistakes in the log.";
 
 /** The rules that can be checked without comparing an index seen by the service with an index in the log. */
 const WITHOUT_INDICES: readonly RuleName[] = [

@@ -17,7 +17,7 @@ export const RULES = {
   ),
   "no-vote-unasked": rule(
     "Raft §5.2, Figure 2 (votedFor)",
-    "a server enters a new term without a vote, unless it votes in that term",
+    "a server's vote from an earlier term doesn't carry over to a new term",
   ),
   "request-vote-tells-the-own-log": rule(
     "Raft §5.4.1, Figure 2 (RequestVote)",
@@ -39,7 +39,7 @@ export const RULES = {
   "terms-only-grow": rule("Raft §5.1, Figure 2 (currentTerm)", "a server's term never decreases"),
   "timer-reset-by-the-right-things": rule(
     "Raft §5.2, Figure 2 (Followers)",
-    "only the current leader and a granted vote reset the election timer",
+    "a message resets the election timer only if it is from the current leader or is a granted vote request",
   ),
   "leader-steps-down": rule(
     "Raft §5.1, Figure 2 (All Servers)",
@@ -137,7 +137,7 @@ export const RULES = {
   ),
   "snapshot-saved-with-its-state": rule(
     "Raft §7",
-    "a server passes a snapshot to the persister together with the state that belongs to it",
+    "a server passes a snapshot to the persister together with the matching Raft state",
   ),
 
   // The key/value service

@@ -29,7 +29,7 @@ export function hiddenIn(world: World): string[] {
   if (world.saves.unread > world.saves.read) {
     sentences.push(
       world.savedStates.isUnplaced
-        ? "The tester can't tell which indices the saved log's entries have, so it can't see what is on disk."
+        ? "The tester can't tell the indices of the saved log entries, so it can't see what is on disk."
         : "The tester can't read the saved state, so it can't see what is on disk. It looks for JSON with currentTerm, votedFor and log.",
     );
   }

@@ -77,7 +77,7 @@ function retries(run: ServiceRun, { invoke, attempts }: Operation): string | und
 function silence(run: ServiceRun, { invoke, ok }: Operation, { atUs }: Violation): string | undefined {
   const last = run.between(invoke.server, invoke.n).findLast(({ kind }) => kind === "send") ?? invoke;
   if (ok !== undefined || atUs - last.atUs < SILENCE_US) return undefined;
-  return `${run.name(invoke.server)} sent no request to any server of this test after ${secondsOf(last.atUs)}.`;
+  return `${run.name(invoke.server)} sent no request to any server in this test after ${secondsOf(last.atUs)}.`;
 }
 
 function longestWait(run: ServiceRun, { invoke, attempts }: Operation, { atUs }: Violation): string | undefined {

@@ -257,7 +257,7 @@ describe("a get stalls", () => {
   test("a client whose calls leave no event isn't said to have made none", () => {
     const clients = new Clients();
     clients.unansweredGet();
-    expect(clients.facts("operation")).toContain("C0 sent no request to any server of this test after 0.004 s.");
+    expect(clients.facts("operation")).toContain("C0 sent no request to any server in this test after 0.004 s.");
   });
 
   test("the layer is left open, because Raft can stall without breaking a rule", () => {

@@ -339,12 +339,12 @@ export class Watch {
     this.begun.add(view);
     replica.isNormalIn(view);
     replica.mayBeNormal = true;
-    const says = `says in getState that it is primary of view ${view}`;
+    const says = `reports in getState that it is primary of view ${view}`;
     if (view % this.servers !== server)
       return this.add(
         "primary-by-turns",
         event,
-        `${says}, which belongs to ${this.findings.name(view % this.servers)}`,
+        `${says}, but that view's primary is ${this.findings.name(view % this.servers)}`,
       );
     const senders = [...(replica.logs.get(view)?.keys() ?? [])].filter((id) => id !== server).length;
     if (view === 0 || senders >= this.others || replica.unread.has(view)) return;

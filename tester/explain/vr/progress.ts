@@ -103,7 +103,7 @@ export class StallHints {
     if (sent === undefined) return undefined;
     if (!this.isLongAgo(sent))
       return heard.map((backup) => this.ofGap(backup, primary, taken.index)).find((hint) => hint);
-    const action = `sends operation ${taken.index} for the last time, but never commits it`;
+    const action = `sends operation ${taken.index} for the last time, and never commits it`;
     return this.at(sent, primary, "prepare-sent-again", action);
   }
 

@@ -46,7 +46,7 @@ export const RULES = {
   ),
   "best-log-wins": rule(
     "VR §4.2 step 3",
-    "the new log is the one with the highest last normal view, and the longest one breaks a tie",
+    "the new log is the one with the highest last normal view, and ties go to the longest log",
   ),
   "highest-commit-number": rule(
     "VR §4.2 step 3",
@@ -63,7 +63,7 @@ export const RULES = {
   "new-primary-executes": rule("VR §4.2 step 4", "a new primary executes every committed operation in its new log"),
 
   // Recovery, state transfer, checkpoints
-  "recovering-takes-no-part": rule("VR §4.3", "a recovering replica takes no part in anything else"),
+  "recovering-takes-no-part": rule("VR §4.3", "a replica takes no part in the protocol until it has recovered"),
   "recovery-hears-the-primary": rule(
     "VR §4.3 step 3",
     "recovery needs f + 1 replies with the same fresh nonce, including one from the primary of the latest view",
@@ -98,7 +98,7 @@ export const RULES = {
 
   // Gaps in the paper
   "view-outlives-a-crash": rule(
-    "a gap in VR §4.3: Michael and others, DISC 2017",
+    "a gap in VR §4.3: Michael et al., DISC 2017",
     "a replica saves a view before it asks for it: if it forgets the view in a crash, it can be counted on both sides of the view change",
   ),
   "log-kept-until-replaced": rule(

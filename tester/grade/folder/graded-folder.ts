@@ -60,7 +60,7 @@ function oldGradesIn(out: string, hasMemory: boolean, listener: Listener): Grade
 /** Creates the grades folder. @throws UsageError if the path is a file, or if the folder can't be created */
 export function makeOut(out: string): void {
   if (existsSync(out) && !statSync(out).isDirectory())
-    throw new UsageError(`--out ${out} is a file. Name a folder that is empty or new.`);
+    throw new UsageError(`--out ${out} is a file. Choose an empty or new folder.`);
   writeTyped(out, () => makeFolder(out));
 }
 

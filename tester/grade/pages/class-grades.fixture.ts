@@ -38,7 +38,7 @@ const CAUSES: readonly (readonly [cause: string, law: string, title: string, sou
     "Raft §5.3",
   ],
   [
-    "only the current leader and a granted vote reset the election timer",
+    "a message resets the election timer only if it is from the current leader or is a granted vote request",
     "demands",
     "A healthy majority elects a leader in time",
     "Raft §5.2",
@@ -52,7 +52,7 @@ const CAUSES: readonly (readonly [cause: string, law: string, title: string, sou
   [
     "if a follower refuses because of its log, nextIndex goes back, and the leader tries again until the logs match",
     "demands",
-    "A healthy majority agrees in time",
+    "A healthy majority reaches agreement in time",
     "Raft §5.3",
   ],
   [

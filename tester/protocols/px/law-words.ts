@@ -14,7 +14,7 @@ export const lawWords: WordsOfLaws = {
     source: `${SIMPLE} §2.2`,
   },
   "elected-by-a-majority": {
-    title: "A leader has the promises of a majority",
+    title: "A leader needs promises from a majority",
     source: `${SIMPLE} §2.2`,
   },
   "start-keeps-its-promise": { source: `${SIMPLE} §3` },
@@ -24,7 +24,7 @@ export const lawWords: WordsOfLaws = {
     source: `${MODERATE} (replica)`,
   },
   "snapshots-cover-what-was-applied": {
-    title: "A server keeps the service's snapshots as they are, each with its slot",
+    title: "A server keeps each snapshot unchanged and with the right slot",
     source: `${MODERATE} §4.2`,
   },
   "same-command-same-index": {
@@ -44,7 +44,7 @@ export const lawWords: WordsOfLaws = {
     source: `${SIMPLE} §2.2`,
   },
   calm: {
-    title: "No needless change of leader",
+    title: "No unnecessary leader changes",
     source: `${SIMPLE} §2.4`,
   },
   "no-leader-without-majority": { source: `${SIMPLE} §2.2` },

@@ -28,7 +28,7 @@ export const messageWords: MessageWords = {
     const said = replyOf(reply);
     if (request === undefined || said === undefined) return undefined;
     if (request.kind === "prepare" && said.promise !== undefined)
-      return `${who} promises ${whom} ballot ${request.ballot}`;
+      return `${who} promises ballot ${request.ballot} to ${whom}`;
     if (said.promised > request.ballot || request.kind === "prepare") {
       return `${who} refuses ${whom}'s ballot ${request.ballot}: it has promised ballot ${said.promised}`;
     }

@@ -25,7 +25,7 @@ export const points: Readonly<Record<Point, PointWords>> = {
     "succession",
     `${SIMPLE} §3`,
     "All decided commands came from a single ballot in this run.",
-    "commands of two leaders' ballots, each applied by a majority of the servers",
+    "commands from two leaders' ballots, each applied by a majority of the servers",
   ),
   recovery: words("recovery", `${SIMPLE} §2.5`),
   compaction: words("compaction", "Paxos Made Moderately Complex §4.2", "No server discarded old slots in this run."),
@@ -34,6 +34,6 @@ export const points: Readonly<Record<Point, PointWords>> = {
     "failover",
     `${SIMPLE} §3`,
     "Clients got answers under only one ballot in this run.",
-    "writes that are answered with one leader's ballot, and then with another's",
+    "writes that are answered under one leader's ballot, and then under another's",
   ),
 };

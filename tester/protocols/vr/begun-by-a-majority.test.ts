@@ -17,7 +17,7 @@ test("view 0 begins by itself, a later one doesn't", () => {
   expect(breach(...heard(1, 2), fire(1), state(1, 1, true))).toEqual({
     law: "begun-by-a-majority",
     servers: [1],
-    what: "S1 is primary of view 1, but too few others have joined that view.",
+    what: "S1 is primary of view 1, but too few other replicas have joined that view.",
     expected: "messages from at least 1 of the 2 other replicas in view 1",
     got: "none",
   });

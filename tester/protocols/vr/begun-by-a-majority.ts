@@ -14,7 +14,7 @@ interface Joined {
  */
 export const begunByAMajority: Law = {
   name: "begun-by-a-majority",
-  title: "A view begins with the logs of a majority",
+  title: "A new view needs logs from a majority",
   source: "VR §4.2",
   kinds: ["state", "crash"],
   fold: ({ servers }, before, majority) => {
@@ -38,7 +38,7 @@ export const begunByAMajority: Law = {
       const name = nameOf(server, servers);
       return {
         servers: [server],
-        what: `${name} is primary of view ${view}, but too few others have joined that view.`,
+        what: `${name} is primary of view ${view}, but too few other replicas have joined that view.`,
         expected: `messages from at least ${majority.size - 1} of the ${counted(servers - 1, "other replica")} in view ${view}${majority.weightsNote}`,
         got: heard.size === 0 ? "none" : `messages from ${[...heard].map((id) => nameOf(id, servers)).join(", ")}`,
       };

@@ -11,7 +11,7 @@ export const lawWords: WordsOfLaws = {
   "only-started-commands": { source: "VR §4.1 step 3" },
   "applied-in-order": { source: "VR §4.1 step 7" },
   "snapshots-cover-what-was-applied": {
-    title: "A replica keeps the service's checkpoints as they are, each with its op-number",
+    title: "A replica keeps each checkpoint unchanged and with the right op-number",
     source: "VR §5.1",
   },
   "same-command-same-index": { source: "VR §8.1" },
@@ -20,15 +20,15 @@ export const lawWords: WordsOfLaws = {
   "answered-by-the-service": { source: "VR §4.1" },
 
   leader: {
-    title: "A healthy majority has a primary in time",
+    title: "A healthy majority gets a primary in time",
     source: "VR §4.2",
   },
   "same-term": {
-    title: "Every replica learns the view",
+    title: "Every replica learns the current view",
     source: "VR §4.2 step 5",
   },
   calm: {
-    title: "No needless view change",
+    title: "No unnecessary view changes",
     source: "VR §4.2 step 1",
   },
   "no-leader-without-majority": {

@@ -15,7 +15,7 @@ export const messageWords: MessageWords = {
       case "commit":
         return `${who}, primary of view ${view}, tells ${whom} what is committed`;
       case "startViewChange":
-        return `${who} asks ${whom} for view ${view}`;
+        return `${who} asks ${whom} to change to view ${view}`;
       case "doViewChange":
         return `${who} sends ${whom} its log for view ${view}: up to ${opNumber ?? "?"}, last normal view ${lastNormalView ?? "?"}`;
       case "startView":
@@ -31,9 +31,9 @@ export const messageWords: MessageWords = {
     const { name } = (send && messageOf(send.method, send.args)) ?? {};
     const said = replyOf(reply);
     if (name === undefined || name === "startViewChange" || name === "doViewChange") return undefined;
-    if (said === undefined) return `${who} doesn't answer ${whom}`;
+    if (said === undefined) return `${who} doesn't reply to ${whom}`;
     if (name === "recovery") return `${who}, in view ${said.view}, answers ${whom}'s Recovery`;
     if (name === "other") return undefined;
-    return `${who} answers ${whom} in view ${said.view}: it has all operations up to ${said.opNumber}`;
+    return `${who} replies to ${whom} in view ${said.view}: it has all operations up to ${said.opNumber}`;
   },
 };

@@ -23,12 +23,12 @@ export const points: Readonly<Record<Point, PointWords>> = {
     ...POINTS.succession,
     source: "VR §4.2",
     what: "The replicas agreed only on operations from a single view in this run.",
-    expected: "operations of two views, each executed by a majority of the replicas",
+    expected: "operations from two views, each executed by a majority of the replicas",
   },
   recovery: {
     ...POINTS.recovery,
     source: "VR §4.3",
-    expected: "a replica that has executed an operation, crashes, recovers, and executes one again",
+    expected: "a replica that executes an operation, crashes, recovers, and executes an operation afterward",
   },
   // The log isn't on disk, so a checkpoint doesn't shrink the saved state.
   compaction: {

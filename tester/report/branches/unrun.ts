@@ -32,7 +32,7 @@ export function unrunText(branches: readonly SourceBranch[], options: UnrunOptio
   const counted = branches.filter(({ kind }) => kind !== "function" && kind !== "rest");
   const ran = counted.filter(({ count }) => count > 0).length;
   const head = line`The tests ran ${ran} of your ${counted.length} branches: see ${shownLine(lcov)}.`;
-  if (waitsFor !== undefined) return fitted(line`${head} Lab ${labName(waitsFor)}'s tests run more.`, width);
+  if (waitsFor !== undefined) return fitted(line`${head} Lab ${labName(waitsFor)}'s tests cover more.`, width);
   const unrun = worthListing(branches, options);
   if (unrun.length === 0) return fitted(head, width);
   const listed = unrun.slice(0, LISTED_MAX).sort((a, b) => a.file.localeCompare(b.file, "en") || a.line - b.line);

@@ -103,7 +103,7 @@ export class Film {
   /** Returns the film of a trace, which must start with its `run` event. */
   static of(events: readonly TraceEvent[], states: readonly Inspected[] = []): Film {
     const [first] = events;
-    if (first?.kind !== "run") throw new Error("a trace begins with its run event");
+    if (first?.kind !== "run") throw new Error("a trace must begin with a run event");
     return new Film(first.protocol, first.servers).append(events, states);
   }
 

@@ -7,7 +7,7 @@ const STEP_NAMES: Readonly<Record<Step["kind"], string>> = {
   cause: "▲ The cause",
   suspect: "▲ Possible cause",
   stall: "▲ Progress stops here",
-  violation: "✕ Law violated",
+  violation: "✕ Broken law",
 };
 
 /** The shortest jump that the heading mentions. */

@@ -16,7 +16,7 @@ test("a test that passed is one line of a table that fits 80 columns", () => {
 });
 
 test("the others stand under what they broke, each with its time and token", () => {
-  const other = { ...FAILED, token: "2b/backup/2", violation: { ...VIOLATION, title: "No needless election" } };
+  const other = { ...FAILED, token: "2b/backup/2", violation: { ...VIOLATION, title: "No unnecessary elections" } };
   const doubtful = outcomeWith({ verdict: "unknown", reason: "The run took too much, once." });
   const results = [
     FAILED_RESULT,
@@ -29,7 +29,7 @@ test("the others stand under what they broke, each with its time and token", () 
   expect(groupedLines(results.map(withAccount), plain).join("\n")).toBe(`FAILED in Lab 2A: At most one leader per term
      1.204 s  2a/initial-election/7
      1.204 s  2a/initial-election/7
-FAILED in Lab 2A: No needless election
+FAILED in Lab 2A: No unnecessary elections
      1.204 s  2b/backup/2
 Unknown: The run took too much, once.
               2a/initial-election/1

@@ -9,7 +9,7 @@ import type { TimelineReport } from "./timeline-data";
 const KEYS: readonly [keys: string, what: string][] = [
   ["n, p", "next or previous key event"],
   ["c, v", "go to the cause or the violation"],
-  ["s", "play the story"],
+  ["s", "play the key events"],
   ["Space", "play or pause"],
   [". ,", "step forward or back"],
   ["↓, ↑", "next or previous event in the lane"],
@@ -34,7 +34,7 @@ const SIGNS: readonly [sign: string, what: string][] = [
   ['<svg viewBox="0 0 44 18"><rect x="21" y="0" width="3" height="18" stroke="none"/></svg>', "follower: a line"],
   [
     '<svg viewBox="0 0 44 18"><path d="M2 6L38 12"/><path d="M42 13l-9-5-1 6z"/></svg>',
-    "request: it points to the row in which it arrives",
+    "request: an arrow to the row where it arrives",
   ],
   ['<svg viewBox="0 0 44 18"><path stroke-dasharray="5 3" d="M2 6L38 12"/><path d="M42 13l-9-5-1 6z"/></svg>', "reply"],
   [

@@ -78,7 +78,7 @@ export function timelineReport(
   const marks = withParting(marksOf(events, account, most), contrast)
     .map((mark) => ({ ...mark, text: kinds.named(mark.text) }))
     .map((mark) => (isRaft ? withDisk(mark, events, account) : mark));
-  const ending = verdict === "pass" ? line`No law was violated` : shown(reason ?? verdict);
+  const ending = verdict === "pass" ? line`No law was broken` : shown(reason ?? verdict);
   return {
     token,
     headline: failure === undefined ? ending : kinds.named(cutShown(failure.violation.what, HEADLINE_MAX)),

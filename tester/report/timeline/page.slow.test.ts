@@ -194,7 +194,7 @@ if (!hasChromium) {
 
     test("without a known cause it opens at the violation, and its title says what happened", async () => {
       expect(await page.locator("h1").textContent()).toBe(`✕ ${VIOLATION.what}`);
-      expect(await page.locator(".cv-heading").textContent()).toBe("✕ Law violated");
+      expect(await page.locator(".cv-heading").textContent()).toBe("✕ Broken law");
       expect(await page.locator("#story [aria-current]").textContent()).toContain(VIOLATION.expected);
     });
 

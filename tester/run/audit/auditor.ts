@@ -122,7 +122,7 @@ export class Auditor {
     if (groups !== undefined) return "nowhere";
     if (protocolOf(this.loaded.program.protocol).differences?.forgets !== undefined) return "nowhere";
     if (events.some(({ kind }) => kind === "crash")) return "anywhere";
-    return abilities?.mayCrash ? "where few disks have an entry" : "nowhere";
+    return abilities?.mayCrash ? "when few servers have saved an entry" : "nowhere";
   }
 
   private async make(

@@ -11,7 +11,7 @@ const AUDITS_PER_SIGN = 2;
 /** Constraints on the audits to choose. */
 export interface AuditOptions {
   /** Where an audit may cut the power. Elsewhere it only disconnects servers. */
-  powerFails: "anywhere" | "where few disks have an entry" | "nowhere";
+  powerFails: "anywhere" | "when few servers have saved an entry" | "nowhere";
   /** The number of unsuspicious events to audit. */
   sample: number;
   /** Only events after this event number are considered. */
@@ -39,8 +39,8 @@ export function auditsOf(events: readonly TraceEvent[], options: AuditOptions, d
 
 function isPowerCut({ kind }: Moment, { powerFails }: AuditOptions): boolean {
   // An acknowledgment has no effect until the leader counts it, so the leader must keep running.
-  if (powerFails === "nowhere" || kind === "acknowledged without a save") return false;
-  return powerFails === "anywhere" || kind === "applied from few disks";
+  if (powerFails === "nowhere" || kind === "acknowledged without saving") return false;
+  return powerFails === "anywhere" || kind === "applied an entry that few servers had saved";
 }
 
 /**
@@ -54,7 +54,7 @@ function ordinary(moments: readonly Moment[], dice: Stream): Moment {
 
 function membersOf({ kind, wanted, unwanted }: Moment, servers: number, size: number, dice: Stream): NodeId[] {
   const all = dice.shuffle(Array.from({ length: servers }, (_, id) => id));
-  const isOrdered = kind === "voted for a laggard" || kind === "acknowledged without a save";
+  const isOrdered = kind === "voted for a lagging candidate" || kind === "acknowledged without saving";
   const first = isOrdered ? wanted : all.filter((id) => wanted.includes(id));
   const members = [...new Set([...first, ...all.filter((id) => id !== unwanted), ...all])];
   const majority = members.slice(0, size);

@@ -40,27 +40,27 @@ test.each([
   ["as JSON in a string", JSON.stringify({ log: `["a"]` })],
 ])("an entry that one disk of three has %s is a sign, and names those that lack it", (_, state) => {
   expect(signs([start(0, `"a"`), save(0, "[]"), save(1, state), save(2, "[]"), apply(0, 1, `"a"`)])).toEqual([
-    "applied from few disks: 0 2",
+    "applied an entry that few servers had saved: 0 2",
   ]);
 });
 
 test("a save that can't be read still lacks what was started after it", () => {
   const happenings = [save(0, "W10="), start(0, `"a"`), save(1, "WyJhIl0="), apply(0, 1, `"a"`)];
-  expect(signs(happenings)).toEqual(["applied from few disks: 0 2"]);
+  expect(signs(happenings)).toEqual(["applied an entry that few servers had saved: 0 2"]);
   expect(signs(happenings, false)).toEqual([]);
 });
 
 test("a yes to an entry that isn't saved is a sign, and a no is none", () => {
   const after = [save(0, `["a","b"]`), save(1, `["a","b"]`), apply(0, 2, `"b"`)];
   expect(signs([...FIRST, ...call(1, 0, 2, `["b"]`, `{"ok":true}`), ...after])).toEqual([
-    "acknowledged without a save: 0 2",
+    "acknowledged without saving: 0 2",
   ]);
   expect(signs([...FIRST, ...call(1, 0, 2, `["b"]`, `{"ok":false}`), ...after])).toEqual([]);
 });
 
 test("a yes to a candidate that lacks what the voter has applied is a sign", () => {
   const applied = [...FIRST, apply(1, 1, `"a"`)];
-  expect(signs([...applied, ...call(1, 2, 1, "{}", `{"yes":true}`)])).toEqual(["voted for a laggard: 2 1"]);
+  expect(signs([...applied, ...call(1, 2, 1, "{}", `{"yes":true}`)])).toEqual(["voted for a lagging candidate: 2 1"]);
   expect(signs([...applied, save(2, `["a"]`), ...call(1, 2, 1, "{}", `{"yes":true}`)])).toEqual([]);
 });
 

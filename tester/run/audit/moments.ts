@@ -11,7 +11,11 @@ import { majorityIn } from "../../protocols/protocols";
 type Promised = "applied" | "first applied in a term" | "elected" | "new term" | "snapshot" | "answered";
 
 /** Suspicious behaviors that few correct programs show. */
-export const SIGNS = ["applied from few disks", "acknowledged without a save", "voted for a laggard"] as const;
+export const SIGNS = [
+  "applied an entry that few servers had saved",
+  "acknowledged without saving",
+  "voted for a lagging candidate",
+] as const;
 type Sign = (typeof SIGNS)[number];
 
 /** An event that is worth auditing. */
@@ -144,7 +148,7 @@ class MomentReader {
     const behind = lacking ?? servers.filter(({ applied }) => applied < this.highest);
     const isThin = lacking !== undefined && servers.length - lacking.length < this.majority;
     const usual = server.term > this.highestTerm ? "first applied in a term" : "applied";
-    this.note(event, isThin ? "applied from few disks" : usual, idsOf(behind), server.id);
+    this.note(event, isThin ? "applied an entry that few servers had saved" : usual, idsOf(behind), server.id);
     this.highest = event.index;
     this.highestTerm = server.term;
   }
@@ -170,9 +174,9 @@ class MomentReader {
     const wanted = [asker.id, server.id];
     if (asker.isLeader) {
       if (this.isUnsaved(server, this.requests.get(event.call)!))
-        this.note(event, "acknowledged without a save", wanted);
+        this.note(event, "acknowledged without saving", wanted);
     } else if (asker.applied < server.applied && this.lacks(asker, this.commands[server.applied]))
-      this.note(event, "voted for a laggard", wanted);
+      this.note(event, "voted for a lagging candidate", wanted);
   }
 
   private isUnsaved({ saved }: Seen, request: JsonText): boolean {

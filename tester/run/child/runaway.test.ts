@@ -37,6 +37,6 @@ test("where nobody could look, it says what is known", () => {
 test("what didn't happen again is unknown, not fail", () => {
   expect(unknownOutcome("memory", outcomeWith())).toMatchObject({
     verdict: "unknown",
-    reason: "The run used too much memory once, but not when it was repeated alone.",
+    reason: "The run used too much memory once, but not when it was repeated on its own.",
   });
 });

@@ -103,7 +103,7 @@ export function runawayOutcome(
 /** Returns the outcome of a run that exceeded a limit only once. `again` is the outcome of the rerun. */
 export function unknownOutcome(excess: Excess, again: RunOutcome, language?: Language): RunOutcome {
   const what = excess === "cpu" ? `more than ${cpuSecondsOf(language)} s of CPU time` : "too much memory";
-  const reason = `The run used ${what} once, but not when it was repeated alone.`;
+  const reason = `The run used ${what} once, but not when it was repeated on its own.`;
   return { ...again, verdict: "unknown", reason };
 }
 

@@ -35,7 +35,7 @@ test("the permission model is found under either name", () => {
 });
 
 test.each([
-  [["--permission", "--experimental-permission"], /lacks the permission model, so raftlab can't promise/],
+  [["--permission", "--experimental-permission"], /lacks the permission model, so raftlab can't guarantee/],
   [["--no-flush-bytecode"], /lacks --no-lazy or --no-flush-bytecode/],
   [["--disallow-code-generation-from-strings"], /can't generate more code/],
   [["--max-old-space-size"], /memory bomb/],

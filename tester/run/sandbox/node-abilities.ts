@@ -163,5 +163,5 @@ export function missingGuarantees(has: Abilities): string[] {
   ];
   return lacking
     .filter(([isLacking]) => isLacking)
-    .map(([, what, promise]) => `This Node lacks ${what}, so raftlab can't promise that ${promise}.`);
+    .map(([, what, promise]) => `This Node lacks ${what}, so raftlab can't guarantee that ${promise}.`);
 }

@@ -64,7 +64,7 @@ function decisionIn(
   name: (node: NodeId) => string,
 ): Omit<Decision, "event"> | undefined {
   if (event.kind === "apply") {
-    const what = `${name(event.server)} applies at index ${event.index}`;
+    const what = `${name(event.server)}'s command at index ${event.index} is`;
     return { situation: what, what, outcome: event.command };
   }
   const request = event.kind === "answer" ? requests.get(event.call) : undefined;

@@ -127,10 +127,10 @@ longTest("a file in place of OUT/students, and of OUT", async () => {
   expectSentence(await raftlab(gradeInto(out)), 3, /students\S* (is a file, but|can't be reached)/);
   const file = join(scratch, "file");
   writeFileSync(file, "");
-  expectSentence(await raftlab(gradeInto(file)), 1, /--out \S+file is a file\. Name a folder that is empty or new\.$/);
+  expectSentence(await raftlab(gradeInto(file)), 1, /--out \S+file is a file\. Choose an empty or new folder\.$/);
   expectSentence(await raftlab(gradeInto(join(file, "in", "it"))), 1, /^raftlab: \S+ can't be written: ENOTDIR/);
-  expectSentence(await raftlab(["handout", file]), 1, /is a file\. Name a folder/);
-  expectSentence(await raftlab(["merge", grades, "--out", file]), 1, /is a file\. Name a folder/);
+  expectSentence(await raftlab(["handout", file]), 1, /is a file\. Choose an empty or new folder/);
+  expectSentence(await raftlab(["merge", grades, "--out", file]), 1, /is a file\. Choose an empty or new folder/);
 });
 
 onLinux("a system that has no place for folders ends it at once", async () => {

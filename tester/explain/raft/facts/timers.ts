@@ -23,7 +23,7 @@ export function timersSince(end: Ending, { id }: Seen, { n }: TraceEvent): strin
   );
   const pending = pendingTimers(end, id);
   if (pending.length === 0) return "It has no pending timer";
-  if (cleared > fired) return `Since then it has cleared a timer ${counted(cleared, "time")} before it fired`;
+  if (cleared > fired) return `Since then it has cleared a pending timer ${counted(cleared, "time")}`;
   if (fired > 0) return `Since then its timers have fired ${counted(fired, "time")}`;
   return `Its shortest pending timer is set for ${ms(Math.min(...pending.map(({ delayUs }) => delayUs)))}`;
 }

@@ -122,7 +122,7 @@ test("a log that was cut one entry too late is a fact", () => {
     "S0 saved a log that starts with the command for index 3, but its snapshot ends at index 3.",
   );
   expect(hidden).toContain(
-    "The tester can't tell which indices the saved log's entries have, so it can't see what is on disk.",
+    "The tester can't tell the indices of the saved log entries, so it can't see what is on disk.",
   );
 });
 

@@ -40,6 +40,6 @@ const termsGrowByThree: Law = {
 export const byThrees = dialect({
   name: "raft-by-threes",
   laws: [termsGrowByThree],
-  explanation: "A candidate adds 3 to its term, and not 1. So the terms are 3, 6, 9, and so on.",
+  explanation: "A candidate increases its term by 3 instead of 1, so the terms are 3, 6, 9, and so on.",
   after: { file: "labs/2a/README.md", find: "- **A server's term never goes back.**" },
 });

@@ -47,7 +47,7 @@ interface Changed {
 
 export function dialect({ laws, explanation, after, handout = [], without = [], ...own }: Changed): Dialect {
   const [{ name: changed, title }] = laws;
-  const stated = `${after.find}\n- **${title}.** Your course requires this, and the paper doesn't. ${explanation}`;
+  const stated = `${after.find}\n- **${title}.** Your course requires this, but the paper doesn't. ${explanation}`;
   return {
     ...raft,
     ...own,

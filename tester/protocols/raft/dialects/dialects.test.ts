@@ -65,8 +65,8 @@ test("a server leads a term of another one; it may follow there", () => {
     law: "terms-have-owners",
     servers: [1],
     what: "S1 leads term 5, but in this course that term belongs to S2.",
-    expected: "a term of S1: one that leaves the remainder 1 when divided by 3",
-    got: "term 5, which leaves 2",
+    expected: "one of S1's terms (term % 3 = 1)",
+    got: "term 5 (5 % 3 = 2)",
   });
 });
 
@@ -80,7 +80,7 @@ describe("a leader begins its term with a no-op", () => {
     expect(breach(noOps, ...takes(0, 1, 1), apply(0, 1, '"c1"'))).toEqual({
       law: "terms-begin-with-a-no-op",
       servers: [0],
-      expected: "null right before it",
+      expected: "a null command just before it",
       got: "nothing",
       what: 'S0 applies "c1" at index 1, the first command of term 1, but in this course a leader begins its term with a no-op.',
     });
@@ -113,7 +113,7 @@ test("half of an even cluster, with S0, owes progress; other demands have their 
   expect(breach(tieBreaker, unmet("a leader of half of the cluster within 5000 ms"))).toMatchObject({
     law: "server-0-breaks-ties",
     servers: [0, 1],
-    what: "Half of the cluster, with S0, elects no leader, but in this course it is a majority.",
+    what: "The half of the cluster that includes S0 elects no leader, but in this course it is a majority.",
   });
 });
 

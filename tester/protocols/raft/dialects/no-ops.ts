@@ -65,7 +65,7 @@ const termsBeginWithANoOp: Law = {
       return {
         servers: [server],
         what: `${nameOf(server, servers)} applies ${brief(command)} at index ${index}, the first command of term ${term}, but in this course a leader begins its term with a no-op.`,
-        expected: "null right before it",
+        expected: "a null command just before it",
         got: index === 1 ? "nothing" : brief(before!.command!),
       };
     };

@@ -18,8 +18,8 @@ const termsHaveOwners: Law = {
       return {
         servers: [server],
         what: `${leader} leads term ${term}, but in this course that term belongs to ${owner}.`,
-        expected: `a term of ${leader}: one that leaves the remainder ${server} when divided by ${servers}`,
-        got: `term ${term}, which leaves ${term % servers}`,
+        expected: `one of ${leader}'s terms (term % ${servers} = ${server})`,
+        got: `term ${term} (${term} % ${servers} = ${term % servers})`,
       };
     };
   },

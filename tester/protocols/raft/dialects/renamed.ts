@@ -48,6 +48,6 @@ export const renamed = dialect({
   topics: { canvass: "vote", share: "log" },
   explanation:
     "RequestVote is called `canvass`, AppendEntries is called `share`, and InstallSnapshot is called `refresh`. In requests " +
-    "and replies, the field `term` is called `epoch`. So rename the two methods of the starter, and the fields of their types.",
+    "and replies, the field `term` is called `epoch`. Rename the starter's two methods and the fields of their types to match.",
   after: { file: "labs/2a/README.md", find: "- **A server's term never goes back.**" },
 });

@@ -17,8 +17,8 @@ const server0BreaksTies: Law = {
     const { servers, expected, got } = event;
     const what =
       event.demand === "leader"
-        ? `Half of the cluster, with S0, elects no leader, but in this course it is a majority.`
-        : `Half of the cluster, with S0, commits nothing, but in this course it is a majority.`;
+        ? `The half of the cluster that includes S0 elects no leader, but in this course it is a majority.`
+        : `The half of the cluster that includes S0 commits nothing, but in this course it is a majority.`;
     return { servers, what, expected, got };
   },
 };

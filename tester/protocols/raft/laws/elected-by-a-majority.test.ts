@@ -93,7 +93,7 @@ describe("at the end of a run", () => {
       law: "elected-by-a-majority",
       servers: [1],
       what: "S1 led term 4, but the other servers had entered that term on their own, without requesting votes.",
-      expected: "at least 1 of the 2 other servers that learned of term 4, or campaigned in it",
+      expected: "at least 1 of the 2 other servers to have learned of term 4 or campaigned in it",
       got: "fewer",
     });
   });

@@ -126,7 +126,7 @@ function termEnteredWithoutElection({ server, term }: EventOf<"state">, majority
   return {
     servers: [server],
     what: `${name} led term ${term}, but the other servers had entered that term on their own, without requesting votes.`,
-    expected: `at least ${majority.size - 1} of the ${counted(servers - 1, "other server")} that learned of term ${term}, or campaigned in it${majority.weightsNote}`,
+    expected: `at least ${majority.size - 1} of the ${counted(servers - 1, "other server")} to have learned of term ${term} or campaigned in it${majority.weightsNote}`,
     got: "fewer",
   };
 }

@@ -59,7 +59,7 @@ export class Controls {
   private readonly speeds = document.createElement("select");
 
   constructor(commands: Commands) {
-    this.playStory = iconButton("play", "Play the story", () => commands.toggle("story"), "cv-worded");
+    this.playStory = iconButton("play", "Play key events", () => commands.toggle("story"), "cv-worded");
     this.storyButtons.append(
       iconButton("previous", "Previous key event", () => commands.stepStory(-1)),
       iconButton("next", "Next key event", () => commands.stepStory(1)),
@@ -101,7 +101,11 @@ export class Controls {
     this.storyButtons.hidden = story.length < 2;
     const isRunning = mode === "run" || mode === "live";
     dress(this.play, isRunning ? "pause" : "play", isRunning ? "Pause" : "Play");
-    dress(this.playStory, mode === "story" ? "pause" : "play", mode === "story" ? "Pause the story" : "Play the story");
+    dress(
+      this.playStory,
+      mode === "story" ? "pause" : "play",
+      mode === "story" ? "Pause key events" : "Play key events",
+    );
     this.slider.max = String(film.last);
     this.slider.value = String(place);
     if (isPaused) this.slider.ariaValueText = `${secondsOf(atUs)}, ${this.sentence.textContent}`;

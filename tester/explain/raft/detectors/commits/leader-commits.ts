@@ -68,7 +68,7 @@ export class LeaderCommits extends Detector {
   private checkOwnCopy(apply: EventOf<"apply">, { id, disk }: Seen, { events }: World): void {
     const { index } = apply;
     if (disk === undefined || lastIndex(disk) >= index) return;
-    const what = `${this.name(id)} needs its own copy for a majority when it applies index ${index}, but its saved log ends at index ${lastIndex(disk)}`;
+    const what = `${this.name(id)} relies on its own copy for a majority when it applies index ${index}, but its saved log ends at index ${lastIndex(disk)}`;
     const started = events
       .slice(0, apply.n)
       .filter((each) => each.kind === "started" && each.server === id && each.index === index);

@@ -1,4 +1,4 @@
-/** Checks that only the current leader and a granted vote reset the election timer (Raft §5.2). */
+/** Checks that only a message from the current leader or a granted vote resets the election timer (Raft §5.2). */
 import type { Turn } from "../../../../engine/trace/turns";
 import type { Scene } from "../../world";
 import { Detector, firstIn } from "../detector";

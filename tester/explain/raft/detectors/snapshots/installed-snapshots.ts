@@ -37,7 +37,7 @@ export class InstalledSnapshots extends SnapshotDetector {
     }
     if (has.base !== index) return;
     if (has.baseTerm !== term) {
-      const what = `${this.name(id)} treats index ${index}, the last that a snapshot covers, as an entry with term ${has.baseTerm}, but its term is ${term}`;
+      const what = `${this.name(id)} treats index ${index}, the last one that a snapshot covers, as an entry with term ${has.baseTerm}, but its term is ${term}`;
       this.report("positions-count-the-snapshot", save, [id], what, { index });
     }
     this.checkLaterEntries(change, term, isLogOnDisk);
