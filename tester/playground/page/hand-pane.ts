@@ -209,6 +209,7 @@ export class HandPane {
 
   private begin(drive: Drive): void {
     if (!this.seed.reportValidity()) return;
+    this.view.pause();
     this.record.say("Compiling your code…");
     this.enqueue(async () => {
       const setting = { lab: this.lab.lab, servers: Number(this.servers.value), seed: Number(this.seed.value) };
