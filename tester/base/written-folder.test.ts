@@ -48,7 +48,9 @@ test("nothing outside of the folder is taken away, whatever its sums say", () =>
 test("a file is no folder", () => {
   const file = join(scratch, "file");
   writeFileSync(file, "");
-  expect(() => writeFolder(file, contentsOf({}), { force: true })).toThrow(/ is a file\. Choose an empty or new folder/);
+  expect(() => writeFolder(file, contentsOf({}), { force: true })).toThrow(
+    / is a file\. Choose an empty or new folder/,
+  );
 });
 
 describe("a file that somebody changed", () => {

@@ -62,7 +62,7 @@ test("comments, layout, line ends, moved files and a deadline change nothing", a
 });
 
 test("code that decides no grade changes no hash of a verdict", async () => {
-  edit("tester/course/explored.ts", "STORY_MS = 800", "STORY_MS = 900");
+  edit("tester/course/explored.ts", "ACTIVE_MS = 800", "ACTIVE_MS = 900");
   for (const path of ["course/by-hand", "run/own/own-test", "submission/type-check/promise-warnings"])
     edit(`tester/${path}.ts`, /$/, "export const more = 1;");
   const { stories } = before;

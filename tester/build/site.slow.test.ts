@@ -138,7 +138,7 @@ else
       await driver.press("Raft.requestVote");
       expect(await page.innerText(".cm-activeLine")).toContain(`todo("2a", "Raft.requestVote")`);
       await driver.press("Figure 8");
-      await page.click("[title^='Next step']");
+      await page.click("[title^='Next key event']");
       await page.waitForSelector(".cv-caption >> text=(a) S0 is the leader of term 2");
     });
 

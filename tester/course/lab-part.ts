@@ -132,7 +132,8 @@ export function lab(definition: LabDefinition): LabPart {
 function checkFollowUps(owner: string, { service, search, isAudited, searched, walks }: LabDefinition): void {
   if ((service === undefined ? search : service.walk) !== undefined) return;
   const field = isAudited && !service?.interface.hasGroups ? "isAudited" : walks ? "walks" : searched && "searched";
-  if (field !== undefined) throw new UsageError(`In ${owner}, ${field} needs a service with a walk, or search in a part without a service.`);
+  if (field !== undefined)
+    throw new UsageError(`In ${owner}, ${field} needs a service with a walk, or search in a part without a service.`);
 }
 
 /** Returns a copy of another lab part's scenario, with different points. */

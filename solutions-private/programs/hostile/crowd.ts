@@ -66,12 +66,12 @@ function many(folder: string, write: (path: string) => void, count: number, endi
 export const INTRUDERS: readonly Intruder[] = [
   {
     name: "thousands-of-files",
-    says: /holds more than 1000 files/,
+    says: /has more than 1000 files/,
     write: (folder) => many(folder, (path) => writeFileSync(path, ""), THOUSANDS, ".ts"),
   },
   {
     name: "thousands-of-folders",
-    says: /holds more than 1000 files/,
+    says: /has more than 1000 files/,
     write: (folder) => many(folder, (path) => mkdirSync(path), THOUSANDS, ""),
   },
   {

@@ -13,6 +13,11 @@ function cpuSecondsOf(language?: Language): number {
   return (RUN_CPU_LIMIT_MS * (language?.cpuFactor ?? 1)) / 1_000;
 }
 
+const LAWS: Readonly<Record<Excess, { law: string; title: string }>> = {
+  cpu: { law: ENDLESS_EVENT, title: "Your code must not loop forever" },
+  memory: { law: "budget", title: "Your code must stay within the memory limit" },
+};
+
 const EXPECTED: Readonly<Record<Excess, (limits: Limits, cpuSeconds: number) => string>> = {
   cpu: (_, cpuSeconds) => `at most ${cpuSeconds} s of CPU time per run; a normal run needs a few milliseconds`,
   memory: ({ memoryMb, heapMb }) => `at most ${memoryMb} MB of memory, of which ${heapMb} MB are for objects`,
@@ -85,8 +90,7 @@ export function runawayOutcome(
   const outcome = unfinished(request, "fail");
   outcome.stats.virtualUs = location?.atUs ?? 0;
   outcome.violation = {
-    law: excess === "cpu" ? ENDLESS_EVENT : "budget",
-    title: excess === "cpu" ? "Your code must not loop forever" : "Your code must stay within the memory limit",
+    ...LAWS[excess],
     source: "",
     n: 0,
     atUs: location?.atUs ?? 0,

@@ -116,7 +116,9 @@ longTest("on a Node without the internals, tests run, and the grader says what i
   for (const name of ["cli.js", "instructors.js", "child.js"] as const)
     change(at(name), (text) => text.replaceAll("internal/test/binding", "internal/gone"));
   const { code, stderr } = await grade("process");
-  expect(stderr.replace(/\s+/g, " ")).toContain("can't guarantee that a hostile submission can't forge its own results.");
+  expect(stderr.replace(/\s+/g, " ")).toContain(
+    "can't guarantee that a hostile submission can't forge its own results.",
+  );
   expect(stderr).toContain("ada 2a: 0 of 3 points");
   expect(code).toBe(0);
 });
