@@ -36,7 +36,8 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   const leader = await demands.leader();
   const [late, other] = cluster.dice.shuffle(cluster.except(leader));
 
-  // Hold the entries around a snapshot for one follower. The other follower gets only those that the snapshot covers.
+  // Submit commands up to a snapshot's index, and two more. Hold all of them on their way to `late`, and the last two on their
+  // way to `other`.
   const commands = Array.from({ length: within + 2 }, () => cluster.command("set t"));
   const toLate = { from: leader, to: late, part: "request" } as const;
   const entries = cluster.hold({ ...toLate, where: carriesOneOf(commands) });

@@ -11,7 +11,7 @@ const HANDLED_MS = 50;
  * taken more snapshots, or switched to another leader. The service must not roll back, and no entry may be lost.
  */
 export default scenario(
-  "a stale snapshot arrives late and repeatedly",
+  "a stale snapshot arrives late, several times",
   {
     points: 5,
     shows: ["compaction"],

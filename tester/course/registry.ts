@@ -115,7 +115,10 @@ interface Tests {
   foreign: readonly Scenario[];
 }
 
-/** Gives a test its measured number of grade seeds, if it has one. The quick tier gets fewer, but isn't reduced below two. */
+/**
+ * Sets a test's seed count for the grade tier, if one was measured. The quick tier's count is then capped at `grade - 1`, or at 2
+ * if that is more.
+ */
 function withSeeds<Test extends SeedCounts>(test: Test, grade: number | undefined): Test {
   if (grade === undefined) return test;
   return { ...test, grade, quick: Math.min(test.quick ?? DEFAULT_SEEDS.quick, Math.max(2, grade - 1)) };

@@ -33,7 +33,7 @@ test("it prints each function's lines with their outcomes, and joins short neigh
     trigger: "boot",
   });
   expect(rows([eventOf(VOTE), boot])).toEqual([
-    "  This code ran on S1 at 0.412 s, in starter/raft.ts (* rare in this run):",
+    "  This code ran on S1 at 0.412 s, in starter/raft.ts (* = a rare outcome):",
     "  -  99 false  if (args.term < this.term) return no;  (in requestVote)",
     "    100 true*  if (!this.votedFor) {",
     "    101-102     this.votedFor = args.id; this.persist();",

@@ -4,5 +4,5 @@ import type { GoService } from "./go/service-table";
 
 export const LANGUAGE_LIST = [go];
 
-/** A service's table of names for each of these languages. */
+/** For each language, the packages, constructors and RPC names that a lab's service has in that language. */
 export type ServiceTables = { readonly go?: GoService };

@@ -12,7 +12,7 @@ const FOR_MS = 1_500;
  * service must not roll back, and servers must ignore a leader from an older term (Raft §5.1, §7).
  */
 export default scenario(
-  "a stale snapshot arrives late and repeatedly",
+  "a stale snapshot arrives late, several times",
   {
     points: 5,
     shows: ["compaction"],

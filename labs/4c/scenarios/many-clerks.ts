@@ -27,7 +27,7 @@ export default scenario(
     const beforeBytes = Math.max(...cluster.servers.map((id) => cluster.server(id).disk.snapshot?.length ?? 0));
     for (let version = 1; version <= 20; version++) await put(stage, await clients.clerk(), "k", version);
     await snapshotsServe(stage, first, ["k"]);
-    const why = `it had ${beforeBytes} bytes with the same keys before 20 more clerks wrote`;
+    const why = `it was ${beforeBytes} bytes before 20 more clerks wrote, and they added no keys`;
     if (beforeBytes > 0) demands.smallSnapshot(beforeBytes + SLACK_BYTES, why);
   },
 );

@@ -129,7 +129,7 @@ function addMutantsCommand(raftlab: Command): void {
     .option("--write-page <file>", "with --diagnose: also write the results as Markdown")
     .option(
       "--styles [names]",
-      "use the reference rewritten in other coding styles; with --diagnose: mutate each of them",
+      "use versions of the reference written in other coding styles; with --diagnose, mutate each version",
     )
     .option("--sample <n>", "with --diagnose: number of failing mutants per correct program (default: 50)")
     .option("--diagnose-folder <dir>", "run the submissions in a folder, and show the diagnosis of each")

@@ -19,7 +19,7 @@ export class EffectReader {
 
   /** Returns the first `count` effects of an outbox. If they are malformed, the list ends with a failure of the submission. */
   read(outbox: Readonly<Record<number, unknown>>, count: unknown): Effect[] {
-    if (typeof count !== "number") return [misuse("its effects can't be read")];
+    if (typeof count !== "number") return [misuse("its requests to the tester can't be read")];
     const effects = this.checker.check(outbox, count);
     for (let i = 0; i < effects.length; i++) effects[i] = this.rewrite(effects[i]);
     return effects;

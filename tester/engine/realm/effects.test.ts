@@ -50,7 +50,7 @@ test("an object in any field is refused, and none of its code runs", () => {
   fc.assert(
     fc.property(effect, fc.nat(), (valid, at) => {
       const spoiled = valid.map((field, i) => (i === at % valid.length ? hostile : field));
-      expect(checked([spoiled])).toEqual([misuse(expect.stringMatching(/^its effects /) as string)]);
+      expect(checked([spoiled])).toEqual([misuse(expect.stringMatching(/^its requests to the tester /) as string)]);
     }),
     { seed: 1, numRuns: 500 },
   );
@@ -82,12 +82,12 @@ test.each<[unknown, string]>([
   [["send", 1, 0, "Raft.a\n", "1"], "call a method with an invalid name"],
   [["send", 1, 0, "Raft.\u001b[2J", "1"], "call a method with an invalid name"],
   [["send", 1, 0, "Foo.a", "1"], "call a method with an invalid name"],
-])("%j: its effects %s", (told, fault) => {
-  expect(checked([told])).toEqual([misuse(`its effects ${fault}`)]);
+])("%j: its requests to the tester %s", (told, fault) => {
+  expect(checked([told])).toEqual([misuse(`its requests to the tester ${fault}`)]);
 });
 
 test("effects that are too large together end the list", () => {
   const save = ["save", "x".repeat(50 * 1024 * 1024), undefined];
   const effects = new EffectChecker("Raft").check([save, save, save], 3);
-  expect(effects.slice(2)).toEqual([misuse("its effects are too large")]);
+  expect(effects.slice(2)).toEqual([misuse("its requests to the tester are too large")]);
 });

@@ -11,7 +11,7 @@ import { EFFECTS_MAX, isMethod, THROWN_TEXT_MAX, TIMER_MAX_MS, USUAL_SERVER } fr
 
 const FRAMES_MAX = 50;
 
-/** Describes a malformed effect. The text completes a sentence that starts with "its effects". */
+/** Describes a malformed effect. The text completes a sentence that starts with "its requests to the tester". */
 class Malformed {
   constructor(readonly text: string) {}
 }
@@ -89,7 +89,7 @@ export class EffectChecker {
       }
     } catch (error) {
       if (!(error instanceof Malformed)) throw error;
-      effects.push(misuse(`its effects ${error.text}`));
+      effects.push(misuse(`its requests to the tester ${error.text}`));
     }
     return effects;
   }

@@ -15,11 +15,11 @@ test("what isn't an effect is the submission's misuse; what was before it counts
   expect(await collected([state, state], 1)).toEqual([state]);
   expect(await collected([state, ["dance", 1], state], 3)).toEqual([
     state,
-    misuse("its effects are of an unknown kind"),
+    misuse("its requests to the tester are of an unknown kind"),
   ]);
-  expect(await collected([state], Infinity)).toEqual([state, misuse("its effects can't be read")]);
+  expect(await collected([state], Infinity)).toEqual([state, misuse("its requests to the tester can't be read")]);
 });
 
 test.each([undefined, "1", {}, new Number(1)])("%p is no number of effects", async (count) => {
-  expect(await collected([state], count)).toEqual([misuse("its effects can't be read")]);
+  expect(await collected([state], count)).toEqual([misuse("its requests to the tester can't be read")]);
 });

@@ -66,7 +66,11 @@ export function timelineFile(token: string): string | undefined {
   return name && `${TIMELINES}/${name.lab}-${name.scenario}-${name.seed}.html`;
 }
 
-/** Returns the link from the page in `folder` to a test's timeline under the prefix `beside`, if that file exists. */
+/**
+ * Returns the relative link to a failed test's timeline, or undefined if there is no such file.
+ * @param folder the folder of the page that contains the link
+ * @param beside the prefix to put before the timeline's path
+ */
 function timelineIn(folder: string, beside: string, { failure }: TestGrade): string | undefined {
   const file = failure && timelineFile(failure.token);
   return file !== undefined && existsSync(join(folder, beside, file)) ? `${beside}${file}` : undefined;

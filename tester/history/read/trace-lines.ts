@@ -63,7 +63,7 @@ export class TraceFormat implements FormatReader {
 
   private invoke(event: object, line: number): void {
     if ("args" in event)
-      return this.sink.problem(line, "is an operation of a lab's own service: check it with raftlab replay");
+      return this.sink.problem(line, "is an operation of a lab-specific service: check it with raftlab replay");
     const { data, error } = invoke.safeParse(event);
     if (error) return this.sink.problem(line, complaint("invoke", error));
     const { op: f, key, value, ...rest } = data;

@@ -37,8 +37,8 @@ export function keyValueStore(mark: string): Model<KeyValueInput, KeyValueOutput
 }
 
 /**
- * Returns the search hints for the store. Appends only extend a value and a put replaces it, so a get's result shows which writes
- * produced it.
+ * Returns the search hints for the store. An append only extends a value and a put overwrites the value, so a get's result
+ * reveals which writes came before the get.
  * @param mark see {@link keyValueStore}
  * @param hasOnlyTexts whether every put writes a string, so that an append is always valid
  */

@@ -78,7 +78,9 @@ export class Stage {
     if (down.length > 0) await cluster.restart(...down);
   }
 
-  /** Waits until one of these servers is leader in their highest term, and returns it. On timeout, returns any one of them. */
+  /**
+   * Waits until a member is leader and no member has a higher term, and returns that leader. On timeout, returns any member.
+   */
   async leaderOf(members: readonly NodeId[] = this.servers): Promise<NodeId> {
     const { cluster } = this;
     const isCurrent = (id: NodeId | undefined): boolean =>

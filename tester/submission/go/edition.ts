@@ -9,7 +9,7 @@ import type { GoService } from "./service-table";
 /** An edition of the course, named after the first year that used its packages. */
 export type Edition = 2020 | 2021 | 2025;
 
-/** The build target: Raft alone, the key/value service of the editions up to 2024, or a service described by a table. */
+/** The build target: Raft alone, the key/value service of the editions up to 2024, or a service that a lab defines. */
 export type GoTarget = "raft" | "kv" | GoService;
 
 export const YEARS: Readonly<Record<Edition, string>> = { 2020: "2020", 2021: "2021 to 2024", 2025: "2025 and 2026" };

@@ -32,7 +32,7 @@ function classFile(name: string, each: GoClass, declares: Declares): SubmittedFi
 /** Whether the submission's package in a folder declares a name. */
 type Declares = (folder: string, name: string) => boolean;
 
-/** Returns the files of package main for a service described by a table. */
+/** Returns the files of package main for a lab's service, given its Go packages and names. */
 export function serviceFiles({ classes, receiver, methods, fields }: GoService, declares: Declares): SubmittedFile[] {
   const constructors = Object.keys(classes).map((name) => `{Class: "${name}", Function: new${name}}`);
   const init = `labrpc.Names.Receiver = ${JSON.stringify(receiver)}

@@ -7,7 +7,8 @@ const BASE64 = "base64:";
 const TOKEN = /"([^"\\]*(?:\\.[^"\\]*)*)"(:?)|(-?\d+)|true|[[{]/g;
 
 /**
- * Matches the shape annotation at the start of a line. It has the same key as the value that follows (inside/labgob/labgob.go).
+ * Matches the description of a value's Go type at the start of a line, such as `"log":"[]{Term int}",`. The description has
+ * the same key as the value that follows it (inside/labgob/labgob.go).
  */
 const SHAPE = /^\{?("[^"]*":)"[^"]*",(?=\1)/gm;
 

@@ -105,8 +105,8 @@ function process(served: Served): Functions {
 }
 
 /**
- * Detects an idle module. The module's `step` blocks reading descriptor 0, and gets a byte when the runtime is about to sleep
- * (inside/host/host.go).
+ * Detects an idle module. The module's `step` function waits in a read of file descriptor 0. That read returns a byte when
+ * Go's runtime is about to sleep (inside/host/host.go).
  */
 function idling(served: Served, files: Functions): Functions {
   let isIdle = false;

@@ -14,10 +14,10 @@ interface Place {
   number: number;
   /** The loop's header, such as `while (votes < 2)`, or "" for a function. */
   header: string;
-  /** The stack when the place was first observed, and the depth of that stack. */
+  /** The stack when the loop or function was first observed, and the depth of that stack. */
   frames: string;
   depth: number;
-  /** The last observed step that ran in this place. */
+  /** The number of the last observed step that ran in this loop or function. */
   last: number;
   /** The previously observed place, which makes the places a linked list. */
   before: Place | undefined;

@@ -147,7 +147,7 @@ function notOffered(end: Ending, { leader, follower, sent, lately }: Link): Fact
     );
   const told = highest(lately, commitIn);
   return told < applied
-    ? fact("commit-not-told", `${has} the highest leaderCommit that it sent ${to} ${LATELY} is ${told}`)
+    ? fact("commit-not-told", `${has} ${LATELY} it never sent ${to} a leaderCommit above ${told}`)
     : [];
 }
 

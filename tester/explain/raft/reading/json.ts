@@ -46,7 +46,7 @@ function listAt(path: string, value: object): List | undefined {
   return { path, isKeyed: true, items: keys.map((key) => [Number(key), (value as Fields)[key]] as const) };
 }
 
-/** Returns all lists in a value, outermost first. It doesn't look inside lists. */
+/** Returns the outermost lists in a value. A list that is nested in another list isn't included. */
 export function listsIn(value: unknown, path = "", depth = DEPTH): List[] {
   if (typeof value !== "object" || value === null) return [];
   const own = isTuple(value) ? undefined : listAt(path, value);

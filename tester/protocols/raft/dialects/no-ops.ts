@@ -32,7 +32,8 @@ class FirstCommands {
     this.begun.add(term);
   }
 
-  /** Returns the term in which this was the first command. Returns undefined for a later command, or if that is ambiguous. */
+  /** Returns the term whose first command is the applied entry. Returns undefined if the entry isn't the first command of a
+   * term, or if several terms accepted the same command at its index. */
   termOf({ index, command }: EventOf<"apply">): number | undefined {
     return this.taken.get(`${index} ${canonical(command)}`);
   }
@@ -46,7 +47,7 @@ const termsBeginWithANoOp: Law = {
   name: "terms-begin-with-a-no-op",
   title: "A leader begins its term with a no-op",
   source: "specific to this course",
-  often: "a new leader waits for the first command, as in the paper.",
+  often: "the code still has a new leader wait for its first command, as in the paper.",
   kinds: ["boot", "start", "started", "apply", "applySnapshot"],
   fold: ({ servers }) => {
     const first = new FirstCommands();

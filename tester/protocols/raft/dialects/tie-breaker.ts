@@ -10,7 +10,7 @@ const server0BreaksTies: Law = {
   name: "server-0-breaks-ties",
   title: "Server 0 breaks ties",
   source: "specific to this course",
-  often: "half of the servers are never a majority, as in the paper.",
+  often: "the code still requires a strict majority, as in the paper.",
   kinds: ["unmet"],
   fold: () => (event) => {
     if (event.kind !== "unmet" || !event.expected.includes(HALF)) return undefined;

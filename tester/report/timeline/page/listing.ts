@@ -29,7 +29,7 @@ function body(lines: readonly ListedLine[], before: ListedLine | undefined): HTM
  */
 export function listing(lines: readonly ListedLine[]): HTMLElement[] {
   if (lines.length === 0) return [];
-  const legend = lines.some(({ rare }) => rare) ? " (* rare in this run)" : "";
+  const legend = lines.some(({ rare }) => rare) ? " (* = a rare outcome)" : "";
   const table = element("table", "", ...functionsOf(lines).map((each, i, all) => body(each, all[i - 1]?.[0])));
   const box = element("details", "message ran");
   box.open = true;
