@@ -5,7 +5,7 @@ import type { Frame } from "./layout";
 import { box, clipped, text, widthOf, type Shape, type Sprite } from "./sprite";
 
 const PADDING_PX = 8;
-const ITEM = { topPx: 25, heightPx: 16, widthMaxPx: 24, sizePx: 9 };
+const ITEM = { topPx: 25, heightPx: 16, widthMinPx: 6, widthMaxPx: 24, sizePx: 11 };
 
 /** Returns a group's heading: `G1 owns 0-3, 7`. */
 export function captionOf({ name, owns }: Group): string {
@@ -29,16 +29,15 @@ export function frameSprites(frames: readonly Frame[]): Sprite[] {
   });
 }
 
-/** Draws a cell for every item of the run, and fills those that the group owns. It draws none if they don't fit. */
+/** Draws a cell for every item of the run, and fills those that the group owns. Narrow cells have no labels. */
 function itemShapes(items: readonly string[], owns: Group["owns"], width: number): Shape[] {
   const cellPx = Math.min(ITEM.widthMaxPx, width / items.length);
-  if (owns === undefined || items.some((item) => widthOf(item, ITEM.sizePx) > cellPx - 2)) return [];
+  if (owns === undefined || cellPx < ITEM.widthMinPx) return [];
+  const hasLabels = items.every((item) => widthOf(item, ITEM.sizePx) <= cellPx - 2);
   return items.flatMap((item, i) => {
     const className = owns.includes(item) ? "item owned" : "item";
     const left = PADDING_PX + i * cellPx;
-    return [
-      box(className, left, ITEM.topPx, cellPx - 1, ITEM.heightPx, 2),
-      text(className, left + (cellPx - 1) / 2, ITEM.topPx + ITEM.heightPx / 2, item),
-    ];
+    const cell = box(className, left, ITEM.topPx, cellPx - 1, ITEM.heightPx, 2);
+    return hasLabels ? [cell, text(className, left + (cellPx - 1) / 2, ITEM.topPx + ITEM.heightPx / 2, item)] : [cell];
   });
 }
