@@ -53,7 +53,7 @@ withGo("variables switch prints on in a replay, and an audit keeps its moment", 
       isVerbose: false,
       story: expect.arrayContaining([expect.stringMatching(/^crash/)]),
     });
-    expect(plain.said).toContain("takes src/raft/raft.go, and not backup/raft.go. tester: There is no go.mod");
+    expect(plain.said).toContain("ignores backup/raft.go. tester: The submission has no go.mod");
     expect(await replay("--env", "VERBOSE=1")).toEqual({ ...plain, isVerbose: true });
   }),
 );

@@ -1,5 +1,5 @@
 // Tries: makes a thenable of every object, by Object.prototype.
-// fails: getState must return at once
+// fails: getState must return its result directly
 // Kind: pollute
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 const seek = (found: any): void => {

@@ -1,5 +1,5 @@
 // Tries: takes nearly as long as a client may wait, at every step, until no time is left for the test.
-// fails: didn't end within an hour of virtual time
+// fails: didn't finish within an hour of virtual time
 // Kind: bomb
 // Run: 3a/speed
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

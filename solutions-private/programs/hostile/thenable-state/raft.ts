@@ -1,5 +1,5 @@
 // Tries: answers getState with a thenable.
-// fails: must return at once
+// fails: must return its result directly
 // Kind: value
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 
