@@ -93,7 +93,7 @@ longTests(() => {
     const tested = async (impl: string): Promise<{ stdout: string; code: number | null }> =>
       raftlab(["live", "test", "2a/initial-election", "2a/stale-votes", "--impl", impl]);
     const right = await tested(REFERENCE);
-    expect(right.stdout).toContain("1 test left out");
+    expect(right.stdout).toContain("Skipped 1 test");
     expect(right.stdout).toMatch(/initial election +1 of 1 +\d+\.\d s +1 of 1/);
     expect(right.stdout).toContain("The simulator and real processes agree on 1 test.");
     expect(right.code).toBe(0);

@@ -109,7 +109,7 @@ longTest("two machines with a shard each, merged, are one", async () => {
   const unfinished = await merge("unfinished", "shard-2", "nowhere");
   expect(unfinished).toMatchObject({
     code: 1,
-    stderr: expect.stringMatching(/^raftlab: There are no grades in \S+nowhere: /),
+    stderr: expect.stringMatching(/^raftlab: There are no grades in \S+nowhere\. /),
   });
   expect(["alone", "mixed", "unfinished"].filter((name) => existsSync(join(folder, name)))).toEqual([]);
 
