@@ -190,6 +190,11 @@ export function unsupportedLabs({ labs }: Pick<Grade, "labs">): string[] {
   return labs.filter(({ isUnsupported }) => isUnsupported).map(({ lab }) => lab.toUpperCase());
 }
 
+/** Returns the words to show in place of a missing grade. They omit "yet" if grading again won't help. */
+export function noGradeWords(grade: Pick<Grade, "labs">): "no grade" | "no grade yet" {
+  return unsupportedLabs(grade).length > 0 ? "no grade" : "no grade yet";
+}
+
 /** The fields that determine a total. */
 type Counted = Pick<Grade, "labs" | "lateness" | "worth" | "adjustments">;
 

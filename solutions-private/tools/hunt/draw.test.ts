@@ -21,6 +21,20 @@ function extended(salt: string) {
   });
 }
 
+let notes: jest.SpyInstance;
+beforeEach(() => (notes = jest.spyOn(process.stderr, "write").mockReturnValue(true)));
+afterEach(() => notes.mockRestore());
+
+test("a hunt announces the slow search for bugs before it starts", async () => {
+  const findBugs = () => {
+    expect(notes.mock.calls).toEqual([["Choosing the programs. This can take a few minutes.\n"]]);
+    return Promise.resolve(undefined);
+  };
+  const request = { lab: "2a", students, key: KEY.toString("hex") };
+  await inScratchFolder((out) => drawHunt({ ...request, out }, findBugs, new AbortController().signal));
+  expect.assertions(1);
+});
+
 test("a hunt from an earlier release accepts a new student, and the others keep their exercises", async () => {
   const [ada, grace] = await extended(fingerprintOf(KEY));
   expect(ada).toEqual(RELEASED.exercises[0]);

@@ -2,6 +2,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { HuntRequest } from "../../../tester/cli/instructor/hunt";
+import { sayAside } from "../../../tester/cli/say";
+import { line } from "../../../tester/base/text/shown";
 import { huntKeyIn } from "../../../tester/grade/hunt/assignment";
 import type { Exercise, HuntKey } from "../../../tester/grade/hunt/hunt-key";
 import { studentKey } from "../../../tester/grade/roster/student";
@@ -35,6 +37,7 @@ export async function drawHunt(
   const byStudent = handedOut(out, { lab, salt });
   const kept = students.flatMap((student) => byStudent.get(studentKey(student)) ?? []);
   const newcomers = students.filter((student) => !byStudent.has(studentKey(student)));
+  if (newcomers.length > 0) sayAside(line`Choosing the programs. This can take a few minutes.`);
   const bugs = newcomers.length === 0 ? [] : await findBugs();
   if (bugs === undefined) return undefined;
   const had = ({ mutant }: Bug): number => kept.filter(({ bug }) => bug === mutant.name).length;

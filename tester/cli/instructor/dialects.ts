@@ -31,13 +31,16 @@ export function dialects({ roster: file, salt, among }: DialectsOptions): number
   const chosen = among === undefined ? all : among.split(",").map((name) => dialectNamed(name.trim()));
   const { key } = saltFrom(salt ?? process.env.RAFTLAB_SALT, printer);
   if (key === undefined) throw new UsageError("Assigning dialects requires --salt. Create a salt with raftlab salt.");
-  const { students } = rosterFrom(file, {}, printer)!;
+  const { students, unreadTimes } = rosterFrom(file, {}, printer)!;
   const hasTeams = students.some(({ team }) => team !== "");
-  const rows = students.map((student) => {
+  const head = ["name", "id", "login", "section", "extension", "dialect", "rule", ...(hasTeams ? ["team"] : [])];
+  const rows = students.map((student, i) => {
     const { name, id, login, section, team, extension } = student;
     const { name: dialect, rule } = drawnFor(student, key, chosen);
-    return { name, id, login, section, extension, dialect, rule, ...(hasTeams && { team }) };
+    // With its plus sign, `+3 days` would be escaped as a formula, and the grader couldn't read it.
+    const times = unreadTimes.map(({ cells }) => cells[i].replace(/^\+/, ""));
+    return [name, id, login, section, extension, dialect, rule, ...(hasTeams ? [team] : []), ...times];
   });
-  printData(stringify(rows, { header: true, escape_formulas: true }));
+  printData(stringify([[...head, ...unreadTimes.map(({ name }) => name)], ...rows], { escape_formulas: true }));
   return EXIT.pass;
 }

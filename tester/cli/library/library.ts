@@ -53,7 +53,8 @@ function gradeOptions(options: ClassOptions): GradeOptions {
   // Version 0.3 also accepted several comma-separated formats in one string.
   const format = formats?.flatMap((each) => each.split(",")).map(formatFrom);
   const deadline = typeof due === "object" ? due.toISOString() : due;
-  const timeZone = options.timeZone === undefined ? undefined : timeZoneFrom(options.timeZone);
+  const timeZone =
+    options.timeZone === undefined ? undefined : timeZoneFrom(options.timeZone, "In gradeClass, timeZone");
   const choices = choicesIn({ labs, seeds, credit, safetyCap, roster, due: deadline, timeZone, latePenalty, format });
   const resources = { jobs, timeoutMs: timeoutSeconds * 1_000, confined: confinementFrom(sandbox), env: process.env };
   return { ...choices, ...resources, out, salt };

@@ -1,6 +1,6 @@
 /** The output of an Autolab autograder (docs.autolabproject.com, "Guide for Lab Authors"). */
 import { line, paragraph, shown, trimmed, type Shown } from "../../base/text/shown";
-import { isGraded, type Grade } from "../result";
+import { isGraded, noGradeWords, type Grade } from "../result";
 import { itemsOf, labName } from "./item";
 import { labScores } from "./lab-scores";
 
@@ -15,7 +15,7 @@ export function autolab(grade: Grade): Shown {
     labScores(grade).map((score, i) => [grade.labs[i].lab, hasGrade[i] ? score : null]),
   );
   const feedback = grade.labs.flatMap((lab, i) => [
-    line`${labName(lab.lab)}: ${hasGrade[i] ? line`${lab.earned} of ${lab.points} points` : line`no grade yet`}`,
+    line`${labName(lab.lab)}: ${hasGrade[i] ? line`${lab.earned} of ${lab.points} points` : noGradeWords({ labs: [lab] })}`,
     ...itemsOf({ labs: [lab] }).flatMap(({ name, status, earned, points, message }) => [
       line`  ${name}: ${status}, ${earned} of ${points}`,
       ...(status === "passed" ? [] : indented(message)),

@@ -1,7 +1,15 @@
 /** Output for GitHub Actions: a Markdown summary, and annotations on lines of code. */
 import { displayed, type Displayed } from "../../base/text/displayed";
 import { dressed, joined, line, shown, shownLines, type Shown } from "../../base/text/shown";
-import { correctionsInWords, isGraded, pointsOf, type Grade, type LabGrade, type TestGrade } from "../result";
+import {
+  correctionsInWords,
+  isGraded,
+  noGradeWords,
+  pointsOf,
+  type Grade,
+  type LabGrade,
+  type TestGrade,
+} from "../result";
 import { itemsOf, labName, type Item } from "./item";
 import { cut, oneLine } from "./plain";
 
@@ -14,7 +22,7 @@ export function githubSummary(grade: Grade): Shown {
   const items = itemsOf(grade);
   const total = isGraded(grade)
     ? line`${earned} of ${points} points`
-    : line`no grade yet, ${earned} of ${points} points so far`;
+    : line`${noGradeWords(grade)}, ${earned} of ${points} points so far`;
   const rows = items.map(
     ({ name, status, ...item }) => line`| ${cell(name)} | ${status} | ${item.earned} | ${item.points} |`,
   );

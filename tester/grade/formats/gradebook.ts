@@ -18,7 +18,7 @@ import { matchOf } from "../roster/match/owners";
 import { sameStudent } from "../roster/match/same-student";
 import { isSameName, mayBeOne } from "../roster/match/spellings";
 import type { Student } from "../roster/student";
-import { isGraded, pointsOf, type Grade } from "../result";
+import { isGraded, noGradeWords, pointsOf, type Grade } from "../result";
 import { assignmentIn, IDENTITY, keyOf } from "../roster/table/columns";
 import { csvText } from "../roster/table/csv";
 import { personIn, type Person } from "../roster/table/person";
@@ -275,7 +275,7 @@ function whyLeft(table: Table, column: Column, entry: Entry): string | undefined
   if (table.peek(row, column) === "EX") return stays("is excused");
   if (entry.isUntimed)
     return `${stays("may have been late")} Match ${inQuotes(grades[0].submission)} to a student on the roster.`;
-  return isGraded(grades[0]) ? undefined : stays("has no grade yet");
+  return isGraded(grades[0]) ? undefined : stays(`has ${noGradeWords(grades[0])}`);
 }
 
 function countOf(count: number): string {

@@ -24,8 +24,10 @@ export interface SubmissionData {
   name: string;
   /** The link to the submission's page. */
   page: string;
-  /** `null` if the submission has no grade yet. */
+  /** `null` if the submission has no grade. */
   points: number | null;
+  /** The words to show in place of a missing grade. */
+  noGrade?: string;
   /** One letter of {@link MARKS} for each test. */
   marks: string;
   /** For each failure: the test's index, the cause's index, and the part of the token after the lab and the scenario. */

@@ -6,7 +6,7 @@ import { problemLine } from "../../report/problems";
 import { whyCapped } from "../../run/points";
 import { forStudents, failedOnHiddenSeed, HIDDEN_TOKEN } from "../hidden-run";
 import { HIDDEN_TEST_WORDS, hiddenTitle, isMasked } from "../hidden-test";
-import { isGraded, pointsOf, type Grade, type LabGrade, type TestGrade } from "../result";
+import { isGraded, noGradeWords, pointsOf, type Grade, type LabGrade, type TestGrade } from "../result";
 import { capInWords, keepsPoints } from "../safety-cap";
 import { shortHash } from "../intake/submission";
 import { commandMarkup, replayMarkup } from "./command-markup";
@@ -36,7 +36,7 @@ export function studentPage(all: Grade, options: StudentPageOptions): string {
   const grade = options.showHidden ? all : forStudents(all);
   const { submission, submissionHash, notes, labs } = grade;
   const { earned, points } = pointsOf(grade);
-  const said = isGraded(grade) ? `${earned} of ${points} points` : "no grade yet";
+  const said = isGraded(grade) ? `${earned} of ${points} points` : noGradeWords(grade);
   const body = `${options.impl === undefined ? "" : `${BANNER}\n`}<header>
 <h1>${nameMarkup(submission)}: ${said}</h1>
 ${submissionHash === "" ? "" : hashLine(submissionHash)}

@@ -7,7 +7,7 @@ import { PERSONAL, personIn, type Person } from "./table/person";
 import { inQuotes, RowError, TableError, type Row } from "./table/sheet";
 import { listOf, Table, type Source } from "./table/table";
 import type { TimeOptions } from "./table/time-column";
-import { RosterTimes, type Times } from "./table/times";
+import { RosterTimes, type Times, type UnreadColumn } from "./table/times";
 
 /** A student on the roster. */
 export interface Enrolled extends Person, Times {
@@ -31,6 +31,8 @@ export class Roster {
   /** Messages that report which parts of the file were used and which were ignored. */
   readonly account: readonly string[];
   readonly directory: Directory<Enrolled>;
+  /** The columns of times that weren't read. Their cells are in the order of `students`. */
+  readonly unreadTimes: readonly UnreadColumn[];
 
   /** @throws TableError */
   constructor(source: Source, options: TimeOptions = {}) {
@@ -39,9 +41,10 @@ export class Roster {
     const isStaff = (row: Row): boolean => STAFF.test(table.value(row, "role"));
     const listed = table.rows.filter((row) => !isStaff(row)).flatMap((row) => listedIn(table, row, times));
     if (listed.length === 0) throw new TableError("it has no students in it");
-    const students = withoutRepeats(listed).map(({ student }) => student);
-    this.students = students;
-    this.directory = new Directory(students);
+    const kept = withoutRepeats(listed);
+    this.students = kept.map(({ student }) => student);
+    this.unreadTimes = times.unread(kept.map(({ row }) => row));
+    this.directory = new Directory(this.students);
     const used = [...PERSONAL, "role" as const, "dialect" as const].flatMap((meaning) => table.columnsOf(meaning));
     const staff = table.rows.filter(isStaff).flatMap((row) => personIn(table, row) ?? []);
     this.account = [

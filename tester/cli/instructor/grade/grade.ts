@@ -6,7 +6,7 @@ import { mergeFolders, type MergeOptions } from "../../../grade/class/merge-fold
 import { countFrom, withValues, type ChoiceTexts } from "../../../grade/folder/choice-texts";
 import { withSettings } from "../../../grade/settings";
 import type { Listener } from "../../../grade/listener";
-import { isGraded, pointsOf } from "../../../grade/result";
+import { isGraded, noGradeWords, pointsOf } from "../../../grade/result";
 import { checkSubmission } from "../../choose";
 import { interruptSignal } from "../../interrupt";
 import { printData, sayAside } from "../../say";
@@ -47,7 +47,7 @@ export async function gradeSubmission(submission: string, asked: GradeOneAsked):
   const listener: Listener = { ...printer, graded: (unit) => sayAside(lineOf(unit)) };
   const { grade, printed, exitCode } = await gradeOne(path, options, listener, interruptSignal());
   const { earned, points } = pointsOf(grade);
-  const total = isGraded(grade) ? line`${earned} of ${points} points` : line`no grade yet`;
+  const total = isGraded(grade) ? line`${earned} of ${points} points` : noGradeWords(grade);
   sayAside(line`${shownLine(grade.submission)}: ${total}`);
   // Autolab reads the last line, so nothing may be printed after it.
   printed.forEach(printData);

@@ -41,9 +41,9 @@ export function forgottenFrom(typed: readonly string[] = []): (Choice | "salt")[
 }
 
 /** Returns the time zone's canonical name. @throws UsageError */
-export function timeZoneFrom(text: string): string {
+export function timeZoneFrom(text: string, option = "--time-zone"): string {
   if (!/^[a-z]/i.test(text) || !IANAZone.isValidZone(text))
-    throw new UsageError(`--time-zone takes a name such as Europe/Berlin or UTC, not "${text}".`);
+    throw new UsageError(`${option} takes a name such as Europe/Berlin or UTC, not "${text}".`);
   return new Intl.DateTimeFormat("en", { timeZone: text }).resolvedOptions().timeZone;
 }
 

@@ -140,7 +140,7 @@ export class HeatMap {
     const { sign, word } = MARKS[submission.marks[number] as Mark];
     const failure = submission.failures.find(([test]) => test === number);
     const why = failure === undefined ? "" : `: ${this.data.causes[failure[1]]} (${lab}/${scenario}/${failure[2]})`;
-    const points = submission.points === null ? "no grade yet" : `${submission.points} points`;
+    const points = submission.noGrade ?? `${submission.points} points`;
     const of = ran === 0 ? "" : ` Submissions that passed this test: ${passed} of ${ran}.`;
     const strong = element("b", "", `${sign} ${word}`);
     find("heat-cell").replaceChildren(

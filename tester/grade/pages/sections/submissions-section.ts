@@ -2,11 +2,9 @@
 import { escape, table } from "../../../report/markup";
 import { statusOf } from "../../formats/grades-csv";
 import { TOGETHER } from "../../intake/gradescope-export";
-import { hasAllPoints, isGraded, pointsOf, unsupportedLabs, type Grade, type LabGrade } from "../../result";
+import { hasAllPoints, isGraded, noGradeWords, pointsOf, type Grade, type LabGrade } from "../../result";
 import { nameLink } from "../name";
 import { visibleName } from "../visible-name";
-
-const STATUS_WORDS = { graded: "graded", rejected: "rejected", "grade again": "no grade yet" } as const;
 
 /** Returns a table of all submissions that the reader can sort and filter. */
 export function submissionsSection(grades: readonly Grade[]): string {
@@ -53,7 +51,7 @@ function filterOptions(grades: readonly Grade[]): string {
 function kindsOf(grade: Grade): string[] {
   const isPartlyRun = grade.labs.some(({ status }) => status === "not-run");
   return [
-    unsupportedLabs(grade).length > 0 ? "no grade" : STATUS_WORDS[statusOf(grade)],
+    isGraded(grade) ? statusOf(grade) : noGradeWords(grade),
     ...(hasAllPoints(grade) ? ["full points"] : []),
     ...(isPartlyRun ? ["labs not run"] : []),
     ...(grade.adjustments === undefined ? [] : ["adjusted"]),

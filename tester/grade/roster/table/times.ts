@@ -53,6 +53,11 @@ export interface Times {
   submittedAtMs?: number | undefined;
 }
 
+export interface UnreadColumn {
+  name: string;
+  cells: string[];
+}
+
 /** The columns of one kind that apply to one lab part. */
 interface ForLab {
   lab: string;
@@ -92,6 +97,18 @@ export class RosterTimes {
     return [...all.flatMap(({ columns }) => columns), ...(this.status ? [this.status.times] : [])].map(
       ({ column }) => column,
     );
+  }
+
+  /** Returns the columns of times that were skipped, for example because there is no deadline, with their cells in these rows. */
+  unread(rows: readonly Row[]): UnreadColumn[] {
+    const meanings: (Meaning | undefined)[] = ["extension", "deadline", "submitted"];
+    const read = this.columns;
+    return this.table.columns
+      .filter((column) => meanings.includes(this.labNames.meaningOf(column)) && !read.includes(column))
+      .map((column) => ({
+        name: column.name,
+        cells: rows.map((row) => this.table.peek(row, column).replace(NOTHING, "")),
+      }));
   }
 
   /** Call this after the last row. @returns notes about the time zone and about odd dates @throws RowError */

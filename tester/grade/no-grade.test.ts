@@ -1,0 +1,20 @@
+import { autolab } from "./formats/autolab";
+import { githubSummary } from "./formats/github";
+import { fillGradebook } from "./formats/gradebook";
+import { FAULT_LAB, gradeOf } from "./grade.fixture";
+import { studentPage } from "./pages/student-page";
+import { classDataOf } from "./pages/submission-data";
+import type { Grade } from "./result";
+
+test.each<[string, (grade: Grade) => string]>([
+  ["Autolab", autolab],
+  ["GitHub", githubSummary],
+  ["the gradebook", (grade) => fillGradebook("login,grade\nada,\n", [grade]).notes.join()],
+  ["the student's page", (grade) => studentPage(grade, { style: "", showHidden: false, timelineOf: () => undefined })],
+  ["the heat map", (grade) => JSON.stringify(classDataOf([grade], [], []))],
+])('%s says "yet" only if grading again can help', (_, textOf) => {
+  expect(textOf(gradeOf("ada", [FAULT_LAB]))).toContain("no grade yet");
+  const unsupported = textOf(gradeOf("ada", [{ ...FAULT_LAB, isUnsupported: true }]));
+  expect(unsupported).toContain("no grade");
+  expect(unsupported).not.toMatch(/no grade yet/i);
+});
