@@ -1,9 +1,9 @@
 /** The definition of Lab 4A: its service, laws and tests. */
 import { lab, service } from "raftlab/kit";
-import { oneOrder, ownResults, SUBMIT } from "../shared/counter/laws";
+import { allGetResults, allReturn, oneOrder, ownResults, SUBMIT } from "../shared/counter/laws";
 import { COUNTER_IN_GO } from "../shared/go/counter";
 import { BEYOND, GO_LABS_SERVERS } from "../shared/go-labs";
-import { lawForFailedCheck, nonLeadersReplyPromptly, operationsEnd } from "../shared/versioned/progress";
+import { nonLeadersReplyPromptly, operationsEnd } from "../shared/versioned/progress";
 import basic from "./scenarios/basic";
 import concurrent from "./scenarios/concurrent";
 import loneServer from "./scenarios/lone-server";
@@ -16,7 +16,6 @@ import restartSubmit from "./scenarios/restart-submit";
 import shutdown from "./scenarios/shutdown";
 import unreliable from "./scenarios/unreliable";
 import randomFaults from "./scenarios/random-faults";
-import { withId } from "../shared/versioned/law-id";
 
 const counter = service({
   name: "rsm-counter",
@@ -34,19 +33,6 @@ const counter = service({
   walk: { read: ["look"], write: (unique) => ["increment", unique] },
   languages: { go: COUNTER_IN_GO },
 });
-
-const allGetResults = lawForFailedCheck("stayed leader", {
-  title: "A leader gives each submit its result",
-  what: "A healthy leader rejected submits with ErrWrongLeader.",
-});
-
-const allReturn = withId(
-  "a-deposed-leader-ends-its-submits",
-  lawForFailedCheck("submits at", {
-    title: "Submits return when their leader is deposed",
-    what: "Submits are still waiting at a deposed leader, although a new leader has replaced its entries.",
-  }),
-);
 
 export default lab({
   title: "the state machine layer",

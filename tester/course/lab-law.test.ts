@@ -32,6 +32,11 @@ test("a lab's law fails the run that breaks it, and no other", async () => {
   });
 });
 
+test("a law's id replaces the name that its title would give it", async () => {
+  const retitled = law("A new title", { id: "the-old-title" }, () => ({ state: () => "It is broken." }));
+  expect((await outcomeWith(retitled, 1)).violation).toMatchObject({ law: "the-old-title", title: "A new title" });
+});
+
 test.each([
   [() => JSON.parse("{") as never, /^In the law "x", state threw at event \d+: SyntaxError/],
   [() => true as never, /the result of state must be a sentence, a finding or undefined, but is true\.$/],
@@ -47,6 +52,7 @@ test.each([
     `In the law "x", "aply" isn't a kind of event. Did you mean apply?`,
   ],
   [() => law("x", {}, undefined as never), `In the law "x", the third argument must be a function, but is missing.`],
+  [() => law("x", { id: "My law" }, () => ({})), `id must be made of lowercase letters, digits and hyphens`],
   [() => lab({} as never), "In a lab, title must be a non-empty string, but is missing."],
   [() => lab({ title: "x", standOn: [] } as never), `"standOn" isn't a known field. Did you mean standsOn?`],
   [() => lab({ title: "x", scenarios: { myTest: idle } }), `lowercase letters, digits and hyphens, but is "myTest".`],
@@ -61,4 +67,20 @@ test.each([
   ],
 ])("a bad definition gets one sentence (%#)", (define, sentence) => {
   expect(define).toThrow(sentence);
+});
+
+test.each(["that", "atMost"] as const)("a failed %s() names its law, and the trace stays the same", async (verb) => {
+  const named = law("Named", {}, () => ({ unmet: (event) => (event.law === "named" ? "It failed." : undefined) }));
+  const program = new LoadedProgram(await programOf({ "raft.ts": raftWith("") }, "raft"));
+  const runWith = (chosen?: Law): ReturnType<typeof runOnce> => {
+    const failing = scenario("failing", DATA, async ({ demands }) =>
+      verb === "that" ? demands.that(false, "a", "b", chosen) : demands.atMost(0, 1, "a", "b", chosen),
+    );
+    const part = lab({ title: "mine", scenarios: { failing }, laws: [named] });
+    return runOnce(program, { ...failing, ...fieldsFromPart(part), lab: "mine", name: "failing" }, 1, "");
+  };
+  const [plain, chosen] = [await runWith(), await runWith(named)];
+  expect(plain.outcome.violation?.law).toBe(verb === "that" ? "own" : "traffic");
+  expect(chosen.outcome.violation?.law).toBe("named");
+  expect(chosen.trace.jsonl()).toBe(plain.trace.jsonl());
 });

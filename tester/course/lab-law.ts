@@ -13,14 +13,20 @@ import {
   FUNCTION,
   isObject,
   listOf,
+  NAME,
   OBJECT,
   optional,
   TEXT,
   TITLE,
 } from "./definition";
 
-/** The details that a failure shows about a law, in addition to its title. */
+/** The settings of a law, in addition to its title. */
 export interface LawData {
+  /**
+   * The law's name in JSON reports and stored grades. By default it is derived from the title, so set it before you change the
+   * title. It doesn't apply to a law in `laws/`, which is always named after its file.
+   */
+  id?: string;
   /** The law's source, such as `Raft §5.2`. */
   source?: string;
   /** One likely cause, which a failure shows after "Often:". */
@@ -67,7 +73,7 @@ export type LawHandlers = {
   [Kind in Exclude<TraceEvent["kind"], "run">]?: (event: EventOf<Kind>) => LawFinding | string | undefined;
 };
 
-const DATA = { source: optional(TEXT), often: optional(TEXT), isSafety: optional(FLAG) };
+const DATA = { id: optional(NAME), source: optional(TEXT), often: optional(TEXT), isSafety: optional(FLAG) };
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
 
@@ -83,7 +89,7 @@ const FINDING = {
 
 /**
  * Defines a law: a property that holds at every event of every run of a correct program. A run fails at the first event that
- * violates it. In JSON reports, the law has the name of its file in `laws/`, or else a name derived from the title.
+ * violates it.
  * @param title a short statement of the law: `Nobody leads term 0`
  * @param watch is called once for each run, so keep the law's state in its local variables
  */
@@ -95,14 +101,14 @@ export function law(title: string, data: LawData, watch: (run: LawContext) => La
   const handlersFor = (run: LawContext): LawHandlers => checked(owner, watch(run));
   // Validate the handlers now, so that a misspelled event kind fails when the course loads, not in a student's run.
   handlersFor(contextOf(3, []));
-  const { source = "", often = "", isSafety } = data;
+  const { id = nameFrom(title), source = "", often = "", isSafety } = data;
   const fold: Law["fold"] = (run) => {
     if (!contexts.has(run))
       contexts.set(run, { ...contextOf(run.servers, groupsIn(run)), hasOwnMessages: run.facts.hasOwnMessages });
     const handlers = handlersFor(contexts.get(run)!);
     return (event) => callHandler(owner, handlers, event);
   };
-  return { name: nameFrom(title), title, source, often, isSafety, fold };
+  return { name: id, title, source, often, isSafety, fold };
 }
 
 const contexts = new WeakMap<EventOf<"run">, LawContext>();

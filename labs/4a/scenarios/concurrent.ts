@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { allGetResults } from "../../shared/counter/laws";
 import { allServersCount, increment, submitAt } from "../../shared/counter/stories";
 
 /** The leader gets fifty concurrent submits, and each must return its own result. Corresponds to MIT's TestConcurrent4A. */
@@ -15,8 +16,9 @@ export default scenario(
     submitAt(stage, clerk, leader, 50);
     await clients.answered(clerk);
     const results = replies.seen.filter(({ text }) => text.includes('"OK"')).length;
+    const expected = `50 results, because ${cluster.name(leader)} stayed leader`;
     if (cluster.server(leader).isLeader && cluster.server(leader).term === term)
-      demands.that(results === 50, `50 results, because ${cluster.name(leader)} stayed leader`, `${results} results`);
+      demands.that(results === 50, expected, `${results} results`, allGetResults);
     await allServersCount(stage, clerk);
   },
 );

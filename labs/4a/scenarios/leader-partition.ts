@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { allReturn } from "../../shared/counter/laws";
 import { allServersCount, increment, strand, submitAt } from "../../shared/counter/stories";
 
 /** The number of submits that wait at the partitioned leader. */
@@ -38,7 +39,7 @@ export default scenario(
     if (cluster.hasOwnMessages) {
       await cluster.waitUpTo(RETURN_MS, () => replies.seen.length >= SUBMITS);
       const expected = `all ${SUBMITS} submits at ${cluster.name(leader)} return within ${RETURN_MS} ms after the network heals`;
-      stage.demands.that(replies.seen.length >= SUBMITS, expected, `${replies.seen.length} returned`);
+      stage.demands.that(replies.seen.length >= SUBMITS, expected, `${replies.seen.length} returned`, allReturn);
     }
     await clients.answered(stranded);
     await allServersCount(stage, free);

@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { clerksPause } from "../../shared/replicated/service";
 import { anotherServes } from "../../shared/replicated/stories";
 import { restartAll } from "../../shared/versioned/restart";
 import { put } from "../../shared/versioned/traffic";
@@ -35,6 +36,7 @@ export default scenario(
       requests.seen.length,
       "requests from one clerk in 2 s",
       "the clerk must sleep between retries while there is no leader",
+      clerksPause,
     );
     cluster.heal();
     await clients.answered(clerk);

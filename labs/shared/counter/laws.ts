@@ -1,8 +1,8 @@
 /** The laws of the state machine layer. They read only the provided counter's replies, never the layer's log entries. */
 import type { LawFinding } from "raftlab/kit";
 import { fieldsOf, lawOnHistory, show, type Answer, type Call, type History, type Line } from "../versioned/history";
-import { withId } from "../versioned/law-id";
 import { isCount } from "../versioned/laws";
+import { lawForFailedCheck } from "../versioned/progress";
 
 export const SUBMIT = "CounterServer.submit";
 const LOOK = "CounterServer.look";
@@ -76,9 +76,9 @@ function shownBy({ method }: Call, { reply }: Answer): [id: unknown, count: numb
     : [];
 }
 
-export const oneOrder = withId(
-  "all-servers-carry-out-the-same-requests-in-the-same-order",
-  lawOnHistory("All servers execute the same requests in the same order", (history) => {
+export const oneOrder = lawOnHistory(
+  "All servers execute the same requests in the same order",
+  (history) => {
     const order = new Order(history);
     return {
       sent: ({ method, args }) => void (method === SUBMIT && order.submitted.add(args.id)),
@@ -90,5 +90,18 @@ export const oneOrder = withId(
         return undefined;
       },
     };
-  }),
+  },
+  { id: "all-servers-carry-out-the-same-requests-in-the-same-order" },
 );
+
+export const allGetResults = lawForFailedCheck({
+  id: "a-leader-gives-each-submit-its-result",
+  title: "A leader gives each submit its result",
+  what: "A healthy leader rejected submits with ErrWrongLeader.",
+});
+
+export const allReturn = lawForFailedCheck({
+  id: "a-deposed-leader-ends-its-submits",
+  title: "Submits return when their leader is deposed",
+  what: "Submits are still waiting at a deposed leader, although a new leader has replaced its entries.",
+});

@@ -9,7 +9,8 @@ import { lawForFailedCheck, nonLeadersReplyPromptly, operationsEnd } from "../ve
 
 const SERVER = "ReplicatedStore";
 
-const clerksPause = lawForFailedCheck("requests from one clerk in", {
+export const clerksPause = lawForFailedCheck({
+  id: "a-clerk-doesn-t-flood-the-servers",
   title: "A clerk doesn't flood the servers",
   what: "A clerk sent too many requests while there was no leader.",
 });

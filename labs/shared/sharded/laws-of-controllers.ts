@@ -1,7 +1,6 @@
 /** The laws of controllers. They check a controller's messages, and when its operations return. */
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { fieldsOf, lawOnMessages, show, type History, type Line, type Operation } from "../versioned/history";
-import { withId } from "../versioned/law-id";
 import { ALL_SHARDS, textOf, type Config } from "./config";
 import { differenceOf } from "./laws-of-groups";
 import { isChange, queriesCountUp, queriesShowChanges } from "./laws-of-queries";
@@ -33,9 +32,9 @@ function storeLines(history: History): Line[] {
   ]);
 }
 
-export const oneConfigPerNumber = withId(
-  "shards-move-for-only-one-configuration-of-each-number",
-  lawOnMessages("For each configuration number, only one proposal may move shards", (history) => {
+export const oneConfigPerNumber = lawOnMessages(
+  "For each configuration number, only one proposal may move shards",
+  (history) => {
     const moves = movesIn(history);
     const fits = (config: Config, { verb, shard, num, group }: Step): boolean => {
       const [from, to] = [moves.published(num - 1)?.shards[shard], config.shards[shard]];
@@ -82,7 +81,8 @@ export const oneConfigPerNumber = withId(
         return other && clash(`${history.run.nameOf(call.client)} published configuration ${config!.num}`, other);
       },
     };
-  }),
+  },
+  { id: "shards-move-for-only-one-configuration-of-each-number" },
 );
 
 function needless(history: History, step: Step): LawFinding {
@@ -182,7 +182,7 @@ export const numbersCountUp = lawOnMessages(
       };
     },
   }),
-  queriesCountUp,
+  { otherwise: queriesCountUp },
 );
 
 /** Checks that a controller doesn't return too early. */
@@ -266,5 +266,5 @@ export const changesAreFinished = lawOnMessages(
       ended: (operation) => (isChange(operation) ? returns.judge(operation) : undefined),
     };
   },
-  queriesShowChanges,
+  { otherwise: queriesShowChanges },
 );

@@ -1,7 +1,6 @@
 /** The laws of shard groups. They check a group's replies. */
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { lawOnMessages, show, showResult, type Answer, type Call, type History } from "../versioned/history";
-import { withId } from "../versioned/law-id";
 import { FIRST_GROUP, shardOf } from "./config";
 import { answerTo, movesIn, whereabouts, type Moves, type Step } from "./moves";
 
@@ -116,9 +115,9 @@ export const freezesReturnEverything = lawOnMessages("A freeze returns every wri
   },
 }));
 
-export const oldNumbersAreStale = withId(
-  "a-group-refuses-old-numbers-and-only-those",
-  lawOnMessages("A group rejects old configuration numbers, and only those", (history) => ({
+export const oldNumbersAreStale = lawOnMessages(
+  "A group rejects old configuration numbers, and only those",
+  (history) => ({
     answered(call, answer) {
       const moves = movesIn(history);
       const step = moves.stepOf(call);
@@ -142,12 +141,13 @@ export const oldNumbersAreStale = withId(
       const what = `${group} rejected ${request}, but it had seen no later configuration for that shard.`;
       return moves.about(shard, { what, expected: "OK", got: "ErrStale" }, kept);
     },
-  })),
+  }),
+  { id: "a-group-refuses-old-numbers-and-only-those" },
 );
 
-export const changesGoThroughTheLog = withId(
-  "a-group-answers-a-change-after-it-has-applied-it",
-  lawOnMessages("A group applies a change before it replies OK", (history) => {
+export const changesGoThroughTheLog = lawOnMessages(
+  "A group applies a change before it replies OK",
+  (history) => {
     /** The number of the last event in which each server applied an entry, installed a snapshot or booted. */
     const appliedAt = new Map<NodeId, number>();
     const note = ({ server, n }: { server: NodeId; n: number }): undefined => void appliedAt.set(server, n);
@@ -171,5 +171,6 @@ export const changesGoThroughTheLog = withId(
         return moves.about(shard, { what }, [history.lineOfCall(call)]);
       },
     };
-  }),
+  },
+  { id: "a-group-answers-a-change-after-it-has-applied-it" },
 );

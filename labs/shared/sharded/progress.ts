@@ -1,7 +1,6 @@
 /** Describes what an operation that timed out was waiting for. The test itself enforces the time limit. */
 import type { EventOf, LawFinding, NodeId } from "raftlab/kit";
 import { lawOnHistory, type History, type Operation } from "../versioned/history";
-import { withId } from "../versioned/law-id";
 import { stuckLines } from "../versioned/progress";
 import { shardOf } from "./config";
 import { movesIn, whereabouts } from "./moves";
@@ -32,30 +31,27 @@ function downGroupsCalled(history: History, { calls }: Operation, down: Readonly
     .map(({ name }) => name);
 }
 
-export const operationsEnd = withId(
-  "every-operation-ends-in-time",
-  lawOnHistory(
-    "Every operation finishes in time",
-    (history) => {
-      const down = new Set<NodeId>();
-      return {
-        crash: ({ server }) => void down.add(server),
-        boot: ({ server }) => void down.delete(server),
-        unmet({ demand, servers, expected, got }: EventOf<"unmet">) {
-          const operation = demand === "operation" ? history.open.get(servers[0]) : undefined;
-          if (operation === undefined) return undefined;
-          const off = downGroupsCalled(history, operation, down).map(
-            (name) => `it sent requests to ${name}, which is down`,
-          );
-          return {
-            ...about(history, operation),
-            servers: [operation.client],
-            expected: `a result ${expected.slice(expected.lastIndexOf("within"))}`,
-            got: [got, ...off].join("; "),
-          };
-        },
-      };
-    },
-    { isSafety: false },
-  ),
+export const operationsEnd = lawOnHistory(
+  "Every operation finishes in time",
+  (history) => {
+    const down = new Set<NodeId>();
+    return {
+      crash: ({ server }) => void down.add(server),
+      boot: ({ server }) => void down.delete(server),
+      unmet({ demand, servers, expected, got }: EventOf<"unmet">) {
+        const operation = demand === "operation" ? history.open.get(servers[0]) : undefined;
+        if (operation === undefined) return undefined;
+        const off = downGroupsCalled(history, operation, down).map(
+          (name) => `it sent requests to ${name}, which is down`,
+        );
+        return {
+          ...about(history, operation),
+          servers: [operation.client],
+          expected: `a result ${expected.slice(expected.lastIndexOf("within"))}`,
+          got: [got, ...off].join("; "),
+        };
+      },
+    };
+  },
+  { id: "every-operation-ends-in-time", isSafety: false },
 );

@@ -253,9 +253,9 @@ const histories = new WeakMap<LawContext, History>();
 export function lawOnMessages(
   title: string,
   watch: (history: History) => Watcher,
-  otherwise: (history: History) => Watcher = () => ({}),
+  { otherwise = () => ({}), ...data }: LawData & { otherwise?: (history: History) => Watcher } = {},
 ): ReturnType<typeof law> {
-  return lawOnHistory(title, (history) => (history.run.hasOwnMessages ? otherwise : watch)(history));
+  return lawOnHistory(title, (history) => (history.run.hasOwnMessages ? otherwise : watch)(history), data);
 }
 
 /** Defines a law that checks the history. */

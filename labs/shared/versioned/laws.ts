@@ -2,7 +2,6 @@
 import type { LawFinding } from "raftlab/kit";
 import { fieldsOf, lawOnHistory, lawOnMessages, show, showResult } from "./history";
 import type { Call, Fields, History, Line, Operation } from "./history";
-import { withId } from "./law-id";
 import { Register, type Objection } from "./register";
 import { Restores } from "./restores";
 
@@ -40,9 +39,9 @@ export function formsOf(server: string, ...refusals: string[]): Record<string, F
 export function messagesKeepTheirForm(forms: Readonly<Record<string, Form>>): ReturnType<typeof lawOnHistory> {
   const wrongIn = (fields: Fields, form: Form["args"]): string | undefined =>
     Object.keys(form).find((name) => !form[name](fields[name]));
-  return withId(
-    "messages-have-the-form-of-the-handout",
-    lawOnMessages("Messages have the format that the handout specifies", ({ run }) => ({
+  return lawOnMessages(
+    "Messages have the format that the handout specifies",
+    ({ run }) => ({
       sent({ client, method, args }) {
         const wrong = Object.hasOwn(forms, method) ? wrongIn(args, forms[method].args) : undefined;
         if (wrong === undefined) return undefined;
@@ -61,7 +60,8 @@ export function messagesKeepTheirForm(forms: Readonly<Record<string, Form>>): Re
           got: show(reply, 200),
         };
       },
-    })),
+    }),
+    { id: "messages-have-the-form-of-the-handout" },
   );
 }
 
@@ -142,9 +142,9 @@ function attemptsOf({ op, args: [key], calls }: Operation, server?: string): Cal
  * for a write that took effect.
  */
 export function clerksReportTheReply(server: string, whereabouts = NOWHERE): ReturnType<typeof lawOnHistory> {
-  return withId(
-    "a-clerk-reports-what-a-server-has-answered",
-    lawOnHistory("A clerk's result matches the servers' replies", (history) => ({
+  return lawOnHistory(
+    "A clerk's result matches the servers' replies",
+    (history) => ({
       ended(operation) {
         const attempts = isOnKey(operation) ? attemptsOf(operation, server) : undefined;
         const judge = history.run.hasOwnMessages ? objectionToOwnReport : objectionToReport;
@@ -155,7 +155,8 @@ export function clerksReportTheReply(server: string, whereabouts = NOWHERE): Ret
         const what = `${history.tell(operation)} returned ${showResult(operation.result)}, but ${objection.what}${sentence}`;
         return { ...objection, what, ...history.evidence(lines, kept) };
       },
-    })),
+    }),
+    { id: "a-clerk-reports-what-a-server-has-answered" },
   );
 }
 

@@ -1,7 +1,6 @@
 /** Laws about waiting: why an operation timed out, and how long a handler may wait on a server that isn't the leader. */
 import { law, SETTLE_MS, type EventOf, type LawFinding, type NodeId } from "raftlab/kit";
 import { lawOnHistory, show, type Answer, type History, type Line, type Operation } from "./history";
-import { withId } from "./law-id";
 
 /** The number of distinct recent requests that a failure shows. A stuck client keeps repeating a few. */
 const LAST_CALLS = 3;
@@ -30,39 +29,37 @@ function isRead(answer: Answer | undefined): boolean {
 }
 
 /** Describes an operation that timed out. The test itself enforces the time limit. */
-export const operationsEnd = withId(
-  "every-operation-ends-in-time",
-  lawOnHistory(
-    "Every operation finishes in time",
-    (history) => ({
-      unmet({ demand, servers, expected }) {
-        const operation = demand === "operation" ? history.open.get(servers[0]) : undefined;
-        if (operation === undefined) return undefined;
-        const { client, calls } = operation;
-        // A client that polls gets many replies, and only the last one shows what it is waiting for.
-        const isPolling = calls.filter(({ answers }) => isRead(answers[0])).length > 1;
-        const polls = history.linesOfCalls(calls.filter(({ isReturned }) => isReturned)).slice(-1);
-        const lines = isPolling ? [...putsBehind(history, operation), ...polls] : stuckLines(history, operation);
-        return {
-          what: `${history.tell(operation)} didn't return.`,
-          servers: [client],
-          expected: `a result ${expected.slice(expected.lastIndexOf("within"))}`,
-          got: `none, after ${calls.length} ${calls.length === 1 ? "request" : "requests"}`,
-          ...history.evidence([history.lineOf(operation)], lines),
-        };
-      },
-    }),
-    { isSafety: false },
-  ),
+export const operationsEnd = lawOnHistory(
+  "Every operation finishes in time",
+  (history) => ({
+    unmet({ demand, servers, expected }) {
+      const operation = demand === "operation" ? history.open.get(servers[0]) : undefined;
+      if (operation === undefined) return undefined;
+      const { client, calls } = operation;
+      // A client that polls gets many replies, and only the last one shows what it is waiting for.
+      const isPolling = calls.filter(({ answers }) => isRead(answers[0])).length > 1;
+      const polls = history.linesOfCalls(calls.filter(({ isReturned }) => isReturned)).slice(-1);
+      const lines = isPolling ? [...putsBehind(history, operation), ...polls] : stuckLines(history, operation);
+      return {
+        what: `${history.tell(operation)} didn't return.`,
+        servers: [client],
+        expected: `a result ${expected.slice(expected.lastIndexOf("within"))}`,
+        got: `none, after ${calls.length} ${calls.length === 1 ? "request" : "requests"}`,
+        ...history.evidence([history.lineOf(operation)], lines),
+      };
+    },
+  }),
+  { id: "every-operation-ends-in-time", isSafety: false },
 );
 
-/** Returns a law that gives its own title and message to a test's failed check, if the check's `expected` contains `phrase`. */
-export function lawForFailedCheck(
-  phrase: string,
-  { title, what }: { title: string; what: string },
-): ReturnType<typeof law> {
-  return law(title, { isSafety: false }, () => ({
-    unmet: ({ expected, got }) => (expected.includes(phrase) ? { what, expected, got } : undefined),
+/** Returns a law that gives a failed check its own title and message. The test passes the law to `demands.that` or `atMost`. */
+export function lawForFailedCheck({
+  id,
+  title,
+  what,
+}: Record<"id" | "title" | "what", string>): ReturnType<typeof law> {
+  return law(title, { id, isSafety: false }, () => ({
+    unmet: (event) => (event.law === id ? { what, expected: event.expected, got: event.got } : undefined),
   }));
 }
 
@@ -105,54 +102,51 @@ class Handlers {
  * kit's handouts set that limit.
  */
 export function nonLeadersReplyPromptly(...methods: string[]): ReturnType<typeof law> {
-  return withId(
-    "a-server-without-the-lead-lets-nobody-wait",
-    law(
-      "A server that isn't the leader doesn't keep requests waiting",
-      { isSafety: false },
-      ({ servers, nameOf, hasOwnMessages }) => {
-        if (hasOwnMessages) return {};
-        const all = Array.from({ length: servers }, () => new Handlers());
-        const requests = new Map<number, EventOf<"send">>();
-        const forget = ({ server }: { server: NodeId }): undefined =>
-          void (server < servers && (all[server] = new Handlers()));
-        const look = (server: NodeId, atUs: number): LawFinding | undefined => {
-          const { request, hopeless } = all[server]?.overdue(atUs) ?? {};
-          if (request === undefined || hopeless === undefined) return undefined;
-          const asked = `${nameOf(request.server)}'s ${request.method}(${show(JSON.parse(request.args), 60)})`;
-          return {
-            what: `${nameOf(server)} ${hopeless.why} at ${(hopeless.sinceUs / 1e6).toFixed(3)} s, but ${asked} is still waiting there.`,
-            servers: [server],
-            expected: `ErrWrongLeader or a result within ${SETTLE_MS} ms`,
-            got: `nothing after ${Math.round((atUs - hopeless.sinceUs) / 1_000)} ms`,
-          };
-        };
+  return law(
+    "A server that isn't the leader doesn't keep requests waiting",
+    { id: "a-server-without-the-lead-lets-nobody-wait", isSafety: false },
+    ({ servers, nameOf, hasOwnMessages }) => {
+      if (hasOwnMessages) return {};
+      const all = Array.from({ length: servers }, () => new Handlers());
+      const requests = new Map<number, EventOf<"send">>();
+      const forget = ({ server }: { server: NodeId }): undefined =>
+        void (server < servers && (all[server] = new Handlers()));
+      const look = (server: NodeId, atUs: number): LawFinding | undefined => {
+        const { request, hopeless } = all[server]?.overdue(atUs) ?? {};
+        if (request === undefined || hopeless === undefined) return undefined;
+        const asked = `${nameOf(request.server)}'s ${request.method}(${show(JSON.parse(request.args), 60)})`;
         return {
-          send: (event) => void (methods.includes(event.method) && requests.set(event.call, event)),
-          deliver({ server, call, copy, atUs }) {
-            const request = copy === 0 ? requests.get(call) : undefined;
-            if (request !== undefined) all[server].pending.set(call, { request });
-            if (request !== undefined && all[server].leadsTerm === undefined)
-              all[server].giveUp("got a request as a non-leader", atUs);
-            return look(server, atUs);
-          },
-          answer: ({ server, call }) => void all[server].pending.delete(call),
-          state({ server, term, isLeader, atUs }) {
-            const { leadsTerm } = all[server];
-            all[server].leadsTerm = isLeader ? term : undefined;
-            return leadsTerm === undefined
-              ? undefined
-              : all[server].giveUp(`stopped being leader of term ${leadsTerm}`, atUs);
-          },
-          kill: ({ server, atUs }) => all[server].giveUp("was killed", atUs),
-          pause: ({ server }) => void (all[server].isPaused = true),
-          resume: ({ server, atUs }) => all[server].resume(atUs),
-          boot: forget,
-          crash: forget,
-          fire: ({ server, atUs }) => look(server, atUs),
-          end: ({ atUs }) => all.map((_, server) => look(server, atUs)).find((found) => found !== undefined),
+          what: `${nameOf(server)} ${hopeless.why} at ${(hopeless.sinceUs / 1e6).toFixed(3)} s, but ${asked} is still waiting there.`,
+          servers: [server],
+          expected: `ErrWrongLeader or a result within ${SETTLE_MS} ms`,
+          got: `nothing after ${Math.round((atUs - hopeless.sinceUs) / 1_000)} ms`,
         };
-      },
-    ),
+      };
+      return {
+        send: (event) => void (methods.includes(event.method) && requests.set(event.call, event)),
+        deliver({ server, call, copy, atUs }) {
+          const request = copy === 0 ? requests.get(call) : undefined;
+          if (request !== undefined) all[server].pending.set(call, { request });
+          if (request !== undefined && all[server].leadsTerm === undefined)
+            all[server].giveUp("got a request as a non-leader", atUs);
+          return look(server, atUs);
+        },
+        answer: ({ server, call }) => void all[server].pending.delete(call),
+        state({ server, term, isLeader, atUs }) {
+          const { leadsTerm } = all[server];
+          all[server].leadsTerm = isLeader ? term : undefined;
+          return leadsTerm === undefined
+            ? undefined
+            : all[server].giveUp(`stopped being leader of term ${leadsTerm}`, atUs);
+        },
+        kill: ({ server, atUs }) => all[server].giveUp("was killed", atUs),
+        pause: ({ server }) => void (all[server].isPaused = true),
+        resume: ({ server, atUs }) => all[server].resume(atUs),
+        boot: forget,
+        crash: forget,
+        fire: ({ server, atUs }) => look(server, atUs),
+        end: ({ atUs }) => all.map((_, server) => look(server, atUs)).find((found) => found !== undefined),
+      };
+    },
   );
 }

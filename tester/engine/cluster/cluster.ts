@@ -319,8 +319,8 @@ export class ClusterEngine implements Cluster {
   }
 
   /** Records that a requirement wasn't met, which fails the run. The messages are in laws/demands.ts. */
-  unmet(demand: DemandName, servers: readonly NodeId[], expected: string, got: string): void {
-    this.options.record({ kind: "unmet", demand, servers: [...servers], expected, got });
+  unmet(demand: DemandName, servers: readonly NodeId[], expected: string, got: string, law?: string): void {
+    this.options.record({ kind: "unmet", demand, servers: [...servers], expected, got, law });
   }
 
   name(...servers: readonly NodeId[]): string {

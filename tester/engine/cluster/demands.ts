@@ -264,15 +264,22 @@ export class Demands {
     );
   }
 
-  /** Requires a custom condition to hold right now. The failure message shows `expected` and `got`. */
-  that(isMet: boolean, expected: string, got = "something else"): void {
-    if (!isMet && !this.isWaived("fault", "command", "wait")) this.cluster.unmet("own", [], `${expected}`, `${got}`);
+  /**
+   * Requires a custom condition to hold right now. The failure message shows `expected` and `got`.
+   * @param law the law that should report the failure. The `unmet` event carries its name.
+   */
+  that(isMet: boolean, expected: string, got = "something else", law?: { name: string }): void {
+    if (isMet || this.isWaived("fault", "command", "wait")) return;
+    this.cluster.unmet("own", [], `${expected}`, `${got}`, law?.name);
   }
 
-  /** Requires `count` to be at most `limit`. The message says `what` was counted, and `why` the limit applies. */
-  atMost(limit: number, count: number, what: string, why: string): void {
+  /**
+   * Requires `count` to be at most `limit`. The message says `what` was counted, and `why` the limit applies.
+   * @param law the law that should report the failure. The `unmet` event carries its name.
+   */
+  atMost(limit: number, count: number, what: string, why: string, law?: { name: string }): void {
     if (count <= limit || this.isWaived("fault", "command", "wait")) return;
-    this.cluster.unmet("traffic", [], `at most ${limit} ${what}: ${why}`, `${count} ${what}`);
+    this.cluster.unmet("traffic", [], `at most ${limit} ${what}: ${why}`, `${count} ${what}`, law?.name);
   }
 
   /** Requires `count` to be at least `limit`. The message says `what` was counted, and `why` the limit applies. */

@@ -8,6 +8,7 @@ const RAW_FIELDS = ["args", "reply", "command"] as const;
  * Encodes an event as one line of JSON, without the newline. The fields are n, atUs, kind, and then the rest in recorded order.
  */
 export function encode(event: TraceEvent): string {
+  if (event.kind === "unmet") return anyLine({ ...event, law: undefined });
   if (event.kind !== "fault") return frequentLine(event) ?? anyLine(event);
   // The fault's other fields aren't stored: fault-text.ts recovers them from `text`.
   const { n, atUs, kind, verb, fault, text } = event;

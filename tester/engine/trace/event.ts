@@ -210,8 +210,11 @@ export type Happening =
   | { kind: "ok"; server: NodeId; operation: number; value?: string | undefined; reply?: JsonText | undefined }
   /** A node exceeded one of its deterministic budgets. */
   | { kind: "overrun"; server: NodeId; budget: string; limit: number; unit: string; hint: string }
-  /** A requirement of the scenario wasn't met. The messages are in laws/demands.ts. */
-  | { kind: "unmet"; demand: DemandName; servers: NodeId[]; expected: string; got: string }
+  /**
+   * A requirement of the scenario wasn't met. `law` names the law that should report it, if the scenario chose one. A stored
+   * trace omits `law`, because the verdict records it.
+   */
+  | { kind: "unmet"; demand: DemandName; servers: NodeId[]; expected: string; got: string; law?: string | undefined }
   /** The last event of a scenario that ran to completion. */
   | { kind: "end" };
 
