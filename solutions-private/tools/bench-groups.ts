@@ -13,7 +13,7 @@ import { say } from "./commands";
 const COUNTS = [3, 10, 30];
 const ROUNDS = 9;
 
-/** Servers have the same lifetime in all runs, because a new server's code is slower until V8 has warmed up. */
+/** The servers' lifetime. It is the same in all runs, because a new server's code is slower until V8 has warmed up. */
 const LIFE_MS = 6_000;
 const OPERATIONS_A_GROUP = 2;
 
@@ -37,7 +37,7 @@ function storyOf(count: number, operations: number): Scenario {
   };
 }
 
-/** The cost of a run: its number of events, and the wall time inside and outside the servers' realms in ms. */
+/** A run's number of events, and its wall time inside and outside the servers' realms. */
 interface Cost {
   events: number;
   insideMs: number;

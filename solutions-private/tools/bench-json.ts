@@ -6,13 +6,12 @@ import { medianOf } from "../../tester/grade/pages/distribution";
 import { kitVersion } from "../../tester/run/kit-identity";
 import type { RunOutcome } from "../../tester/run/outcome";
 
-/** A run, and the wall time that it took. */
 export type TimedRun = RunOutcome & { wallMs: number };
 
 export interface MeasuredTest {
   test: Scenario;
   runs: readonly TimedRun[];
-  /** The overhead of random number generation: the runs' time divided by their time without it. */
+  /** The overhead of random number generation, as a ratio: the runs' time with it, divided by their time without it. */
   drawing: number;
 }
 

@@ -30,7 +30,7 @@ const commands = (count: number): Scenario =>
     for (let i = 0; i < count; i++) await demands.agree("bench");
   });
 
-/** The workloads, each with its smallest size. */
+/** The workloads. `least` is each one's smallest size. */
 const WORKS = [
   {
     name: "idle cluster",

@@ -1,6 +1,4 @@
-/**
- * `npm run tools -- bench`: measures the CPU time of a run of each test. It never fails, since a busy machine inflates the times.
- */
+/** `npm run tools -- bench`: measures each test's CPU time per run. Missing a target is no error, as the machine may be busy. */
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -95,7 +93,6 @@ async function compare(test: Scenario, impl: string, checkout: string): Promise<
   sayCost(test, own, `${otherCpuMs.toFixed(1)} ms in the other checkout, with ${traces}`);
 }
 
-/** @returns the exit code */
 export async function bench({ only, impl, against, json }: BenchOptions): Promise<number> {
   if (against !== undefined && !existsSync(join(against, builtPath("cli.js"))))
     throw new UsageError(`${against} has no built kit. Run "make build" there first.`);

@@ -1,4 +1,4 @@
-/** Runs other commands of the kit for a tool. They run in the kit's folder, and print to this terminal. */
+/** Helpers that run the kit's other commands in the kit's folder. Like the tools themselves, they return an exit code. */
 import { spawnSync } from "node:child_process";
 import { kitRoot } from "../../tester/base/kit-root";
 import { builtPath, type OutputName } from "../../tester/base/outputs";
@@ -14,12 +14,10 @@ export function say(...lines: readonly string[]): void {
   process.stdout.write(`${lines.join("\n")}\n`);
 }
 
-/** Prints a notice that a measurement from an earlier release has been removed, and names its replacement. */
 export function sayReplaced(old: string, nearest: string): void {
   process.stderr.write(`${old} has been removed. Running ${nearest} instead.\n`);
 }
 
-/** Runs a program and waits for it to exit. @returns its exit code */
 export function run(program: string, args: readonly string[], variables: Variables = {}): number {
   const env = { ...process.env, ...variables };
   const { status, error } = spawnSync(program, args, { cwd: kitRoot(), env, stdio: "inherit" });
@@ -27,30 +25,28 @@ export function run(program: string, args: readonly string[], variables: Variabl
   return status ?? EXIT.unknown;
 }
 
-/** Runs `raftlab`. @returns its exit code */
 export function raftlab(...args: readonly string[]): number {
   return run(process.execPath, [builtPath("cli.js"), ...args]);
 }
 
-/** Runs the kit's suites whose paths match `pattern`, including their long tests. @returns jest's exit code */
+/** Runs the kit's suites whose paths match `pattern`, including their long tests. */
 export function runSuites(pattern: string, variables: Variables = {}, node = process.execPath): number {
   const jest = ["node_modules/jest/bin/jest.js", "--config", "tester/jest.config.json", "--watchman=false"];
   const suites = ["--testPathIgnorePatterns", "/node_modules/", "--testPathPatterns", pattern];
   return run(node, [...jest, ...suites], { WHOLE: "1", ...variables });
 }
 
-/** Builds one of the kit's output files and runs it. @returns its exit code */
 export async function buildAndRun(name: OutputName, args: readonly string[], variables?: Variables): Promise<number> {
   await buildOutputs(kitRoot(), [name]);
   return run(process.execPath, [builtPath(name), ...args], variables);
 }
 
-/** Formats generated files that are checked in. @returns the formatter's exit code */
+/** Formats generated files that are checked in. */
 export function format(...files: readonly string[]): number {
   return run(process.execPath, ["node_modules/prettier/bin/prettier.cjs", "--write", "--log-level", "warn", ...files]);
 }
 
-/** Runs steps in order. It continues after a failure, but stops after an interrupt or an error. @returns the worst exit code */
+/** Runs steps in order and returns the worst exit code. It continues after a failure, but not after an interrupt or an error. */
 export function inTurn<Step>(steps: readonly Step[], take: (step: Step) => number): number {
   let worst: number = EXIT.pass;
   for (const step of steps) {

@@ -1,7 +1,4 @@
-/**
- * `make engines`: executes the same runs in QuickJS and in each Node version that `npm run nodes` has installed, and compares the
- * traces.
- */
+/** `make engines`: checks that QuickJS and the Node versions from `npm run nodes` produce the same traces as this Node. */
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -33,7 +30,6 @@ const QUICKJS = "QuickJS";
 /** A run's hashes. `unworded` hashes its events without the messages and stacks of exceptions. */
 type Hashed = Record<"token" | "traceHash" | "unworded", string>;
 
-/** The result of comparing one run in one JavaScript engine. */
 type Compared = Record<"host" | "run", string> & { is: "same" | "worded" | "differing" };
 
 function programs(): (Mutant | Variant)[] {
@@ -85,7 +81,7 @@ async function compared(name: string, count: number, nodes: Map<string, string>)
   );
 }
 
-/** Executes at most `count` runs of each program and writes engines.json. Resumes after an interrupt. @returns the exit code */
+/** Executes at most `count` runs of each program and writes engines.json. Resumes after an interrupt. */
 export async function compareEngines(count: number, all = programs(), nodes = otherNodes()): Promise<number> {
   const results = await resumed(`engines-${count}-${nodes.size}`, all, ({ name }) => compared(name, count, nodes));
   const hosts = [...groupBy(results.flat(), ({ host }) => host)].map(([host, runs]) => {

@@ -28,7 +28,7 @@ import { showStatus, trust, writePage, type TrustOptions } from "./trust/trust";
 import { measureWaiting } from "./waiting/main";
 import { runZoo } from "./zoo";
 
-/** The default budget. It leaves room within two hours for the build and for the samples that are still running at the end. */
+/** The default budget. The build and the last samples take extra time, and the total should stay under two hours. */
 const TRUST_MINUTES = 100;
 
 const NOTES = `
@@ -46,7 +46,7 @@ function whole(text: string): number {
   throw new InvalidArgumentError("It must be a whole number above 0.");
 }
 
-/** Turns a function that returns an exit code into a command's action. */
+/** Turns a tool, which returns an exit code, into a command's action. */
 function exitWith<Args extends unknown[]>(tool: (...args: Args) => number | Promise<number>) {
   return async (...args: Args): Promise<void> => {
     mkdirSync(join(kitRoot(), RESULTS), { recursive: true });

@@ -16,7 +16,7 @@ import { buildProgram } from "../programs/build";
 
 const SEED = 1;
 
-/** Moves in token syntax, and the caption for their result. scenes.test.ts checks the captions' claims. */
+/** One step of a scene: its moves in token syntax, and its caption. scenes.test.ts checks that the captions are true. */
 type Beat = readonly [moves: string, caption: string];
 
 const SCRIPTS: Readonly<Record<string, readonly Beat[]>> = {
@@ -101,7 +101,6 @@ async function record(program: LoadedProgram, title: string, beats: readonly Bea
   return { title, story, events };
 }
 
-/** @returns the exit code */
 export async function writeScenes(): Promise<number> {
   const program = new LoadedProgram(await buildProgram(REFERENCE, "raft"));
   const scenes: Scene[] = [];

@@ -5,7 +5,6 @@ import { kitRoot } from "../../tester/base/kit-root";
 import { BUILT } from "../../tester/base/outputs";
 import { inTurn, runSuites, say } from "./commands";
 
-/** @returns the exit code */
 export function runZoo(): number {
   const folder = join(kitRoot(), BUILT, "nodes", "node_modules");
   const installed = existsSync(folder) ? readdirSync(folder).filter((name) => /^node\d+$/.test(name)) : [];

@@ -12,16 +12,13 @@ function scopeOfLanguage(impl: string): Scope | undefined {
   return languageOfFiles(filesAt(impl))?.course.scope;
 }
 
-/** Must run before any test is chosen. A graded submission keeps the course's scope, since that is what it was graded with. */
+/** Must run before any test is chosen. A submission from `--grades` keeps the course's scope, with which it was graded. */
 export function chooseScope({ impl, grades }: SubmissionAsked): void {
   const { scope = "auto" } = currentCourse();
   useScope(scope === "auto" && grades === undefined ? scopeOfLanguage(impl) : undefined);
 }
 
-/**
- * Returns the extra tests, outside the course's scope, from the same lab parts as `tests`.
- * @throws UsageError if there are none
- */
+/** Returns the tests that go beyond the course, in the same lab parts as `tests`. @throws UsageError if there are none */
 export function beyondIn(tests: readonly Scenario[]): Scenario[] {
   const beyond = [...new Set(tests.map(({ lab }) => lab))].flatMap(testsBeyond);
   if (beyond.length === 0) throw new UsageError("These lab parts have no tests that go beyond your course.");

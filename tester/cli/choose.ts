@@ -52,9 +52,7 @@ function checkEdits(edits: string): void {
   }
 }
 
-/**
- * Returns the protocol that a submission must implement: the requested one, or else the one that the scenarios' lab parts use.
- */
+/** Returns the protocol that a submission must implement: the requested one, or else that of the scenarios' lab parts. */
 export function protocolFor(scenarios: readonly Scenario[], asked?: string): string {
   return chooseProtocol(asked) ?? protocolOfParts(scenarios.map(({ lab }) => lab));
 }

@@ -1,11 +1,10 @@
-/** Compiles the submission that a command works on. */
 import type { Program } from "../engine/realm/program";
 import { problemsText } from "../report/problems";
 import { compileIn } from "../run/gate/compile-in-child";
 import { labPart } from "../course/registry";
 import { paintOfOutput, say } from "./say";
 
-/** Returns the compiled program. If the submission doesn't compile, prints the errors and returns undefined. */
+/** Compiles the submission for a command. If it doesn't compile, prints the errors and returns undefined. */
 export async function compiledFor(lab: string, impl: string, protocol: string): Promise<Program | undefined> {
   const compiled = await compileIn({ kind: "none" }, impl, labPart(lab).role, { protocol });
   if (compiled.ok) return compiled.program;

@@ -1,4 +1,4 @@
-/** Helps students who use another language. Their course may number the labs differently and lack some of ours. */
+/** Handles submissions in another language, written for a course that numbers its labs differently and lacks some of ours. */
 import { existsSync, realpathSync } from "node:fs";
 import { KitGap } from "../base/fault";
 import { UsageError } from "../base/usage-error";

@@ -7,7 +7,7 @@ import { line, shown, type Shown } from "../base/text/shown";
 import { sayAside, whenPrinted } from "./say";
 import { isUsageError } from "../base/usage-error";
 
-/** Prints the error and returns the exit code for it. */
+/** Prints the error and returns its exit code. */
 export function explain(error: unknown): number {
   // Commander has already printed its message. For --help and --version, the exit code is 0.
   if (error instanceof CommanderError) return error.exitCode;
@@ -39,10 +39,7 @@ function onlyLists([command = "help", ...rest]: readonly string[]): boolean {
   return isAboutItself || ["help", "list", "progress"].includes(command);
 }
 
-/**
- * Handles a closed standard output (`| head`). A command that only prints its result exits. A command that writes its result to
- * files continues without printing.
- */
+/** Handles a closed standard output (`| head`). The command exits, unless `continues` says that it has files to write. */
 export function watchOutput(continues: () => boolean): void {
   // If standard error is closed, there is nowhere to report that.
   process.stderr.on("error", () => undefined);

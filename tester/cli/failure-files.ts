@@ -33,17 +33,13 @@ export function fileNameOf(token: string): string {
 /** Generic folder names that appear in every copy of a handout, so they don't identify a submission. */
 const COMMON_FOLDER = /^(src|starter|raft1?|vr|px)$/;
 
-/**
- * Returns the prefix for a submission's failure files: its folder name (`ada-`), plus the parent's if the name is generic
- * (`ada-src-`).
- */
+/** Returns the prefix of a submission's failure files: its folder's name (`ada-`), after the parent's if generic (`ada-src-`). */
 export function filePrefixOf(impl: string): string {
   const [name, parent] = [folderName(impl), resolve(impl, "..")];
   const needsParent = COMMON_FOLDER.test(name) && ![projectRoot(), kitRoot()].includes(parent);
   return `${needsParent ? filePrefixOf(parent) : ""}${name.replace(/[^\w.-]/g, "-")}-`;
 }
 
-/** Options for writing a failure's files. */
 export interface FailureFiles {
   folder: string;
   /** Loads the page's script and styles on demand. */

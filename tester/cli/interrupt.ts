@@ -1,9 +1,6 @@
 import { EXIT } from "../run/outcome";
 
-/**
- * The time limit for a graceful shutdown. Child processes are killed immediately, so all that remains is to print partial
- * results.
- */
+/** The time limit for a graceful shutdown. Child processes are killed at once, so only partial results remain to be printed. */
 const SHUTDOWN_MS = 5_000;
 /** The exit code that shells use for Ctrl-C. */
 const INTERRUPTED = 130;

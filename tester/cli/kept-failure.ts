@@ -10,7 +10,7 @@ import { fileNameOf, filePrefixOf } from "./failure-files";
 import { unlessRefused } from "../base/machine-error";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 
-/** A saved failure. Any other detail can be recovered by rerunning the program. */
+/** A saved failure. Rerunning the program recovers all other details. */
 export interface KeptFailure {
   format: "raftlab/failure/1";
   /** The token of a smaller run that fails in the same way, if one was found. */
@@ -29,10 +29,7 @@ function fileOf(token: string): string {
 
 const packedPrograms = new WeakMap<Program, Buffer>();
 
-/**
- * Compresses a failure. A program can be megabytes, so it is compressed once and cached. Gzip reads the concatenated parts as
- * one.
- */
+/** Compresses a failure. The program can be megabytes, so its gzip data is cached. Gzip reads concatenated parts as one. */
 function packed({ program, ...rest }: KeptFailure): Buffer {
   const tail = packedPrograms.get(program) ?? gzipSync(`${JSON.stringify(program)}}`, { level: 1 });
   packedPrograms.set(program, tail);

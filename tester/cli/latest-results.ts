@@ -14,7 +14,6 @@ import { DEFAULT_SEEDS } from "../course/tiers";
 import { languageIn, Sources } from "../submission/sources";
 import { serviceFiles } from "../course/roles";
 
-/** The result of a test's most recent run. */
 export interface LatestResult {
   verdict: Verdict;
   /** The hash of the sources at that time; see {@link codeIn}. */
@@ -37,7 +36,6 @@ type Latest = Record<string, Record<string, LatestResult> | undefined>;
 
 const FORMAT = "raftlab/latest/1";
 
-/** The results file, relative to the project's folder. */
 export const LATEST_FILE = `${BUILT}/latest.json`;
 
 function read(file: string): Latest {

@@ -76,7 +76,6 @@ export function terminalReport(impl: string, choice: ReportChoice, screen?: Scre
   });
 }
 
-/** Prints the marks of a suite's tests, if any test ran. */
 export function printMarks({ scenarios }: SuiteResult): void {
   if (scenarios.length === 0) return;
   print(line`\n${marksText(scenarios, paintOfOutput(), widthOf(process.stdout, process.env))}\n`);

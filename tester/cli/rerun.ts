@@ -1,3 +1,4 @@
+/** Reruns the run that a token names. */
 import type { SuiteResult } from "../run/result";
 import { runSuite } from "../run/suite-in-children";
 import type { SeedChoice } from "../course/tiers";
@@ -5,12 +6,11 @@ import type { chooseRun } from "./choose";
 import { interruptSignal } from "./interrupt";
 import { keepFailure } from "./kept-failure";
 
-/** Returns a seed choice with only this run's seed. */
 export function seedsOf({ run }: ReturnType<typeof chooseRun>): SeedChoice {
   return { kind: "range", first: run.seed, last: run.seed };
 }
 
-/** Reruns a token's run in a monitored child process. The trace is kept even if the run passes. */
+/** Reruns a token's run in a monitored child process, and keeps its trace even if it passes. */
 export function runAgain(
   chosen: ReturnType<typeof chooseRun>,
   impl: string,

@@ -6,12 +6,11 @@ import { isColoured, paintFor, type Paint } from "../report/terminal/paint";
 import { SCREEN_ROWS } from "../report/terminal/rows";
 import type { Shown } from "../base/text/shown";
 
-/** Prints text and a newline to standard output. */
 export function say(text: Shown): void {
   process.stdout.write(`${text}\n`);
 }
 
-/** Prints a note and a newline to standard error. */
+/** Prints a line to standard error, and remembers it for {@link takeAsides}. */
 export function sayAside(text: Shown): void {
   asides = [...asides, text].slice(-SCREEN_ROWS);
   process.stderr.write(`${text}\n`);
@@ -24,12 +23,10 @@ export function takeAsides(): Shown[] {
   return asides.splice(0);
 }
 
-/** Prints to standard output without a newline. */
 export function print(text: Shown): void {
   process.stdout.write(text);
 }
 
-/** Prints to standard error without a newline. */
 export function printAside(text: Shown): void {
   process.stderr.write(text);
 }

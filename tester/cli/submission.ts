@@ -40,9 +40,7 @@ function defaultStarter(): string {
   return relative(process.cwd(), found).replaceAll("\\", "/") || ".";
 }
 
-/**
- * Returns `impl` unless it is the default. In that case, returns the protocol's starter, a subfolder of starter/ if there is one.
- */
+/** Returns `impl` if the user chose a folder. Otherwise returns the protocol's starter, which may be a subfolder of starter/. */
 export function starterFor(impl: string, protocol: string): string {
   if (impl !== DEFAULT_IMPL) return impl;
   const starter = defaultStarter();
@@ -102,7 +100,7 @@ function gradedFolder(words: readonly string[]): string {
   );
 }
 
-/** Replaces the suite's hash with the hash of all files that the grader accepts, to match grades, pages and submit-check. */
+/** Replaces the suite's hash with the hash of all files that the grader accepts, which grades and submit-check also show. */
 export function withSubmissionHash<T extends SuiteResult>(suite: T): T {
   if (suite.submissionHash === undefined) return suite;
   return { ...suite, submissionHash: hashOf(new Sources(suite.impl, undefined, serviceFiles()).files) };

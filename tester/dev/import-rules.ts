@@ -45,7 +45,7 @@ const CURRENT_COURSE = "tester/course/course.ts";
 /** The files that execute a run and its follow-up runs. */
 export const RUNS = ["tester/run/run.ts", "tester/run/follow-up.ts"];
 
-/** The entry points: those in the table of outputs, and one that is built separately. */
+/** The entry points of all bundles. site.ts is built separately, so OUTPUTS doesn't list it. */
 const ENTRIES = [...Object.values(OUTPUTS).map(({ entry }) => entry), "tester/build/site.ts"];
 
 /** Matches files that also run in a browser. They use Node only through base/platform/. */
@@ -92,7 +92,7 @@ function isTest(file: string): boolean {
   return /\.(test|fixture)\.ts$/.test(file);
 }
 
-/** Returns the index of a file's module in the order: -1 for an unknown module, and undefined outside tester/. */
+/** Returns the position of a file's module in MODULES: -1 if it isn't listed, and undefined for a file outside tester/. */
 function rankOf(file: string): number | undefined {
   const room = /^tester\/([^/]+\/?)/.exec(file)?.[1];
   return room === undefined ? undefined : ORDER.indexOf(room);
@@ -230,7 +230,6 @@ function computesImport(node: ts.Node): boolean {
   return isComputed || /\bcreateRequire$/.test(callee) || (ts.forEachChild(node, computesImport) ?? false);
 }
 
-/** Returns the imports of `file`, given its text. */
 export function targetsOf(file: string, text: string): string[] {
   // Few files have such a call, and parsing them all would take seconds.
   const mayCompute = /\b(import|require|createRequire)\(/.test(text);
@@ -243,7 +242,6 @@ export function targetsOf(file: string, text: string): string[] {
   return [...written, ...built, ...(computes ? [COMPUTED] : [])];
 }
 
-/** Reads tester/, labs/ and starter/. */
 export function importsIn(root: string): Imports {
   const files = ["tester", "labs", "starter"].flatMap((folder) => sourcesUnder(root, folder));
   return new Map(files.map((file) => [file, targetsOf(file, readFileSync(join(root, file), "utf8"))]));

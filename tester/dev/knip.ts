@@ -12,7 +12,7 @@ export default {
     "labs/*/{lab.ts,{scenarios,hidden,laws}/*.ts}",
     "{labs,tester,solutions-private}/**/*.test.ts",
   ],
-  // Exclude files that are only read as text: submissions, and the files that test the realm's types.
+  // Exclude files that the kit reads only as text: submissions, and a template for the type check.
   project: [
     "{labs,tester,solutions-private}/**/*.ts",
     "!**/{raft,server,client,replica}.ts",
@@ -23,6 +23,6 @@ export default {
   include: ["files", "dependencies", "exports", "types"],
   // cli.ts loads each command lazily with `require`, so their exports look unused.
   ignoreIssues: { "tester/cli/**/*.ts": ["exports"] },
-  // The first two are run by name, site-parts.ts substitutes the third for esbuild, and tests load the others with `loadEsm`.
+  // knip can't see these uses: scripts name the first two, site-parts.ts bundles the third, and `loadEsm` loads the rest.
   ignoreDependencies: ["typescript-native", "jest-junit", "esbuild-wasm", "@actions/workflow-parser", "syllable"],
 };

@@ -1,8 +1,7 @@
-/** Orders the kit's own suites in `make test`. Without timings from earlier runs, jest would start with the largest file. */
 import TestSequencer from "@jest/test-sequencer";
 import type { Test } from "@jest/test-result";
 
-/** Runs long and slow suites first. If one started last, it would keep a single worker busy while the others sat idle. */
+/** Orders the kit's suites for `make test`. Slow ones go first, or the last one would run while the other workers sat idle. */
 export default class SlowFirst extends TestSequencer {
   override async sort(tests: Test[]): Promise<Test[]> {
     const sorted = await super.sort(tests);

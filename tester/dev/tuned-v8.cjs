@@ -1,6 +1,4 @@
-/**
- * `make` loads this into the linter and the formatter, because V8's defaults optimize and collect garbage too eagerly for them.
- */
+/** `make` preloads this into the linter and the formatter, for which V8 by default optimizes and collects garbage too eagerly. */
 const { setFlagsFromString } = require("node:v8");
 
 setFlagsFromString("--heap-growing-percent=300");

@@ -1,6 +1,6 @@
 /**
- * Looks for internal errors that buggy programs trigger. A measurement stops at a program's first failure, but a student runs
- * every test. So this tool runs each program through all tests that load its files, and diagnoses each failure.
+ * Looks for internal errors of the kit by running each buggy program through all its tests, and diagnosing each failure. The
+ * other tools stop at a program's first failure, so they miss errors in later tests.
  */
 import { labPart, labsAbout, scenariosOf } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
@@ -65,11 +65,10 @@ function errorIn(ending: Ending): string | undefined {
   }
 }
 
-/** The options of `npm run tools -- errors`. */
 export interface ErrorsOptions {
   protocol: string;
   seed: number;
-  /** Leaves out the audits and the search that follow a passing run. */
+  /** Skips the audits and the search that follow a passing run. */
   plain?: boolean;
   /** The number of programs to run; all by default. The same programs are sampled each time. */
   sample?: number;
@@ -77,7 +76,6 @@ export interface ErrorsOptions {
   skip?: number;
 }
 
-/** @returns the exit code */
 export async function findErrors(options: ErrorsOptions): Promise<number> {
   const { protocol, sample = Infinity, skip = 0 } = options;
   const mutants = shuffled(bankOf(protocol).mutants, ({ name }) => name).slice(skip, skip + sample);

@@ -15,7 +15,6 @@ export interface FakedReport {
   /** A prefix of the kit's hash. */
   kit: string;
   seeds: { choice: string; base: number };
-  /** The most undeserved points that a fake may earn in a lab part. */
   beyondMax: number;
   fakes: { name: string; does: string; earned: Earned[]; runs: number; cpuMs: number }[];
 }

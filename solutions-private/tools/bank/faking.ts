@@ -24,7 +24,6 @@ import { jsonFile } from "../../../tester/base/text/json";
 
 type Faked = FakedReport["fakes"][number];
 
-/** Runs the fakes on all seeds and prints their scores. @returns the exit code */
 export async function faking(names: readonly string[], options: MutantsOptions, signal: AbortSignal): Promise<number> {
   const seeds = seedsIn(options);
   const base = chooseSeed(options.base);
@@ -54,7 +53,7 @@ export async function faking(names: readonly string[], options: MutantsOptions, 
   return exitCodeOf(faked, played);
 }
 
-/** Returns the exit code. An internal error takes precedence over the fakes' scores. */
+/** An internal error takes precedence over the fakes' scores. */
 function exitCodeOf(faked: FakedReport["fakes"], played: readonly Played[]): number {
   const faults = played.flatMap(({ cells }) => cells.flatMap(({ fault }) => fault ?? []));
   for (const fault of faults) process.stderr.write(`tester: internal error in raftlab: ${fault}\n`);

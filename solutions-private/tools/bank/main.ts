@@ -54,7 +54,7 @@ async function run({ names, options }: MutantsRequest): Promise<number> {
   return measureAll(selection, options);
 }
 
-/** Runs the programs. With `--against`, it also compares the results. */
+/** Runs the programs. With `--against`, also compares the results with another checkout or an earlier matrix. */
 async function measureAll(selection: BankSelection, options: MutantsOptions): Promise<number> {
   const { fresh: isFresh = false, canaries: withCanaries = false } = options;
   const circumstances = { isFresh, withCanaries, signal: interruptSignal() };
@@ -90,7 +90,6 @@ async function compare(
   return after.exitCode;
 }
 
-/** Prints a matrix and writes the requested files. */
 function printMatrix(matrix: Matrix, options: MutantsOptions): number {
   say(matrixText(matrix, paintOfOutput()));
   if (options.json !== undefined) writeAsked(options.json, jsonFile(matrix));

@@ -1,7 +1,4 @@
-/**
- * Runs the same programs and tests in another checkout of the kit. It uses only that checkout's commands, so the checkout may be
- * much older.
- */
+/** Runs the same programs and tests in another checkout. It uses only that checkout's commands, so any version works. */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
@@ -23,7 +20,7 @@ import type { BankSelection } from "./selection";
 /** The part of a selection that exists in both checkouts. */
 export interface Shared {
   selection: BankSelection;
-  /** The programs, by name. */
+  /** The programs' names. */
   names: readonly string[];
   /** The test names, such as `2a/re-election`. */
   tests: readonly string[];
@@ -90,7 +87,6 @@ function protocolOption(protocol: string): string[] {
   return protocol === raft.name ? [] : ["--protocol", protocol];
 }
 
-/** Joins a program's files into one string for comparison. */
 function textOf(files: readonly string[]): string {
   return JSON.stringify([...files].sort());
 }

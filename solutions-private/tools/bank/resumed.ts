@@ -10,10 +10,7 @@ import { MatrixJournal } from "./matrix/matrix-journal";
 
 const shortHash = (): string => kitIdentity().hash.slice(0, 12);
 
-/**
- * Returns each program's result.
- * @param name the journal's name, which must identify the tool and every input except the kit
- */
+/** Returns each program's result. `name` names the journal, so it must identify the tool and all inputs except the kit. */
 export async function resumed<Program extends { name: string }, Result>(
   name: string,
   programs: readonly Program[],

@@ -28,18 +28,15 @@ import { partsOfMutant, partsOfVariant, type Field } from "./matrix/part";
 import { UNTIL, type Until } from "./matrix/until";
 import { keyValueLaw } from "../../../tester/laws/key-value-law";
 
-/** The parsed options. */
 export interface BankSelection {
   mutants: readonly Mutant[];
   variants: readonly Variant[];
   /** The protocol that all selected programs implement. */
   protocol: string;
-  /** The scenarios and seeds for mutants. */
+  /** The scenarios and seeds for mutants, and those for correct programs. */
   field: Field;
-  /** The scenarios and seeds for correct programs. */
   rightField: Field;
   seeds: SeedChoice;
-  /** Describes the selected scenarios, unless all are selected. */
   only?: string | undefined;
   until: Until;
   without?: string | undefined;
@@ -84,7 +81,7 @@ function asksForElectives(names: readonly string[], { elective, lab, scenario }:
   return elective === true || isNamed || electiveLabs().some((each) => labs.includes(each));
 }
 
-/** Parses the options. @throws UsageError for an unknown name or value */
+/** @throws UsageError for an unknown name or value */
 export function parseSelection(names: readonly string[], options: MutantsOptions): BankSelection {
   const { scenario, classic, until = "cell", without } = options;
   const lab = options.lab?.toLowerCase();
@@ -152,7 +149,6 @@ function checkLaw(name: string, lawNames: readonly string[]): void {
   throw new UsageError(`There is no law "${name}"; did you mean ${nearest(name, lawNames)}?`);
 }
 
-/** Selects programs by name and by lab part; all by default. */
 function choose(
   names: readonly string[],
   bank: Bank,

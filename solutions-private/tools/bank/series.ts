@@ -1,4 +1,4 @@
-/** Measurements that consist of several runs of `raftlab mutants`. They are resumable, because each of those runs is. */
+/** Measurements that consist of several invocations of `raftlab mutants`. Each invocation resumes after an interrupt. */
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";

@@ -1,7 +1,6 @@
 /**
- * The marks (situations that a test aims to set up) that correct programs never reach, with the reasons. steering.slow.test.ts
- * fails if a miss isn't listed, or if a listed one has been fixed. A reason with "probably" is a guess based on the program's
- * design.
+ * The marks (situations that a test tries to set up) that some correct programs never reach, with the reasons.
+ * steering.slow.test.ts checks that this list is exact. A reason with "probably" is a guess from the program's design.
  */
 
 interface KnownMisses {

@@ -1,7 +1,4 @@
-/**
- * Finds the marks (intended situations) that a test never reaches with a correct program. A buggy program with the same design
- * may then pass the test.
- */
+/** Finds the marks (intended situations) that a test never reaches with some correct design. Bugs could hide in those gaps. */
 import { labNames, labPart, protocolOfLab, scenariosOf } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
 import { marksOfRuns, type Mark } from "../../../tester/engine/cluster/marks";
@@ -17,7 +14,6 @@ const SEEDS = 3;
 
 const isMissed = ({ reached }: Mark): boolean => reached === 0;
 
-/** Returns a test's name: `2c/half-saved-term`. */
 export function nameOfTest({ lab, name }: Scenario): string {
   return `${lab}/${name}`;
 }
@@ -29,7 +25,6 @@ export function testsOf(protocol: string): Scenario[] {
     .flatMap((lab) => scenariosOf(lab));
 }
 
-/** Runs the tests of one protocol with its correct programs. */
 export class SteeringCheck {
   private readonly reference: Variant;
   private readonly programs = new Map<string, LoadedProgram>();
@@ -39,10 +34,7 @@ export class SteeringCheck {
     [this.reference] = bankOf(protocol).variants;
   }
 
-  /**
-   * Whether a test is worth running: it has marks, the design should pass it, and the design differs from the reference in that
-   * lab.
-   */
+  /** Whether to check this pair: the test has marks, the design isn't exempt, and its code here differs from the reference's. */
   async applies(design: Variant, test: Scenario): Promise<boolean> {
     if (design === this.reference) return true;
     if (design.exempt?.includes(nameOfTest(test))) return false;

@@ -6,7 +6,7 @@ import { ChildRunner } from "../../../tester/run/child/child-runner";
 import { RUN_CPU_LIMIT_MS } from "../../../tester/run/limits";
 import type { FirstKill } from "./matrix/cell";
 
-/** Serializing a long trace takes more CPU time than checking it. */
+/** The CPU time limit. It is higher than usual, because serializing a long trace takes longer than the run itself. */
 const TRACE_CPU_MS = 4 * RUN_CPU_LIMIT_MS;
 
 /** @returns `undefined` if the watchdog killed the run, which leaves no trace */

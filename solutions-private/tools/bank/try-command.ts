@@ -35,7 +35,7 @@ const TRIALS = {
   live: {
     labs: /^(2a|2c|3a)/,
     words: ({ lab }, folder) => {
-      // Every Raft runs as Lab 2C, where servers may crash.
+      // Rafts always run as Lab 2C, so that servers may crash.
       const options = ["--lab", lab === "3a" ? lab : "2c", "--disk", "lossy", "--data", join(folder, "data")];
       return ["live", "torture", "--minutes", "1", ...options];
     },
@@ -45,7 +45,7 @@ const TRIALS = {
 export type TrialName = keyof typeof TRIALS;
 export const TRIAL_NAMES = Object.keys(TRIALS);
 
-/** Runs the command on a fixed sample of `count` mutants. @returns the exit code */
+/** Runs the command on a fixed sample of `count` mutants. */
 export async function tryCommand(name: TrialName, count: number): Promise<number> {
   const trial: Trial = TRIALS[name];
   const fitting = allMutants.filter((mutant) => isOwed(mutant) && trial.labs.test(mutant.lab));

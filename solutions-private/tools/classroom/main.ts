@@ -5,7 +5,6 @@ import { EXIT } from "../../../tester/run/outcome";
 import { say } from "../commands";
 import { writeClass } from "./classroom";
 
-/** @returns the exit code */
 export function writeClassTo(folder: string): number {
   if (folder === "" || existsSync(folder))
     throw new UsageError("Specify a new folder for the class: make class OUT=../class");

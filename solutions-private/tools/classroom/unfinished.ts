@@ -25,7 +25,6 @@ function starterText(file: SourceFile): string {
   return readFileSync(join(kitRoot(), "starter", file), "utf8");
 }
 
-/** The unmodified starter. */
 export const starter: Sources = {
   "raft.ts": starterText("raft.ts"),
   "server.ts": starterText("server.ts"),
@@ -62,7 +61,6 @@ function reopened(sources: Sources, { file, className, member, text }: Gap): Sou
   return { ...sources, [file]: importing(changed) };
 }
 
-/** Adds an import of `todo` unless the file already has one. */
 function importing(text: string): string {
   return /^import \{[^}]*\btodo\b/m.test(text) ? text : `import { todo } from "raftlab";\n${text}`;
 }

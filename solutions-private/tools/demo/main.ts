@@ -28,7 +28,6 @@ function writeClass(): void {
   }
 }
 
-/** @returns the exit code */
 function gradeClass(): number {
   say("", `$ npx raftlab grade ${CLASS} \\`, `    ${OPTIONS.join(" ")}`);
   // A course's salt would hide the failure from the student's page.
@@ -49,7 +48,7 @@ function printFailure({ submission, labs }: Grade): void {
   const { title, failure } = labs[0].tests.find(({ verdict }) => verdict === "fail")!;
   const { message, token } = failure!;
   say("", `The first test that "${submission}" fails is "${title}":`, "");
-  // The message is written for the student, whose files are in starter/.
+  // Drop the message's replay command, which refers to the student's own starter/ folder.
   say(`  ${message.replace(/^ *Replay:[^]*/m, "").trimEnd()}`, "");
   say(`Report:   ${GRADES}/report.html`);
   say(`Timeline: ${GRADES}/${pageFolder("students", submission)}/${timelineFile(token)}`);
@@ -57,7 +56,6 @@ function printFailure({ submission, labs }: Grade): void {
   say("", "Open the report in a browser. docs/instructors/grading.md has the next steps.");
 }
 
-/** @returns the exit code */
 export function demo(): number {
   process.chdir(kitRoot());
   writeClass();

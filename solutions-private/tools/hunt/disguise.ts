@@ -86,13 +86,11 @@ function reordered(text: string, draw: Draw): string {
   return parts.join("\n\n");
 }
 
-/** Returns the class without its members. */
 function emptied(declaration: ts.ClassDeclaration): ts.ClassDeclaration {
   const { modifiers, name, typeParameters, heritageClauses } = declaration;
   return ts.factory.updateClassDeclaration(declaration, modifiers, name, typeParameters, heritageClauses, []);
 }
 
-/** Returns an equivalent program that looks different. */
 export async function disguised(text: string, draw: Draw): Promise<string> {
   return format(reordered(renamed(text, draw), draw), {
     parser: "typescript",

@@ -12,9 +12,7 @@ import { dealt } from "./deal";
 import { exerciseFor } from "./exercise";
 import type { Bug } from "./pool";
 
-/**
- * Returns this hunt's existing exercises in a folder, by student. An earlier version may have generated them from other programs.
- */
+/** Returns the exercises that the folder already has for this hunt, by student. They must not change with the kit's version. */
 function handedOut(out: string, { lab, salt }: Pick<HuntKey, "lab" | "salt">): Map<string, Exercise> {
   const file = join(out, "key.json");
   const earlier = existsSync(file) ? huntKeyIn(file) : undefined;

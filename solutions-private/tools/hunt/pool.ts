@@ -117,10 +117,7 @@ function popularity(caught: readonly Caught[]): ReadonlyMap<string, number> {
   return counts;
 }
 
-/**
- * Finds a run whose first diagnosis is certain and names the planted rule or one that it implies. Returns `undefined` if there is
- * none.
- */
+/** Finds a run for which the diagnosis names, with certainty, the planted rule or one that the bug also breaks. */
 async function bugIn({ mutant, tests }: Caught, counts: ReadonlyMap<string, number>): Promise<Bug | undefined> {
   const program = await buildProgram(mutant, "raft");
   const countOf = (cell: Cell): number => counts.get(nameOfCell(cell))!;

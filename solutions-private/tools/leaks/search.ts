@@ -2,7 +2,6 @@
 import { createHash } from "node:crypto";
 import ts from "typescript";
 
-/** A file's path and contents. */
 export interface FileText {
   path: string;
   text: string;
@@ -22,7 +21,6 @@ export interface Secrets {
   shared: readonly FileText[];
 }
 
-/** A piece of private material that the search found. */
 export interface Leak {
   path: string;
   kind: "code" | "renamed code" | "line" | "word" | "checksum";
@@ -32,9 +30,7 @@ export interface Leak {
 
 /** The number of identical consecutive tokens that counts as a leak. A limit of 20 would flag the interface's signatures. */
 const SAME_TOKENS = 24;
-/**
- * The number of consecutive tokens that counts as a leak when names and strings are ignored. 28 gave false matches; 30 gave none.
- */
+/** The same limit for code that matches when names and strings are ignored. 28 gave false matches, and 30 gave none. */
 export const SAME_SHAPE = 30;
 /** The minimum length of a matching line, not counting spaces. */
 const LINE_CHARS = 30;
@@ -114,7 +110,6 @@ function checksumsOf({ text }: FileText): string[] {
   ]);
 }
 
-/** An index of the secrets, used to search for them in other text. */
 export class LeakSearch {
   private readonly kinds = new Set<number>();
   private readonly same = new Set<string>();

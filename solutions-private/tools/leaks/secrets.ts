@@ -41,7 +41,6 @@ function namesOfIts(texts: readonly FileText[], shared: readonly FileText[]): st
   return [...names].filter((name) => /[a-z][A-Z]/.test(name) && !FIGURES.has(name) && !isShared(name));
 }
 
-/** Reads the secrets from the current files. */
 export function secrets(): Secrets {
   const shared = ["starter/raft.ts", "starter/server.ts", "starter/client.ts", "tester/api.ts"]
     .concat(["tester/protocols/raft/replica.ts", "docs/students/interface.md"])

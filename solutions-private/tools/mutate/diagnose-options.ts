@@ -1,6 +1,4 @@
-/**
- * `raftlab mutants --diagnose` and `--diagnose-folder`: runs the mutation tool on the bank's programs or on a folder of programs.
- */
+/** `raftlab mutants --diagnose` and `--diagnose-folder`: check the diagnosis on the bank's programs or a folder of programs. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonFile } from "../../../tester/base/text/json";
@@ -67,7 +65,7 @@ async function printDiagnosis(
   return { text, failure };
 }
 
-/** Prints the first failure of each program in each of its lab parts. @returns the exit code */
+/** Prints the first failure of each program in each of its lab parts. */
 export async function diagnoseFolder(folder: string, selection: BankSelection): Promise<number> {
   if (!existsSync(folder)) throw new UsageError(`There is no folder "${folder}".`);
   const signal = interruptSignal();
@@ -158,7 +156,7 @@ async function studiesOf(
   return studies;
 }
 
-/** Diagnoses mutants, mutates correct programs, and checks passing runs for false findings. @returns the exit code */
+/** Diagnoses mutants, mutates correct programs, and checks passing runs for false findings. */
 export async function diagnoseBank(
   names: readonly string[],
   selection: BankSelection,

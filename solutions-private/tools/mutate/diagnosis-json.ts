@@ -1,6 +1,4 @@
-/**
- * The two formats that `raftlab mutants --diagnose --json` writes. Scripts read them, so fields may be added but never removed.
- */
+/** The two formats of `raftlab mutants --diagnose --json`. Scripts read them, so fields may be added but never removed. */
 import type { Account } from "../../../tester/explain/account";
 import type { ExplainedResult } from "../../../tester/explain/explain";
 import { showSeeds } from "../../../tester/course/tiers";
@@ -82,10 +80,7 @@ export function stylesJson(
   };
 }
 
-/**
- * Totals the cells. A certain finding is correct if it names a rule that the program breaks. A hint counts as no finding, and is
- * correct only if it names the planted rule.
- */
+/** Totals the results. A certain finding is right if the program breaks that rule, and a hint only if it is the planted rule. */
 function sumsOf(cells: readonly Row[], { runs, alarms }: Silence): object {
   const caught = cells.filter(({ law }) => law !== undefined);
   const hinted = caught.filter(({ isHint }) => isHint === true);

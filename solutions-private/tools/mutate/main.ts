@@ -76,7 +76,6 @@ async function runWithProgress(study: Study, total: number, failing: number): Pr
   return study.run(tell).finally(() => progress.clear());
 }
 
-/** A study's results so far. */
 export interface Findings {
   entries: Entry[];
   /** The requested lists and the summary. */
@@ -107,7 +106,6 @@ export async function studyOf(
   return { entries, text: parts.filter((part) => part !== "").join("\n\n"), exitCode };
 }
 
-/** @returns the exit code */
 export async function mutate(folder: string, options: MutateOptions): Promise<number> {
   const { labs, protocol, files, only, write } = options;
   if (!existsSync(folder)) throw new UsageError(`There is no folder "${folder}".`);

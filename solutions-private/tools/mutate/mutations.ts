@@ -3,7 +3,6 @@ import * as ts from "typescript";
 
 type Operator = "drop" | "negate" | "weaken" | "shift";
 
-/** One change to one file. */
 export interface Mutation {
   /** An id such as `raft.ts:88:negate`. The second mutation of that kind on the line is `raft.ts:88:negate2`. */
   id: string;
@@ -19,7 +18,6 @@ export interface Mutation {
   after: string;
 }
 
-/** A mutation and the data needed to run it. */
 export interface Mutant {
   mutation: Mutation;
   /** The whole text of the changed file. */

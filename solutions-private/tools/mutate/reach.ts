@@ -62,8 +62,8 @@ export function likeliestFirst(covered: readonly Covered[]): RunRequest[] {
 }
 
 /**
- * Chooses the runs that decide whether a mutant survives. In each lab part, they add up to `effort` percent of the cost of all
- * its runs. The part's first run is always chosen, and the others are chosen by points per event.
+ * Chooses the probes: the runs that decide whether a mutant survives. Each lab part contributes its first run, and then the runs
+ * with the most points per event, up to `effort` percent of the part's total cost.
  */
 export function probesOf(reaching: readonly Covered[], all: readonly Covered[], effort: number): RunRequest[] {
   const chosen = new Set<Covered>();

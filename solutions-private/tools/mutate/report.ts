@@ -69,7 +69,6 @@ function placesText(places: readonly Place[]): string {
   return files.join(" ");
 }
 
-/** Formats a failure's diagnosis, with one line per item. */
 export function saidLines({ token, law, what, class: best, rule, sentence, facts, often }: Said): string[] {
   return [
     `${token} ${law}: ${what}`,

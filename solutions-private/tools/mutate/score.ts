@@ -38,15 +38,12 @@ function placesIn(frame: string | undefined): Place[] {
   return file === undefined ? [] : [{ file, line: Number(line) }];
 }
 
-/**
- * Returns the executed lines that the student's terminal shows. Only as many appear as fit on screen with the rest of the
- * message.
- */
+/** Returns the executed source lines that fit on the student's screen along with the failure message. */
 function linesOnScreen(result: ExplainedResult): Place[] {
   let screen = "";
   const write = (text: string): void => void (screen += text);
   const options = { write, verbose: false, impl: "starter", paint: paintFor(false), draw: () => "timeline.html" };
-  // make prints one more row.
+  // make's error line takes one more row of the screen.
   new TerminalReport({ ...options, rowsTaken: () => 1 }).early(result);
   // A row starts with a line number or a range: `- 128 false*`, `171-173`.
   const rows = [...screen.matchAll(/^ {2}[- ] +(\d+)(?:-(\d+))? .*/gm)];

@@ -27,7 +27,7 @@ export function runsOf(tests: readonly Scenario[], seeds: SeedChoice, base: numb
 
 /** Executes the runs of one program. Trials can share their child processes, which then stay warm. */
 export class Trial {
-  /** The number of runs so far, and their CPU time. */
+  /** The number of runs so far, and their total CPU time. */
   runs = 0;
   cpuMs = 0;
   private readonly failures = new Map<RunRequest, ExplainedResult | undefined>();
@@ -68,7 +68,6 @@ export class Trial {
     return undefined;
   }
 
-  /** Executes one run, and explains it if it fails. */
   async failureOf(run: RunName | RunRequest): Promise<ExplainedResult | undefined> {
     const reply = await this.run({ ...run, trace: "unless passed" });
     if (reply.outcome.verdict !== "fail") return undefined;
@@ -112,7 +111,6 @@ export class Trial {
   }
 }
 
-/** Calls `use` with a trial that has its own child processes. */
 export function withTrial<T>(subject: Subject, signal: AbortSignal, use: (trial: Trial) => Promise<T>): Promise<T> {
   const children = new SpareChildren(UNCONFINED);
   return use(new Trial(subject, children, signal)).finally(() => children.close());

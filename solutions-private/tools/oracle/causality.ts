@@ -38,15 +38,11 @@ export class Causality {
       this.answers.set(event.call, [...(this.answers.get(event.call) ?? []), this.stepOf(event.server)]);
   }
 
-  /** Returns a node's current step. */
   stepOf(node: NodeId): Step {
     return this.latest.get(node) ?? this.begin(node);
   }
 
-  /**
-   * Returns the nodes on any causal path from `origin` to `end`, inclusive. At `end`, these nodes are known to have learned of
-   * `origin`.
-   */
+  /** Returns the nodes on any causal path from `origin` to `end`, inclusive: those that `end` knows to have heard of `origin`. */
   between(origin: Step, end: Step): Set<NodeId> {
     const after = new Set([origin]);
     for (let step = origin + 1; step <= end; step++)

@@ -3,9 +3,7 @@ import type { RunOutcome } from "../../../tester/run/outcome";
 import type { TraceEvent } from "../../../tester/engine/trace/event";
 import { breachesIn, PROPERTIES } from "./specification";
 
-/** The result of comparing one run. */
 interface Compared {
-  /** The law that was broken, if any. */
   law?: string | undefined;
   /** How the laws and the specification disagree, if they do. */
   difference?: string;

@@ -66,11 +66,7 @@ function sumOf(tallies: readonly Tally[]): Tally {
   return { runs: sum("runs"), failing: sum("failing"), unsafe: sum("unsafe"), differing };
 }
 
-/**
- * Prints the totals and writes oracle.json.
- * @param all each program's two tallies
- * @returns the exit code
- */
+/** Prints the totals and writes oracle.json. Each program has two tallies: one for the tests, and one for the model. */
 export function report(all: readonly Tally[][]): number {
   const [tests, model] = [0, 1].map((i) => sumOf(all.map((tallies) => tallies[i])));
   writeReport("oracle", { tests, model });
@@ -82,7 +78,7 @@ export function report(all: readonly Tally[][]): number {
   return differing.length === 0 ? EXIT.pass : EXIT.fail;
 }
 
-/** Checks `count` runs of the tests, plus the model's schedules. Resumes after an interrupt. @returns the exit code */
+/** Checks `count` runs of the tests, plus the model's schedules. Resumes after an interrupt. */
 export async function askOracle(count: number): Promise<number> {
   const { mutants, variants } = bankOf("raft");
   const programs = [...variants, ...mutants];

@@ -14,9 +14,7 @@ const EXCHANGE_MS = 40;
 /** A candidate learns its voter's term in the first attempt and exceeds it in the second. */
 const TRIES = 2;
 
-/**
- * @param departs called if the cluster doesn't reach the model's state, which can also happen to a correct Raft with pre-votes
- */
+/** @param departs called if the cluster doesn't reach the model's state, as can happen to a correct Raft with pre-votes */
 export function staged(schedule: Schedule, departs: () => void): Scenario {
   const data = { points: 0, shows: [], servers: SERVERS.length, network: reliable };
   const story = scenario("a schedule of the model", data, async (stage) => {
@@ -40,8 +38,7 @@ async function act(cluster: ClusterEngine, { kind, by, peer }: Action): Promise<
   if (kind === "start") return void (await cluster.start(by, cluster.command("model")));
   if (kind === "crash") return cluster.crash(by);
   if (kind === "replicate") {
-    // A peer that is leader in a later term deposes the sender with its reply. Hold the peer's own requests, which are a separate
-    // action.
+    // Hold the peer's own requests, which belong to another action. If it leads a later term, its reply deposes the sender.
     const own = cluster.hold({ from: peer, part: "request", where: ({ isAnswer }) => !isAnswer });
     await meet(cluster, by, peer, SETTLE_MS);
     await cluster.sleep(EXCHANGE_MS);

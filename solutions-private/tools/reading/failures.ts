@@ -27,7 +27,6 @@ export const FAILURES: readonly Failure[] = [
 /** The failure that the README shows as an animation. */
 export const ANIMATED = { name: "an-older-log-wins", file: "docs/students/a-failure.svg" };
 
-/** The size of a screenshot, in pixels. */
 export const WINDOW = { width: 1_100, height: 760 };
 
 /** Returns the path of a failure's screenshot, relative to the page's folder. */

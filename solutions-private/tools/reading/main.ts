@@ -27,7 +27,6 @@ function write(file: string, contents: string | Buffer): void {
   say(file);
 }
 
-/** @returns the exit code */
 export async function writeReading(): Promise<number> {
   const browser = hasChromium ? await launchChromium() : undefined;
   if (browser === undefined) say(`The screenshots were not updated (${NO_CHROMIUM}).`);

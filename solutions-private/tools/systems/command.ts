@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { builtPath } from "../../../tester/base/outputs";
 import { kitRoot } from "../../../tester/base/kit-root";
 
-/** The timeout for expected output, in ms. */
 const PATIENCE_MS = 180_000;
 const LOOK_EVERY_MS = 100;
 
@@ -15,7 +14,6 @@ export class Command {
   private readonly ended: Promise<number | null>;
   private hasEnded = false;
 
-  /** Starts `node ARGS` in the kit's folder. */
   constructor(args: readonly string[], variables: NodeJS.ProcessEnv = {}) {
     const env = { ...process.env, NO_COLOR: "1", ...variables };
     this.child = spawn(process.execPath, args, { cwd: kitRoot(), env, stdio: ["ignore", "pipe", "pipe"] });
@@ -49,7 +47,6 @@ export class Command {
   }
 }
 
-/** Starts `raftlab ARGS`. */
 export function raftlab(...args: string[]): Command {
   return new Command([join(kitRoot(), builtPath("cli.js")), ...args]);
 }

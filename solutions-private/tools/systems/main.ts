@@ -12,7 +12,7 @@ export const STEP_NAMES = Object.keys(STEPS) as StepName[];
 
 const NAME_WIDTH = 14;
 
-/** Runs one step. @returns whether it succeeded */
+/** Runs one step, prints its result, and returns whether it succeeded. */
 async function take(name: StepName, setting: Setting): Promise<boolean> {
   const beganAtMs = performance.now();
   try {
@@ -31,7 +31,7 @@ interface SystemOptions {
   labs: string;
 }
 
-/** Runs the named steps, or all of them. @returns the exit code */
+/** Runs the named steps, or all of them. */
 export async function trySystem(names: StepName[], { copies, sandbox, labs }: SystemOptions): Promise<number> {
   console.log(`Node ${process.versions.node} on ${system.name}`);
   const folder = mkdtempSync(join(realpathSync(tmpdir()), "raftlab-systems-"));

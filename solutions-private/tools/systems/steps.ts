@@ -6,13 +6,11 @@ import { isGraded, pointsOf, type GradesFile } from "../../../tester/grade/resul
 import { kitRoot } from "../../../tester/base/kit-root";
 import { Command, raftlab } from "./command";
 
-/** The inputs of the steps. */
 export interface Setting {
   /** An empty folder. */
   folder: string;
   /** The number of copies of the reference to grade. */
   copies: number;
-  /** Extra options for `raftlab grade`. */
   gradeOptions: readonly string[];
 }
 

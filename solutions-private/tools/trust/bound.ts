@@ -1,4 +1,4 @@
-/** Upper confidence bounds for an error rate. */
+/** Computes upper confidence bounds for an error rate. */
 
 const CONFIDENCE = 0.95;
 const HALVINGS = 50;

@@ -4,7 +4,6 @@ import { join } from "node:path";
 import * as z from "zod";
 import { kitRoot } from "../../../tester/base/kit-root";
 
-/** The evidence file, relative to the kit's folder. */
 export const EVIDENCE_FILE = "solutions-private/evidence/trust.json";
 const FIRST_SIGHT_FILE = "solutions-private/evidence/first-sight.json";
 
@@ -24,14 +23,13 @@ const count = z.number().int().nonnegative();
 
 const findingSchema = z.strictObject({
   trials: count,
-  /** A line for each trial in which the error happened: the program, and the run's token if there is one. */
+  /** One line per error, with the program's name and, if there is one, the run's token. */
   cases: z.array(z.string()),
 });
 
 /** The number of trials for one kind of error, and the cases in which it occurred. */
 export type Finding = z.infer<typeof findingSchema>;
 
-/** The findings of one program. */
 export type Findings = Partial<Record<ErrorName, Finding>>;
 
 const evidenceSchema = z.strictObject({
@@ -43,15 +41,13 @@ const evidenceSchema = z.strictObject({
   minutes: z.number(),
   /** The size of the bank. `wrong` includes the `indistinguishable` programs. */
   bank: z.strictObject({ wrong: count, indistinguishable: count, correct: count, fakes: count }),
-  /** How many of the correct programs ran. */
+  /** The number of correct programs that ran. */
   correctPrograms: count,
   findings: z.record(z.enum(ERROR_NAMES), findingSchema),
 });
 
-/** The results of one campaign on one kit. */
 export type Evidence = z.infer<typeof evidenceSchema>;
 
-/** Adds up the findings of samples. */
 export function sumOf(samples: readonly Findings[]): Evidence["findings"] {
   const entries = ERROR_NAMES.map((name) => {
     const all = samples.flatMap((findings) => findings[name] ?? []);

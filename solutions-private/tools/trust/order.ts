@@ -1,7 +1,6 @@
-/** A fixed pseudo-random order. Any prefix is a fair sample, and adding an item doesn't reorder the others. */
 import { createHash } from "node:crypto";
 
-/** Sorts items by the hash of their names. */
+/** Sorts items by the hash of their names. Any prefix is a fair sample, and adding an item doesn't reorder the others. */
 export function shuffled<Item>(items: readonly Item[], nameOf: (item: Item) => string): Item[] {
   return items
     .map((item) => ({ item, hash: createHash("sha256").update(nameOf(item)).digest("hex") }))

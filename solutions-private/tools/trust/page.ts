@@ -3,18 +3,16 @@ import { table, thousands } from "../bank/markdown";
 import { boundText, upperBound } from "./bound";
 import { ERROR_NAMES, ERRORS, EVIDENCE_FILE, type Evidence, type FirstSight } from "./evidence";
 
-/** The path, relative to the kit's folder. */
 export const PAGE_FILE = "docs/instructors/trust.md";
 
 /** The maximum number of defects that the page lists. The evidence file has all of them. */
 const DEFECTS_SHOWN = 5;
 
-/** Returns a line for each defect that a campaign found. */
 export function defectsIn({ findings }: Pick<Evidence, "findings">): string[] {
   return ERROR_NAMES.flatMap((name) => findings[name].cases.map((text) => `${ERRORS[name]}: ${text}`));
 }
 
-/** Returns a row for each kind of error: its name, how often it happened, and the upper bound on its rate. */
+/** Returns a table row for each kind of error: its name, how often it happened, and the upper bound on its rate. */
 export function rowsOf({ findings }: Pick<Evidence, "findings">): string[][] {
   return ERROR_NAMES.map((name) => {
     const { trials, cases } = findings[name];

@@ -28,7 +28,6 @@ const TESTS_A_SAMPLE = 40;
 const mutants = allProtocols.flatMap((protocol) => bankOf(protocol).mutants);
 const variants = allProtocols.flatMap((protocol) => bankOf(protocol).variants);
 
-/** Every program that a campaign can run. */
 export const PROGRAMS: readonly Changed[] = [...mutants, ...variants, ...fakes];
 
 export const BANK_SIZE: Evidence["bank"] = {
@@ -40,13 +39,12 @@ export const BANK_SIZE: Evidence["bank"] = {
 
 type Run = Pick<PlannedRun, "lab" | "scenario" | "seed">;
 
-/** The folder of the built kit that executes the runs, and the signal that aborts them. */
 interface Means {
   kit: string;
   signal: AbortSignal;
 }
 
-/** Names are unique only within a protocol. */
+/** Returns a name that includes the protocol, since programs of different protocols may share a name. */
 function nameOf({ name, protocol }: Changed): string {
   return protocol === undefined ? name : `${name} (${protocol})`;
 }
@@ -105,7 +103,6 @@ export async function sampleCorrect(
   return { falseAlarm, invented, disputed: askOracle(reply, text) };
 }
 
-/** Grades a fake in all its lab parts. */
 async function sampleFake(fake: Fake, { kit, signal }: Means): Promise<Findings | undefined> {
   const played = await playParts(fake, partsOfFake(fake, gradeTierOf(fake)), { ...FOR_POINTS, kit, signal });
   if (played === undefined) return undefined;

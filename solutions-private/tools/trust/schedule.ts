@@ -1,7 +1,6 @@
 /** Divides a time budget among several series of samples, in proportion to their shares. */
 import type { Findings } from "./evidence";
 
-/** The findings for one program. */
 export interface Sample {
   program: string;
   findings: Findings;
@@ -24,14 +23,14 @@ export interface Series {
   take(index: number, signal: AbortSignal): Promise<Sample | undefined>;
 }
 
-/** Stores samples between invocations. */
+/** Stores samples on disk, so that a campaign can resume. */
 export interface Ledger {
   get(key: string): Paid | undefined;
   add(sample: Paid): void;
 }
 
 export interface Sitting {
-  /** The budget for all invocations together. */
+  /** The total budget, including the time that earlier invocations have used. */
   budgetMs: number;
   jobs: number;
   signal: AbortSignal;

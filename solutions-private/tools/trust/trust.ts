@@ -22,7 +22,7 @@ const MINUTE_MS = 60_000;
 export interface TrustOptions {
   minutes: number;
   jobs: number;
-  /** If set, only the series with this name gets more samples. */
+  /** If set, only this series gets more samples. */
   only?: string;
   fresh?: boolean;
 }
@@ -57,14 +57,13 @@ function show(evidence: Evidence): void {
   say("", ...aligned([["Error", "Seen", "At most"], ...rowsOf(evidence)]), "", ...defectsIn(evidence));
 }
 
-/** Writes the page from the checked-in evidence. @returns the exit code */
+/** Writes the page from the checked-in evidence. */
 export function writePage(): number {
   writeFileSync(join(kitRoot(), PAGE_FILE), trustPage(readEvidence(), readFirstSight()));
   say(`Wrote ${PAGE_FILE}.`);
   return format(EVIDENCE_FILE, PAGE_FILE) === 0 ? EXIT.pass : EXIT.testerError;
 }
 
-/** Prints the progress of this kit's campaign. @returns the exit code */
 export function showStatus(minutes: number): number {
   const evidence = evidenceIn(planFor(frozenKit()), openLedger(false));
   say(`The campaign of kit ${evidence.kit} has used ${evidence.minutes} of ${minutes} minutes.`);

@@ -1,6 +1,5 @@
 /** The benchmark's settings and results. */
 
-/** A pair of values: one for the older kit, and one for the current kit. */
 export type Pair<T> = readonly [before: T, now: T];
 
 export interface Bench {
@@ -18,7 +17,7 @@ export interface Bench {
   seeds?: string;
 }
 
-/** One line of the table. */
+/** One line of the table of results. */
 export interface Figure {
   what: string;
   unit: "s" | "CPU s";
@@ -32,7 +31,6 @@ export interface Figure {
   note?: string;
 }
 
-/** A row that wasn't measured, and why. */
 export interface Skipped {
   what: string;
   because: string;

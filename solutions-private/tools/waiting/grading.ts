@@ -32,7 +32,7 @@ async function graded(
   return { s, cpuS: command.cpuS(), out, points: pointsOf(grades[0]).earned };
 }
 
-/** Returns the lower bound on wall time for everything graded into a folder: CPU time divided by cores. */
+/** Returns a lower bound on the wall time of all grading in the output folder: its CPU time divided by the number of cores. */
 function floorIn(out: string): number {
   const cpuMs = new GradeJournal(join(out, "journal.jsonl")).all().reduce((sum, { cost }) => sum + cost.cpuMs, 0);
   return cpuMs / 1_000 / availableParallelism();

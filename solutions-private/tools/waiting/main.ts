@@ -1,7 +1,4 @@
-/**
- * `make bench`: compares how long users wait with this kit and with an older commit. docs/internals/speed.md describes the
- * method.
- */
+/** `make bench`: compares how long users wait with this kit and with an older one. See docs/internals/speed.md. */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { availableParallelism, cpus, tmpdir } from "node:os";
 import { join, resolve } from "node:path";

@@ -25,7 +25,7 @@ export function comparedLine(figure: Figure | Skipped): string {
   return row(what, cells, verdict) + (note === undefined ? "" : `\n  ${note}`);
 }
 
-/** Returns the lines of a table in Markdown. */
+/** Returns the Markdown table for docs/internals/speed.md. */
 export function pageTable(figures: readonly Figure[]): string[] {
   const rows = figures.map(({ what, unit, values: [, now], wallS, floorS }) => {
     const [time, cpu] = unit === "CPU s" ? [amount(wallS, "s"), amount(now, "s")] : [amount(now, unit), ""];

@@ -4,7 +4,7 @@ import { cpus } from "node:os";
 import type { Readable } from "node:stream";
 import { builtPath } from "../../../tester/base/outputs";
 
-/** The environment variables to drop, since the make process that started the benchmark exports its own. */
+/** Environment variables that the timed command must not inherit from the make process that started the benchmark. */
 const NOT_INHERITED =
   /^(MAKE.*|MFLAGS|SEEDS?|TEST|BEYOND|IMPL|PROTOCOL|FIRST|ALL|SHRINK|VERBOSE|JOBS|BASE|RAFTLAB_SALT|npm_(?!config_).*)$/;
 

@@ -1,7 +1,4 @@
-/**
- * Connects a lab's suite, which jest runs in a separate VM context, to the reporter in the same process (`--runInBand`). The two
- * share only Node's built-in modules.
- */
+/** Connects a lab's suite to the reporter. Jest runs them in one process but separate VM contexts, which share Node's modules. */
 import { channel } from "node:diagnostics_channel";
 import type { SuiteOutput } from "../suite-output";
 

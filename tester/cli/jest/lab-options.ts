@@ -28,7 +28,6 @@ export interface LabOptions {
   endsAfter: SuiteOptions["endsAfter"];
 }
 
-/** How much detail to print. */
 export type ReportChoice = Pick<SuiteOutputOptions, "verbose" | "tellsAll">;
 
 function valueOf(text: string | undefined): string | undefined {
@@ -39,7 +38,6 @@ function isOn(text: string | undefined): boolean {
   return valueOf(text) !== undefined && text !== "0";
 }
 
-/** Reads VERBOSE and ALL. */
 export function reportChoice({ VERBOSE, ALL }: NodeJS.ProcessEnv): ReportChoice {
   return { verbose: isOn(VERBOSE), tellsAll: isOn(ALL) };
 }

@@ -74,8 +74,8 @@ class LabRun {
 }
 
 /**
- * A fake stack frame, which jest treats as the end of the message and hides. With a real frame, jest would read this whole bundle
- * to show a useless line. With no frame, it would use one from the message and print a student's line unescaped.
+ * A fake stack frame, which jest hides. Given a real frame, jest would read this whole bundle to show a useless line. Given none,
+ * it would take a frame from the message, and print a line of the student's code unescaped.
  */
 const HIDDEN_FRAME = "\n    at node:internal/raftlab:1:1";
 
@@ -110,7 +110,7 @@ function skipRest(): void {
   (globalThis as { [key: symbol]: unknown })[Symbol.for(SKIP_REST)] = true;
 }
 
-/** Returns the tests that match jest's name pattern. Jest skips the others by itself. */
+/** Returns the tests that match jest's name pattern, so that the ones that jest will skip aren't run. */
 function chosenByName<T extends { title: string }>(lab: string, scenarios: T[]): T[] {
   const pattern = (globalThis as { [key: symbol]: unknown })[Symbol.for(NAME_PATTERN)];
   if (typeof pattern !== "string") return scenarios;

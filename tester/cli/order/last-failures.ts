@@ -26,10 +26,7 @@ export function lastFailures(impl: string, project = projectRoot()): EarlyRun[] 
   }
 }
 
-/**
- * Saves the failures among `results`, starting with `first`. An earlier failure stays until its seed is rerun. Write errors are
- * ignored.
- */
+/** Saves the failures among `results`, with `first` in front. Keeps older ones that weren't rerun. Ignores write errors. */
 export function keepLastFailures(
   impl: string,
   results: readonly ScenarioResult[],

@@ -12,7 +12,6 @@ import type { StudentResult } from "../latest-results";
 import type { SuiteOutput } from "../suite-output";
 import { keepLastFailures, lastFailures } from "./last-failures";
 
-/** The output methods that the suite calls. */
 export type Output = Pick<
   SuiteOutput,
   "problems" | "warnings" | "progress" | "early" | "scenario" | "tellHeld" | "compared"

@@ -10,8 +10,7 @@ const TODO = /^(\s*(?:return )?)todo\("([\w-]+)", "([^"]+)"\)/;
 /** Returns the first `todo` of a lab part in the submission's text. */
 export function firstGapIn(impl: string, lab: string): Gap | undefined {
   const { role, standsOn } = labPart(lab);
-  // A program's first lab part has a `todo` in the constructor, which every run reaches. Any other `todo` there is work in
-  // progress.
+  // In a program's first lab part, every run reaches the constructor's `todo`. Once that is gone, the student has started.
   if (!standsOn.some((part) => labPart(part).role === role)) return undefined;
   for (const { name, text } of new Sources(impl, undefined, serviceFiles()).files) {
     for (const [i, each] of text.split(/\r\n?|\n/).entries()) {

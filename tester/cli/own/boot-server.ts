@@ -26,8 +26,7 @@ import { OneServer, type Surroundings } from "./one-server";
 /** The options of `bootServer`. */
 export interface BootOptions extends Partial<Surroundings> {
   /**
-   * The lab part, which selects the kind of server: `3a` is the key/value server, `vr-1` a VR replica. The default is the first
-   * lab part.
+   * The lab part, which selects the kind of server: `3a` for key/value, `vr-1` for a VR replica. The default is the first part.
    */
   lab?: string;
   /** The submission's folder. The default is `IMPL=` if it is set, and `starter` otherwise. */

@@ -17,7 +17,6 @@ import { ownJestFiles, ownScenarios } from "./own-files";
 
 const JEST_CONFIG = `${OWN_FOLDER}/jest.config.json`;
 
-/** The options of `raftlab test` that matter here. */
 interface TestOptions {
   impl: string;
   name?: string;
@@ -30,7 +29,6 @@ interface TestOptions {
 /** Runs the named tests, and returns the exit code. */
 type Test = (names: readonly string[]) => Promise<number>;
 
-/** Exit codes, worst first. */
 const WORST_FIRST: readonly number[] = [EXIT.testerError, EXIT.fail, EXIT.unknown];
 
 /** Runs one suite per protocol, since a submission implements only one. */
@@ -81,7 +79,6 @@ async function runJest(files: readonly string[], options: TestOptions, mustMatch
   return status === 0 ? EXIT.pass : status === 1 ? EXIT.fail : EXIT.unknown;
 }
 
-/** Runs `raftlab test mine` and returns the exit code. */
 export async function testMine(options: TestOptions, test: Test): Promise<number> {
   const [all, files] = [ownScenarios(), ownJestFiles()];
   if (all.length + files.length === 0)

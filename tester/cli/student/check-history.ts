@@ -36,7 +36,7 @@ const PROBLEMS_MAX = 10;
 
 const EXITS = { linearizable: EXIT.pass, not: EXIT.fail, unknown: EXIT.unknown } as const;
 
-/** Runs `raftlab check-history FILE`, which checks a history for linearizability. Returns the exit code. */
+/** Runs `raftlab check-history FILE`, which checks a history for linearizability. */
 export function checkHistory(file: string, options: CheckHistoryOptions): number {
   const model = modelOf(options.model);
   const budget = { ...BUDGET, steps: options.budget === undefined ? BUDGET.steps : stepsOf(options.budget) };
@@ -67,7 +67,6 @@ function stepsOf(asked: string): number {
   throw new UsageError(`"${asked}" is not a budget. Use a number of steps, such as ${BUDGET.steps}.`);
 }
 
-/** Returns the parsed history, or the error if the file can't be read. */
 function historyIn(file: string, name: string, model: ModelName | "auto"): ParsedHistory | FileError {
   let bytes: Uint8Array;
   try {
@@ -101,7 +100,6 @@ function problemsIn(name: string, { problems, operations, failed }: ParsedHistor
   return sentences;
 }
 
-/** Reports a malformed history. Its verdict is unknown. */
 function reportMalformed(
   file: string,
   sentences: string[],

@@ -64,7 +64,6 @@ async function checkLanguage(language: Language, sandbox: Sandbox, signal: Abort
   return failure === undefined;
 }
 
-/** Runs `raftlab doctor` and returns the exit code. */
 export async function doctor(): Promise<number> {
   const signal = interruptSignal();
   printMachine();

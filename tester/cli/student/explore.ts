@@ -50,7 +50,7 @@ function boundsOf(lab: string, options: ExploreOptions): Bounds {
   return bounds;
 }
 
-/** Runs `raftlab explore LAB`, which tries every schedule close to the fault-free one. Returns the exit code. */
+/** Runs `raftlab explore LAB`, which tries every schedule close to the fault-free one. */
 export async function explore(lab: string, options: ExploreOptions): Promise<number> {
   const bounds = boundsOf(lab, options);
   const impl = submissionFolder(options, protocolOfLab(lab));
@@ -81,7 +81,6 @@ export async function explore(lab: string, options: ExploreOptions): Promise<num
   return isComplete && coverage.unknown === 0 ? EXIT.pass : EXIT.unknown;
 }
 
-/** Describes what the search covered. */
 function summaryOf(
   bounds: Bounds,
   { runs, alike, found, unknown }: Coverage,

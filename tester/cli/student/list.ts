@@ -11,7 +11,7 @@ import { chooseScenarios, type Scenario } from "../../course/choose-tests";
 import { checkLabsSupported, editionAt } from "../course-numbers";
 import { say } from "../say";
 
-/** A longer name gets its own line. */
+/** The maximum width of the column of names. A longer name gets its own line. */
 const NAME_MAX = 34;
 
 function tokenOf({ lab, name }: Scenario): Shown {
@@ -40,7 +40,6 @@ function table(scenarios: readonly Scenario[], width: number): Shown[] {
   return [row(line`test`, numbers(line`points`, line`servers`, line`seeds`), line`title`), ...rows];
 }
 
-/** Runs `raftlab list [labs…|lab/scenario…]`, which prints each test's points, servers and seeds (quick/grade). */
 export function list(what: readonly string[], impl = DEFAULT_IMPL): number {
   const edition = editionAt(impl);
   if (edition !== undefined) checkLabsSupported(what, impl, edition);

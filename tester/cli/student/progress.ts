@@ -102,7 +102,6 @@ function labsInOrder(labs: readonly string[], protocol: string | undefined): rea
   return protocol === undefined ? labs : [...labs].sort((a, b) => isService(a) - isService(b));
 }
 
-/** Runs `raftlab progress` and returns the exit code. */
 export async function progress({ impl, protocol: named }: { impl: string; protocol?: string }): Promise<number> {
   const asked = chooseProtocol(named);
   const spokenIn = (lab: string): string => asked ?? protocolOfLab(lab);
@@ -114,7 +113,7 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
   const programs = new CurrentPrograms();
   const all = await Promise.all(
     labsInOrder(labs, asked).map((lab) => {
-      // Each protocol has its own starter.
+      // Each protocol has its own starter, so the default folder depends on the lab part.
       const starter = starterFor(impl, spokenIn(lab));
       const folder = starter === impl ? given : starter;
       return rowOf(lab, folder, spokenIn(lab), programs);

@@ -22,7 +22,6 @@ import { widthOf } from "../../report/terminal/width";
 import { replayCommand } from "../../report/run-commands";
 import { explain } from "../../explain/explain";
 
-/** The raw command-line options of `raftlab search`. */
 export interface SearchOptions extends SubmissionAsked {
   minutes: string;
   jobs?: string;
@@ -30,7 +29,6 @@ export interface SearchOptions extends SubmissionAsked {
   json?: string;
 }
 
-/** Runs `raftlab search` and returns the exit code. */
 export async function search(names: readonly string[], options: SearchOptions): Promise<number> {
   const minutes = Number(options.minutes);
   if (!(minutes > 0)) throw new UsageError(`--minutes takes a number above 0, not "${options.minutes}".`);

@@ -39,7 +39,7 @@ export interface TestOptions extends SubmissionAsked {
   lcov?: string;
   keepGoing?: boolean;
   verbose?: boolean;
-  /** Show how often each step of a test reached its mark. */
+  /** Show how often each step of a test reached its goal. */
   marks?: boolean;
   /** Stop at the first test that doesn't pass. */
   first?: boolean;
@@ -88,7 +88,6 @@ export function testsAskedFor(what: readonly string[], { name, beyond, impl }: T
   return name === undefined ? named : filterScenarios(named, name);
 }
 
-/** Runs `raftlab test [labs…|lab/scenario…]` and returns the exit code. */
 export async function test(what: readonly string[], options: TestOptions, watched?: Watched): Promise<number> {
   if (isMine(what)) return mine(options, watched);
   const scenarios = testsAskedFor(what, options);
@@ -119,7 +118,7 @@ export async function test(what: readonly string[], options: TestOptions, watche
   return exitCodeOf(suite);
 }
 
-/** Reports all problems and results of a suite that ran without a listener. */
+/** Reports all problems and results of a suite that has already finished. */
 export function tellAll(suite: SuiteResult, report: ReturnType<typeof terminalReport>): void {
   if (suite.problems.length > 0) report.problems(suite.problems);
   for (const result of suite.scenarios) report.scenario(result);

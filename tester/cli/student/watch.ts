@@ -84,10 +84,7 @@ function listenToKeys(rerun: Rerun, all: readonly string[], impl: string): void 
   });
 }
 
-/**
- * Runs the tests now and after each change. Never returns.
- * @throws UsageError
- */
+/** Runs the tests now and after each change. Never returns. @throws UsageError */
 export function watch(what: readonly string[], options: TestOptions): Promise<never> {
   const folder = checkImpl(options.impl);
   const all = isMine(what) ? what : testsAskedFor(what, options).map(({ lab, name }) => `${lab}/${name}`);

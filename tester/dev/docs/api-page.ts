@@ -2,7 +2,6 @@
 import { join } from "node:path";
 import ts from "typescript";
 
-/** One name in the public API. */
 export interface Entry {
   name: string;
   isExported: boolean;
@@ -42,9 +41,7 @@ class Surface {
     return this.program.getTypeChecker();
   }
 
-  /**
-   * Adds a symbol of the kit and returns its declaration. Returns undefined if the symbol is already known or isn't the kit's.
-   */
+  /** Adds a symbol and returns its declaration. Returns undefined if the symbol was already added or comes from a package. */
   add(alias: ts.Symbol, isExported: boolean): ts.Declaration | undefined {
     const symbol = alias.flags & ts.SymbolFlags.Alias ? this.checker.getAliasedSymbol(alias) : alias;
     const node = symbol.declarations?.[0];
@@ -73,7 +70,7 @@ class Surface {
     if (ts.isFunctionDeclaration(node)) return this.headOf(node);
     if (ts.isVariableDeclaration(node)) return `const ${node.name.getText()}: ${this.typeOf(node)}`;
     if (ts.isClassDeclaration(node)) return this.classOf(node);
-    // Expand a union that is derived from a table, since the page doesn't show the table.
+    // Expand a type that is derived from a constant with `typeof`, since the page doesn't show that constant.
     if (ts.isTypeAliasDeclaration(node) && /\btypeof\b/.test(node.type.getText()) && !node.getText().includes("\n"))
       return `type ${node.name.text} = ${this.show(this.checker.getTypeAtLocation(node))};`;
     const members = ts.isInterfaceDeclaration(node) ? node.members.filter(isInternal) : [];
@@ -101,7 +98,7 @@ class Surface {
     return `interface ${name!.text} {\n${lines.join("\n")}\n}`;
   }
 
-  /** Returns the type without its literal value. Values aren't part of the API, since a course's settings change some of them. */
+  /** Returns the type without its literal value. Values aren't part of the API, since a course's settings can change them. */
   private typeOf(node: ts.Declaration): string {
     const written = (node as ts.VariableDeclaration).type?.getText();
     return `${written ?? this.show(this.checker.getBaseTypeOfLiteralType(this.checker.getTypeAtLocation(node)))};`;

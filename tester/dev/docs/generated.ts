@@ -4,7 +4,6 @@ import { MODULES } from "../import-rules";
 const BEGIN = "<!-- rooms: written by `make docs` -->";
 const END = "<!-- end of rooms -->";
 
-/** Returns docs/internals/architecture.md with an up-to-date table of modules. */
 export function withModules(page: string): string {
   const rows = Object.entries(MODULES).map(([room, job]) => [`\`tester/${room}\``, job]);
   return `${page.slice(0, page.indexOf(BEGIN))}${BEGIN}\n\n${tableOf([["module", "contents"], ...rows])}\n\n${page.slice(page.indexOf(END))}`;

@@ -1,7 +1,6 @@
 /** Extracts every message that the kit can print from its sources, for proofreading. */
 import ts from "typescript";
 
-/** Matches HTML tags, which are stripped from messages. */
 const TAG = /<\/?[a-z][^<>]*>/g;
 /** Matches strings that contain code or regular expressions. */
 const CODE = /=>|\bconst |\\[sdwb]|\(\?/;

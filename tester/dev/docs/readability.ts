@@ -1,6 +1,5 @@
 /** Measures a page's readability as the Flesch-Kincaid grade level of each paragraph. */
 
-/** Counts the syllables of a text. */
 type Syllables = (text: string) => number;
 
 const SENTENCES = new Intl.Segmenter("en", { granularity: "sentence" });

@@ -2,7 +2,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** One step of a recipe, which creates or changes one file. */
 interface Step {
   verb: "Create" | "Change";
   file: string;

@@ -2,10 +2,7 @@
 export interface ShellBlock {
   /** One command per line, without comments. */
   commands: string[];
-  /**
-   * The text block right after the commands. `…` matches any text within a line, or any number of lines if it is alone on its
-   * line.
-   */
+  /** The text block after the commands. `…` matches any text within a line. Alone on a line, it matches any number of lines. */
   output?: string;
   /** Why no test runs the block, from a `<!-- not run: REASON -->` comment before it. */
   notRun?: string;
@@ -13,7 +10,6 @@ export interface ShellBlock {
 
 const MARK = String.raw`(?:^<!-- not run: (.+?) -->\n\n)?`;
 
-/** Returns a page's `sh` code blocks. */
 export function shellBlocksOf(page: string): ShellBlock[] {
   const block = new RegExp(`${MARK}^\`\`\`sh\\n([\\s\\S]*?)^\`\`\`(?:\\n\\n\`\`\`text\\n([\\s\\S]*?)^\`\`\`)?`, "gm");
   return [...page.matchAll(block)].map(([, notRun, text, output]) => ({

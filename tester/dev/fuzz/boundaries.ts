@@ -11,7 +11,7 @@ import { journals } from "./journals";
 import { sources, submissions } from "./submissions";
 import { tokens } from "./tokens";
 
-/** The cast is safe because each boundary receives only its own cases. */
+/** The boundaries. The cast is safe because each one receives only the cases that it generated. */
 export const BOUNDARIES = [
   effects,
   tokens,
@@ -24,7 +24,6 @@ export const BOUNDARIES = [
   commands,
 ] as unknown as readonly Boundary<unknown>[];
 
-/** One case, as plain data. */
 export interface Drawn {
   boundary: Boundary<unknown>;
   input: unknown;

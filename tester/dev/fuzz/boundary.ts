@@ -6,9 +6,9 @@ import { inScratchFolder } from "../../base/platform/scratch-folder";
 import { EXIT } from "../../run/outcome";
 import { obeyed } from "../../base/text/nasty.fixture";
 
-/** A place where the kit reads untrusted input. */
+/** A boundary is a place where the kit reads untrusted input. */
 export interface Boundary<Case = never> {
-  /** The boundary's name, which is also the name of its folder in the corpus. */
+  /** Also the name of the boundary's folder in the corpus. */
   name: string;
   /** How often this boundary is chosen, relative to the others. */
   weight: number;
@@ -21,7 +21,6 @@ export interface Boundary<Case = never> {
   judge(input: Case, folder: string): unknown;
 }
 
-/** The result of one case. */
 export interface Judged {
   /** Everything that the case printed. */
   told: string;

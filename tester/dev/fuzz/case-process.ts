@@ -10,12 +10,10 @@ export const CASES_FD = 3;
 /** The child's heap limit in MB. No legitimate case needs even half of it. */
 const HEAP_MB = 1_024;
 
-/** The interval between checks of the child's CPU time. */
 const LOOK_EVERY_MS = 500;
 /** The wall-clock timeout, for a case that blocks without using CPU time. It is generous because the machine may be very busy. */
 const STUCK_MS = 900_000;
 
-/** The child's result for one case. */
 export interface Answer {
   /** The SHA-256, in hex, of the case's output. Empty if the case didn't finish. */
   hash: string;
@@ -24,15 +22,11 @@ export interface Answer {
   told?: string;
 }
 
-/** Manages the child process, and restarts it after a case kills it. */
 export class CaseProcess {
   private group: ProcessGroup | undefined;
   private settle: (answer: Answer) => void = () => undefined;
 
-  /**
-   * @param args the script and its arguments
-   * @param limitMs the CPU time limit for one case
-   */
+  /** @param limitMs the CPU time limit for one case */
   constructor(
     private readonly args: readonly string[],
     private readonly limitMs: number,

@@ -1,7 +1,4 @@
-/**
- * The corpus of stored cases. Each case once revealed a bug or represents a class of inputs. There is one JSON file per case and
- * one folder per boundary.
- */
+/** The corpus of stored cases, one JSON file each. A case either once revealed a bug or represents a class of inputs. */
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,7 +10,6 @@ import { jsonFile } from "../../base/text/json";
 
 const FOLDER = join("tester", "dev", "fuzz", "corpus");
 
-/** A stored case, with its file name. */
 export interface Kept extends Drawn {
   file: string;
 }
@@ -29,7 +25,7 @@ export function keptCases(): Kept[] {
   });
 }
 
-/** Stores a case that revealed a bug, unless the corpus has one for the same bug. @returns its file, relative to the kit */
+/** Stores a case that revealed a bug, unless the corpus has one for the same bug. Returns its path, relative to the kit. */
 export function keep({ boundary, input }: Drawn, { finding, told = "" }: Answer): string {
   // Cases for the same bug have the same top stack frame.
   const place = /^\s+at .*$/m.exec(told)?.[0] ?? "";

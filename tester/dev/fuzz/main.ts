@@ -27,7 +27,6 @@ const NOTED_EVERY = 100;
 /** The maximum number of characters of a case's output to show. */
 const TOLD_MAX = 2_000;
 
-/** The progress through a seed's cases. */
 interface CaseProgress {
   done: number;
   findings: number;

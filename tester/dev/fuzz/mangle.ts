@@ -2,7 +2,6 @@
 import fc from "fast-check";
 import { NASTY } from "../../base/text/nasty.fixture";
 
-/** The units in which an edit's length is measured. */
 const UNITS = { character: /[^]/uy, token: /\w+|\s+|[^\w\s]/uy, line: /[^\n]*\n?/y } as const;
 
 /** One edit, which replaces `cut` units at a position with other text. */
@@ -57,7 +56,6 @@ const TRICKY_TEXTS = [
   "/",
 ];
 
-/** Generates one string that often breaks parsers. */
 export const anyTrickyText: fc.Arbitrary<string> = fc.constantFrom(...TRICKY_TEXTS, ...NASTY);
 
 const anyEdit: fc.Arbitrary<Edit> = fc.record({
@@ -68,7 +66,6 @@ const anyEdit: fc.Arbitrary<Edit> = fc.record({
   times: fc.oneof({ weight: 40, arbitrary: fc.constant(1) }, { weight: 1, arbitrary: fc.constantFrom(300, 20_000) }),
 });
 
-/** Generates up to four edits. */
 export const anyEdits = fc.array(anyEdit, { maxLength: 4 });
 
 /** Returns the start of the unit at this position, which is given in millionths of the text. */
@@ -89,7 +86,6 @@ function endOf(text: string, unit: Edit["unit"], begin: number, count: number): 
   return at;
 }
 
-/** Applies these edits to a text, in order. */
 export function mangled(text: string, edits: readonly Edit[]): string {
   return edits.reduce((before, { unit, at, cut, put, times }) => {
     const begin = beginOf(before, unit, at);

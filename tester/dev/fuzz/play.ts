@@ -50,10 +50,7 @@ async function load(role: Role): Promise<LoadedProgram> {
   return new LoadedProgram(compiled.program);
 }
 
-/**
- * Executes a run, and returns the reply that a child process would send. `around` intercepts traffic between the host and its
- * realms.
- */
+/** Executes a run, and returns the reply that a child process would send. `around` wraps each server's realm. */
 async function answerOf(run: RunName, around?: MailboxWrapper): Promise<string> {
   const { role } = labPart(run.lab);
   if (!loaded.has(role)) loaded.set(role, load(role));
@@ -66,7 +63,6 @@ async function answerOf(run: RunName, around?: MailboxWrapper): Promise<string> 
   });
 }
 
-/** Executes a run, and prints its report. */
 export async function play(run: RunName, folder: string, around?: MailboxWrapper): Promise<void> {
   read(await answerOf(run, around), run, folder);
 }

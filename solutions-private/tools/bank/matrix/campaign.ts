@@ -16,10 +16,7 @@ import { isOver, isSettled } from "./until";
 export interface Row<C extends Changed = Changed> {
   changed: C;
   parts: readonly Part[];
-  /**
-   * True for a mutant, whose parts run in order because a kill can end a cell or the whole row. Other programs' parts run in
-   * parallel.
-   */
+  /** True if the parts must run in order, because a kill in one part can make later runs unnecessary. */
   isInOrder: boolean;
 }
 
@@ -29,7 +26,6 @@ export function rowOfMutant(mutant: Mutant, field: Field): Row<Mutant> {
 
 export interface Means {
   journal: MatrixJournal;
-  /** The number of parallel child processes. */
   jobs: number;
   /** Called when a row is complete, even if its results came from the journal. */
   done(row: Row, played: Played): void;
@@ -38,10 +34,7 @@ export interface Means {
 /** Runs one part of a row, or reads it from the journal. `settled` holds the results of the earlier parts. */
 type PlayPart = (number: number, settled: readonly Played[]) => Promise<Played | undefined>;
 
-/**
- * Runs the rows, skipping parts that are already in the journal.
- * @returns each row's result, or `undefined` for a row that was interrupted
- */
+/** Returns each row's result, or `undefined` for an interrupted row. Parts that are in the journal don't run again. */
 export async function playRows(
   rows: readonly Row[],
   manner: Manner,

@@ -4,7 +4,7 @@ import * as z from "zod";
 export const count = z.number().int().nonnegative();
 export const ms = z.number().nonnegative();
 
-/** A run that failed. */
+/** A kill: a run that the program failed. */
 const killSchema = z.strictObject({
   /** The seed's position among the scenario's seeds, starting at 1. */
   number: count,
@@ -23,7 +23,6 @@ export const cellSchema = z.strictObject({
   scenario: z.string(),
   /** The number of runs. A cell may stop at its first kill. */
   runs: count,
-  /** The number of runs that failed. */
   kills: count.default(0),
   cpuMs: ms,
   /** The number of runs without a verdict. They don't count as kills. */
@@ -33,16 +32,13 @@ export const cellSchema = z.strictObject({
   fault: z.string().optional(),
 });
 
-/**
- * A program's first kill. Runs are in seed order: the first seed of every scenario, then the second, and so on. `runs` and
- * `cpuMs` count the runs of all scenarios up to and including this one.
- */
+/** A program's first kill. `runs` and `cpuMs` count the runs of all scenarios up to and including the failing one. */
 export const firstKillSchema = killSchema.extend({ lab: z.string(), scenario: z.string(), runs: count });
 
 export type Cell = z.infer<typeof cellSchema>;
 export type FirstKill = z.infer<typeof firstKillSchema>;
 
-/** Returns a name such as `2a/initial-election`. */
+/** Returns a test's full name, such as `2a/initial-election`. */
 export function nameOfCell({ lab, scenario }: Pick<Cell, "lab" | "scenario">): string {
   return `${lab}/${scenario}`;
 }

@@ -1,7 +1,4 @@
-/**
- * The schema of the kill matrix, which `raftlab mutants --json FILE` writes and from which the table and the page are rendered.
- * docs/internals/bank.md explains it. Readers of the file must check `format` first.
- */
+/** The schema of the kill matrix, which `raftlab mutants --json FILE` writes. docs/internals/bank.md explains it. */
 import * as z from "zod";
 import { cellSchema, count, firstKillSchema, ms } from "./cell";
 import { UNTIL } from "./until";
@@ -22,7 +19,7 @@ const mutantSchema = playedSchema.extend({
   /** The number of runs that failed before the measurement stopped. */
   kills: count.default(0),
   first: firstKillSchema.optional(),
-  /** The cell that kills in the least CPU time, `lab/scenario`. */
+  /** The name of the test that kills the mutant in the least CPU time. */
   cheapest: z.string().optional(),
   /** Whether the classic scenarios alone kill the mutant, on the first seed and on any seed. */
   classic: z.strictObject({ oneSeed: z.boolean(), all: z.boolean() }),
@@ -72,10 +69,7 @@ export const matrixSchema = z.strictObject({
   format: z.literal("raftlab/mutants/1"),
   kit: z.strictObject({ version: z.string(), hash: z.string(), nodeMajor: count }),
   seeds: z.strictObject({ choice: z.string(), base: count }),
-  /**
-   * When to stop. `cell` and `cell-third` stop each cell at its first or third kill. `first` and `third` stop the mutant's whole
-   * row.
-   */
+  /** The stopping rule; see until.ts. */
   until: z.enum(UNTIL),
   /** The law that was disabled. */
   without: z.string().optional(),

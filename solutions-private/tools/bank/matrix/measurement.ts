@@ -15,13 +15,12 @@ import { tally, type Harvest } from "./tally";
 import { lawNamesOf, type BankSelection } from "../selection";
 
 export interface Circumstances {
-  /** Whether to ignore earlier results. */
   isFresh: boolean;
   withCanaries: boolean;
   signal: AbortSignal;
 }
 
-/** Runs the selection and builds its matrix. @returns `undefined` after an interrupt, which it also reports */
+/** Runs the selection and builds its matrix. After an interrupt, prints a notice and returns `undefined`. */
 export async function measure(selection: BankSelection, circumstances: Circumstances): Promise<Matrix | undefined> {
   const { until, without, field } = selection;
   const harvest = await harvestOf(selection, circumstances);
@@ -53,10 +52,7 @@ async function harvestOf(selection: BankSelection, circumstances: Circumstances)
   };
 }
 
-/**
- * Finds the mutants that depend on a single law. If only one law has caught a mutant, the mutant runs again with that law
- * disabled, to see whether it survives.
- */
+/** Finds the mutants that only one law catches, by running each candidate again with that law disabled. */
 async function canariesOf(
   { mutants }: Harvest,
   selection: BankSelection,

@@ -8,7 +8,6 @@ import { nameOfCell, type Cell } from "./cell";
 import type { Column, Matrix, MutantRow } from "./matrix";
 import { matrixText } from "./table";
 
-/** @param date the date to show on the page */
 export function matrixPage(matrix: Matrix, date: string): string {
   const style = readFileSync(join(kitRoot(), "solutions-private", "tools", "bank", "matrix", "page.css"), "utf8");
   const columns = matrix.scenarios.filter(({ mutants }) => mutants > 0);

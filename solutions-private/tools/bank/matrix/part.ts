@@ -14,7 +14,6 @@ import type { Scenario } from "../../../../tester/course/scenario";
 import { nameOfCell } from "./cell";
 import type { Change, Changed, Fake, Mutant, Variant } from "../../../programs/change";
 
-/** A planned run of one scenario with one seed. */
 export interface PlannedRun {
   lab: string;
   scenario: string;
@@ -29,11 +28,10 @@ export interface Part {
   runs: readonly PlannedRun[];
 }
 
-/** The scenarios and seeds that programs run with. */
+/** The scenarios and seeds to run. */
 export interface Field {
   seeds: SeedChoice;
   base: number;
-  /** Whether a scenario is selected. */
   isIn: (scenario: Scenario) => boolean;
   /** Whether to run each mutant only in its own lab part, skipping later ones. */
   isOwnLabAlone?: boolean;
@@ -54,7 +52,7 @@ export function labsFrom(lab: Lab): readonly Lab[] {
   return labNames().slice(labNames().indexOf(lab)).filter(isAlike);
 }
 
-/** Returns a mutant's parts. The result of each part determines which runs the later ones can skip. */
+/** Returns a mutant's runs, in parts. The tests that are likely to kill it come first. */
 export function partsOfMutant({ name, lab }: Mutant, field: Field): Part[] {
   const met = field.isOwnLabAlone === true ? [lab] : labsFrom(lab);
   const runs = runsOf(
@@ -100,7 +98,7 @@ export function ownRunsOf(changed: Mutant | Variant, count: number): PlannedRun[
   );
 }
 
-/** Returns a fake's batches of runs. They cover all its lab parts, even if it fails the first one. */
+/** Returns a fake's runs in all of its lab parts. */
 export function partsOfFake({ labs }: Fake, field: Field): Part[] {
   return partsOfLabs(labs, field);
 }
@@ -122,7 +120,7 @@ function partsOf(role: Role, runs: readonly PlannedRun[]): Part[] {
   return parts;
 }
 
-/** Orders the runs by seed: every scenario on its first seed, then every scenario on its second, and so on. */
+/** Returns the runs in seed order: every scenario on its first seed, then every scenario on its second, and so on. */
 function runsOf(scenarios: readonly Scenario[], { seeds: choice, base, isIn }: Field): PlannedRun[] {
   const runs = scenarios.filter(isIn).flatMap((scenario) =>
     seedsFor(choice, base, scenario).map((seed, i) => ({

@@ -1,4 +1,3 @@
-/** Executes all runs of one program, without a journal. */
 import { KitFault } from "../../../../tester/base/fault";
 import { buildProgram } from "../../../programs/build";
 import type { Changed } from "../../../programs/change";
@@ -9,8 +8,8 @@ import { joined } from "./tally";
 import { isOver } from "./until";
 
 /**
- * @returns the combined result of the parts, or `undefined` after an interrupt
- * @throws KitFault if the kit itself failed in a run: such a run says nothing about the program
+ * Runs one program's parts without a journal, and returns their combined result, or `undefined` after an interrupt.
+ * @throws KitFault if the kit itself failed in a run, since that run says nothing about the program
  */
 export async function playParts(changed: Changed, parts: readonly Part[], manner: Manner): Promise<Played | undefined> {
   const all: Played[] = [];

@@ -9,7 +9,7 @@ import { isOver, isSettled, type Until } from "./until";
 
 export interface Manner {
   until: Until;
-  /** The law, or the individual check (demand), to disable. */
+  /** The name of a law or demand to disable. */
   without?: string | undefined;
   /** Skips the audits and walks that follow a run. */
   ownRunsOnly?: boolean;
@@ -28,19 +28,15 @@ export interface Played {
   runs: number;
 }
 
-/** The fields of a run's outcome that the matrix needs. */
 type RunEnd = { cpuMs: number; edits?: string | undefined } & ({ law: string; what: string } | { law?: undefined });
 
-/** A verdict that doesn't count as a kill. */
+/** Placeholders for `law` that don't count as kills: a run without a verdict, and an internal error of the kit. */
 const UNKNOWN = "unknown";
 const FAULT = "tester";
-/** Marks a run that the watchdog killed because no deterministic budget stopped it. It isn't a law and can't be disabled. */
+/** The `law` of a run that the watchdog killed for using too much CPU time or memory. It can't be disabled. */
 const RUNAWAY = "runaway";
 
-/**
- * Executes one part's runs in a child process, and starts a new process after a runaway.
- * @returns `undefined` after an interrupt
- */
+/** Executes one part's runs in a child process, which is replaced if it dies. Returns `undefined` after an interrupt. */
 export async function play(program: Program, runs: readonly PlannedRun[], manner: Manner): Promise<Played | undefined> {
   const { until, without, ownRunsOnly, kit, signal } = manner;
   const played: Played = { cells: [], kills: 0, cpuMs: 0, runs: 0 };
@@ -77,7 +73,7 @@ function cellFor({ lab, scenario }: PlannedRun, cells: Map<string, Cell>): Cell 
   return cell;
 }
 
-/** @param isLawDisabled if true, a run may crash after the point where it would have failed, which doesn't count as a kill */
+/** @param isLawDisabled if true, an internal error is ignored, since a run may crash once it gets past the violation */
 function endOf(ending: Ending, isLawDisabled: boolean): RunEnd {
   if (ending.kind === "reply") return endOfOutcome(ending.reply.outcome);
   if (ending.kind === "fault") return isLawDisabled ? { cpuMs: 0 } : { cpuMs: 0, law: FAULT, what: ending.text };

@@ -11,7 +11,6 @@ const MANY_MUTANTS = 10;
 /** The line width for lists of names. */
 const WIDTH = 118;
 
-/** Formats the matrix for a terminal: mutants, survivors, correct programs, scenarios and totals. */
 export function matrixText(matrix: Matrix, paint: Paint): string {
   const { mutants, variants, totals, until, canaries } = matrix;
   const paragraphs = [

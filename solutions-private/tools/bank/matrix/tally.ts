@@ -7,17 +7,14 @@ import { isOwed, type Canary, type Column, type Matrix, type MutantRow, type Var
 import type { Played } from "./runner";
 import { KILLS_WANTED } from "./until";
 
-/** The results of all programs. */
 export interface Harvest {
   mutants: readonly { mutant: Mutant; played: Played }[];
   /** The correct programs, including the reference. */
   variants: readonly { variant: Pick<Variant, "name" | "way">; played: Played }[];
-  /** The selected scenarios. */
   scenarios: readonly Scenario[];
   canaries?: Canary[] | undefined;
 }
 
-/** The settings of a measurement. */
 export type Conditions = Pick<Matrix, "kit" | "seeds" | "until" | "without" | "only">;
 
 /** Merges the results of one program's parts, which must be in seed order. */
@@ -50,7 +47,6 @@ function bothCells(a: Cell, b: Cell): Cell {
   return { ...a, ...sums, kill, fault: a.fault ?? b.fault };
 }
 
-/** Builds the matrix and its totals. */
 export function tally({ scenarios, canaries, ...harvest }: Harvest, conditions: Conditions): Matrix {
   const classic = new Set(scenarios.filter((each) => each.classic === true).map(nameOf));
   const mutants = harvest.mutants.map(({ mutant, played }) => mutantRow(mutant, played, classic));

@@ -16,7 +16,6 @@ export type Until = keyof typeof ENDS;
 
 export const UNTIL = Object.keys(ENDS) as Until[];
 
-/** Whether the rule counts kills per cell. */
 export function isByCell(until: Until): boolean {
   return ENDS[until].of === "cell";
 }

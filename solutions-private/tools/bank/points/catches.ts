@@ -1,9 +1,6 @@
 /** Measures how often the tests of a lab part catch one buggy program. A program that is easy to catch needs few runs. */
 
-/**
- * The fraction of seeds on which each test catches a program, keyed by names like `2a/re-election`. Tests that never do are
- * absent.
- */
+/** For each test (`2a/re-election`), the fraction of seeds on which it catches a program. Tests that never do are absent. */
 export type Chances = Readonly<Record<string, number>>;
 
 /** Executes one run with its audits and walks, and returns whether it fails. */

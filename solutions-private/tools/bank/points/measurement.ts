@@ -64,7 +64,7 @@ export class Measurement {
   private readonly children = new SpareChildren(UNCONFINED);
   private readonly signal = interruptSignal();
   private readonly journal = new Journal<Measured>(join(kitRoot(), RESULTS, "seeds.jsonl"), {
-    // These hashes exclude the table of seed counts.
+    // These hashes don't cover the table of seed counts, so writing that table keeps the journal valid.
     head: labHashes("graded"),
     keyOf: ({ key }) => key,
     read: (value) => value as Measured,

@@ -1,19 +1,13 @@
-/**
- * Chooses each test's number of grading seeds greedily: the next seed goes to the test that catches the most bugs per unit of CPU
- * time.
- */
+/** Chooses each test's number of grading seeds greedily: the next seed goes to the test with the most catches per CPU time. */
 import { chanceOfMiss, type Chances } from "./catches";
 
 /** Half of the seeds are hidden, so a test needs at least two. */
 const LEAST = 2;
 
-/**
- * The maximum number of seeds per test. More seeds for a tiny test would add unmeasured overhead: requests, reports, and booting
- * Go programs.
- */
+/** The maximum number of seeds per test. Each run has overhead that isn't measured, such as booting a Go program. */
 const MOST = 6;
 
-/** To allow for unknown bugs, each test is credited with a fraction of an extra program that only it catches. */
+/** To allow for unknown bugs, assume that each test alone catches this many extra programs, with this probability per seed. */
 const UNKNOWN = { programs: 0.25, chance: 0.3 };
 
 /** The number of cross-validation folds for {@link heldOut}. */

@@ -16,7 +16,7 @@ const EVIDENCE = join(kitRoot(), "solutions-private", "evidence", "seeds.json");
 /** Each protocol's budget, as a multiple of the CPU time of running every test once. */
 const ROUNDS: Readonly<Record<string, number>> = { raft: 2.3, vr: 2.2, px: 2.4 };
 
-/** Minimum seed counts. The evidence doesn't cover fakes, and with fewer seeds a fake earns too many points. */
+/** Minimum seed counts for tests that must catch a fake. The evidence covers only mutants. */
 const AT_LEAST: Readonly<Record<string, number>> = { "2c/partitioned-pair-crashes": 6 };
 
 type ByProtocol = Record<string, Evidence>;
@@ -73,7 +73,6 @@ function summaryOf(protocol: string, evidence: Evidence, table: SeedCounts): str
   ];
 }
 
-/** @returns the exit code */
 export async function chooseSeedCounts(options: SeedsOptions): Promise<number> {
   const evidence = options.choose === true ? storedEvidence() : await measure(options);
   if (evidence === undefined) {

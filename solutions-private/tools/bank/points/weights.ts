@@ -1,6 +1,5 @@
 /**
- * Derives a test's points from the mutants that it catches. See
- * docs/internals/decisions/0022-points-follow-what-a-test-catches.md.
+ * Derives a test's points from the mutants that it catches (docs/internals/decisions/0022-points-follow-what-a-test-catches.md).
  */
 import { labNames } from "../../../../tester/course/registry";
 import * as z from "zod";
@@ -14,10 +13,7 @@ const SHARED_ALIKE = 50;
 /** How far a test's points may differ from the formula. Points are integers, and some are a matter of judgment. */
 export const SLACK = 2;
 
-/**
- * Each test's credit, keyed by names like `2a/lone-server`. Each mutant is worth 1, split equally among the tests of its lab part
- * that catch it.
- */
+/** Each test's credit, by its full name. A mutant is worth 1, split equally among the tests of its lab part that catch it. */
 export type Credits = Readonly<Record<string, number>>;
 
 /** The schema of the credits file in solutions-private/evidence. */
@@ -49,7 +45,6 @@ export function pointsByRule(credits: Credits): Readonly<Record<string, number>>
   return byRule;
 }
 
-/** Formats a line per test with its credit, its points by the formula, and its actual points. */
 export function weightsText(credits: Credits, pointsOf: (name: string) => number): string {
   const rule = pointsByRule(credits);
   const rows = Object.keys(credits).map((name) => [

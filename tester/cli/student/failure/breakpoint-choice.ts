@@ -13,10 +13,7 @@ const EVENT_FORMS = `an event number (n in the trace), "violation", or a time su
 /** Logs round times to whole milliseconds, so a typed time may be off by this much. */
 const HALF_A_MILLISECOND_US = 500;
 
-/**
- * Returns a function that picks the event for `--break EVENT`.
- * @throws UsageError, either immediately or once the run is known
- */
+/** Returns a function that picks the event for `--break EVENT`. Both this and that function may throw a UsageError. */
 export function breakpointChoice(event: string): ChooseDelivery {
   const seconds = /^(\d+(?:\.\d+)?) ?s$/.exec(event)?.[1];
   if (event !== "violation" && seconds === undefined && !/^\d+$/.test(event)) {

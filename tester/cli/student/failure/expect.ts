@@ -54,10 +54,7 @@ function isSame(field: keyof Identity, expected: string, actual: string): boolea
   return field === "node" ? actual === expected : actual.startsWith(expected);
 }
 
-/**
- * Returns a sentence for each value that differs from the expected one.
- * @param labHash the hash of the run's lab part, which is accepted in place of the kit's
- */
+/** Returns a sentence for each value that differs from the expected one. `labHash` is accepted in place of the kit's hash. */
 export function differences(expected: Partial<Identity>, actual: Identity, labHash: string): string[] {
   return FIELDS.flatMap((field) => {
     const wanted = expected[field];

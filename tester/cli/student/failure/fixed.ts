@@ -63,7 +63,7 @@ export async function fixed(text: string, options: FixedOptions): Promise<number
   return found.answer === "fixed" ? EXIT.pass : EXIT.fail;
 }
 
-/** Builds the `--json` output. The old code runs only once, on the failed run. */
+/** Builds the `--json` output. `runsBefore` and `failedBefore` are always 1, since the old code runs only the failed run. */
 function jsonOf({ answer, failed, shows, runs }: Finding): unknown {
   return {
     format: "raftlab/fixed/1",

@@ -22,7 +22,7 @@ import { languageIn, Sources } from "../../../submission/sources";
 import type { SubmittedFile } from "../../../submission/take";
 import { explain } from "../../../explain/explain";
 
-/** The hints for a failure. */
+/** The hints for a failure, for `raftlab hint`. */
 interface Hints {
   /** The name of the rule that was broken first. */
   rule: string;
@@ -76,7 +76,6 @@ function printHints(token: string, impl: string, { rule, known, event, hints }: 
   say(paragraph([...lines.map((text) => fitted(text, width())), ...command]));
 }
 
-/** Runs `raftlab hint TOKEN` and returns the exit code. */
 export async function hint(text: string, options: SubmissionAsked): Promise<number> {
   if (!areHintsAllowed())
     throw new UsageError("Your course doesn't allow hints. docs/students/debugging.md explains how to find a bug.");

@@ -12,12 +12,11 @@ import { UsageError } from "../../../base/usage-error";
 /** The longest URL that Chromium displays in full, according to its URL display guidelines. Other browsers allow more. */
 const ADDRESS_MAX = 32_768;
 
-/** The raw command-line options of `raftlab link`. */
 export interface LinkOptions extends SubmissionAsked {
   site?: string;
 }
 
-/** Prints only the URL, so that a script can capture it. Returns the exit code. */
+/** Prints only the URL, so that a script can capture it. */
 export function link(token: string, options: LinkOptions): number {
   const { run, scenario } = chooseRun(token);
   if (scenario.script !== undefined)

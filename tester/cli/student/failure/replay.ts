@@ -34,7 +34,6 @@ export interface ReplayOptions extends SubmissionAsked {
   break?: string;
 }
 
-/** Runs `raftlab replay TOKEN` and returns the exit code. */
 export async function replay(token: string, options: ReplayOptions): Promise<number> {
   if (isLiveRecord(token)) return replayRecord(token, options);
   const chosen = chooseRun(token);
@@ -108,10 +107,7 @@ function writePage({ scenarios }: SuiteResult, impl: string, file: string): void
   if (page !== undefined) writeAsked(file, page);
 }
 
-/**
- * Prints the hashes of the run's inputs and trace for --verbose or --expect. Two replays are identical if and only if these
- * match.
- */
+/** Prints the hashes of the run's inputs and trace, for --verbose or --expect. Equal hashes mean identical replays. */
 function printHashes(
   { scenarios, submissionHash }: SuiteResult,
   expected: Partial<Identity>,

@@ -64,7 +64,6 @@ export async function shrink(token: string, options: ShrinkOptions): Promise<num
   return report(shrunk, { impl, options, spentMs: budget.spent, isInterrupted: signal.aborted });
 }
 
-/** The context needed to report the result. */
 interface ReportContext {
   impl: string;
   options: ShrinkOptions;
@@ -111,7 +110,6 @@ function sizes({ extent }: NonNullable<Shrunk["best"]>): Record<string, number> 
   return { servers, faults, commands, delivered, lengthUs };
 }
 
-/** Explains why a run can't be shrunk. */
 function whyNotShrunk({ outcome }: RunReply): Shown {
   const { verdict } = outcome;
   const token = shownLine(outcome.token);

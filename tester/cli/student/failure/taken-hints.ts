@@ -8,7 +8,6 @@ import { typedText } from "../../../base/typed-path";
 import { UsageError } from "../../../base/usage-error";
 import { jsonFile, parsedJson } from "../../../base/text/json";
 
-/** The hints file, relative to the project's folder. */
 export const HINTS_FILE = "hints.json";
 
 const BYTES_MOST = 16 * 1024 * 1024;

@@ -12,18 +12,15 @@ import { KitGap } from "../../../base/fault";
 import { gapInLab } from "../../../run/suite";
 import type { Program } from "../../../engine/realm/program";
 
-/** The result for one lab part. */
 export interface Part {
   lab: string;
   /** Whether the tests can run. They may still fail. */
   isGradable: boolean;
-  /** The reasons why the tests can't run, if any. */
   problems: Problem[];
   /** The remaining `todo` calls of this lab part. A test that reaches one counts as "not started". */
   gaps: Gap[];
 }
 
-/** The result for the whole submission. */
 export interface Acceptance {
   submission: Submission;
   parts: Part[];
@@ -31,7 +28,6 @@ export interface Acceptance {
   warnings: Problem[];
 }
 
-/** A program's errors and warnings. */
 type Found = Pick<Acceptance, "warnings"> & { problems: Problem[]; program?: Program };
 
 type LabPart = ReturnType<typeof labPart>;
@@ -78,7 +74,7 @@ export async function acceptanceOf(path: string, labs: readonly string[], protoc
     const problems = (gap === undefined ? found?.problems : undefined) ?? [{ text: gap ?? problem! }];
     return { lab, isGradable: problems.length === 0, problems, gaps: gaps.filter((gap) => gap.lab === lab) };
   });
-  // The programs of several labs share files.
+  // The programs of several labs share files, so the same warning can appear more than once.
   const warnings = new Map(
     [...(byProgram?.values() ?? [])].flatMap((each) => each.warnings).map((each) => [JSON.stringify(each), each]),
   );

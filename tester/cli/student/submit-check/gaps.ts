@@ -30,7 +30,6 @@ function gapsOf({ name, text }: SubmittedFile): Gap[] {
   return gaps;
 }
 
-/** Returns all `todo` calls of a submission, file by file. */
 export function gapsIn(files: readonly SubmittedFile[]): Gap[] {
   return files.filter(({ name }) => !name.endsWith(".json")).flatMap(gapsOf);
 }
