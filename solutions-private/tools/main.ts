@@ -12,7 +12,7 @@ import { allProtocols } from "../programs/bank";
 import { chooseSeedCounts } from "./bank/points/seeds";
 import { checkMargins, compareWith, measureWeights } from "./bank/series";
 import { TRIAL_NAMES, tryCommand, type TrialName } from "./bank/try-command";
-import { writeClassTo } from "./classroom/main";
+import { writeClassTo } from "./classroom/classroom";
 import { buildAndRun, raftlab, RESULTS, run, runSuites, say, sayReplaced } from "./commands";
 import { demo } from "./demo/main";
 import { compareEngines, hashedRuns } from "./engines";
@@ -46,6 +46,11 @@ function whole(text: string): number {
   throw new InvalidArgumentError("It must be a whole number above 0.");
 }
 
+function jobsOption(what: string): Option {
+  const option = new Option("--jobs <n>", `${what} to run in parallel`);
+  return option.argParser(whole).default(availableParallelism(), "all cores");
+}
+
 /** Turns a tool, which returns an exit code, into a command's action. */
 function exitWith<Args extends unknown[]>(tool: (...args: Args) => number | Promise<number>) {
   return async (...args: Args): Promise<void> => {
@@ -61,11 +66,7 @@ function addMeasurements(tools: Command): void {
     .description("run a campaign, and write the trust page")
     .option("--minutes <n>", "the total time budget, including earlier runs on this kit", positive, TRUST_MINUTES)
     .addOption(new Option("--only <series>", "spend the budget on one series").choices(["wrong", "correct", "fakes"]))
-    .addOption(
-      new Option("--jobs <n>", "programs to run in parallel")
-        .argParser(whole)
-        .default(availableParallelism(), "all cores"),
-    )
+    .addOption(jobsOption("programs"))
     .option("--fresh", "discard earlier results")
     .option("--status", "only show the campaign's progress")
     .option("--page", "only write the page from the stored evidence")
@@ -99,12 +100,7 @@ function addMeasurements(tools: Command): void {
     .description("choose each test's number of grading seeds")
     .option("--mutated <dirs...>", "also use the failing mutants that `mutate DIR --verdicts` has found")
     .option("--choose", "only recompute from the stored evidence")
-    .option("--minutes <n>", "start no new program after this time", positive)
-    .addOption(
-      new Option("--jobs <n>", "programs to run in parallel")
-        .argParser(whole)
-        .default(availableParallelism(), "all cores"),
-    )
+    .addOption(jobsOption("programs"))
     .action(exitWith(chooseSeedCounts));
   tools.command("margins").description("check that no catch depends on luck").action(exitWith(checkMargins));
 }
@@ -118,7 +114,6 @@ function addMutate(tools: Command): void {
     .argument("<dir>", "a correct program in TypeScript")
     .option("--labs <names>", "labs, lab parts or tests, separated by commas", words, DEFAULTS.labs)
     .option("--protocol <name>", "the program's protocol (default: that of the labs)")
-    .option("--files <names>", "the files to change (default: all that the tests load)", words)
     .option("--only <ids>", "run these mutants instead of a sample", words)
     .option("--seed <n>", "the seed of the sample", whole, DEFAULTS.seed)
     .option("--failing <n>", "stop after this many mutants fail (default: try all)", whole)
@@ -128,21 +123,10 @@ function addMutate(tools: Command): void {
     .option("--verdicts", "only report which mutants fail; don't score the diagnosis")
     .option("--effort <percent>", "the percentage of these runs to spend on a survivor", positive, DEFAULTS.effort)
     .option("--minutes <n>", "start no new mutant after this time", positive)
-    .addOption(
-      new Option("--jobs <n>", "mutants to run in parallel")
-        .argParser(whole)
-        .default(availableParallelism(), "all cores"),
-    )
+    .addOption(jobsOption("mutants"))
     .option("--journal <file>", `where to store the results (default: in ${RESULTS})`)
     .option("--fresh", "discard earlier results")
-    .addOption(
-      new Option(
-        "--rescore [what]",
-        "try no new mutants: replay each failing mutant's run, or choose that run again",
-      ).choices(["run", "choice"]),
-    )
-    .option("--retry", "retry the survivors if the tests have changed")
-    .option("--report", "only print the results from the journal")
+    .option("--rescore", "try no new mutants: only score the failing ones again")
     .addOption(new Option("--list <names...>", "print these lists").choices(Object.keys(LISTS)))
     .option("--write <out>", "only write a folder for each mutant")
     // The TypeScript compiler is slow to load, and no other tool needs it.

@@ -12,7 +12,7 @@ export default {
     "labs/*/{lab.ts,{scenarios,hidden,laws}/*.ts}",
     "{labs,tester,solutions-private}/**/*.test.ts",
   ],
-  // Exclude files that the kit reads only as text: submissions, and a template for the type check.
+  // Exclude files that the kit reads only as text: submissions, and the types that they are checked against.
   project: [
     "{labs,tester,solutions-private}/**/*.ts",
     "!**/{raft,server,client,replica}.ts",

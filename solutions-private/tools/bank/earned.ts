@@ -2,14 +2,24 @@
 import { scenariosOf } from "../../../tester/course/registry";
 import { nameOfCell } from "./matrix/cell";
 import type { Fake } from "../../programs/change";
-import type { Earned } from "./faked";
 import type { Manner, Played } from "./matrix/runner";
+import { sumBy } from "../../../tester/base/sum";
 
 /** The maximum number of undeserved points that a fake may earn, out of a lab part's 100. */
 export const BEYOND_MAX = 5;
 
 /** The settings for running a fake. A test keeps its points if only an audit or walk fails, so only the test's own runs count. */
 export const FOR_POINTS = { until: "cell", ownRunsOnly: true } as const satisfies Partial<Manner>;
+
+/** A fake's score in one lab part. */
+export interface Earned {
+  lab: string;
+  points: number;
+  /** The undeserved points. */
+  beyond: number;
+  /** The tests that the fake passed on every seed, such as `2a/lone-server`. If a pass is deserved, `right` says why. */
+  passed: { name: string; points: number; right?: string | undefined }[];
+}
 
 /** Returns a fake's score in each of its lab parts. As in grading, a test earns its points if it passes on every seed. */
 export function earnedBy({ labs, right }: Fake, { cells }: Played): Earned[] {
@@ -21,11 +31,7 @@ export function earnedBy({ labs, right }: Fake, { cells }: Played): Earned[] {
       const passes = cell !== undefined && cell.kill === undefined && cell.unknown === 0 && cell.fault === undefined;
       return passes ? [{ name, points, right: right[name] }] : [];
     });
-    const beyond = sumOf(passed.filter(({ right: why }) => why === undefined));
-    return { lab, points: sumOf(passed), beyond, passed };
+    const beyond = sumBy(passed, (test) => (test.right === undefined ? test.points : 0));
+    return { lab, points: sumBy(passed, (test) => test.points), beyond, passed };
   });
-}
-
-function sumOf(tests: Earned["passed"]): number {
-  return tests.reduce((sum, { points }) => sum + points, 0);
 }

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { raftlab } from "../../../tester/cli/command.fixture";
 import { fakes } from "../../programs/fakes/fakes";
 import { BEYOND_MAX } from "./earned";
-import type { FakedReport } from "./faked";
+import type { FakedReport } from "./faking";
 
 jest.setTimeout(1_800_000);
 

@@ -13,14 +13,23 @@ import { fakes } from "../../programs/fakes/fakes";
 import { electiveFakes } from "../../programs/versioned/bank";
 import type { Row } from "./matrix/campaign";
 import type { Fake } from "../../programs/change";
-import { BEYOND_MAX, earnedBy, FOR_POINTS } from "./earned";
-import type { FakedReport } from "./faked";
+import { BEYOND_MAX, earnedBy, FOR_POINTS, type Earned } from "./earned";
 import { seedsIn } from "./selection";
 import { playAll } from "./matrix/measurement";
-import { partsOfFake, type Field } from "./matrix/part";
+import { partsOfLabs, type Field } from "./matrix/part";
 import type { Played } from "./matrix/runner";
 import { aligned } from "./matrix/table";
 import { jsonFile } from "../../../tester/base/text/json";
+
+/** The file that `--json` writes. */
+export interface FakedReport {
+  format: "raftlab/fakes/1";
+  /** A prefix of the kit's hash. */
+  kit: string;
+  seeds: { choice: string; base: number };
+  beyondMax: number;
+  fakes: { name: string; does: string; earned: Earned[]; runs: number; cpuMs: number }[];
+}
 
 type Faked = FakedReport["fakes"][number];
 
@@ -34,7 +43,7 @@ export async function faking(names: readonly string[], options: MutantsOptions, 
   const field: Field = { seeds, base, isIn };
   const rows = chooseFakes(names, options).map((changed): Row<Fake> => ({
     changed,
-    parts: partsOfFake(changed, field),
+    parts: partsOfLabs(changed.labs, field),
     isInOrder: true,
   }));
   const manner = { ...FOR_POINTS, jobs: chooseJobs(options.jobs), seeds, field };

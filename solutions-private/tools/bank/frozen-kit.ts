@@ -1,19 +1,17 @@
 /** Copies the built kit for long measurements, so that a rebuild doesn't affect them. */
-import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT, builtPath } from "../../../tester/base/outputs";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { builtFile, RUN_FILES } from "../../../tester/run/kit-identity";
+import { sha256 } from "../../../tester/base/platform/sha256";
 
 /** The folder for the journals and kit copies that are reused between commands. */
 export const MATRIX_FOLDER = join(kitRoot(), BUILT, "matrix");
 
 /** Returns the copy's folder, named by a hash of its files. The kit's hash isn't enough, because it doesn't cover messages. */
 export function frozenKit(): string {
-  const hash = createHash("sha256");
-  for (const file of RUN_FILES) hash.update(builtFile(file));
-  const folder = join(MATRIX_FOLDER, `kit-${hash.digest("hex").slice(0, 12)}`);
+  const folder = join(MATRIX_FOLDER, `kit-${sha256(RUN_FILES.map((file) => builtFile(file))).slice(0, 12)}`);
   if (existsSync(folder)) return folder;
   const draft = `${folder}.${process.pid}`;
   mkdirSync(join(draft, BUILT), { recursive: true });

@@ -24,10 +24,7 @@ import { creditsOf, weightsText } from "./points/weights";
 import { parseSelection, type BankSelection } from "./selection";
 import { jsonFile } from "../../../tester/base/text/json";
 import { paintOfOutput } from "../../../tester/cli/say";
-
-function say(text: string): void {
-  process.stdout.write(`${text}\n`);
-}
+import { say } from "../commands";
 
 function writeAll(programs: readonly Changed[], folder: string): number {
   for (const changed of programs) writeProgram(join(folder, changed.name), changed);

@@ -9,13 +9,13 @@ import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import { raft } from "../../../tester/protocols/raft/raft";
 import { EXIT } from "../../../tester/run/outcome";
 import { showSeeds } from "../../../tester/course/tiers";
-import type { Scenario } from "../../../tester/course/scenario";
 import { sourcesOf } from "../../programs/bank";
 import type { Changed } from "../../programs/change";
 import { readMatrix } from "./comparison";
 import type { Matrix } from "./matrix/matrix";
 import { partsOfMutant, partsOfVariant, type Field, type Part } from "./matrix/part";
 import type { BankSelection } from "./selection";
+import { nameOfTest } from "./matrix/cell";
 
 /** The part of a selection that exists in both checkouts. */
 export interface Shared {
@@ -31,10 +31,6 @@ export function testsIn(list: string): string[] {
   return [...list.matchAll(/^ *([a-z0-9-]+\/[a-z0-9-]+)/gm)].map(([, name]) => name);
 }
 
-function nameOf({ lab, name }: Scenario): string {
-  return `${lab}/${name}`;
-}
-
 /** Limits a selection to the given tests and to the programs for which `isThere` returns true. */
 export function shareOf(
   selection: BankSelection,
@@ -44,7 +40,7 @@ export function shareOf(
   const met = new Set<string>();
   const limited = (field: Field): Field => ({
     ...field,
-    isIn: (scenario) => field.isIn(scenario) && tests.includes(nameOf(scenario)),
+    isIn: (scenario) => field.isIn(scenario) && tests.includes(nameOfTest(scenario)),
   });
   const [field, rightField] = [limited(selection.field), limited(selection.rightField)];
   const isMet = (parts: readonly Part[]): boolean => {

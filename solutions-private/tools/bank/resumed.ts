@@ -6,7 +6,7 @@ import { jsonFile } from "../../../tester/base/text/json";
 import { progressOn } from "../../../tester/report/terminal/progress";
 import { kitIdentity } from "../../../tester/run/kit-identity";
 import { RESULTS } from "../commands";
-import { MatrixJournal } from "./matrix/matrix-journal";
+import { openMatrixJournal } from "./matrix/matrix-journal";
 
 const shortHash = (): string => kitIdentity().hash.slice(0, 12);
 
@@ -16,14 +16,15 @@ export async function resumed<Program extends { name: string }, Result>(
   programs: readonly Program[],
   work: (program: Program, number: number) => Promise<Result>,
 ): Promise<Result[]> {
-  const journal = new MatrixJournal<Result>(join(kitRoot(), RESULTS, `${name}-${shortHash()}.jsonl`), false);
+  const journal = openMatrixJournal<Result>(join(kitRoot(), RESULTS, `${name}-${shortHash()}.jsonl`), false);
   const progress = progressOn(process.stderr, "programs");
   for (const [number, program] of programs.entries()) {
     progress.update(number, programs.length);
-    if (journal.get(program.name) === undefined) journal.add(program.name, await work(program, number));
+    if (journal.get(program.name) === undefined)
+      journal.add({ key: program.name, played: await work(program, number) });
   }
   progress.clear();
-  return programs.map((program) => journal.get(program.name)!);
+  return programs.map((program) => journal.get(program.name)!.played);
 }
 
 export function writeReport(tool: string, report: object): void {

@@ -12,8 +12,9 @@ import { elect } from "../../../tester/engine/faults/steering";
 import { sampleOf } from "../../../tester/dev/sample.fixture";
 import { allVariants, bankOf, otherProtocols, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
-import { nameOfTest, SteeringCheck, testsOf } from "./steering";
+import { SteeringCheck, testsOf } from "./steering";
 import { knownMisses } from "./steering-misses";
+import { nameOfTest } from "./matrix/cell";
 
 describe.each(["raft", ...otherProtocols])("the marks that a design of %s never reaches are known", (protocol) => {
   const check = new SteeringCheck(protocol);

@@ -8,15 +8,12 @@ import { runOnce } from "../../../tester/run/run";
 import { bankOf, sourcesOf } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Variant } from "../../programs/change";
+import { nameOfTest } from "./matrix/cell";
 
 /** A mark counts as never reached if seeds 1 through this number all miss it. */
 const SEEDS = 3;
 
 const isMissed = ({ reached }: Mark): boolean => reached === 0;
-
-export function nameOfTest({ lab, name }: Scenario): string {
-  return `${lab}/${name}`;
-}
 
 /** Returns the tests of a protocol's lab parts, excluding electives. */
 export function testsOf(protocol: string): Scenario[] {

@@ -1,5 +1,5 @@
 /** Builds a sample class to grade, with buggy, correct, cheating, resource-hogging, unfinished and empty submissions. */
-import { cpSync } from "node:fs";
+import { cpSync, existsSync } from "node:fs";
 import { join } from "node:path";
 import { writeTexts } from "../../../tester/base/platform/files";
 import { sampleOf } from "../../../tester/grade/execute/verification";
@@ -8,6 +8,9 @@ import type { Sources } from "../../programs/change";
 import { REFERENCE } from "../../programs/bank";
 import { beasts, folderOf } from "../../programs/hostile/zoo";
 import { starter, unfinished } from "./unfinished";
+import { UsageError } from "../../../tester/base/usage-error";
+import { EXIT } from "../../../tester/run/outcome";
+import { say } from "../commands";
 
 /** A sample of mutants fills the class to this size, so that grading it doesn't get slower as the bank grows. */
 const CLASS_SIZE = 303;
@@ -36,4 +39,11 @@ export function writeClass(folder: string): number {
   const wrong = sampleOf(allMutants, CLASS_SIZE - others);
   for (const mutant of wrong) writeTexts(join(folder, mutant.name), sourcesOf(mutant));
   return others + wrong.length;
+}
+
+export function writeClassTo(folder: string): number {
+  if (folder === "" || existsSync(folder))
+    throw new UsageError("Specify a new folder for the class: make class OUT=../class");
+  say(`${writeClass(folder)} submissions in ${folder}.`);
+  return EXIT.pass;
 }

@@ -58,11 +58,8 @@ function reopened(sources: Sources, { file, className, member, text }: Gap): Sou
   if (found === undefined) return undefined;
   const { node, source } = found;
   const changed = whole.slice(0, node.getStart(source)) + text + whole.slice(node.getEnd());
-  return { ...sources, [file]: importing(changed) };
-}
-
-function importing(text: string): string {
-  return /^import \{[^}]*\btodo\b/m.test(text) ? text : `import { todo } from "raftlab";\n${text}`;
+  const hasImport = /^import \{[^}]*\btodo\b/m.test(changed);
+  return { ...sources, [file]: hasImport ? changed : `import { todo } from "raftlab";\n${changed}` };
 }
 
 /** Returns programs in which one method or one whole file is still the starter's version. */

@@ -1,5 +1,4 @@
 /** `make demo`: grades a class of three with `raftlab grade`, and shows one failure and where to look next. */
-import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { BUILT } from "../../../tester/base/outputs";
 import { NEEDS_NO_MORE } from "../../../tester/build/install-rest";
@@ -11,7 +10,7 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { builtFilePath } from "../../../tester/run/kit-identity";
 import { EXIT } from "../../../tester/run/outcome";
 import { writeTexts } from "../../../tester/base/platform/files";
-import { say } from "../commands";
+import { run, say } from "../commands";
 import { DEMO_LAB, demoClass } from "./demo-class";
 
 const FOLDER = `${BUILT}/demo`;
@@ -31,9 +30,8 @@ function writeClass(): void {
 function gradeClass(): number {
   say("", `$ npx raftlab grade ${CLASS} \\`, `    ${OPTIONS.join(" ")}`);
   // A course's salt would hide the failure from the student's page.
-  const env = { ...process.env, RAFTLAB_SALT: undefined, [NEEDS_NO_MORE]: "1" };
-  const args = [builtFilePath("cli.js"), "grade", CLASS, ...OPTIONS];
-  return spawnSync(process.execPath, args, { env, stdio: "inherit" }).status ?? EXIT.testerError;
+  const variables = { RAFTLAB_SALT: undefined, [NEEDS_NO_MORE]: "1" };
+  return run(process.execPath, [builtFilePath("cli.js"), "grade", CLASS, ...OPTIONS], variables);
 }
 
 function printPoints(grades: readonly Grade[]): void {

@@ -9,6 +9,7 @@ import type { Mutant } from "../../programs/change";
 import { frozen } from "../../programs/frozen/reference-bugs";
 import type { BankSelection } from "../bank/selection";
 import type { Silence } from "./bank-programs";
+import { sumBy } from "../../../tester/base/sum";
 
 /** The diagnosis of one mutant. */
 export interface Row {
@@ -56,7 +57,7 @@ export function isFrozen({ name }: { name: string }): boolean {
 
 /** Returns the format used without `--styles`. */
 export function bankJson(rows: readonly Row[], silences: readonly Silence[]): object {
-  const runs = silences.reduce((sum, each) => sum + each.runs, 0);
+  const runs = sumBy(silences, (each) => each.runs);
   const silence = { runs, alarms: silences.flatMap(({ alarms }) => alarms) };
   return { rows: rows.filter((row) => !isFrozen(row)), frozen: rows.filter(isFrozen), silence };
 }

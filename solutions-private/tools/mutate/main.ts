@@ -15,23 +15,21 @@ import { shuffled } from "../trust/order";
 import type { Mutant } from "./mutations";
 import type { MutateOptions } from "./options";
 import { listText, summaryText } from "./report";
-import { hashOf, journalsOf, Study, type Entry, type Plan } from "./study";
+import { hashOf, journalOf, Study, type Entry, type Plan } from "./study";
 import { Subject } from "./subject";
 import { runsOf } from "./trial";
 
 /** The interval between progress lines when there is no terminal. */
 const PROGRESS_MS = 15_000;
 
-/** Returns the mutants of the requested files, or by default of all files that the tests load. */
-async function mutantsFor(subject: Subject, tests: readonly Scenario[], asked?: readonly string[]): Promise<Mutant[]> {
+/** Returns the mutants of all files that the tests load. */
+async function mutantsFor(subject: Subject, tests: readonly Scenario[]): Promise<Mutant[]> {
   const roles = [...new Set(tests.map(({ lab }) => labPart(lab).role))];
   const programs = await Promise.all(roles.map((role) => subject.program(role)));
   const loaded = [...new Set(programs.flatMap(({ files }) => files))].filter((file) => !file.endsWith(".json"));
-  const other = asked?.find((file) => !loaded.includes(file));
-  if (other !== undefined) throw new UsageError(`These tests don't load ${other}. They load ${loaded.join(", ")}.`);
   const problem = roles.map((role) => subject.typeError(role)).find((each) => each !== undefined);
   if (problem !== undefined) throw new UsageError(`The program has a type error: ${problem}`);
-  return subject.mutants(loaded.filter((file) => asked?.includes(file) ?? true));
+  return subject.mutants(loaded);
 }
 
 function named(mutants: readonly Mutant[], id: string): Mutant {
@@ -49,13 +47,12 @@ function writeAll(subject: Subject, mutants: readonly Mutant[], out: string): vo
 }
 
 function planOf(tests: readonly Scenario[], options: MutateOptions, signal: AbortSignal): Plan {
-  const { seeds, base, followUps = false, effort, failing = Infinity, rescore, jobs, minutes = Infinity } = options;
+  const { seeds, base, followUps = false, effort, failing = Infinity, jobs, minutes = Infinity } = options;
   return {
     runs: runsOf(tests, chooseSeeds(undefined, seeds), base, followUps),
     effort,
     failing,
-    rescore: rescore === true ? "run" : rescore,
-    retries: options.retry === true,
+    onlyRescores: options.rescore === true,
     scores: options.verdicts !== true,
     jobs,
     deadlineMs: performance.now() + 60_000 * minutes,
@@ -90,14 +87,14 @@ export async function studyOf(
   options: MutateOptions,
   signal: AbortSignal,
 ): Promise<Findings> {
-  const { labs, files, only, seed, list = [], fresh = false } = options;
+  const { labs, only, seed, list = [], fresh = false } = options;
   const tests = chooseScenarios(labs);
-  const all = await mutantsFor(subject, tests, files);
+  const all = await mutantsFor(subject, tests);
   const mutants = only?.map((id) => named(all, id)) ?? shuffled(all, ({ mutation }) => `${seed} ${mutation.id}`);
   const { journal = join(kitRoot(), RESULTS, `mutate-${name}-${hashOf([subject.files, labs])}.jsonl`) } = options;
   const plan = planOf(tests, options, signal);
-  const study = new Study(subject, mutants, journalsOf(journal, subject, fresh), plan);
-  const isDone = options.report === true || (await runWithProgress(study, mutants.length, plan.failing));
+  const study = new Study(subject, mutants, journalOf(journal, subject, fresh), plan);
+  const isDone = await runWithProgress(study, mutants.length, plan.failing);
   if (!isDone) process.stderr.write("Not finished. Run the same command to resume.\n");
   const entries = study.entries();
   const parts = [...list.map((each) => listText(entries, each)), summaryText(entries, mutants.length)];
@@ -107,12 +104,12 @@ export async function studyOf(
 }
 
 export async function mutate(folder: string, options: MutateOptions): Promise<number> {
-  const { labs, protocol, files, only, write } = options;
+  const { labs, protocol, only, write } = options;
   if (!existsSync(folder)) throw new UsageError(`There is no folder "${folder}".`);
   const tests = chooseScenarios(labs);
   const subject = Subject.read(folder, protocolFor(tests, protocol));
   if (write !== undefined) {
-    const all = await mutantsFor(subject, tests, files);
+    const all = await mutantsFor(subject, tests);
     writeAll(subject, only?.map((id) => named(all, id)) ?? all, write);
     return EXIT.pass;
   }

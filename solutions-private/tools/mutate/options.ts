@@ -4,7 +4,6 @@ import type { ListName } from "./report";
 export interface MutateOptions {
   labs: string[];
   protocol?: string | undefined;
-  files?: string[];
   only?: string[];
   seed: number;
   failing?: number;
@@ -17,9 +16,7 @@ export interface MutateOptions {
   jobs: number;
   journal?: string;
   fresh?: boolean | undefined;
-  rescore?: true | "run" | "choice";
-  retry?: boolean;
-  report?: boolean;
+  rescore?: boolean;
   list?: ListName[];
   write?: string;
 }

@@ -1,5 +1,4 @@
 /** Finds the runs of the correct program that reach a mutant's changed code. The mutant is certain to pass all other runs. */
-import type { Journal } from "../../../tester/base/journal";
 import { UsageError } from "../../../tester/base/usage-error";
 import { findScenario, labPart } from "../../../tester/course/registry";
 import type { Branch, Program } from "../../../tester/engine/realm/program";
@@ -8,32 +7,23 @@ import type { RunRequest } from "../../../tester/run/child/child-messages";
 import type { Mutant } from "./mutations";
 import type { Trial } from "./trial";
 
-/** The coverage of one run of the correct program, as stored in the journal. */
-export interface Reached {
-  /** The request, as JSON. */
-  key: string;
+/** The coverage of one run of the correct program. */
+export interface Covered {
+  run: RunRequest;
+  program: Program;
   times: BranchTimes;
   /** The run's number of events. Unlike CPU time, it is the same on every machine. */
   cost: number;
 }
 
-export interface Covered extends Reached {
-  run: RunRequest;
-  program: Program;
-}
-
-/** Executes the runs with the correct program, unless the journal already has them. @throws UsageError if one doesn't pass */
-export async function cover(trial: Trial, runs: readonly RunRequest[], journal: Journal<Reached>): Promise<Covered[]> {
+/** Executes the runs with the correct program. @throws UsageError if one doesn't pass */
+export async function cover(trial: Trial, runs: readonly RunRequest[]): Promise<Covered[]> {
   const covered: Covered[] = [];
   for (const run of runs) {
-    const key = JSON.stringify(run);
-    if (journal.get(key) === undefined) {
-      const { outcome, branches: times = [] } = await trial.run({ ...run, trace: "never", branches: true });
-      if (outcome.verdict !== "pass")
-        throw new UsageError(`The program must be correct, but it fails ${outcome.token}.`);
-      journal.add({ key, times, cost: outcome.stats.events });
-    }
-    covered.push({ ...journal.get(key)!, run, program: await trial.subject.program(labPart(run.lab).role) });
+    const { outcome, branches: times = [] } = await trial.run({ ...run, trace: "never", branches: true });
+    if (outcome.verdict !== "pass") throw new UsageError(`The program must be correct, but it fails ${outcome.token}.`);
+    const program = await trial.subject.program(labPart(run.lab).role);
+    covered.push({ run, program, times, cost: outcome.stats.events });
   }
   return covered;
 }

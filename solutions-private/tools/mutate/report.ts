@@ -1,5 +1,5 @@
 /** Formats a study's summary and lists. */
-import { CLASSES, type Place, type Said } from "./score";
+import { CLASSES, type Said } from "./score";
 import { FATES, type Entry } from "./study";
 
 /** Returns the heading under which an entry is listed, or undefined to omit the entry. */
@@ -47,26 +47,7 @@ export function summaryText(entries: readonly Entry[], total: number): string {
     "Failures by their best diagnosis:",
     ...CLASSES.map((name) => `  ${name.padEnd(10)}${share(inClass(name), failed)}`),
     `Certain findings whose lines contain the mutation: ${share(shown, inClass("certain"))}`,
-    `Failures with a certain finding or a fact: ${share(
-      count(({ said }) => said?.class === "certain" || said?.facts.length),
-      failed,
-    )}`,
   ].join("\n");
-}
-
-/** Formats source locations, such as `raft.ts:3-5,9`. */
-function placesText(places: readonly Place[]): string {
-  const files = [...new Set(places.map(({ file }) => file))].map((name) => {
-    const lines = [...new Set(places.filter(({ file }) => file === name).map(({ line }) => line))].sort(
-      (a, b) => a - b,
-    );
-    const marks = lines.map((line, i) => {
-      if (lines[i - 1] !== line - 1) return `${i === 0 ? "" : ","}${line}`;
-      return lines[i + 1] === line + 1 ? "" : `-${line}`;
-    });
-    return `${name}:${marks.join("")}`;
-  });
-  return files.join(" ");
 }
 
 export function saidLines({ token, law, what, class: best, rule, sentence, facts, often }: Said): string[] {
@@ -79,11 +60,12 @@ export function saidLines({ token, law, what, class: best, rule, sentence, facts
 }
 
 function entryText({ id, within, before, after, said, isShown, problem, token, runs }: Entry): string {
+  const places = [...new Set(said?.lines.map(({ file, line }) => `${file}:${line}`))];
   const lines = [
     `- ${before}`,
     ...(after === ";" ? [] : [`+ ${after}`]),
     ...(said === undefined ? [problem ?? token ?? `${runs ?? 0} runs pass`] : saidLines(said)),
-    ...(said?.lines.length ? [`Lines ${isShown ? "contain it" : "MISS"}: ${placesText(said.lines)}`] : []),
+    ...(places.length > 0 ? [`The lines shown ${isShown ? "contain" : "MISS"} the mutation: ${places.join(" ")}`] : []),
   ];
   return [`${id} in ${within}`, ...lines.map((text) => `  ${text.replace(/\s*\n\s*/g, " ")}`)].join("\n");
 }

@@ -1,5 +1,4 @@
 /** Runs a sample of a correct program's mutants and stores each result in a journal. */
-import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { GivenUp, KitFault } from "../../../tester/base/fault";
 import { Journal } from "../../../tester/base/journal";
@@ -11,10 +10,11 @@ import { SpareChildren } from "../../../tester/run/child/spare-children";
 import { kitIdentity } from "../../../tester/run/kit-identity";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
 import type { Mutant, Mutation } from "./mutations";
-import { cover, likeliestFirst, probesOf, reaches, type Covered, type Reached } from "./reach";
+import { cover, likeliestFirst, probesOf, reaches, type Covered } from "./reach";
 import { isShown, saidOf, type Said } from "./score";
 import type { Subject } from "./subject";
 import { Trial } from "./trial";
+import { sha256 } from "../../../tester/base/platform/sha256";
 
 /** `capped`: the mutant passed the runs that `effort` allows, but other runs also reach it. `error`: the kit itself failed. */
 export const FATES = ["failed", "survived", "capped", "unreached", "ill-typed", "error"] as const;
@@ -32,10 +32,9 @@ export interface Entry extends Mutation {
   said?: Said;
   /** Whether the lines in `said` contain the mutation. */
   isShown?: boolean;
-  /** Hashes that identify the kit, the planned runs, the code that chose the failure, and the code that diagnosed it. */
-  kit: string;
+  /** A hash of the kit and the planned runs. A mutant that survived is tried again if it changes. */
   triedWith: string;
-  chosenWith?: string;
+  /** A hash of the code that diagnosed the failure. The failure is scored again if it changes. */
   scoredWith?: string;
 }
 
@@ -45,13 +44,8 @@ export interface Plan {
   effort: number;
   /** The study stops after this many mutants have failed. */
   failing: number;
-  /**
-   * If set, no new mutants are tried. For each failing one, "run" replays the reported run, and "choice" redoes the choice of
-   * run.
-   */
-  rescore: "run" | "choice" | undefined;
-  /** Whether to retry mutants that survived under another version of the kit. */
-  retries: boolean;
+  /** Whether to skip the mutants that have no scored failure yet. */
+  onlyRescores: boolean;
   /** Whether to score the diagnosis of each failure. If false, any failing run is enough. */
   scores: boolean;
   jobs: number;
@@ -61,28 +55,17 @@ export interface Plan {
 }
 
 export function hashOf(value: unknown): string {
-  return createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 12);
+  return sha256([JSON.stringify(value)]).slice(0, 12);
 }
 
-/** The journals of the mutants' results and of the correct program's coverage. */
-interface Journals {
-  results: Journal<Entry>;
-  reach: Journal<Reached>;
-}
-
-/** Opens a program's journals. Both reset when the program changes, and the coverage journal also resets when the kit changes. */
-export function journalsOf(file: string, { files, protocol }: Subject, isFresh: boolean): Journals {
+/** Opens the journal of a program's mutants. It starts over if the program has changed. */
+export function journalOf(file: string, { files, protocol }: Subject, isFresh: boolean): Journal<Entry> {
   const head = { format: "raftlab/mutations/1", program: hashOf([files, protocol]) };
-  const ofKit = { ...head, kit: kitIdentity().hash };
-  return {
-    results: new Journal(file, { head, keyOf: ({ id }) => id, read: (value) => value as Entry }, isFresh),
-    reach: new Journal(`${file}.reach`, { head: ofKit, keyOf: ({ key }) => key, read: (value) => value as Reached }),
-  };
+  return new Journal(file, { head, keyOf: ({ id }) => id, read: (value) => value as Entry }, isFresh);
 }
 
 export class Study {
   private readonly children = new SpareChildren(UNCONFINED);
-  private readonly kit = hashOf(kitIdentity().hash);
   private readonly triedWith: string;
   /** Identifies the version of the diagnosis, which is bundled into this tool. */
   private readonly scoredWith = hashOf(readFileSync(__filename, "utf8"));
@@ -92,15 +75,15 @@ export class Study {
   constructor(
     private readonly subject: Subject,
     private readonly mutants: readonly Mutant[],
-    private readonly journals: Journals,
+    private readonly journal: Journal<Entry>,
     private readonly plan: Plan,
   ) {
-    this.triedWith = hashOf([plan.runs, plan.effort]);
+    this.triedWith = hashOf([kitIdentity().hash, plan.runs, plan.effort]);
   }
 
   /** Returns the entries up to the last requested failure, so that the result doesn't depend on the number of jobs. */
   entries(): Entry[] {
-    const all = this.mutants.flatMap(({ mutation }) => this.journals.results.get(mutation.id) ?? []);
+    const all = this.mutants.flatMap(({ mutation }) => this.journal.get(mutation.id) ?? []);
     const last = all.filter(({ fate }) => fate === "failed")[this.plan.failing - 1];
     return last === undefined ? all : all.slice(0, all.indexOf(last) + 1);
   }
@@ -115,8 +98,8 @@ export class Study {
         const mutant = queue.shift()!;
         const step = this.stepFor(mutant);
         if (step !== undefined && performance.now() >= deadlineMs) return void queue.unshift(mutant);
-        if (step !== undefined) this.journals.results.add(await this.take(step, mutant));
-        if (this.journals.results.get(mutant.mutation.id)?.fate === "failed") failed++;
+        if (step !== undefined) this.journal.add(await this.take(step, mutant));
+        if (this.journal.get(mutant.mutation.id)?.fate === "failed") failed++;
         tell(++tried, failed);
       }
     };
@@ -134,21 +117,17 @@ export class Study {
 
   /** Returns the remaining work for a mutant, if any. */
   private stepFor(mutant: Mutant): ((trial: Trial) => Promise<Partial<Entry>>) | undefined {
-    const { rescore, retries, runs, scores } = this.plan;
-    const known = this.journals.results.get(mutant.mutation.id);
+    const { onlyRescores, scores } = this.plan;
+    const known = this.journal.get(mutant.mutation.id);
     if (known?.said === undefined) {
-      const isCurrent = known?.triedWith === this.triedWith && (known.kit === this.kit || !retries);
+      const isCurrent = known?.triedWith === this.triedWith;
       const isSettled =
         known?.fate === "failed" ? !scores : known?.fate === "ill-typed" || (isCurrent && known.fate !== "error");
-      return rescore !== undefined || isSettled ? undefined : (trial) => this.tryOut(mutant, trial);
+      return onlyRescores || isSettled ? undefined : (trial) => this.tryOut(mutant, trial);
     }
     // Without a trace there is nothing to diagnose, and the run would take seconds.
     if (known.said.lacksTrace || !scores) return undefined;
     const shown = parseToken(known.said.token)!;
-    if (rescore === "choice" && known.chosenWith !== this.scoredWith) {
-      const ofPart = runs.filter(({ lab }) => lab === shown.lab);
-      return (trial) => this.tryOut(mutant, trial, ofPart);
-    }
     if (known.scoredWith === this.scoredWith) return undefined;
     return async (trial) => {
       const failure = await trial.failureOf(shown);
@@ -159,7 +138,7 @@ export class Study {
   }
 
   private async take(step: (trial: Trial) => Promise<Partial<Entry>>, mutant: Mutant): Promise<Entry> {
-    const blank = { ...mutant.mutation, fate: "error", kit: this.kit, triedWith: this.triedWith } as const;
+    const blank = { ...mutant.mutation, fate: "error", triedWith: this.triedWith } as const;
     try {
       return { ...blank, ...(await step(this.trialOf(this.subject.with(mutant)))) };
     } catch (error) {
@@ -172,9 +151,9 @@ export class Study {
     return new Trial(subject, this.children, this.plan.signal);
   }
 
-  private async tryOut(mutant: Mutant, trial: Trial, asked = this.plan.runs): Promise<Partial<Entry>> {
-    const covered = await (this.covered ??= cover(this.trialOf(this.subject), this.plan.runs, this.journals.reach));
-    const reaching = covered.filter((each) => asked.includes(each.run) && reaches(each, mutant));
+  private async tryOut(mutant: Mutant, trial: Trial): Promise<Partial<Entry>> {
+    const covered = await (this.covered ??= cover(this.trialOf(this.subject), this.plan.runs));
+    const reaching = covered.filter((each) => reaches(each, mutant));
     const runs = reaching.map(({ run }) => run);
     if (runs.length === 0) return { fate: "unreached" };
     const problem = trial.subject.typeError(labPart(runs[0].lab).role);
@@ -186,7 +165,7 @@ export class Study {
     const effort = { runs: trial.runs, cpuMs: Math.round(trial.cpuMs) };
     if (failure === undefined) return { fate: trial.runs < runs.length ? "capped" : "survived", ...effort };
     if (typeof failure === "string") return { fate: "failed", ...effort, token: failure };
-    return { fate: "failed", ...effort, chosenWith: this.scoredWith, ...(await this.score(failure, mutant, trial)) };
+    return { fate: "failed", ...effort, ...(await this.score(failure, mutant, trial)) };
   }
 
   private async score(failure: ExplainedResult, { mutation, text }: Mutant, trial: Trial): Promise<Partial<Entry>> {

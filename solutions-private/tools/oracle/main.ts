@@ -16,6 +16,7 @@ import { say } from "../commands";
 import { compare, SPECIFIED_LAWS } from "./comparison";
 import { schedulesOf, type Schedule } from "./model";
 import { staged } from "./staged";
+import { sumBy } from "../../../tester/base/sum";
 
 /** The number of actions in a model schedule. The reference runs all schedules; every other Raft runs SCHEDULES_EACH. */
 const DEPTH = 8;
@@ -61,7 +62,7 @@ class Judged {
 }
 
 function sumOf(tallies: readonly Tally[]): Tally {
-  const sum = (field: "runs" | "failing" | "unsafe"): number => tallies.reduce((total, each) => total + each[field], 0);
+  const sum = (field: "runs" | "failing" | "unsafe"): number => sumBy(tallies, (each) => each[field]);
   const differing = tallies.flatMap((tally) => tally.differing);
   return { runs: sum("runs"), failing: sum("failing"), unsafe: sum("unsafe"), differing };
 }

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import { kitRoot } from "../../../tester/base/kit-root";
+import { sumBy } from "../../../tester/base/sum";
 
 export const EVIDENCE_FILE = "solutions-private/evidence/trust.json";
 const FIRST_SIGHT_FILE = "solutions-private/evidence/first-sight.json";
@@ -51,10 +52,7 @@ export type Evidence = z.infer<typeof evidenceSchema>;
 export function sumOf(samples: readonly Findings[]): Evidence["findings"] {
   const entries = ERROR_NAMES.map((name) => {
     const all = samples.flatMap((findings) => findings[name] ?? []);
-    return [
-      name,
-      { trials: all.reduce((sum, { trials }) => sum + trials, 0), cases: all.flatMap(({ cases }) => cases) },
-    ];
+    return [name, { trials: sumBy(all, ({ trials }) => trials), cases: all.flatMap(({ cases }) => cases) }];
   });
   return Object.fromEntries(entries) as Evidence["findings"];
 }

@@ -2,6 +2,7 @@
 import { table, thousands } from "../bank/markdown";
 import { boundText, upperBound } from "./bound";
 import { ERROR_NAMES, ERRORS, EVIDENCE_FILE, type Evidence, type FirstSight } from "./evidence";
+import { sumBy } from "../../../tester/base/sum";
 
 export const PAGE_FILE = "docs/instructors/trust.md";
 
@@ -33,17 +34,13 @@ function defectsText(evidence: Evidence): string {
 }
 
 function firstSightText({ method, sets }: FirstSight): string {
-  const [bugs, caught] = [sum(sets.map((set) => set.bugs)), sum(sets.map((set) => set.caught))];
+  const [bugs, caught] = [sumBy(sets, (set) => set.bugs), sumBy(sets, (set) => set.caught)];
   const bySet = sets.map((set) => `${set.caught} of ${set.bugs} ${set.about}`).join(", and ");
   return `The tests were improved until they caught the bank's bugs, so the table says little about new bugs. In a separate measurement,
 **the tests caught ${caught} of ${bugs} unfamiliar bugs (${Math.round((100 * caught) / bugs)} %)**: ${bySet}.
 With 95 % confidence, they miss at most ${boundText(upperBound(bugs - caught, bugs))} of such bugs.
 
 ${method.map((line) => `- ${line}`).join("\n")}`;
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((a, b) => a + b, 0);
 }
 
 export function trustPage(evidence: Evidence, firstSight: FirstSight): string {

@@ -11,7 +11,7 @@ import { fakes } from "../../programs/fakes/fakes";
 import { BEYOND_MAX, earnedBy, FOR_POINTS } from "../bank/earned";
 import { nameOfCell } from "../bank/matrix/cell";
 import { isOwed } from "../bank/matrix/matrix";
-import { partsOfFake, partsOfMutant, partsOfVariant, type Field, type PlannedRun } from "../bank/matrix/part";
+import { partsOfLabs, partsOfMutant, partsOfVariant, type Field, type PlannedRun } from "../bank/matrix/part";
 import { playParts } from "../bank/matrix/play-parts";
 import { tracedRun } from "../bank/traced-run";
 import { compare } from "../oracle/comparison";
@@ -104,7 +104,7 @@ export async function sampleCorrect(
 }
 
 async function sampleFake(fake: Fake, { kit, signal }: Means): Promise<Findings | undefined> {
-  const played = await playParts(fake, partsOfFake(fake, gradeTierOf(fake)), { ...FOR_POINTS, kit, signal });
+  const played = await playParts(fake, partsOfLabs(fake.labs, gradeTierOf(fake)), { ...FOR_POINTS, kit, signal });
   if (played === undefined) return undefined;
   const isOverpaid = earnedBy(fake, played).some(({ beyond }) => beyond > BEYOND_MAX);
   return { overpaid: once(isOverpaid, nameOf(fake)) };

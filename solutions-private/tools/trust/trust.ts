@@ -1,5 +1,4 @@
 /** `make trust`: runs a resumable campaign within a time budget, and writes its evidence and the trust page. */
-import { createHash } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Journal } from "../../../tester/base/journal";
@@ -16,6 +15,7 @@ import { EVIDENCE_FILE, readEvidence, readFirstSight, sumOf, type Evidence } fro
 import { defectsIn, PAGE_FILE, rowsOf, trustPage } from "./page";
 import { BANK_SIZE, planFor, PROGRAMS } from "./plan";
 import { costOf, samplesOf, spend, type Ledger, type Paid, type Sample, type Series } from "./schedule";
+import { sha256 } from "../../../tester/base/platform/sha256";
 
 const MINUTE_MS = 60_000;
 
@@ -29,10 +29,9 @@ export interface TrustOptions {
 
 /** Opens this kit's stored samples. The kit's hash doesn't cover the diagnosis or the bank, so the journal's header adds them. */
 function openLedger(isFresh: boolean): Ledger {
-  const hash = createHash("sha256").update(kitIdentity().hash).update(builtFile("tools.js"));
-  for (const program of PROGRAMS) hash.update(JSON.stringify(sourcesOf(program)));
+  const sources = PROGRAMS.map((program) => JSON.stringify(sourcesOf(program)));
   const lines = {
-    head: { made: hash.digest("hex") },
+    head: { made: sha256([kitIdentity().hash, builtFile("tools.js"), ...sources]) },
     keyOf: ({ key }: Paid) => key,
     read: (value: unknown) => value as Paid | undefined,
   };

@@ -26,8 +26,6 @@ async function floorOf(kit: string, scratch: string, args: readonly string[]): P
   return runs.reduce((sum, { cpuMs }) => sum + cpuMs, 0) / 1_000 / Math.min(availableParallelism(), runs.length);
 }
 
-const ONE_SEED = ["TEST=initial-election", "SEED=1"];
-
 /** Times `make test-…` on the reference and counts its runs. A warm-up command first fills the kits' caches. */
 async function ofReference(bench: Bench, lab: string) {
   const impl = written(bench.scratch, REFERENCE);
@@ -92,7 +90,7 @@ export async function* labInGo({ kits, scratch, go }: Bench): AsyncGenerator<Fig
   const file = readdirSync(impl, { recursive: true, encoding: "utf8" }).find((path) => basename(path) === "raft.go");
   if (file === undefined) return yield { what, because: `${go} has no raft.go` };
   const [before, now] = await inBoth(kits, async (kit) => {
-    await finished(["make", "test-2a", `IMPL=${impl}`, ...ONE_SEED], kit, POINTS);
+    await finished(["make", "test-2a", `IMPL=${impl}`, "TEST=initial-election", "SEED=1"], kit, POINTS);
     edit(impl, file);
     return finished(["make", "test-2", `IMPL=${impl}`], kit, POINTS);
   });

@@ -6,11 +6,11 @@ import { allMutants } from "../../../programs/bank";
 import { playRows } from "./campaign";
 import { FOR_POINTS } from "../earned";
 import { frozenKit } from "../frozen-kit";
-import { MatrixJournal } from "./matrix-journal";
 import type { PlannedRun, Part } from "./part";
 import { playParts } from "./play-parts";
 import type { Played } from "./runner";
 import type { Until } from "./until";
+import { openMatrixJournal } from "./matrix-journal";
 
 const folder = mkdtempSync(join(tmpdir(), "campaign-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -29,7 +29,7 @@ async function played(name: string, until: Until, ...parts: Part[]): Promise<Pla
   const [result] = await playRows(
     [{ changed, parts, isInOrder: true }],
     { until, kit: frozenKit(), signal: new AbortController().signal },
-    { journal: new MatrixJournal(file, false), jobs: 2, done: () => undefined },
+    { journal: openMatrixJournal(file, false), jobs: 2, done: () => undefined },
   );
   return { ...result!, lines: readFileSync(file, "utf8").trimEnd().split("\n").length };
 }

@@ -1,5 +1,4 @@
 /** Runs many programs in parallel, and resumes from a journal. */
-import { createHash } from "node:crypto";
 import pLimit from "p-limit";
 import type { Role } from "../../../../tester/submission/compiler/compile";
 import type { Program } from "../../../../tester/engine/realm/program";
@@ -11,6 +10,7 @@ import { partsOfMutant, type PlannedRun, type Field, type Part } from "./part";
 import { play, type Manner, type Played } from "./runner";
 import { joined } from "./tally";
 import { isOver, isSettled } from "./until";
+import { sha256 } from "../../../../tester/base/platform/sha256";
 
 /** A program from the bank and its planned runs. */
 export interface Row<C extends Changed = Changed> {
@@ -90,11 +90,8 @@ async function programsOf({ changed, parts }: Row): Promise<Map<Role, Program>> 
 /** Returns a part's journal key. It covers all inputs except the kit, seeds and base, which are in the journal's file name. */
 function keyOf({ changed, parts }: Row, number: number, programs: Map<Role, Program>, { until }: Manner): string {
   const { role, runs } = parts[number];
-  const asked = createHash("sha256");
-  for (const { lab, scenario, seed } of runs) asked.update(`${lab}/${scenario}/${seed}\n`);
-  return [changed.name, number, until, programs.get(role)!.hash.slice(0, 16), asked.digest("hex").slice(0, 16)].join(
-    " ",
-  );
+  const asked = sha256(runs.map(({ lab, scenario, seed }) => `${lab}/${scenario}/${seed}\n`));
+  return [changed.name, number, until, programs.get(role)!.hash.slice(0, 16), asked.slice(0, 16)].join(" ");
 }
 
 async function playPart(
@@ -105,10 +102,10 @@ async function playPart(
   journal: MatrixJournal,
 ): Promise<Played | undefined> {
   const known = journal.get(key);
-  if (known !== undefined) return known;
+  if (known !== undefined) return known.played;
   if (manner.signal.aborted) return undefined;
   const played = await play(program, runs, manner);
   // A part with an internal error isn't saved, so it runs again next time.
-  if (played?.cells.every(({ fault }) => fault === undefined)) journal.add(key, played);
+  if (played?.cells.every(({ fault }) => fault === undefined)) journal.add({ key, played });
   return played;
 }

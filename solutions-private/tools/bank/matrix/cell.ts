@@ -42,3 +42,7 @@ export type FirstKill = z.infer<typeof firstKillSchema>;
 export function nameOfCell({ lab, scenario }: Pick<Cell, "lab" | "scenario">): string {
   return `${lab}/${scenario}`;
 }
+
+export function nameOfTest({ lab, name }: { lab: string; name: string }): string {
+  return `${lab}/${name}`;
+}

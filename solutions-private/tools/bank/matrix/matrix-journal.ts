@@ -1,33 +1,15 @@
-/** Stores the result of each finished part of a matrix, so that an interrupted measurement can resume. */
+/** Stores the result of each finished part of a measurement, so that it can resume after an interrupt. */
 import { Journal } from "../../../../tester/base/journal";
 import type { Played } from "./runner";
 
-interface Entry<T> {
+interface Entry<Result> {
   key: string;
-  played: T;
+  played: Result;
 }
 
-export class MatrixJournal<T = Played> {
-  private readonly entries: Journal<Entry<T>>;
+export type MatrixJournal<Result = Played> = Journal<Entry<Result>>;
 
-  /** @param isFresh if true, earlier results are ignored and replaced */
-  constructor(file: string, isFresh: boolean) {
-    this.entries = new Journal(
-      file,
-      { keyOf: ({ key }) => key, read: (value) => (value ?? undefined) as Entry<T> | undefined },
-      isFresh,
-    );
-  }
-
-  get size(): number {
-    return this.entries.size;
-  }
-
-  get(key: string): T | undefined {
-    return this.entries.get(key)?.played;
-  }
-
-  add(key: string, played: T): void {
-    this.entries.add({ key, played });
-  }
+export function openMatrixJournal<Result = Played>(file: string, isFresh: boolean): MatrixJournal<Result> {
+  const read = (value: unknown) => (value ?? undefined) as Entry<Result> | undefined;
+  return new Journal(file, { keyOf: ({ key }) => key, read }, isFresh);
 }

@@ -8,11 +8,11 @@ import { playRows, rowOfMutant, type Row } from "./campaign";
 import type { Variant } from "../../../programs/change";
 import { frozenKit, MATRIX_FOLDER } from "../frozen-kit";
 import { isOwed, type Canary, type Matrix } from "./matrix";
-import { MatrixJournal } from "./matrix-journal";
 import { labsFrom, partsOfVariant } from "./part";
 import type { Manner, Played } from "./runner";
 import { tally, type Harvest } from "./tally";
 import { lawNamesOf, type BankSelection } from "../selection";
+import { openMatrixJournal, type MatrixJournal } from "./matrix-journal";
 
 export interface Circumstances {
   isFresh: boolean;
@@ -81,7 +81,7 @@ export function matrixJournalOf(
 ): MatrixJournal {
   const kit = kitIdentity().hash.slice(0, 12);
   const name = [kit, showSeeds(seeds), field.base, ...(without ? ["without", without] : [])];
-  return new MatrixJournal(join(MATRIX_FOLDER, `${name.join("-")}.jsonl`), isFresh);
+  return openMatrixJournal(join(MATRIX_FOLDER, `${name.join("-")}.jsonl`), isFresh);
 }
 
 /** Runs the rows. Shows a progress bar on a terminal, and otherwise prints a line per row. */

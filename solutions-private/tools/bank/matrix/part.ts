@@ -12,7 +12,7 @@ import { seedsFor, type SeedChoice } from "../../../../tester/course/tiers";
 import { scenariosOf } from "../../../../tester/course/registry";
 import type { Scenario } from "../../../../tester/course/scenario";
 import { nameOfCell } from "./cell";
-import type { Change, Changed, Fake, Mutant, Variant } from "../../../programs/change";
+import type { Change, Changed, Mutant, Variant } from "../../../programs/change";
 
 export interface PlannedRun {
   lab: string;
@@ -96,11 +96,6 @@ export function ownRunsOf(changed: Mutant | Variant, count: number): PlannedRun[
   return ("lab" in changed ? partsOfMutant(changed, field) : partsOfVariant(changed, field)).flatMap(
     ({ runs }) => runs,
   );
-}
-
-/** Returns a fake's runs in all of its lab parts. */
-export function partsOfFake({ labs }: Fake, field: Field): Part[] {
-  return partsOfLabs(labs, field);
 }
 
 export function partsOfLabs(labs: readonly Lab[], field: Field): Part[] {

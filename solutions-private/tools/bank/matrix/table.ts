@@ -2,23 +2,16 @@
 import type { Paint } from "../../../../tester/report/terminal/paint";
 import { line, shown } from "../../../../tester/base/text/shown";
 import { nameOfCell } from "./cell";
-import { isOwed, type Canary, type Column, type Matrix, type MutantRow, type VariantRow } from "./matrix";
+import { isOwed, type Canary, type Matrix, type MutantRow, type VariantRow } from "./matrix";
 import { isByCell, KILLS_WANTED } from "./until";
-
-/** The minimum number of mutants for statistics per scenario. With fewer, an empty column means nothing. */
-const MANY_MUTANTS = 10;
-
-/** The line width for lists of names. */
-const WIDTH = 118;
 
 export function matrixText(matrix: Matrix, paint: Paint): string {
   const { mutants, variants, totals, until, canaries } = matrix;
   const paragraphs = [
     mutantTable(mutants, until, paint),
     survivorsText(mutants, paint),
-    wrapped(`Killed by fewer than ${KILLS_WANTED} runs`, totals.seldom),
+    seldomText(totals.seldom),
     ...(variants.length === 0 ? [] : [variantsText(variants, paint)]),
-    ...(isByCell(until) && mutants.length >= MANY_MUTANTS ? columnsTexts(matrix) : []),
     ...(canaries === undefined ? [] : [canariesText(canaries)]),
     faultsText(matrix, paint),
     totalsText(matrix, paint),
@@ -66,6 +59,10 @@ function survivorsText(mutants: readonly MutantRow[], paint: Paint): string {
   return [`${title}:`, ...lines].join("\n");
 }
 
+function seldomText(names: readonly string[]): string {
+  return names.length === 0 ? "" : [`Killed by fewer than ${KILLS_WANTED} runs:`, ...names].join("\n  ");
+}
+
 function variantsText(variants: readonly VariantRow[], paint: Paint): string {
   const lines = variants.flatMap(({ name, runs, cpuMs, cells }) => {
     const alarms = cells.filter(({ kill }) => kill !== undefined);
@@ -80,29 +77,6 @@ function variantsText(variants: readonly VariantRow[], paint: Paint): string {
     ];
   });
   return ["Correct programs:", ...lines].join("\n");
-}
-
-function columnsTexts({ scenarios, totals, seeds, only: limits }: Matrix): string[] {
-  const met = scenarios.filter(({ mutants }) => mutants > 0);
-  // A single scenario is trivially the only killer, so there is nothing to report.
-  if (met.length < 2) return [];
-  const only = met.filter(({ onlyKillerOf }) => onlyKillerOf.length > 0);
-  const others = met.filter(({ kills, onlyKillerOf }) => kills > 0 && onlyKillerOf.length === 0);
-  const idle = met.filter(({ kills }) => kills === 0);
-  const of = `of ${totals.owed} required mutants`;
-  return [
-    list(
-      limits === undefined ? "Scenarios with unique kills" : "Scenarios with unique kills, among those that ran",
-      only.map((column) => `${nameOfCell(column)}: ${column.onlyKillerOf.join(", ")}`),
-    ),
-    wrapped("Scenarios without unique kills", others.map(withKills)),
-    wrapped("Scenarios without kills", idle.map(nameOfCell)),
-    `The classic scenarios alone kill ${totals.classic.oneSeed} ${of} with one seed each, and ${totals.classic.all} with all seeds (${seeds.choice}).`,
-  ];
-}
-
-function withKills(column: Column): string {
-  return `${nameOfCell(column)} (${column.kills})`;
 }
 
 function canariesText(canaries: readonly Canary[]): string {
@@ -123,16 +97,13 @@ function faultsText({ mutants, variants }: Matrix, paint: Paint): string {
 }
 
 function totalsText({ totals, without, only, exitCode }: Matrix, paint: Paint): string {
-  const { owed, killed, survivors, indistinguishable, firstKillCpuMs, right, rightRuns, falseAlarms, unknown } = totals;
+  const { owed, killed, survivors, indistinguishable, right, rightRuns, falseAlarms, unknown } = totals;
   const sentences = [];
   const limits = [...(without ? [`without the law ${without}`] : []), ...(only ? [`only ${only}`] : [])].join(", ");
   if (limits !== "") sentences.push(`${limits[0].toUpperCase()}${limits.slice(1)}:`);
   if (totals.mutants > 0) {
     sentences.push(
       `${killed} of ${owed} mutants killed, ${survivors.length} ${survivors.length === 1 ? "survives" : "survive"}, ${indistinguishable.length} indistinguishable.`,
-    );
-    sentences.push(
-      `CPU to the first kill: median ${seconds(firstKillCpuMs.median)}, at most ${seconds(firstKillCpuMs.max)}.`,
     );
   }
   if (right > 0) {
@@ -151,18 +122,4 @@ function kitText({ kit, seeds }: Matrix): string {
 
 function seconds(cpuMs: number): string {
   return `${(cpuMs / 1_000).toFixed(cpuMs < 10_000 ? 2 : 0)} s`;
-}
-
-function list(title: string, lines: readonly string[]): string {
-  return lines.length === 0 ? "" : [`${title}:`, ...lines.map((line) => `  ${line}`)].join("\n");
-}
-
-function wrapped(title: string, words: readonly string[]): string {
-  const lines: string[] = [];
-  for (const word of words) {
-    const last = lines.at(-1);
-    if (last !== undefined && last.length + word.length + 2 <= WIDTH) lines[lines.length - 1] = `${last}, ${word}`;
-    else lines.push(word);
-  }
-  return list(title, lines);
 }

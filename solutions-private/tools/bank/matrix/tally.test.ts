@@ -127,19 +127,14 @@ test("the table shows kills, survivors and totals", () => {
     "Correct programs:",
     "  reference: 16 runs, 0 false alarms, 0.16 s",
     "",
-    "2 of 3 mutants killed, 1 survives, 1 indistinguishable. CPU to the first kill: median 0.04 s, at most 0.04 s. 1 correct program: 0 false alarms in 16 runs. 94 runs, 0.94 s of CPU.",
+    "2 of 3 mutants killed, 1 survives, 1 indistinguishable. 1 correct program: 0 false alarms in 16 runs. 94 runs, 0.94 s of CPU.",
     "Seeds: quick from 1; kit abcdefabcdef, Node 20.",
   ]);
 });
 
-test("with many mutants, the table has statistics per scenario", () => {
-  const many = Array.from({ length: 3 }, () => HARVEST.mutants).flat();
-  const text = matrixText(matrix({ mutants: many }), paintFor(false));
-  expect(text).toContain("Scenarios with unique kills:\n  2a/new: once, once, once\n");
-  expect(text).toContain("Scenarios without unique kills:\n  2a/old (3)\n\nScenarios without kills:\n  2a/idle\n");
-  expect(text).toContain(
-    "The classic scenarios alone kill 0 of 9 required mutants with one seed each, and 3 with all seeds (quick).",
-  );
+test("the table lists mutants with too few kills", () => {
+  const text = matrixText(matrix({}, { until: "third" }), paintFor(false));
+  expect(text).toContain("\n\nKilled by fewer than 3 runs:\n  both\n  once\n\n");
 });
 
 test("a false alarm is shown with its token", () => {

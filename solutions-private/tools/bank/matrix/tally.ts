@@ -1,11 +1,12 @@
 /** Combines the programs' results into a matrix. */
 import type { Scenario } from "../../../../tester/course/scenario";
-import { nameOfCell, type Cell } from "./cell";
+import { nameOfCell, nameOfTest, type Cell } from "./cell";
 import type { Mutant, Variant } from "../../../programs/change";
 import { medianOf } from "../../../../tester/grade/pages/distribution";
 import { isOwed, type Canary, type Column, type Matrix, type MutantRow, type VariantRow } from "./matrix";
 import type { Played } from "./runner";
 import { KILLS_WANTED } from "./until";
+import { sumBy } from "../../../../tester/base/sum";
 
 export interface Harvest {
   mutants: readonly { mutant: Mutant; played: Played }[];
@@ -48,7 +49,7 @@ function bothCells(a: Cell, b: Cell): Cell {
 }
 
 export function tally({ scenarios, canaries, ...harvest }: Harvest, conditions: Conditions): Matrix {
-  const classic = new Set(scenarios.filter((each) => each.classic === true).map(nameOf));
+  const classic = new Set(scenarios.filter((each) => each.classic === true).map(nameOfTest));
   const mutants = harvest.mutants.map(({ mutant, played }) => mutantRow(mutant, played, classic));
   const variants = harvest.variants.map(({ variant: { name, way }, played: { runs, cpuMs, cells } }) => {
     return { name, way, runs, cpuMs, cells };
@@ -70,10 +71,6 @@ function isAsItShouldBe({ survivors, seldom, falseAlarms, unknown }: Matrix["tot
   return survivors.length === 0 && seldom.length === 0 && falseAlarms === 0 && unknown === 0;
 }
 
-function nameOf({ lab, name }: Scenario): string {
-  return `${lab}/${name}`;
-}
-
 function mutantRow(mutant: Mutant, played: Played, classic: ReadonlySet<string>): MutantRow {
   const { name, lab, sin, source, indistinguishable } = mutant;
   const kills = played.cells.filter(({ kill }) => kill !== undefined);
@@ -93,7 +90,7 @@ function mutantRow(mutant: Mutant, played: Played, classic: ReadonlySet<string>)
 
 function columnsOf(scenarios: readonly Scenario[], mutants: readonly MutantRow[]): Column[] {
   return scenarios.map((scenario) => {
-    const name = nameOf(scenario);
+    const name = nameOfTest(scenario);
     const met = mutants.flatMap((row) => {
       const cell = row.cells.find((each) => nameOfCell(each) === name);
       return cell === undefined ? [] : [{ row, cell }];
@@ -108,8 +105,8 @@ function columnsOf(scenarios: readonly Scenario[], mutants: readonly MutantRow[]
       mutants: met.length,
       kills: killed.length,
       onlyKillerOf: alone.map(({ row }) => row.name),
-      runs: met.reduce((sum, { cell }) => sum + cell.runs, 0),
-      cpuMs: met.reduce((sum, { cell }) => sum + cell.cpuMs, 0),
+      runs: sumBy(met, ({ cell }) => cell.runs),
+      cpuMs: sumBy(met, ({ cell }) => cell.cpuMs),
     };
   });
 }
@@ -137,11 +134,11 @@ function totalsOf(
     },
     firstKillCpuMs: { median: medianOf(firstCpuMs) ?? 0, max: Math.max(0, ...firstCpuMs) },
     right: variants.length,
-    rightRuns: right.reduce((sum, { runs }) => sum + runs, 0),
+    rightRuns: sumBy(right, ({ runs }) => runs),
     falseAlarms: right.filter(({ kill }) => kill !== undefined).length,
-    unknown: right.reduce((sum, { unknown }) => sum + unknown, 0),
+    unknown: sumBy(right, ({ unknown }) => unknown),
     faults: all.flatMap(({ cells }) => cells).filter(({ fault }) => fault !== undefined).length,
-    runs: all.reduce((sum, { runs }) => sum + runs, 0),
-    cpuMs: all.reduce((sum, { cpuMs }) => sum + cpuMs, 0),
+    runs: sumBy(all, ({ runs }) => runs),
+    cpuMs: sumBy(all, ({ cpuMs }) => cpuMs),
   };
 }

@@ -1,7 +1,6 @@
 /** Measures the CPU time of a protocol's tests and which buggy programs they catch. */
 import { join } from "node:path";
 import pLimit from "p-limit";
-import { GivenUp } from "../../../../tester/base/fault";
 import { Journal } from "../../../../tester/base/journal";
 import { kitRoot } from "../../../../tester/base/kit-root";
 import { interruptSignal } from "../../../../tester/cli/interrupt";
@@ -70,12 +69,9 @@ export class Measurement {
     read: (value) => value as Measured,
   });
 
-  constructor(
-    private readonly jobs: number,
-    private readonly deadlineMs: number,
-  ) {}
+  constructor(private readonly jobs: number) {}
 
-  /** @throws GivenUp after Ctrl-C or at the deadline */
+  /** @throws GivenUp after Ctrl-C */
   async evidenceOf(protocol: string, mutants: readonly WrongProgram[]): Promise<Evidence> {
     const labs = labsAbout(protocol).filter((lab) => protocolOfLab(lab) === protocol);
     const subject = subjectOf(bankOf(protocol).variants[0]);
@@ -103,10 +99,8 @@ export class Measurement {
     measure: (trial: Trial) => Promise<Measured["byTest"]>,
   ): Promise<Measured["byTest"]> {
     const key = `${subject.protocol} ${name} ${hashOf(subject.files)}`;
-    if (this.journal.get(key) === undefined) {
-      if (performance.now() > this.deadlineMs) throw new GivenUp();
+    if (this.journal.get(key) === undefined)
       this.journal.add({ key, byTest: await measure(new Trial(subject, this.children, this.signal)) });
-    }
     return this.journal.get(key)!.byTest;
   }
 }

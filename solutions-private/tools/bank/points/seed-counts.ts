@@ -1,5 +1,6 @@
 /** Chooses each test's number of grading seeds greedily: the next seed goes to the test with the most catches per CPU time. */
 import { chanceOfMiss, type Chances } from "./catches";
+import { sumBy } from "../../../../tester/base/sum";
 
 /** Half of the seeds are hidden, so a test needs at least two. */
 const LEAST = 2;
@@ -29,11 +30,11 @@ export function chooseSeeds({ cpuMs, programs }: Evidence, rounds: number): Seed
   const counts: SeedCounts = Object.fromEntries(tests.map((test) => [test, LEAST]));
   const caughtBy = new Map(tests.map((test) => [test, Object.values(programs).filter((each) => test in each)]));
   const gainOf = (test: string): number => {
-    const known = caughtBy.get(test)!.map((each) => each[test] * chanceOfMiss(each, (other) => counts[other]));
+    const known = sumBy(caughtBy.get(test)!, (each) => each[test] * chanceOfMiss(each, (other) => counts[other]));
     const unknown = UNKNOWN.programs * UNKNOWN.chance * (1 - UNKNOWN.chance) ** counts[test];
-    return sum([...known, unknown]) / cpuMs[test];
+    return (known + unknown) / cpuMs[test];
   };
-  for (let leftMs = (rounds - LEAST) * sum(Object.values(cpuMs)); ;) {
+  for (let leftMs = (rounds - LEAST) * sumBy(tests, (test) => cpuMs[test]); ;) {
     const gains = new Map(tests.filter((test) => counts[test] < MOST).map((test) => [test, gainOf(test)]));
     const [best] = [...gains.keys()].sort((a, b) => gains.get(b)! - gains.get(a)!);
     if (best === undefined || (leftMs -= cpuMs[best]) < 0) return counts;
@@ -44,7 +45,7 @@ export function chooseSeeds({ cpuMs, programs }: Evidence, rounds: number): Seed
 /** Returns the expected number of programs that a grade misses, ignoring those that no run has caught. */
 export function missed(programs: readonly Chances[], counts: SeedCounts): number {
   const caught = programs.filter((each) => Object.keys(each).length > 0);
-  return sum(caught.map((each) => chanceOfMiss(each, (test) => counts[test])));
+  return sumBy(caught, (each) => chanceOfMiss(each, (test) => counts[test]));
 }
 
 /** Cross-validates {@link missed}: each fifth of the programs is scored with seeds that were chosen without it. */
@@ -60,9 +61,5 @@ export function heldOut({ cpuMs, programs }: Evidence, rounds: number): number {
       counts,
     );
   };
-  return sum(Array.from({ length: FOLDS }, (_, fold) => inFold(fold)));
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((a, b) => a + b, 0);
+  return sumBy([...Array(FOLDS).keys()], inFold);
 }

@@ -26,7 +26,6 @@ export interface SeedsOptions {
   mutated?: string[];
   /** Recomputes the seed counts from the stored evidence without running anything. */
   choose?: boolean;
-  minutes?: number;
   jobs: number;
 }
 
@@ -40,10 +39,10 @@ export function tableOf(evidence: ByProtocol): SeedCounts {
   return Object.fromEntries(chosen.map(([test, seeds]) => [test, Math.max(seeds, AT_LEAST[test] ?? 0)]));
 }
 
-/** Measures all protocols. Returns undefined after an interrupt or at the deadline. */
-async function measure({ mutated = [], minutes = Infinity, jobs }: SeedsOptions): Promise<ByProtocol | undefined> {
+/** Measures all protocols. Returns undefined after an interrupt. */
+async function measure({ mutated = [], jobs }: SeedsOptions): Promise<ByProtocol | undefined> {
   const mutants = mutated.flatMap(mutantsIn);
-  const measurement = new Measurement(jobs, performance.now() + 60_000 * minutes);
+  const measurement = new Measurement(jobs);
   const evidence: ByProtocol = {};
   try {
     for (const protocol of Object.keys(ROUNDS)) evidence[protocol] = await measurement.evidenceOf(protocol, mutants);
@@ -60,15 +59,9 @@ function summaryOf(protocol: string, evidence: Evidence, table: SeedCounts): str
   const programs = Object.entries(evidence.programs);
   const runs = Object.keys(evidence.cpuMs).reduce((sum, test) => sum + table[test], 0);
   const [known, unseen] = [missed(Object.values(evidence.programs), table), heldOut(evidence, ROUNDS[protocol])];
-  const withEach = (seeds: number): string =>
-    missed(
-      Object.values(evidence.programs),
-      Object.fromEntries(Object.keys(evidence.cpuMs).map((test) => [test, seeds])),
-    ).toFixed(1);
   return [
     `${protocol}: ${runs} runs, chosen with ${programs.length} buggy programs.`,
     `  A grade misses about ${known.toFixed(1)} of the programs that any run has caught (${unseen.toFixed(1)} in cross-validation).`,
-    `  Two seeds per test would miss ${withEach(2)}, and three would miss ${withEach(3)}.`,
     ...programs.flatMap(([name, chances]) => (Object.keys(chances).length === 0 ? `  No run has caught ${name}.` : [])),
   ];
 }
