@@ -5,9 +5,8 @@ import { join, resolve } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
 import { builtPath } from "../../tester/base/outputs";
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
-import { jsonFile } from "../../tester/base/text/json";
 import { UsageError } from "../../tester/base/usage-error";
-import { writeAsked } from "../../tester/cli/output";
+import { writeJson } from "../../tester/cli/output";
 import { chooseScenarios } from "../../tester/course/choose-tests";
 import { defaultProtocol, labPart } from "../../tester/course/registry";
 import type { Scenario } from "../../tester/course/scenario";
@@ -113,6 +112,6 @@ export async function bench({ only, impl, against, json }: BenchOptions): Promis
   const [ofRaft] = chooseScenarios(["2b"]);
   const hasRaft = measured.some(({ test }) => /^[23]/.test(test.lab));
   const parts = await partsOf(await programFor(ofRaft, resolve((hasRaft && impl) || referenceOf(ofRaft))));
-  writeAsked(json, jsonFile(benchJson(impl ?? join("solutions-private", "reference"), measured, parts)));
+  writeJson(json, benchJson(impl ?? join("solutions-private", "reference"), measured, parts));
   return EXIT.pass;
 }

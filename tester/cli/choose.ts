@@ -25,8 +25,13 @@ function tokenIn(text: string): string {
   return typedText(file, TOKEN_BYTES_MOST).trim();
 }
 
+export interface ChosenRun {
+  run: RunName & { protocol: string };
+  scenario: Scenario;
+}
+
 /** Returns the run that a token or a token file names. */
-export function chooseRun(text: string): { run: RunName & { protocol: string }; scenario: Scenario } {
+export function chooseRun(text: string): ChosenRun {
   const token = tokenIn(text);
   const run = parseToken(token);
   // `make replay` without TOKEN= passes an empty token.

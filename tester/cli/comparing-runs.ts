@@ -5,8 +5,8 @@ import type { ScenarioResult } from "../run/result";
 import type { Comparer } from "../run/suite";
 import { firstFailureComparer } from "../search/compare-failure";
 import { failuresFolder } from "./kept-failure";
-import { keepToken } from "./kept-token";
 import { printAside } from "./say";
+import { keepToken } from "./failure-files";
 
 /** Overwrites the terminal's current line, so that the note doesn't use up a row of the screen. */
 function note(text: Shown): void {

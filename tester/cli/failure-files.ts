@@ -1,12 +1,11 @@
 /** Writes the files of a failed run: its timeline page and its log. */
-import { resolve } from "node:path";
+import { basename, resolve } from "node:path";
 import { kitRoot, projectRoot } from "../base/kit-root";
 import { folderName, typedPath, writeTexts } from "../base/platform/files";
 import { sha256 } from "../base/platform/sha256";
 import { traceOf } from "../explain/parsed-trace";
-import { exportCommand } from "../report/run-commands";
+import { exportCommand, tokenFile } from "../report/run-commands";
 import { failureText } from "../report/failure";
-import { keepToken } from "./kept-token";
 import { logText } from "../report/log";
 import type { PageParts } from "../report/markup";
 import { paintFor } from "../report/terminal/paint";
@@ -88,4 +87,10 @@ function logOf(account: Account, trace: string, impl: string, width: number | un
     `  ${command}`,
     "",
   ].join("\n");
+}
+
+/** Writes a token that is too long to type to a file in `folder`. Commands accept that file in place of the token. */
+export function keepToken(token: string, folder: string): void {
+  const file = tokenFile(token);
+  if (file !== undefined) writeTexts(folder, { [basename(file)]: `${token}\n` });
 }

@@ -3,7 +3,7 @@ import { EXIT } from "../run/outcome";
 /** The time limit for a graceful shutdown. Child processes are killed at once, so only partial results remain to be printed. */
 const SHUTDOWN_MS = 5_000;
 /** The exit code that shells use for Ctrl-C. */
-const INTERRUPTED = 130;
+export const INTERRUPTED = 130;
 
 /**
  * Returns a signal that aborts on the first SIGINT or SIGTERM, so that the command can report partial results. The process exits

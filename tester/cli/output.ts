@@ -1,11 +1,7 @@
 import { writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { BUILT } from "../base/outputs";
-import { projectRoot } from "../base/kit-root";
 import { marksText } from "../report/terminal/marks";
 import { progressOn } from "../report/terminal/progress";
 import { resultsOf } from "../report/results";
-import { widthOf } from "../report/terminal/width";
 import { kitIdentity, labHashes } from "../run/kit-identity";
 import { machineSentence, withFile } from "../base/machine-error";
 import type { SuiteResult } from "../run/result";
@@ -25,7 +21,7 @@ import { writeTyped } from "../base/typed-path";
 import type { ReportChoice } from "./jest/lab-options";
 import { pageParts } from "../report/page-parts";
 import { line, shown, type Shown } from "../base/text/shown";
-import { paintOfOutput, print, sayAside, takeAsides } from "./say";
+import { paintOfOutput, print, sayAside, takeAsides, widthOfOutput } from "./say";
 import { jsonFile } from "../base/text/json";
 import { rowsOf } from "../report/terminal/rows";
 import { firstGapIn } from "./order/unwritten";
@@ -34,6 +30,7 @@ import type { CourseEdition } from "../submission/language";
 import { editionAt } from "./course-numbers";
 import { SuiteOutput } from "./suite-output";
 import { withAccounts } from "../explain/explain";
+import { failuresFolder } from "./kept-failure";
 
 /** The other output that must fit on the screen with a failure. */
 export interface Screen {
@@ -47,7 +44,7 @@ const MAKES_LINE = line`make: *** [Makefile:56: test-2a] Error 1`;
 
 /** Creates a report on standard output, with a progress line on a terminal. A failure is sized to fit `screen`. */
 export function terminalReport(impl: string, choice: ReportChoice, screen?: Screen): SuiteOutput {
-  const width = widthOf(process.stdout, process.env);
+  const width = widthOfOutput();
   const edition = editionAt(impl);
   return new SuiteOutput({
     write: print,
@@ -68,7 +65,7 @@ export function terminalReport(impl: string, choice: ReportChoice, screen?: Scre
     isOnline,
     progress: progressOn(process.stderr),
     failures: {
-      folder: join(projectRoot(), BUILT, "failures"),
+      folder: failuresFolder(),
       parts: () => pageParts("timeline-page"),
       width,
       refused: warnUnwritable,
@@ -76,9 +73,16 @@ export function terminalReport(impl: string, choice: ReportChoice, screen?: Scre
   });
 }
 
+/** Prints a finished suite's results in full, without a summary. */
+export function printRuns(suite: SuiteResult, report: SuiteOutput): void {
+  report.all(suite);
+  report.endPart();
+  if (suite.fault !== undefined) report.fault(suite.fault);
+}
+
 export function printMarks({ scenarios }: SuiteResult): void {
   if (scenarios.length === 0) return;
-  print(line`\n${marksText(scenarios, paintOfOutput(), widthOf(process.stdout, process.env))}\n`);
+  print(line`\n${marksText(scenarios, paintOfOutput(), widthOfOutput())}\n`);
 }
 
 /** Returns the next lab part of the same protocol that the course edition supports. */
@@ -99,6 +103,10 @@ export function writeAsked(file: string, text: string): void {
   writeTyped(file, () => withFile(file, () => writeFileSync(file, text)));
 }
 
+export function writeJson(file: string, value: unknown): void {
+  writeAsked(file, jsonFile(value));
+}
+
 /** Writes the results in the format of docs/reference/json.md. */
 export function writeResults(file: string, suite: SuiteResult, seeds: SeedChoice, base: number): void {
   const results = resultsOf(withAccounts(suite), {
@@ -107,5 +115,5 @@ export function writeResults(file: string, suite: SuiteResult, seeds: SeedChoice
     verdict: verdictOf(suite),
     exitCode: exitCodeOf(suite),
   });
-  writeAsked(file, jsonFile(results));
+  writeJson(file, results);
 }

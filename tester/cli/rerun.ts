@@ -2,17 +2,17 @@
 import type { SuiteResult } from "../run/result";
 import { runSuite } from "../run/suite-in-children";
 import type { SeedChoice } from "../course/tiers";
-import type { chooseRun } from "./choose";
+import { type ChosenRun } from "./choose";
 import { interruptSignal } from "./interrupt";
 import { keepFailure } from "./kept-failure";
 
-export function seedsOf({ run }: ReturnType<typeof chooseRun>): SeedChoice {
+export function seedsOf({ run }: ChosenRun): SeedChoice {
   return { kind: "range", first: run.seed, last: run.seed };
 }
 
 /** Reruns a token's run in a monitored child process, and keeps its trace even if it passes. */
 export function runAgain(
-  chosen: ReturnType<typeof chooseRun>,
+  chosen: ChosenRun,
   impl: string,
   inspects?: "failed" | "all",
   environment?: Readonly<Record<string, string>>,

@@ -5,6 +5,7 @@
 import { isColoured, paintFor, type Paint } from "../report/terminal/paint";
 import { SCREEN_ROWS } from "../report/terminal/rows";
 import type { Shown } from "../base/text/shown";
+import { widthOf } from "../report/terminal/width";
 
 export function say(text: Shown): void {
   process.stdout.write(`${text}\n`);
@@ -39,6 +40,10 @@ export function printData(text: string): void {
 /** Returns the color functions for standard output. They do nothing if color is off. */
 export function paintOfOutput(): Paint {
   return paintFor(isColoured(process.stdout, process.env));
+}
+
+export function widthOfOutput(): number {
+  return widthOf(process.stdout, process.env);
 }
 
 /** Calls `done` once both output streams are flushed. */

@@ -2,7 +2,7 @@
 import { withAccount } from "../explain/explain";
 import { TerminalReport, type TerminalOptions } from "../report/terminal/terminal";
 import { WIDTH } from "../report/terminal/width";
-import type { Problem, ScenarioResult, SuiteResult } from "../run/result";
+import type { ScenarioResult, SuiteResult } from "../run/result";
 import { writeTimeline, type FailureFiles } from "./failure-files";
 import { keepCoverage } from "./kept-coverage";
 import { forgetFixed } from "./kept-failure";
@@ -11,62 +11,44 @@ export interface SuiteOutputOptions extends TerminalOptions {
   failures: FailureFiles;
 }
 
-export class SuiteOutput {
-  private readonly report: TerminalReport;
+export class SuiteOutput extends TerminalReport {
   private hasFailed = false;
 
-  constructor(private readonly options: SuiteOutputOptions) {
-    const { impl, failures } = options;
-    this.report = new TerminalReport({ ...options, draw: (failure) => writeTimeline(failure, impl, failures) });
+  constructor(private readonly settings: SuiteOutputOptions) {
+    super({ ...settings, draw: (failure) => writeTimeline(failure, settings.impl, settings.failures) });
   }
 
-  progress(done: number, total: number): void {
-    this.report.progress(done, total);
-  }
-
-  problems(problems: readonly Problem[]): void {
-    this.report.problems(problems);
-  }
-
-  warnings(warnings: readonly Problem[]): void {
-    this.report.warnings(warnings);
-  }
-
-  /** Reports that a previously failing run has failed again, before its test has a result. */
-  early(failure: ScenarioResult): void {
-    this.report.early(withAccount(failure));
+  override early(failure: ScenarioResult): void {
+    super.early(withAccount(failure));
   }
 
   scenario(result: ScenarioResult): void {
     this.hasFailed ||= result.verdict !== "pass";
-    this.report.result(withAccount(result));
+    this.result(withAccount(result));
+  }
+
+  /** Reports all problems and results of a suite that has already finished. */
+  all({ problems, scenarios }: SuiteResult): void {
+    if (problems.length > 0) this.problems(problems);
+    for (const result of scenarios) this.scenario(result);
   }
 
   /** Reports a failure's comparison with other runs, and rewrites its page to include the passing run. */
-  compared(result: ScenarioResult): void {
+  override compared(result: ScenarioResult): void {
     const explained = withAccount(result);
-    if (this.report.hasTold(result)) writeTimeline(explained, this.options.impl, this.options.failures);
-    this.report.compared(explained);
+    if (this.hasTold(result)) writeTimeline(explained, this.settings.impl, this.settings.failures);
+    super.compared(explained);
   }
 
-  /** Prints the buffered results. */
-  tellHeld(): void {
-    this.report.endPart();
-  }
-
-  end(suite: SuiteResult): void {
-    this.tellHeld();
-    const unrun = keepCoverage(suite, this.options.width ?? WIDTH);
-    this.report.end(suite, this.hasFailed ? undefined : unrun);
-    forgetFixed(suite, this.options.failures.folder);
+  override end(suite: SuiteResult): void {
+    this.endPart();
+    const unrun = keepCoverage(suite, this.settings.width ?? WIDTH);
+    super.end(suite, this.hasFailed ? undefined : unrun);
+    forgetFixed(suite, this.settings.failures.folder);
   }
 
   /** Ends the report and discards the buffered results. */
   abandon(): void {
-    this.options.progress?.clear();
-  }
-
-  fault(text: string): void {
-    this.report.fault(text);
+    this.settings.progress?.clear();
   }
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { replayCommand, testCommand } from "./run-commands";
-import { keepToken } from "../cli/kept-token";
+import { keepToken } from "../cli/failure-files";
 
 test.each([
   ["starter", "npx raftlab replay 2a/x/7"],

@@ -3,7 +3,7 @@ import { chooseSeed } from "../../../tester/cli/choose";
 import { chooseScenarios } from "../../../tester/course/choose-tests";
 import { chooseJobs } from "../../../tester/run/jobs";
 import type { MutantsOptions } from "../../../tester/cli/instructor/mutants";
-import { writeAsked } from "../../../tester/cli/output";
+import { writeJson } from "../../../tester/cli/output";
 import { nearest, UsageError } from "../../../tester/base/usage-error";
 import { EXIT } from "../../../tester/run/outcome";
 import { kitIdentity } from "../../../tester/run/kit-identity";
@@ -19,7 +19,6 @@ import { playAll } from "./matrix/measurement";
 import { partsOfLabs, type Field } from "./matrix/part";
 import type { Played } from "./matrix/runner";
 import { aligned } from "./matrix/table";
-import { jsonFile } from "../../../tester/base/text/json";
 
 /** The file that `--json` writes. */
 export interface FakedReport {
@@ -58,7 +57,7 @@ export async function faking(names: readonly string[], options: MutantsOptions, 
     beyondMax: BEYOND_MAX,
     fakes: faked,
   };
-  if (options.json !== undefined) writeAsked(options.json, jsonFile(report));
+  if (options.json !== undefined) writeJson(options.json, report);
   return exitCodeOf(faked, played);
 }
 

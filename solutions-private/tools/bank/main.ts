@@ -6,9 +6,8 @@ import { GivenUp } from "../../../tester/base/fault";
 import { explain, watchOutput } from "../../../tester/cli/ending";
 import { interruptSignal } from "../../../tester/cli/interrupt";
 import type { MutantsOptions, MutantsRequest } from "../../../tester/cli/instructor/mutants";
-import { writeAsked } from "../../../tester/cli/output";
+import { writeAsked, writeJson } from "../../../tester/cli/output";
 import { EXIT } from "../../../tester/run/outcome";
-import { labNames, scenariosOf } from "../../../tester/course/registry";
 import { writeProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
 import { diagnoseBank, diagnoseFolder } from "../mutate/diagnose-options";
@@ -22,9 +21,9 @@ import { matrixText } from "./matrix/table";
 import { typeErrorsOf } from "../../programs/type-errors";
 import { creditsOf, weightsText } from "./points/weights";
 import { parseSelection, type BankSelection } from "./selection";
-import { jsonFile } from "../../../tester/base/text/json";
 import { paintOfOutput } from "../../../tester/cli/say";
 import { say } from "../commands";
+import { chooseScenarios } from "../../../tester/course/choose-tests";
 
 function writeAll(programs: readonly Changed[], folder: string): number {
   for (const changed of programs) writeProgram(join(folder, changed.name), changed);
@@ -82,14 +81,14 @@ async function compare(
   const before = await other.measure(shared, options.lab, circumstances.signal);
   const after = before && (await measure(shared.selection, circumstances));
   if (before === undefined || after === undefined) return EXIT.unknown;
-  if (options.json !== undefined) writeAsked(options.json, jsonFile(after));
+  if (options.json !== undefined) writeJson(options.json, after);
   say(comparisonText(before, after));
   return after.exitCode;
 }
 
 function printMatrix(matrix: Matrix, options: MutantsOptions): number {
   say(matrixText(matrix, paintOfOutput()));
-  if (options.json !== undefined) writeAsked(options.json, jsonFile(matrix));
+  if (options.json !== undefined) writeJson(options.json, matrix);
   if (options.html !== undefined) writeAsked(options.html, matrixPage(matrix, new Date().toISOString().slice(0, 10)));
   if (options.weights === undefined) return matrix.exitCode;
   // Each mutant ran only in its own lab part. A later part may still catch it, so survivors don't fail the command.
@@ -100,14 +99,9 @@ function printMatrix(matrix: Matrix, options: MutantsOptions): number {
 /** Prints each test's credit for the mutants that it catches, and writes the credits to a file. */
 function weigh(matrix: Matrix, file: string): void {
   const credits = creditsOf(matrix);
-  const points = new Map(
-    labNames()
-      .flatMap(scenariosOf)
-      .map((test) => [`${test.lab}/${test.name}`, test.points]),
-  );
-  say(`\n${weightsText(credits, (name) => points.get(name) ?? 0)}`);
+  say(`\n${weightsText(credits, (name) => chooseScenarios([name])[0].points)}`);
   const { seeds } = matrix;
-  writeAsked(file, jsonFile({ format: "raftlab/credits/1", seeds, credits }));
+  writeJson(file, { format: "raftlab/credits/1", seeds, credits });
 }
 
 // The parent process has exited, so stop. The finished runs are in the journal.

@@ -101,7 +101,7 @@ export async function bugsOf(lab: Lab, jobs: number, signal: AbortSignal): Promi
   }));
   const chosen = middleHalf(caught.filter(({ tests }) => tests.length > 0));
   const bugs = [];
-  for (const each of chosen) bugs.push(await bugIn(each, popularity(caught)));
+  for (const each of chosen) bugs.push(await bugIn(each, caught));
   return bugs.filter((bug) => bug !== undefined);
 }
 
@@ -109,18 +109,12 @@ function isRiddle(law: string, rule: RuleName): boolean {
   return !NOT_TELLING.includes(law) && SAYS[law] !== rule;
 }
 
-/** Counts the programs that each test catches. If a test catches many, its name reveals little about the bug. */
-function popularity(caught: readonly Caught[]): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const name of caught.flatMap(({ tests }) => tests.map(nameOfCell)))
-    counts.set(name, (counts.get(name) ?? 0) + 1);
-  return counts;
-}
-
 /** Finds a run for which the diagnosis names, with certainty, the planted rule or one that the bug also breaks. */
-async function bugIn({ mutant, tests }: Caught, counts: ReadonlyMap<string, number>): Promise<Bug | undefined> {
+async function bugIn({ mutant, tests }: Caught, all: readonly Caught[]): Promise<Bug | undefined> {
   const program = await buildProgram(mutant, "raft");
-  const countOf = (cell: Cell): number => counts.get(nameOfCell(cell))!;
+  // Prefer a test that catches many programs, since its name reveals little about the bug.
+  const countOf = (cell: Cell): number =>
+    all.filter((other) => other.tests.map(nameOfCell).includes(nameOfCell(cell))).length;
   const inOrder = [...tests].sort((a, b) => countOf(b) - countOf(a));
   for (const { lab, scenario, kill } of inOrder.slice(0, RUNS_TRIED)) {
     const reply = await tracedRun(program, { lab, scenario, seed: kill!.seed, edits: kill!.edits }, frozenKit());

@@ -1,12 +1,11 @@
 /** `raftlab mutants --diagnose` and `--diagnose-folder`: check the diagnosis on the bank's programs or a folder of programs. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { jsonFile } from "../../../tester/base/text/json";
 import { shownLine } from "../../../tester/base/text/shown";
 import { UsageError } from "../../../tester/base/usage-error";
 import type { MutantsOptions } from "../../../tester/cli/instructor/mutants";
 import { interruptSignal } from "../../../tester/cli/interrupt";
-import { writeAsked } from "../../../tester/cli/output";
+import { writeAsked, writeJson } from "../../../tester/cli/output";
 import { labNames, labPart } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
 import type { ExplainedResult } from "../../../tester/explain/explain";
@@ -184,7 +183,7 @@ export async function diagnoseBank(
   texts.push([...alarms, `${alarms.length} broken rules found in passing runs of correct programs.`].join("\n"));
   say(texts.at(-1)!);
   const json = options.styles === undefined ? bankJson(rows, silences) : stylesJson(rows, silences, selection);
-  if (options.json !== undefined) writeAsked(options.json, jsonFile({ ...json, studies }));
+  if (options.json !== undefined) writeJson(options.json, { ...json, studies });
   if (options.writePage !== undefined) writeAsked(options.writePage, `\`\`\`text\n${texts.join("\n\n")}\n\`\`\`\n`);
   return Math.max(alarms.length > 0 ? EXIT.fail : EXIT.pass, ...Object.values(studies).map(({ exitCode }) => exitCode));
 }

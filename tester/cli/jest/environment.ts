@@ -7,13 +7,11 @@ import { NAME_PATTERN, SKIP_REST } from "./channel";
 export default class LabEnvironment extends TestEnvironment {
   constructor(config: JestEnvironmentConfig, context: EnvironmentContext) {
     super(config, context);
-    (this.global as unknown as { [key: symbol]: unknown })[Symbol.for(NAME_PATTERN)] =
-      config.globalConfig.testNamePattern;
+    Reflect.set(this.global, Symbol.for(NAME_PATTERN), config.globalConfig.testNamePattern);
   }
 
   readonly handleTestEvent = (event: Circus.Event): void => {
     if (event.name !== "test_start") return;
-    const { global } = this as unknown as { global: { [key: symbol]: unknown } };
-    if (global[Symbol.for(SKIP_REST)] === true) event.test.mode = "skip";
+    if (Reflect.get(this.global, Symbol.for(SKIP_REST)) === true) event.test.mode = "skip";
   };
 }

@@ -1,3 +1,4 @@
+/** Runs a lab part as a jest suite, for `npm run test-2a` and for editors. */
 import "../../load-course";
 import { failureText } from "../../report/failure";
 import { notStartedText } from "../../report/terminal/not-started";
@@ -11,9 +12,7 @@ import { runForStudent } from "../order/student-suite";
 import { keepLatest } from "../latest-results";
 import { UsageError } from "../../base/usage-error";
 import { explain } from "../../explain/explain";
-
-/** Effectively disables jest's timeout, because runs have their own limits. */
-const NEVER_MS = 2 ** 31 - 1;
+import { failing, NEVER_MS } from "./failing";
 
 /** A test's result, or the reason why there is none. */
 type Answer = ScenarioResult | { problems: Problem[] } | { fault: string };
@@ -58,7 +57,7 @@ class LabRun {
           publish((report) => report.scenario(result));
           this.settle.get(result.scenario)?.(result);
         },
-        tellHeld: () => publish((report) => report.tellHeld()),
+        endPart: () => publish((report) => report.endPart()),
         compared: (result) => publish((report) => report.compared(result)),
         progress: (done, total) => publish((report) => report.progress(done, total)),
       },
@@ -73,23 +72,11 @@ class LabRun {
   }
 }
 
-/**
- * A fake stack frame, which jest hides. Given a real frame, jest would read this whole bundle to show a useless line. Given none,
- * it would take a frame from the message, and print a line of the student's code unescaped.
- */
-const HIDDEN_FRAME = "\n    at node:internal/raftlab:1:1";
-
-function failing(message: string): Error {
-  const error = new Error(message);
-  error.stack = String(error) + HIDDEN_FRAME;
-  return error;
-}
-
 /** Throws unless the test passed. Our reporter has already printed the failure; jest's default reporter shows this message. */
 function expectPass(answer: Answer, impl: string): void {
   const paint = paintFor(false);
   if ("problems" in answer) {
-    skipRest();
+    Reflect.set(globalThis, Symbol.for(SKIP_REST), true);
     throw failing(`${REPORTED_PREFIX} the code has errors\n${problemsText(answer.problems, impl, paint)}`);
   }
   if ("fault" in answer) throw failing(`${REPORTED_PREFIX} ${shown(answer.fault)}`);
@@ -106,13 +93,9 @@ function expectPass(answer: Answer, impl: string): void {
   throw failing(`${REPORTED_PREFIX} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1in ")}`);
 }
 
-function skipRest(): void {
-  (globalThis as { [key: symbol]: unknown })[Symbol.for(SKIP_REST)] = true;
-}
-
 /** Returns the tests that match jest's name pattern, so that the ones that jest will skip aren't run. */
 function chosenByName<T extends { title: string }>(lab: string, scenarios: T[]): T[] {
-  const pattern = (globalThis as { [key: symbol]: unknown })[Symbol.for(NAME_PATTERN)];
+  const pattern: unknown = Reflect.get(globalThis, Symbol.for(NAME_PATTERN));
   if (typeof pattern !== "string") return scenarios;
   return scenarios.filter(({ title }) => new RegExp(pattern, "i").test(`lab ${lab} ${title}`));
 }

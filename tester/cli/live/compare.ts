@@ -158,5 +158,5 @@ function printFailures(impl: string, head: Shown, results: readonly ScenarioResu
   say(line`\n${head}`);
   const report = terminalReport(impl, { verbose: false });
   for (const each of others) report.scenario(each);
-  report.tellHeld();
+  report.endPart();
 }

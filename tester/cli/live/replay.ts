@@ -76,7 +76,7 @@ function show(file: string, impl: string, judged: Judged, write?: (suite: SuiteR
   if (judged.breach !== undefined) {
     const report = terminalReport(impl, { verbose: false, tellsAll: true });
     report.scenario(result);
-    report.tellHeld();
+    report.endPart();
   }
   return exitCodeOf(suite);
 }

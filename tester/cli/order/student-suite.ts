@@ -14,7 +14,7 @@ import { keepLastFailures, lastFailures } from "./last-failures";
 
 export type Output = Pick<
   SuiteOutput,
-  "problems" | "warnings" | "progress" | "early" | "scenario" | "tellHeld" | "compared"
+  "problems" | "warnings" | "progress" | "early" | "scenario" | "endPart" | "compared"
 >;
 
 export interface StudentSuite extends SuiteOptions {
@@ -79,7 +79,7 @@ function listenerFor(
       if (!compiled.has(result.lab)) compiled.set(result.lab, compiledHash(program));
       results.push(result);
       output.scenario(result);
-      if (endsPart(result) && !signal?.aborted) output.tellHeld();
+      if (endsPart(result) && !signal?.aborted) output.endPart();
     }),
     compared: keeping((result) => output.compared(result)),
   };

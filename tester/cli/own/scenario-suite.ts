@@ -6,15 +6,11 @@ import { builtPath } from "../../base/outputs";
 import { isUsageError } from "../../base/usage-error";
 import type { Scenario } from "../../course/choose-tests";
 import { ownScenarios } from "./own-files";
+import { failing, NEVER_MS } from "../jest/failing";
 
-/** Effectively disables jest's timeout, because runs have their own limits. */
-const NEVER_MS = 2 ** 31 - 1;
-
-/** Throws with a fake stack. Otherwise jest would show a line of this bundle, and treat lines that start with "at" as frames. */
+/** Rewords the lines that start with "at", because jest would treat them as stack frames. */
 function fail(message: string): never {
-  const error = new Error(message.replace(/^(\s+)at /gm, "$1in "));
-  error.stack = `${String(error)}\n    at node:internal/raftlab:1:1`;
-  throw error;
+  throw failing(message.replace(/^(\s+)at /gm, "$1in "));
 }
 
 function expectPass({ lab, name }: Scenario): void {

@@ -13,11 +13,10 @@ import { EXIT } from "../../run/outcome";
 import { decodeInPieces } from "../../base/text/decode";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { judgedHistory } from "../../history/judged-history";
-import { writeAsked } from "../output";
+import { writeAsked, writeJson } from "../output";
 import { pageParts } from "../../report/page-parts";
 import { paintOfOutput, print, sayAside } from "../say";
 import { UsageError } from "../../base/usage-error";
-import { jsonFile } from "../../base/text/json";
 
 /** The raw command-line options of `raftlab check-history`. */
 export interface CheckHistoryOptions {
@@ -161,10 +160,6 @@ function resultsOf(report: HistoryReport): HistoryResults {
           },
         }),
   };
-}
-
-function writeJson(file: string, results: HistoryResults): void {
-  writeAsked(file, jsonFile(results));
 }
 
 const NO_PICTURE = `none, because it would be too large for a browser. The limit is ${DRAWN_OPERATIONS_MAX.toLocaleString("en-US")} operations.`;

@@ -10,11 +10,10 @@ import { checkLab, scenarioNamed } from "../../course/choose-tests";
 import { chooseJobs } from "../../run/jobs";
 import { compiledFor } from "../compiled-program";
 import { interruptSignal } from "../interrupt";
-import { writeAsked } from "../output";
+import { writeJson } from "../output";
 import { paintOfOutput, say } from "../say";
 import { submissionFolder, type SubmissionAsked } from "../submission";
 import { UsageError } from "../../base/usage-error";
-import { jsonFile } from "../../base/text/json";
 import { exploreProgram, type Bounds, type Coverage } from "../../search/explorer";
 
 /** The raw command-line options of `raftlab explore`. */
@@ -72,10 +71,7 @@ export async function explore(lab: string, options: ExploreOptions): Promise<num
   say(shownLines(summaryOf(bounds, coverage, isComplete, wallMs)));
   if (options.json !== undefined) {
     const found = coverage.found.map(({ token, violation }) => ({ token, law: violation?.law }));
-    writeAsked(
-      options.json,
-      jsonFile({ format: "raftlab/explore/1", ...bounds, isComplete, ...coverage, found, wallMs }),
-    );
+    writeJson(options.json, { format: "raftlab/explore/1", ...bounds, isComplete, ...coverage, found, wallMs });
   }
   if (coverage.found.length > 0) return EXIT.fail;
   return isComplete && coverage.unknown === 0 ? EXIT.pass : EXIT.unknown;

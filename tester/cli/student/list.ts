@@ -2,14 +2,13 @@
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { labTitle } from "../../report/terminal/test-lines";
 import { fitted, hung } from "../../report/terminal/fitted";
-import { widthOf } from "../../report/terminal/width";
 import { isInEdition, numbersIn } from "../../course/editions";
 import { allLabsAbout, defaultProtocol, labNames, scenariosOf, testsBeyond } from "../../course/registry";
 import { DEFAULT_SEEDS } from "../../course/tiers";
 import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { chooseScenarios, type Scenario } from "../../course/choose-tests";
 import { checkLabsSupported, editionAt } from "../course-numbers";
-import { say } from "../say";
+import { say, widthOfOutput } from "../say";
 
 /** The maximum width of the column of names. A longer name gets its own line. */
 const NAME_MAX = 34;
@@ -45,7 +44,7 @@ export function list(what: readonly string[], impl = DEFAULT_IMPL): number {
   if (edition !== undefined) checkLabsSupported(what, impl, edition);
   const all = edition === undefined ? labNames() : allLabsAbout(defaultProtocol());
   const chosen = chooseScenarios(what.length === 0 ? all.filter((lab) => isInEdition(edition, lab)) : what);
-  const width = widthOf(process.stdout, process.env);
+  const width = widthOfOutput();
   for (const [i, lab] of [...new Set(chosen.map((each) => each.lab))].entries()) {
     if (i > 0) say(line``);
     if (edition !== undefined) say(labTitle(lab, numbersIn(edition)));

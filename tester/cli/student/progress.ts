@@ -18,7 +18,6 @@ import { fitted } from "../../report/terminal/fitted";
 import type { Paint } from "../../report/terminal/paint";
 import { hiddenLines } from "../../report/terminal/summary";
 import { labName, labTitle, type Numbers } from "../../report/terminal/test-lines";
-import { widthOf } from "../../report/terminal/width";
 import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { chooseProtocol, labsFor } from "../choose";
 import { isInEdition, numbersIn } from "../../course/editions";
@@ -26,7 +25,7 @@ import { editionAt } from "../course-numbers";
 import { checkImpl, starterFor } from "../submission";
 import { latestResults } from "../latest-results";
 import { CurrentPrograms } from "../order/current-programs";
-import { paintOfOutput, say } from "../say";
+import { paintOfOutput, say, widthOfOutput } from "../say";
 
 /** The width of a progress bar, in columns. */
 const BAR = 20;
@@ -121,7 +120,7 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
   );
   // A course may skip the elective parts, so they appear only once they have been run.
   const rows = all.filter(({ lab, isRun }) => isRun || !labPart(lab).isElective || defaultLabs().includes(lab));
-  const width = widthOf(process.stdout, process.env);
+  const width = widthOfOutput();
   const protocols = [...new Set(labs.map(spokenIn))];
   const lines = protocols.flatMap((protocol) => {
     const own = rows.filter(({ lab }) => spokenIn(lab) === protocol).map((row) => rowLine(row, paint));

@@ -10,15 +10,13 @@ import { chooseScenarios } from "../../course/choose-tests";
 import { chooseJobs } from "../../run/jobs";
 import { compiledFor } from "../compiled-program";
 import { interruptSignal } from "../interrupt";
-import { writeAsked } from "../output";
-import { paintOfOutput, say } from "../say";
+import { writeJson } from "../output";
+import { paintOfOutput, say, widthOfOutput } from "../say";
 import { submissionFolder, type SubmissionAsked } from "../submission";
 import { UsageError } from "../../base/usage-error";
-import { jsonFile } from "../../base/text/json";
 import { searchGuided, type GuidedResult } from "../../search/guided";
 import type { Suspicion } from "../../search/suspicions";
 import { fitted } from "../../report/terminal/fitted";
-import { widthOf } from "../../report/terminal/width";
 import { replayCommand } from "../../report/run-commands";
 import { explain } from "../../explain/explain";
 
@@ -56,14 +54,14 @@ export async function search(names: readonly string[], options: SearchOptions): 
   say(shownLines(summaryOf(result)));
   const { failed, ...figures } = result;
   const found = failed && { token: failed.outcome.token, law: failed.outcome.violation?.law };
-  if (options.json !== undefined) writeAsked(options.json, jsonFile({ format: "raftlab/search/1", ...figures, found }));
+  if (options.json !== undefined) writeJson(options.json, { format: "raftlab/search/1", ...figures, found });
   if (failed !== undefined) return EXIT.fail;
   return result.unknown === 0 ? EXIT.pass : EXIT.unknown;
 }
 
 function suspicionText({ words, source, what, token }: Suspicion, impl: string): Shown {
   const rule = line`A run passed, but seems to contain a mistake (${shownLine(source)}): ${shownLine(words)}`;
-  const told = fitted(paragraph([rule, line`  ${shownLine(what)}`]), widthOf(process.stdout, process.env));
+  const told = fitted(paragraph([rule, line`  ${shownLine(what)}`]), widthOfOutput());
   return line`${told}\n  ${replayCommand(token, impl)}\n`;
 }
 

@@ -2,7 +2,6 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";
 import { fitted } from "../../report/terminal/fitted";
-import { widthOf } from "../../report/terminal/width";
 import { labName } from "../../report/terminal/test-lines";
 import { few } from "../../base/text/few";
 import type { Paint } from "../../report/terminal/paint";
@@ -14,11 +13,10 @@ import { labNames } from "../../course/registry";
 import { checkSubmission, chooseProtocol, labsFor, protocolOfParts } from "../choose";
 import { partsNamed } from "../../course/choose-tests";
 import { starterFor } from "../submission";
-import { writeAsked } from "../output";
-import { paintOfOutput, print } from "../say";
+import { writeJson } from "../output";
+import { paintOfOutput, print, widthOfOutput } from "../say";
 import { acceptanceOf, type Acceptance, type Part } from "./submit-check/acceptance";
 import { hashOf, shortHash, type Submission } from "../../grade/intake/submission";
-import { jsonFile } from "../../base/text/json";
 
 /** The raw command-line options of `raftlab submit-check`. */
 export interface SubmitCheckOptions {
@@ -105,7 +103,7 @@ export async function submitCheck(names: readonly string[], options: SubmitCheck
   const impl = checkSubmission(starterFor(options.impl, protocol ?? protocolOfParts(labs)));
   const acceptance = await acceptanceOf(impl, labs, protocol);
   const text = textOf(acceptance, impl, paintOfOutput());
-  print(fitted(text, widthOf(process.stdout, process.env)));
-  if (options.json !== undefined) writeAsked(options.json, jsonFile(jsonOf(acceptance)));
+  print(fitted(text, widthOfOutput()));
+  if (options.json !== undefined) writeJson(options.json, jsonOf(acceptance));
   return acceptance.parts.every(({ isGradable }) => isGradable) ? EXIT.pass : EXIT.fail;
 }

@@ -109,19 +109,13 @@ export async function test(what: readonly string[], options: TestOptions, watche
     report.abandon();
     return EXIT.unknown;
   }
-  if (options.inProcess) tellAll(suite, report);
+  if (options.inProcess) report.all(suite);
   report.end(suite);
   if (options.marks) printMarks(suite);
   keepLatest(suite);
   if (options.json !== undefined) writeResults(options.json, withSubmissionHash(suite), seeds, base);
   if (options.lcov !== undefined) writeAsked(options.lcov, lcovText(impl, suite.coverage ?? []));
   return exitCodeOf(suite);
-}
-
-/** Reports all problems and results of a suite that has already finished. */
-export function tellAll(suite: SuiteResult, report: ReturnType<typeof terminalReport>): void {
-  if (suite.problems.length > 0) report.problems(suite.problems);
-  for (const result of suite.scenarios) report.scenario(result);
 }
 
 async function inProcess(

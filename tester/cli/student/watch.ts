@@ -14,9 +14,7 @@ import { onSave } from "./saves";
 import { say, whenPrinted } from "../say";
 import { checkImpl } from "../submission";
 import { SUPERSEDED, test, testsAskedFor, type TestOptions } from "./test";
-
-/** The exit code that shells use for Ctrl-C. */
-const INTERRUPTED = 130;
+import { INTERRUPTED } from "../interrupt";
 
 /** Restarts the tests on request, aborting any round that is still running. */
 class Rerun {

@@ -3,7 +3,6 @@
  * changed. `node fuzz.js judge SEED BOUNDARY` is the child process that runs the cases.
  */
 import "../../load-course";
-import { createHash } from "node:crypto";
 import { Socket } from "node:net";
 import { join } from "node:path";
 import { interruptSignal } from "../../cli/interrupt";
@@ -19,6 +18,7 @@ import { judge } from "./boundary";
 import { CASES_FD, CaseProcess, type Answer } from "./case-process";
 import { keep } from "./corpus";
 import { Checkpoint } from "../../base/checkpoint";
+import { sha256 } from "../../base/platform/sha256";
 
 /** The combined CPU time limit for both runs of a case. Legitimate cases take less than a second. */
 const LIMIT_MS = 20_000;
@@ -34,16 +34,10 @@ interface CaseProgress {
   digest: string;
 }
 
-function hashOf(...texts: readonly (string | Buffer)[]): string {
-  const hash = createHash("sha256");
-  for (const text of texts) hash.update(text);
-  return hash.digest("hex");
-}
-
 async function campaign(seed: number, total: number, only: string): Promise<number> {
   const file = join(kitRoot(), ".raftlab", "fuzz", `${seed}${only}.json`);
   // Hash the built files, because the cases reach far more code than the kit's hash covers.
-  const kit = hashOf(...(["fuzz.js", "cli.js", "child.js", "inside.js"] as const).map((name) => builtFile(name)));
+  const kit = sha256((["fuzz.js", "cli.js", "child.js", "inside.js"] as const).map((name) => builtFile(name)));
   const checkpoint = new Checkpoint<CaseProgress>(file, kit);
   const stage = (process.env.FRESH ? undefined : checkpoint.read()) ?? { done: 0, findings: 0, digest: "" };
   if (stage.done > 0) say(line`Resuming after ${stage.done} cases (FRESH=1 starts over).`);
@@ -60,7 +54,7 @@ async function campaign(seed: number, total: number, only: string): Promise<numb
       stage.findings++;
       tell(stage.done, draws.case(stage.done), answer);
     }
-    stage.digest = hashOf(stage.digest, answer.hash);
+    stage.digest = sha256([stage.digest, answer.hash]);
     if (++stage.done % NOTED_EVERY === 0) checkpoint.write(stage);
     progress.update(stage.done, total);
   }
@@ -86,7 +80,7 @@ function serveCases(draws: Draws): void {
   const hear = async (number: string): Promise<void> => {
     const { boundary, input } = draws.case(Number(number));
     const { told, finding } = await judge(boundary, input);
-    const answer: Answer = { hash: hashOf(told), ...(finding !== undefined && { finding, told }) };
+    const answer: Answer = { hash: sha256([told]), ...(finding !== undefined && { finding, told }) };
     parent.write(`${JSON.stringify(answer)}\n`);
   };
   readLines(

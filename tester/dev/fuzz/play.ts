@@ -92,7 +92,6 @@ export function report(suite: SuiteResult, folder: string): void {
   if (suite.fault !== undefined) throw new Error(suite.fault);
   const failures = { folder, parts: () => pageParts("timeline-page") };
   const told = new SuiteOutput({ write: print, paint: paintFor(false), impl: "starter", verbose: true, failures });
-  if (suite.problems.length > 0) told.problems(suite.problems);
-  for (const result of suite.scenarios) told.scenario({ ...result, wallMs: 0 });
+  told.all({ ...suite, scenarios: suite.scenarios.map((result) => ({ ...result, wallMs: 0 })) });
   told.end({ ...suite, wallMs: 0 });
 }

@@ -14,10 +14,9 @@ import type { Drawn } from "../../../report/timeline/page-content";
 import { svgOfRun, type Between } from "../../../report/timeline/run-svg";
 import { runAgain } from "../../rerun";
 import { chooseRun } from "../../choose";
-import { terminalReport, writeAsked } from "../../output";
+import { printRuns, terminalReport, writeAsked } from "../../output";
 import { isLiveRecord } from "../../live/replay";
 import { printData, say, sayAside } from "../../say";
-import { tellAll } from "../test";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { nearest, UsageError } from "../../../base/usage-error";
 
@@ -143,8 +142,6 @@ function liveRun(file: string, impl: string): { suite: SuiteResult; impl: string
 /** Reports why there is no trace: the submission doesn't compile, the run never finished, or it was interrupted. */
 function reportNoTrace(suite: SuiteResult, impl: string): number {
   const report = terminalReport(impl, { verbose: false, tellsAll: true });
-  tellAll(suite, report);
-  report.tellHeld();
-  if (suite.fault !== undefined) report.fault(suite.fault);
+  printRuns(suite, report);
   return exitCodeOf(suite);
 }

@@ -1,7 +1,5 @@
 import type { Finding } from "../../../search/fixed/fix-check";
-import { keepToken } from "../../kept-token";
 import { fitted } from "../../../report/terminal/fitted";
-import { widthOf } from "../../../report/terminal/width";
 import { progressOn } from "../../../report/terminal/progress";
 import { EXIT } from "../../../run/outcome";
 import { parseToken, tokenOf } from "../../../course/token";
@@ -10,14 +8,14 @@ import { chooseJobs } from "../../../run/jobs";
 import { interruptSignal } from "../../interrupt";
 import { answerText, whyNoAnswer } from "./fixed-answer";
 import { failuresFolder, keptFailure } from "../../kept-failure";
-import { writeAsked } from "../../output";
-import { paintOfOutput, say } from "../../say";
+import { writeJson } from "../../output";
+import { paintOfOutput, say, widthOfOutput } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { UsageError } from "../../../base/usage-error";
-import { jsonFile } from "../../../base/text/json";
 import { checkEdit } from "../../../search/fixed/with-programs";
 import { problemsText } from "../../../report/problems";
 import { gate } from "../../../run/suite";
+import { keepToken } from "../../failure-files";
 
 /** The raw command-line options of `raftlab fixed`. */
 export interface FixedOptions extends SubmissionAsked {
@@ -37,7 +35,7 @@ export async function fixed(text: string, options: FixedOptions): Promise<number
       `The tester has no saved failure for ${text}. First test or replay the failing code. Then fix it and run this command again.`,
     );
   }
-  const width = widthOf(process.stdout, process.env);
+  const width = widthOfOutput();
   const gated = await gate(impl, scenario.role ?? "raft", undefined, { protocol: run.protocol });
   if ("problems" in gated) {
     say(problemsText(gated.problems, impl, paintOfOutput(), width));
@@ -59,7 +57,7 @@ export async function fixed(text: string, options: FixedOptions): Promise<number
   }
   if (found.shows !== undefined) keepToken(found.shows.token, failuresFolder());
   say(answerText(found, impl, kept.program.hash === program.hash, width));
-  if (options.json !== undefined) writeAsked(options.json, jsonFile(jsonOf(found)));
+  if (options.json !== undefined) writeJson(options.json, jsonOf(found));
   return found.answer === "fixed" ? EXIT.pass : EXIT.fail;
 }
 

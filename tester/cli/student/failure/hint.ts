@@ -4,14 +4,13 @@ import { notStartedText } from "../../../report/terminal/not-started";
 import { pathIn } from "../../../report/source-lines";
 import { problemsText } from "../../../report/problems";
 import { fitted } from "../../../report/terminal/fitted";
-import { widthOf } from "../../../report/terminal/width";
 import { EXIT, type RunOutcome } from "../../../run/outcome";
 import { tokenOf } from "../../../course/token";
 import { joined, line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
 import { runAgain } from "../../rerun";
 import { chooseRun } from "../../choose";
 import { changesOf, fieldsOf } from "./hinted-fields";
-import { paintOfOutput, say } from "../../say";
+import { paintOfOutput, say, widthOfOutput } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { HUNT_FILE } from "../../../engine/realm/entries";
 import { areHintsAllowed, HINTS_FILE, takeHint } from "./taken-hints";
@@ -73,7 +72,7 @@ function printHints(token: string, impl: string, { rule, known, event, hints }: 
     : line`For the next hint, run the same command again. ${HINTS_FILE} counts your hints.`;
   const lines = [...known, line``, ...told, ...(told.length > 0 ? [line``] : []), closing];
   const command = isLast ? [line`  ${replayCommand(token, impl)} ${option}`] : [];
-  say(paragraph([...lines.map((text) => fitted(text, width())), ...command]));
+  say(paragraph([...lines.map((text) => fitted(text, widthOfOutput())), ...command]));
 }
 
 export async function hint(text: string, options: SubmissionAsked): Promise<number> {
@@ -86,26 +85,22 @@ export async function hint(text: string, options: SubmissionAsked): Promise<numb
     throw new UsageError(`${impl} is a bug hunt (it contains ${HUNT_FILE}), and bug hunts have no hints.`);
   const { problems, scenarios } = await runAgain(chosen, impl);
   if (problems.length > 0) {
-    say(problemsText(problems, impl, paintOfOutput(), width()));
+    say(problemsText(problems, impl, paintOfOutput(), widthOfOutput()));
     return EXIT.fail;
   }
   const [{ verdict, shown: run, trace }] = scenarios;
   if (verdict === "not-started" && run?.violation !== undefined) {
-    say(notStartedText(run.violation, impl, paintOfOutput(), width()));
+    say(notStartedText(run.violation, impl, paintOfOutput(), widthOfOutput()));
     return EXIT[verdict];
   }
   if (verdict !== "fail" || run === undefined) {
-    say(fitted(line`${shownLine(token)} doesn't fail now, so there is no hint.`, width()));
+    say(fitted(line`${shownLine(token)} doesn't fail now, so there is no hint.`, widthOfOutput()));
     return EXIT[verdict];
   }
   const hints = hintsFor(run, trace, new Sources(impl, undefined, serviceFiles()).files);
-  if (hints === undefined) say(fitted(withoutHint(run, impl), width()));
+  if (hints === undefined) say(fitted(withoutHint(run, impl), widthOfOutput()));
   else printHints(token, impl, hints);
   return EXIT.pass;
-}
-
-function width(): number {
-  return widthOf(process.stdout, process.env);
 }
 
 /** Returns advice for a failure whose cause the tester isn't sure of. */

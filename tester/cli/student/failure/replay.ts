@@ -1,22 +1,20 @@
 import { traceOf } from "../../../explain/parsed-trace";
 import { logText } from "../../../report/log";
 import { pageOfRun } from "../../../report/timeline/run-page";
-import { widthOf } from "../../../report/terminal/width";
 import type { ChooseDelivery } from "../../../run/debugger/in-process";
 import { kitIdentity, labHashes } from "../../../run/kit-identity";
 import type { SuiteResult } from "../../../run/result";
 import { exitCodeOf } from "../../../run/verdict";
 import { line, paragraph, shown, shownLine } from "../../../base/text/shown";
 import { runAgain, seedsOf } from "../../rerun";
-import { chooseRun } from "../../choose";
+import { chooseRun, type ChosenRun } from "../../choose";
 import { differences, readExpected, type Identity } from "./expect";
-import { terminalReport, writeAsked, writeResults } from "../../output";
+import { printRuns, terminalReport, writeAsked, writeResults } from "../../output";
 import { pageParts } from "../../../report/page-parts";
 import { debugLive, isLiveRecord, replayLive } from "../../live/replay";
-import { paintOfOutput, print, say } from "../../say";
+import { paintOfOutput, print, say, widthOfOutput } from "../../say";
 import { breakpointChoice } from "./breakpoint-choice";
 import { submissionFolder, withSubmissionHash, type SubmissionAsked } from "../../submission";
-import { tellAll } from "../test";
 import { languageIn } from "../../../submission/sources";
 import { runWithVariables, variablesOf } from "./with-variables";
 import { withAccount } from "../../../explain/explain";
@@ -45,20 +43,14 @@ export async function replay(token: string, options: ReplayOptions): Promise<num
   const isHere = options.inProcess || choose !== undefined;
   const ran = await (isHere ? inProcess(impl, chosen, choose) : inChild(chosen, impl, options));
   const suite = withSubmissionHash(ran);
-  tellAll(suite, report);
-  report.tellHeld();
-  if (suite.fault !== undefined) report.fault(suite.fault);
+  printRuns(suite, report);
   writeRun(suite, impl, options);
   printHashes(suite, expected, options.verbose ?? false);
   if (options.json !== undefined) writeResults(options.json, suite, seedsOf(chosen), run.seed);
   return exitCodeOf(suite);
 }
 
-function inChild(
-  chosen: ReturnType<typeof chooseRun>,
-  impl: string,
-  { html, env }: ReplayOptions,
-): Promise<SuiteResult> {
+function inChild(chosen: ChosenRun, impl: string, { html, env }: ReplayOptions): Promise<SuiteResult> {
   const inspects = html === undefined ? "failed" : "all";
   const variables = env && variablesOf(env);
   if (variables === undefined || languageIn(impl) === undefined) return runAgain(chosen, impl, inspects);
@@ -79,7 +71,7 @@ function replayRecord(file: string, options: ReplayOptions): Promise<number> {
 
 async function inProcess(
   impl: string,
-  { run, scenario }: ReturnType<typeof chooseRun>,
+  { run, scenario }: ChosenRun,
   choose: ChooseDelivery | undefined,
 ): Promise<SuiteResult> {
   const { runInProcess } =
@@ -96,8 +88,7 @@ function writeRun(suite: SuiteResult, impl: string, options: ReplayOptions): voi
 function writeTrace({ scenarios }: SuiteResult, options: ReplayOptions): void {
   const { shown: run, trace } = scenarios[0] ?? {};
   if (run === undefined || trace === undefined) return;
-  if (options.log)
-    print(line`\n${logText(traceOf(run, trace).events, [run.token], { width: widthOf(process.stdout, process.env) })}`);
+  if (options.log) print(line`\n${logText(traceOf(run, trace).events, [run.token], { width: widthOfOutput() })}`);
   if (options.trace !== undefined) writeAsked(options.trace, trace);
 }
 

@@ -4,7 +4,6 @@ import { extentInWords, remainingSteps } from "../../../search/shrink/describe-r
 import { replayCommand } from "../../../report/run-commands";
 import { accountOf } from "../../../explain/account";
 import { failureText } from "../../../report/failure";
-import { keepToken } from "../../kept-token";
 import { progressOn } from "../../../report/terminal/progress";
 import type { RunReply } from "../../../run/child/child-messages";
 import { EXIT } from "../../../run/outcome";
@@ -15,14 +14,14 @@ import { chooseJobs } from "../../../run/jobs";
 import { compiledFor } from "../../compiled-program";
 import { interruptSignal } from "../../interrupt";
 import { failuresFolder } from "../../kept-failure";
-import { writeAsked } from "../../output";
+import { writeJson } from "../../output";
 import { paintOfOutput, say } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { UsageError } from "../../../base/usage-error";
-import { jsonFile } from "../../../base/text/json";
 import { withPool } from "../../../run/child/with-pool";
 import { Budget } from "../../../run/search/budget";
 import { cpuMs } from "../../../base/platform/cpu-clock";
+import { keepToken } from "../../failure-files";
 
 /** The raw command-line options of `raftlab shrink`. */
 export interface ShrinkOptions extends SubmissionAsked {
@@ -100,7 +99,7 @@ function report(shrunk: Shrunk, context: ReportContext): number {
     };
     const written = { format: "raftlab/shrink/1", from: { token: reply.outcome.token, ...sizes(first) }, smaller };
     const json = { ...written, runs, isComplete, cpuMs: context.spentMs };
-    writeAsked(options.json, jsonFile(json));
+    writeJson(options.json, json);
   }
   return EXIT.fail;
 }

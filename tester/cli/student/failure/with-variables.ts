@@ -5,11 +5,10 @@ import { isAudit, parseEdits, printEdits, type Edit } from "../../../engine/trac
 import type { TraceEvent } from "../../../engine/trace/event";
 import { Trace } from "../../../engine/trace/trace";
 import type { SuiteResult } from "../../../run/result";
-import type { chooseRun } from "../../choose";
+import { type ChosenRun } from "../../choose";
 import { runAgain } from "../../rerun";
 import { sayAside } from "../../say";
 
-type Chosen = ReturnType<typeof chooseRun>;
 type Variables = Readonly<Record<string, string>>;
 
 /** Parses the values of `--env`. @throws UsageError */
@@ -25,7 +24,7 @@ export function variablesOf(typed: readonly string[]): Variables {
 
 /** Replays with the variables, keeping the original token. Warns if they change the run's outcome. */
 export async function runWithVariables(
-  chosen: Chosen,
+  chosen: ChosenRun,
   impl: string,
   inspects: "failed" | "all",
   variables: Variables,
