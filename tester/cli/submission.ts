@@ -55,7 +55,7 @@ export function starterFor(impl: string, protocol: string): string {
 export function checkImpl(impl: string, protocol = defaultProtocol()): string {
   const own = starterFor(impl, protocol);
   if (own !== impl) return own;
-  if (!existsSync(impl)) throw new UsageError(`The folder ${impl} doesn't exist. Check the path in --impl or IMPL=.`);
+  checkExists(impl);
   // Follow a symlink that the user typed, as submit-check does.
   const real = realpathSync(impl);
   const whole = LANGUAGES.flatMap((language) => language.folderAround(real) ?? []).at(0);
@@ -67,6 +67,10 @@ export function checkImpl(impl: string, protocol = defaultProtocol()): string {
   if (folder !== undefined) return folder === real ? impl : join(impl, relative(real, folder));
   if (problem === undefined) return unpacked(files);
   throw new UsageError(`${impl} is not a submission. ${problem}`);
+}
+
+export function checkExists(impl: string): void {
+  if (!existsSync(impl)) throw new UsageError(`The folder ${impl} doesn't exist. Check the path in --impl or IMPL=.`);
 }
 
 const warned = new Set<string>();

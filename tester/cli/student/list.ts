@@ -9,6 +9,7 @@ import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown 
 import { chooseScenarios, type Scenario } from "../../course/choose-tests";
 import { checkLabsSupported, editionAt } from "../course-numbers";
 import { say, widthOfOutput } from "../say";
+import { checkExists } from "../submission";
 
 /** The maximum width of the column of names. A longer name gets its own line. */
 const NAME_MAX = 34;
@@ -40,6 +41,8 @@ function table(scenarios: readonly Scenario[], width: number): Shown[] {
 }
 
 export function list(what: readonly string[], impl = DEFAULT_IMPL): number {
+  // The tests can be listed without a starter.
+  if (impl !== DEFAULT_IMPL) checkExists(impl);
   const edition = editionAt(impl);
   if (edition !== undefined) checkLabsSupported(what, impl, edition);
   const all = edition === undefined ? labNames() : allLabsAbout(defaultProtocol());
