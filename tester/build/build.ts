@@ -1,7 +1,4 @@
-/**
- * The build script: `ts-node --transpile-only tester/build/build.ts WHAT...`. Each argument names a distribution or one output
- * file.
- */
+/** The build script: `ts-node --transpile-only tester/build/build.ts WHAT...`. WHAT is a distribution or one output file. */
 import { join } from "node:path";
 import { buildOutputs } from "./bundling";
 import { notesOnLabs } from "./course/lab-files";
@@ -10,7 +7,6 @@ import { OUTPUTS, outputsOf, type OutputName, type Place } from "../base/outputs
 
 const PLACES: readonly string[] = ["kit", "handout", "package", "gradescope"] satisfies Place[];
 
-/** Returns the outputs that an argument names. @throws Error if it is neither a distribution nor an output */
 function namesFor(word: string): OutputName[] {
   if (PLACES.includes(word)) return outputsOf(word as Place);
   if (word in OUTPUTS) return [word as OutputName];
@@ -24,7 +20,7 @@ async function build(kit: string, words: readonly string[]): Promise<void> {
   for (const note of notesOnLabs(kit)) process.stderr.write(`Note: ${note}\n`);
 }
 
-// esbuild is a Go program, and by default spends a sixth of its time on garbage collection.
+// esbuild is a Go program, and by default spends a sixth of its time on garbage collection. Make it collect less often.
 process.env.GOGC ??= "400";
 
 build(join(__dirname, "..", ".."), process.argv.slice(2)).catch((error: Error) => {

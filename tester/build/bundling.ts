@@ -10,7 +10,6 @@ import { LICENSES, Licenses } from "./licenses";
 import { jsonFile } from "../base/text/json";
 import { withOldPaths } from "./course/old-paths";
 
-/** The esbuild options for each runtime. */
 const BUNDLING = {
   node: { bundle: true, platform: "node", format: "cjs", target: "node20", external: Object.keys(EXTERNALS) },
   realm: { bundle: true, platform: "browser", format: "iife", target: "es2022" },
@@ -66,7 +65,6 @@ function dataFile(kit: string, name: OutputName, text: string): OutputFile {
   return { path: join(kit, builtPath(name)), contents: Buffer.from(text), text, hash: "" };
 }
 
-/** Returns the file with the kit's hashes, if `names` includes it. */
 async function hashesFile(
   kit: string,
   names: readonly OutputName[],

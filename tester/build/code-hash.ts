@@ -7,11 +7,9 @@ import { tokenizer } from "acorn";
 import { transform, type Loader } from "esbuild";
 import { packagePath } from "../base/packages";
 
-/** The hashed form of one file. */
 interface Module {
   /** The SHA-256, in hex, of the code without its import paths. */
   hash: string;
-  /** The imported files, in source order. */
   imports: string[];
   /** The hint texts that were removed before hashing, because they don't affect verdicts. */
   hints: string[];
@@ -25,7 +23,6 @@ const HINT = /(?<=\boften[:=])(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`(?:[^`\\$]
 
 const LOADERS: Readonly<Record<string, Loader>> = { ".css": "css", ".json": "json" };
 
-/** Returns the SHA-256, in hex, of plain data. */
 export function hashOf(...parts: readonly unknown[]): string {
   return createHash("sha256").update(JSON.stringify(parts)).digest("hex");
 }

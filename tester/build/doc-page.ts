@@ -2,7 +2,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** The files and folders that contain documentation. */
 const PLACES = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", "docs", "labs"];
 
 /** Returns all documentation pages, relative to `root`. */
@@ -22,13 +21,11 @@ export function anchorOf(heading: string): string {
     .replaceAll(" ", "-");
 }
 
-/** Returns the anchors of all headings on a page. */
 function anchorsOf(text: string): string[] {
   const prose = text.replace(/^```[\s\S]*?^```/gm, "");
   return [...prose.matchAll(/^#+ (.+)$/gm)].map(([, heading]) => anchorOf(heading));
 }
 
-/** A reference to a page, and optionally to one of its sections. */
 export interface Citation {
   page: string;
   anchor?: string;
@@ -42,15 +39,12 @@ export function linksOf(page: string, text: string): Citation[] {
   }));
 }
 
-/**
- * Returns the pages that a source cites by path (`docs/students/limits.md#time-limits`) or by an uppercase name (`SECURITY.md`).
- */
+/** Returns the pages that a source cites by path (`docs/students/limits.md#time-limits`) or by name (`SECURITY.md`). */
 export function citationsIn(text: string): Citation[] {
   const cited = /(?<![\w./-])((?:docs|labs)\/[\w./-]+\.md|[A-Z]{3,}\.md)(?:#([\w-]+))?/g;
   return [...text.matchAll(cited)].map(([, page, anchor]) => ({ page, anchor }));
 }
 
-/** Returns the citations whose file or section doesn't exist. */
 export function deadLinks(root: string, citations: readonly Citation[]): string[] {
   return citations.flatMap(({ page, anchor }) => {
     const text = textOf(join(root, page));

@@ -11,7 +11,6 @@ import { anchorOf } from "./doc-page";
 import type { FoundSection } from "../playground/handbook/section";
 import { escape } from "../report/markup";
 
-/** The script with the search index, at the top of the site. */
 const SEARCH_DATA = "handbook-search.js";
 
 const markdown = new MarkdownIt({
@@ -25,7 +24,6 @@ markdown.core.ruler.push("anchors", ({ tokens }) => {
     if (token.type === "heading_open") token.attrSet("id", anchorOf(tokens[i + 1].content));
 });
 
-/** A page for students: its path in the kit, its title, and the HTML of its body. */
 export interface HandbookPage {
   path: string;
   title: string;

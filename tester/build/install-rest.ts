@@ -4,13 +4,10 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 
-/** An environment variable that skips the installation. The demo sets it, because it needs neither spreadsheets nor a queue. */
+/** If this environment variable is set, nothing is installed. The demo sets it, because it needs no other packages. */
 export const NEEDS_NO_MORE = "RAFTLAB_NEEDS_NO_MORE";
 
-/**
- * Call this before loading one of the remaining packages. If npm fails, it prints the reason, and the command continues without
- * them.
- */
+/** Call this before loading such a package. If npm fails, it prints the reason, and the command continues without it. */
 export function installRest(): void {
   const script = join(kitRoot(), "tester", "build", "install.cjs");
   const isPartial = existsSync(join(kitRoot(), "node_modules", ".raftlab-first")) && existsSync(script);

@@ -65,7 +65,6 @@ function installFirst() {
   return true;
 }
 
-/** Installs the remaining packages, if only the first step has run so far. */
 function installRest() {
   if (!existsSync(FIRST_MARK)) return true;
   process.stderr.write("Installing the other packages in package-lock.json ...\n");

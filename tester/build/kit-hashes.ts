@@ -17,7 +17,7 @@ const JUDGING = /^tester\/((api|kit|load-course)\.ts$|(base|engine|submission|la
 
 const GRADE_SEEDS = "tester/course/grade-seeds.json";
 
-/** The first two files only locate other files. A handout has only part of the last file, so that one is hashed per test. */
+/** The first two files only locate other files. A handout has only part of GRADE_SEEDS, so seedsOf hashes it test by test. */
 const LEFT_OUT = ["tester/base/outputs.ts", "tester/base/kit-root.ts", GRADE_SEEDS];
 
 /** Scenarios that no graded test uses: those for `explore`, the playground and students' own tests. */
@@ -46,10 +46,7 @@ const JUDGES = [
   "tester/kit.ts",
 ];
 
-/**
- * The entry points of the code that produces a grading's messages and timelines. A handout has no grader, so it lacks some of
- * them.
- */
+/** The entry points of the code for a grading's messages and timelines. A handout has no grader, so it lacks some. */
 const EXPLAINERS = [
   "tester/grade/execute/failure.ts",
   "tester/grade/pages/timelines.ts",
@@ -75,7 +72,6 @@ async function settingsOf(kit: string): Promise<Judged> {
   return module.exports;
 }
 
-/** Hashes the files of one kit. */
 class KitHasher {
   /** The hint texts of all code hashed so far. */
   private readonly hints = new Set<string>();
@@ -108,15 +104,12 @@ class KitHasher {
     return Promise.all([hashed(open), hashed(hidden.map((name) => `hidden/${name}`))]);
   }
 
-  /** Hashes the scenarios that belong to no lab part. */
   stories(): Promise<string> {
     const roots = STORIES.map((path) => join(this.kit, path));
     return this.hash(roots, () => false);
   }
 
-  /**
-   * Hashes the code that explains failures. Call this last, because it includes the hints collected from the engine and the labs.
-   */
+  /** Hashes the code that explains failures. Call it last, because it includes the hints from the engine and the labs. */
   async explanations(): Promise<string | undefined> {
     const roots = EXPLAINERS.map((path) => join(this.kit, path));
     if (!roots.every((file) => existsSync(file))) return undefined;
@@ -133,7 +126,7 @@ class KitHasher {
   }
 }
 
-/** Lists the seed counts of the open tests. A grading records the counts of all its tests in its plan. */
+/** Lists the seed counts of the open tests. A grading needs no hash of the others, since its plan records all counts. */
 function seedsOf(kit: string, parts: readonly LabFiles[], tests: Judged["tests"] = {}): string[] {
   const measured = JSON.parse(readFileSync(join(kit, GRADE_SEEDS), "utf8")) as Record<string, number>;
   const hidden = findLabs(kit).flatMap(({ lab, hidden }) => hidden.map((name) => `${lab}/${name}`));

@@ -9,7 +9,6 @@ type Scripts = Readonly<Record<string, string>>;
 /** Matches the names of the lab scripts: `test-2a`, `test-2`, `watch-2a`, `test-vr-1`. */
 const LAB_SCRIPT = /^(pretest|test|watch)-/;
 
-/** Returns the lab parts of the kit in `root`. */
 export function labParts(root: string): string[] {
   return findLabs(root).map(({ lab }) => lab);
 }
@@ -19,10 +18,7 @@ export function withWholeLabs(parts: readonly string[]): string[] {
   return [...new Set([...parts, ...parts.map((part) => part.replace(/(\d)[a-z]$|-\d$/, "$1"))])].sort();
 }
 
-/**
- * Returns the test scripts for each part and each whole lab, then the watch scripts, then the scripts for the student's own
- * tests. Without `./`, jest would also match the pattern against the folders above the kit.
- */
+/** In the jest patterns, `./` keeps jest from also matching the names of the folders above the kit. */
 function scriptsOf(parts: readonly string[]): Scripts {
   const tests = withWholeLabs(parts).flatMap((name) => [
     [`pretest-${name}`, "npm run --silent build"],

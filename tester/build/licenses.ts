@@ -3,7 +3,6 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Plugin } from "esbuild";
 
-/** The name of the collected license file in a bundle, a packed tester or a site. */
 export const LICENSES = "THIRD-PARTY-LICENSES.txt";
 
 const LICENSE_FILE = /^(licen[cs]e|copying|notice|third-?party)/i;
@@ -29,17 +28,14 @@ function textAt(...path: string[]): string {
     .trim();
 }
 
-/** Formats one section of the license file. */
 export function licenseSection(title: string, text: string): string {
   const rule = "=".repeat(80);
   return `\n${rule}\n${title}\n${rule}\n\n${text.trim()}\n`;
 }
 
-/** Collects the packages used by one or more builds. */
 export class Licenses {
   private readonly folders = new Set<string>();
 
-  /** Records the packages of every build that uses this plugin. */
   readonly plugin: Plugin = {
     name: "licenses",
     setup: (build) => {
@@ -59,10 +55,7 @@ export class Licenses {
     if (folder !== undefined && !resolve(this.kit).startsWith(folder)) this.folders.add(folder);
   }
 
-  /**
-   * Returns the license file.
-   * @param earlier the license file of previously built files that ship together with these
-   */
+  /** Returns the license file. `earlier` is that of previously built files that ship together with these. */
   text(earlier = HEAD): string {
     const own = [...this.folders].map((folder) => this.sectionOf(folder));
     return HEAD + [...new Set([...earlier.split(SECTION).slice(1), ...own])].sort().join("");

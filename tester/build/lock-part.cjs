@@ -1,6 +1,4 @@
-/**
- * Reduces a lock file to some of its packages. Plain JavaScript, because install.cjs needs it before any package is installed.
- */
+/** Reduces a lock file to some of its packages. It is plain JavaScript, because install.cjs runs before any installation. */
 
 /**
  * Dependencies of jest and ts-jest that the labs never load, about a third of all packages: Babel (ts-jest compiles the tests),
@@ -20,10 +18,7 @@ function pathOf(name, from, packages) {
   return pathOf(name, from.slice(0, Math.max(0, from.lastIndexOf("/node_modules/"))), packages);
 }
 
-/**
- * Returns a lock entry without the omitted dependencies. Clears its development flags, since the new manifest needs it at run
- * time.
- */
+/** Returns a lock entry without the omitted dependencies, and without its `dev` flags, since it is now needed at run time. */
 function without(leftOut, { dev: _, devOptional: __, ...entry }) {
   for (const field of ["dependencies", "peerDependencies"])
     if (field in entry) entry[field] = only(entry[field], (name) => !leftOut.test(name));

@@ -29,7 +29,6 @@ export function kitLock(kit: string): LockFile {
   return JSON.parse(readFileSync(join(kit, "package-lock.json"), "utf8")) as LockFile;
 }
 
-/** The two files that `npm ci` reads. */
 export interface RuntimeManifests {
   manifest: { name: string; version: string; private: true; dependencies: Texts; optionalDependencies?: Texts };
   lock: LockFile;
@@ -59,7 +58,6 @@ export function runtimeManifests(
   return { manifest: { name, version, private: true, dependencies }, lock: lockFor({ version, dependencies }, lock) };
 }
 
-/** Returns the manifest and the lock file as text, keyed by file name. */
 export function manifestFiles({ manifest, lock }: RuntimeManifests): Record<string, string> {
   return {
     "package.json": jsonFile(manifest),

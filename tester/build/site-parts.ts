@@ -16,7 +16,7 @@ import { packedFiles } from "./installed/packed-files";
 import { LICENSES, Licenses } from "./licenses";
 import { withoutNode } from "./without-node";
 
-/** Prebuilt modules for the course-specific code, keyed by the name under which that code imports them. */
+/** Packages that are prebundled for the course-specific part of the site's build, keyed by the name that it imports. */
 const FOR_HANDBOOK = { "markdown-it": "markdown-it", "highlight.js/lib/common": "highlight.js/lib/common" };
 const FOR_WORKER = { esbuild: "esbuild-wasm/lib/browser.js" };
 
@@ -43,10 +43,7 @@ export function packedFile(name: string, contents: string | Uint8Array): [name: 
   return [`${name}.packed`, gzipSync(contents)];
 }
 
-/**
- * Rejects imports of course-specific files. Otherwise every course would get the labs and settings of the checkout that was
- * packed.
- */
+/** Rejects imports of course-specific files, or every course would get the labs and settings of the packed checkout. */
 function withoutCourse(kit: string): Plugin {
   return {
     name: "without-course",
@@ -64,7 +61,6 @@ function modulePath(module: string): string {
   return `modules/${module.split("/")[0]}.cjs`;
 }
 
-/** Builds all assets, and returns their contents by path. */
 async function builtParts(kit: string, esbuildWasm: string): Promise<Map<string, string | Uint8Array>> {
   const licenses = new Licenses(kit);
   const parts = new Map<string, string | Uint8Array>();

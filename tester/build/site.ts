@@ -27,7 +27,6 @@ import { serviceFiles, services } from "../course/roles";
 /** A site with examples goes into a separate folder. A Raft with one bug is nearly a solution, so students must not get it. */
 const LECTURE_SITE = `${BUILT}/lecture-site`;
 
-/** Returns the site's folder, relative to the kit. */
 export function siteFolder(examples: string | undefined): string {
   return examples ? LECTURE_SITE : SITE;
 }
@@ -47,9 +46,7 @@ const DECLARED = ["tester/api.ts", "tester/realm/globals.d.ts", "tester/submissi
 
 const WORKER = "playground-worker.js";
 
-/**
- * Returns a lab part's subfolder of `starter/`. Each protocol other than Raft has one, which is a complete submission by itself.
- */
+/** Returns a lab part's subfolder of `starter/`. Each protocol except Raft has one, which is a submission of its own. */
 function starterFolderOf(root: string, lab: string): string {
   return existsSync(join(root, "starter", protocolOfLab(lab))) ? protocolOfLab(lab) : "";
 }
@@ -101,7 +98,6 @@ export function kitOf(release: Release, readings: Contents): Kit {
   };
 }
 
-/** Returns the example programs, one per subfolder. @throws UsageError if there are none */
 function examplesIn(folder: string): Kit["examples"] {
   const names = existsSync(folder)
     ? readdirSync(folder).filter((name) => existsSync(join(folder, name, EXAMPLE_FILE)))
@@ -131,7 +127,6 @@ function languageFiles(names: readonly string[]): Map<string, string> {
   return found;
 }
 
-/** Returns the declarations that a submission is type-checked against. */
 function declarationsOf(root: string): Declarations {
   const language = [...languageFiles(LIB_FILES)].map(([name, text]) => [`${LANGUAGE}/${name}`, text]);
   const own = DECLARED.map((file) => [`/${file}`, readFileSync(join(root, file), "utf8")]);

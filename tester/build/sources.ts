@@ -16,14 +16,12 @@ export function importsOf(text: string): string[] {
   return [...new Set(found)];
 }
 
-/** The name under which labs import the kit itself. */
 const KIT = "raftlab/kit";
 
 function isOwn(imported: string): boolean {
   return imported.startsWith(".") || imported === KIT;
 }
 
-/** Resolves a relative import, or `raftlab/kit`, to a file of the kit. */
 function importedFile(root: string, importer: string, imported: string): string {
   if (imported === KIT) return "tester/kit.ts";
   const path = posix.join(posix.dirname(importer), imported);

@@ -1,4 +1,3 @@
-/** Creates a tarball for `npm install`. */
 import { gzipSync } from "fflate";
 import { createTar } from "nanotar";
 import { UsageError } from "../base/usage-error";

@@ -7,10 +7,9 @@ import { packageFolder } from "../base/packages";
 
 const NODES = "node";
 
-/** Returns the esbuild options for a script that runs in one of the playground's workers. */
 export function withoutNode(kit: string, typescript?: "with TypeScript") {
   const playground = join(kit, "tester", "playground");
-  // A worker never uses these packages.
+  // The workers never call these packages, so they get an empty stub.
   const absent = ["cli-progress", ...(typescript === undefined ? ["typescript"] : [])];
   const plugin: Plugin = {
     name: "without-node",

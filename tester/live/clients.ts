@@ -3,7 +3,6 @@ import type { Effect } from "../engine/realm/mailbox";
 import type { JsonText, NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
 
-/** An operation of the key/value service. */
 export interface KeyValueRequest {
   op: "get" | "put" | "append";
   key: string;
@@ -115,7 +114,6 @@ export class LogClient {
     this.giveUp(node);
   }
 
-  /** Stops waiting for the commands that a server accepted. */
   private giveUp(node: NodeId): void {
     for (const [index, { server, applied }] of this.promised) {
       if (server !== node) continue;

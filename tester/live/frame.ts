@@ -24,10 +24,10 @@ export type ToNode =
   | { kind: "pause" }
   | { kind: "resume" }
   | { kind: "boot"; node: NodeId; incarnation: number; told: Omit<Boot, "state" | "snapshot"> }
-  /** `sentAtUs` and `call` describe the message that caused the event. */
+  /** If a message caused the event, `sentAtUs` is its send time and `call` is its RPC's ID. */
   | { kind: "event"; node: NodeId; event: EventIn; sentAtUs?: number | undefined; call?: string | undefined };
 
-/** A message from a process: one node's externally visible effects. All of the node's work before `atUs` is complete. */
+/** A message from a process: the effects that the switchboard must see. The node has finished all events before `atUs`. */
 export interface FromNode {
   node: NodeId;
   atUs: number;

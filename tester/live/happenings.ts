@@ -1,11 +1,11 @@
-/** Collects the switchboard's view of a running cluster as trace events. The live page plays them; the laws don't read them. */
+/** Collects a running cluster's activity as trace events, for the live page to animate. The laws check the records instead. */
 import type { Effect, EventIn } from "../engine/realm/mailbox";
 import { brief } from "../engine/trace/brief";
 import type { Happening, NodeId, TraceEvent } from "../engine/trace/event";
 import { condensed } from "../report/cluster-view/condensed";
 import { opened, type FromNode } from "./frame";
 
-/** The number of recent events that are kept in full. Older events are condensed. */
+/** The number of recent events that are kept in full. Of older events, only those that still affect the picture are kept. */
 const WHOLE = 2_000;
 /** A message longer than this is shown without its fields, and a longer value is truncated. */
 const MESSAGE_MAX = 20_000;
@@ -13,7 +13,7 @@ const VALUE_MAX = 200;
 
 export class Happenings {
   private events: TraceEvent[] = [];
-  /** The number of the next event. All events from number `wholeFrom` onward are stored. */
+  /** The number of the next event. No event from number `wholeFrom` onward has been dropped. */
   private count = 0;
   private wholeFrom = 0;
   private readonly timers = new Map<NodeId, Set<number>>();
@@ -35,7 +35,6 @@ export class Happenings {
     this.wholeFrom = this.count - WHOLE;
   }
 
-  /** Adds a network event, and removes the envelope from its message. */
   addSealed(happening: Happening): void {
     const content = (text: string): string => (text.length > MESSAGE_MAX ? "{}" : opened(text).json);
     if (happening.kind === "send") this.add({ ...happening, args: content(happening.args) });
@@ -43,7 +42,6 @@ export class Happenings {
     else this.add(happening);
   }
 
-  /** Adds the event for a command or an operation that a node receives. */
   addGiven(server: NodeId, event: EventIn): void {
     if (event[0] === "start") this.add({ kind: "start", server, command: brief(event[1], VALUE_MAX) });
     if (event[0] !== "operation") return;

@@ -7,10 +7,9 @@ import { listen } from "./sockets";
 const BODY_MAX = 1_048_576;
 /** The timeout for a request. The operation may still take effect later. */
 const TIMEOUT_MS = 10_000;
-/** The allowed values of the Host header. This keeps pages from other sites out. */
+/** The allowed values of the Host header. Checking it keeps other websites from reaching the service (DNS rebinding). */
 const HERE = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
 
-/** An HTTP response. */
 export interface Answer {
   status: number;
   text: string;
@@ -19,10 +18,8 @@ export interface Answer {
 
 export const answer = (status: number, text: string): Answer => ({ status, text: `${text}\n` });
 
-/** The parts of an HTTP request that the handlers use. */
 interface HttpRequest {
   method: string;
-  /** The decoded segments of the path. */
   path: string[];
   /** The value of the `x-secret` header, or else of `?secret=`. */
   secret: string | undefined;
@@ -46,7 +43,6 @@ function inTime(answered: Promise<Answer>): Promise<Answer> {
   return Promise.race([answered, late]).finally(() => clearTimeout(timer));
 }
 
-/** Handles `PUT /kv/x`, `GET /kv/x` and `POST /kv/x/append`. */
 export function keyValueHandler(clerks: Clerks): Handler {
   return ({ method, path: [room, key, verb, ...rest], body }) => {
     if (room !== "kv" || key === undefined || rest.length > 0) return undefined;
@@ -60,7 +56,6 @@ export function keyValueHandler(clerks: Clerks): Handler {
   };
 }
 
-/** Handles `POST /log`, which appends an entry, and `GET /log`, which lists the applied entries. */
 export function logHandler(log: LogClient): Handler {
   return ({ method, path, body }) => {
     if (path[0] !== "log" || path.length > 1) return undefined;

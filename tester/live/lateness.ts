@@ -2,7 +2,6 @@
 import type { NetworkProfile } from "../engine/net/profile";
 import type { Happening, NodeId } from "../engine/trace/event";
 
-/** A timer or message that is due at a server. */
 interface Due {
   server: NodeId;
   atUs: number;
@@ -10,7 +9,6 @@ interface Due {
   pauses: number;
 }
 
-/** Finds the longest delay beyond schedule of any timer or message in a trace. */
 export class Lateness {
   worstUs = 0;
   private readonly due = new Map<string, Due>();

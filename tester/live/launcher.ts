@@ -22,12 +22,10 @@ export class Launcher {
     this.listener = createServer({ noDelay: true }, (socket) => this.welcome(socket));
   }
 
-  /** Starts listening for connections, and returns the port. */
   async open(): Promise<number> {
     return (this.port = await listen(this.listener, 0));
   }
 
-  /** Kills all processes, and stops listening. */
   async close(): Promise<void> {
     this.isClosed = true;
     const all = [...this.running.values()];
@@ -38,7 +36,7 @@ export class Launcher {
 
   /**
    * Starts a process for the folder `name`. Resolves when the process has connected or exited.
-   * @param hasSpare also starts a spare process, which can take over immediately after a kill
+   * @param hasSpare whether to start a second process too, so that a restart after a kill is immediate
    */
   async start(name: string, hasSpare: boolean): Promise<LiveProcess> {
     const ready = this.spares.get(name) ?? this.launch(name);
@@ -56,7 +54,7 @@ export class Launcher {
     return started;
   }
 
-  /** Handles a new connection. It comes from one of our processes only if it sends the secret. */
+  /** Accepts a connection only if its first message has the secret, which only our own processes know. */
   private welcome(socket: Socket): void {
     let isKnown = false;
     onJson(socket, (message: unknown) => {

@@ -30,13 +30,11 @@ import { protocolOf } from "../protocols/protocols";
 export interface LiveOptions {
   program: Program;
   facts: LiveFacts;
-  /** The folder for the cluster's disks and records. */
   data: string;
   network: NetworkProfile;
   disk: DiskKind;
   /** Keeps a spare process ready for each server, so that a restart takes only milliseconds. */
   hasSpares?: true;
-  /** Servers on other machines. */
   far?: ReadonlyMap<NodeId, Far>;
   /** Called for each effect of a node, except for messages. */
   heard: (node: NodeId, effect: Effect) => void;
@@ -44,7 +42,7 @@ export interface LiveOptions {
   gone: (node: NodeId, how: string) => void;
 }
 
-/** The folder names for the two non-server records: one for the tester, and one for the process that runs all clerks. */
+/** The folders of the two records that belong to no server: the tester's, and that of the process that runs all clerks. */
 const TESTER = "tester";
 const CLERKS = "clerks";
 
@@ -62,7 +60,7 @@ export class LiveCluster {
   private readonly record: RecordWriter;
   private readonly randomness: Randomness;
   private clerkProcess: Promise<ServerProcess> | undefined;
-  /** Callbacks for each server's first message after a boot, which reports its state or an error. */
+  /** For each booting server, a callback for its first message, which reports its state or an error. */
   private readonly booting = new Map<NodeId, () => void>();
   private isOver = false;
   private clerks = 0;
@@ -101,7 +99,6 @@ export class LiveCluster {
     for (const { node, incarnation } of this.boots.up) this.recordCrash(node, incarnation);
   }
 
-  /** Starts listening, so that processes can connect. */
   async open(): Promise<void> {
     await this.launcher.open();
   }
@@ -134,14 +131,13 @@ export class LiveCluster {
     return [...(this.options.far?.values() ?? [])].find((far) => far.name === name);
   }
 
-  /** Returns the folder for a server's files. */
   folderOf(id: NodeId): string {
     return join(this.options.data, `S${id}`);
   }
 
   /**
-   * The record of each process, and the time up to which it is complete. This also requests progress markers, so that the next
-   * call sees a later time for idle processes.
+   * Each process's record, and the time up to which it is complete. This also asks every process for a progress marker (a message
+   * without effects), so that this time advances for idle processes too.
    */
   get records(): Watched[] {
     for (const process of this.processes.values()) process.write({ kind: "mark" });
@@ -161,7 +157,6 @@ export class LiveCluster {
     return new Majority(this.size, protocolOf(this.options.program.protocol).voting).size;
   }
 
-  /** The RPCs between nodes, and the network that carries them. */
   get calls(): Calls {
     return this.switchboard.calls;
   }
@@ -171,8 +166,6 @@ export class LiveCluster {
     const leaders = this.servers.filter(({ isUp, isLeader }) => isUp && isLeader);
     return leaders.sort((a, b) => b.term - a.term)[0];
   }
-
-  // ---- processes ----
 
   /** Starts a server's process with the state on its disk, and resolves when it has booted. Does nothing if the server is up. */
   async restart(id: NodeId): Promise<void> {
@@ -234,7 +227,6 @@ export class LiveCluster {
     return node;
   }
 
-  /** Sends an event to a server or a clerk. */
   give(node: NodeId, event: EventIn): void {
     this.happenings.addGiven(node, event);
     this.switchboard.give(node, event);
@@ -300,14 +292,10 @@ export class LiveCluster {
     }
   }
 
-  // ---- the network ----
-
-  /** Cuts one direction of one link. */
   cut(from: NodeId, to: NodeId): void {
     this.fault({ verb: "cut", link: [from, to] }, ++this.faults);
   }
 
-  /** Cuts all links of a server. */
   disconnect(id: NodeId): void {
     this.fault({ verb: "disconnect", nodes: [id] }, ++this.faults);
   }
@@ -316,7 +304,6 @@ export class LiveCluster {
     this.fault({ verb: "partition", sides }, ++this.faults);
   }
 
-  /** Restores all links. */
   heal(): void {
     this.fault({ verb: "heal" });
   }
@@ -340,7 +327,6 @@ export class LiveCluster {
     this.note(recordedFault(fault, number, this.size));
   }
 
-  /** Records an action of the tester or of the network. */
   note(happening: Happening, call?: string): void {
     if (call === undefined) this.happenings.add(happening);
     this.record.append({ kind: "deed", atUs: this.clock.nowUs, happening, call });

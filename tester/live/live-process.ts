@@ -17,7 +17,6 @@ import { sendJson } from "./sockets";
 const PRINTED_MAX = 4_096;
 
 export interface Joining {
-  /** The cluster's data folder. */
   data: string;
   port: number;
   secret: string;
@@ -40,7 +39,7 @@ export interface ServerProcess {
   resume(): void;
 }
 
-/** Returns the launch settings for node/child.ts. A child that reads a whole run needs twice as much memory as a server. */
+/** Returns the command for node/child.ts. The default memory is for a child that reads a whole run: twice a server's limit. */
 export function childLaunch(args: string[], memoryMb = 2 * MEMORY_LIMIT_MB): ReturnType<typeof launchOf> {
   return launchOf(liveCommand(kitRoot(), args, limitsOf(memoryMb)), { kind: "none" });
 }
@@ -76,7 +75,6 @@ export class LiveProcess implements ServerProcess {
     return this.group.worker;
   }
 
-  /** Attaches the connection that the process has opened. */
   join(socket: Socket): void {
     this.socket = socket;
     this.hasJoined?.();

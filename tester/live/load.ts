@@ -4,7 +4,6 @@ import type { Randomness } from "../engine/sim/random";
 import { send } from "./running";
 
 const KEYS = 20;
-/** The share of operations that are writes, in parts per million. */
 const WRITES_PPM = 500_000;
 
 export interface LoadOptions {
@@ -25,7 +24,6 @@ export interface Loaded {
   history: string[];
 }
 
-/** Sends load to a cluster's key/value service. */
 export async function load({ port, clients, forMs, randomness, progress }: LoadOptions): Promise<Loaded> {
   const agent = new Agent({ keepAlive: true, maxSockets: clients });
   const loaded: Loaded = { latenciesMs: [], unanswered: 0, history: [] };

@@ -10,18 +10,17 @@ import type { ServerView } from "./sight";
 /** The length of each phase of faults, and of the calm phase that follows it. */
 const TROUBLE_MS = 4_000;
 const CALM_MS = 1_500;
-/** Long enough for the other servers to elect a leader and commit an entry. */
+/** A delay for a restart that is long enough for the other servers to elect a leader and commit an entry. */
 const LATE_MS = 2_000;
 /** The time allowed for followers to catch up with the leader (QUIET_MS), and to read its last messages (DRAINED_MS). */
 const QUIET_MS = 400;
 const DRAINED_MS = 50;
 /** Longer than any election timeout that the handouts recommend. */
 const OVERDUE_MS = 800;
-/** The maximum time to wait for the situation that a fault targets. */
+/** The longest that a fault waits for the cluster to reach the state that it needs. */
 const TIMEOUT_MS = 1_000;
 /** How long a leader's requests are held and collected. It must be shorter than an election timeout. */
 const GATHERED_MS = 100;
-/** The probability that the `duel` fault kills the voter right after its vote. */
 const KILL_VOTER_PPM = 700_000;
 /** The time allowed for a reply to arrive and be handled. */
 const ANSWERED_MS = 60;
@@ -36,7 +35,6 @@ export interface Bearable {
   forgets: boolean;
 }
 
-/** Waits until `condition` holds, for at most TIMEOUT_MS. */
 async function until(condition: () => boolean): Promise<void> {
   for (const endMs = performance.now() + TIMEOUT_MS; !condition() && performance.now() < endMs;) await sleep(2);
 }
@@ -70,7 +68,6 @@ export class Nemesis {
     this.isOver = true;
   }
 
-  /** Resumes and restarts all servers, and restores all links. */
   private async cure(): Promise<void> {
     const { cluster } = this;
     for (const { id } of cluster.servers) cluster.resume(id);
@@ -90,7 +87,6 @@ export class Nemesis {
     return [...network, ...kills, ...strong, ...strong, ...strong, ...strong];
   }
 
-  /** Picks the leader half of the time, and otherwise a random server. */
   private victim(): NodeId {
     const { leader, servers } = this.cluster;
     return leader !== undefined && this.dice.chance(500_000) ? leader.id : this.dice.pick(servers).id;
@@ -103,7 +99,7 @@ export class Nemesis {
     await this.cluster.restart(id);
   }
 
-  /** Kills a server between a reply and whatever it does next. */
+  /** Makes a server kill itself right after it replies, to catch a reply that is sent before the state is saved. */
   private async killAsItAnswers(): Promise<void> {
     const id = this.victim();
     if (!this.cluster.servers[id].isUp) return;
@@ -138,7 +134,7 @@ export class Nemesis {
     await Promise.all(back);
   }
 
-  /** Collects some of the leader's requests and delivers them. All its later requests are dropped. */
+  /** Delivers one batch of the leader's requests and drops all later ones, so the followers never learn of the commit. */
   private async commitUnheard(leader: ServerView, witnesses: readonly NodeId[]): Promise<void> {
     const { clock, calls } = this.cluster;
     const theirs: Selector = { from: leader.id, to: witnesses, part: "request" };

@@ -25,7 +25,6 @@ const DELAY_MAX_MS = 60_000;
 const percent = z.number().min(0).max(100);
 const delay = z.number().min(0).max(DELAY_MAX_MS);
 const linkSchema = z.strictObject({
-  /** The minimum and maximum delay. */
   delayMs: z.tuple([delay, delay]).optional(),
   losePercent: percent.optional(),
   duplicatePercent: percent.optional(),

@@ -9,7 +9,6 @@ import type { Session } from "./session";
 import type { Guard } from "./record/guard";
 import { conditionOf, type Moment, type Sight } from "./sight";
 
-/** How often an open page gets an update. */
 const EVERY_MS = 250;
 /** The number of recent status messages and state changes that a newly opened page receives. */
 const KEPT = 100;
@@ -34,7 +33,6 @@ const BODY = `<header>
 </div>
 </main>`;
 
-/** Returns the page's status line about the laws. */
 function lawsOf(looked: Guard["looked"]): Sight["laws"] {
   if (looked === undefined)
     return { isBroken: false, text: "The run is too long to check live. Record it and replay it to check the laws." };
@@ -44,10 +42,7 @@ function lawsOf(looked: Guard["looked"]): Sight["laws"] {
   return { isBroken: true, text: breachText(breach) };
 }
 
-/**
- * Describes a violation: `At 1.204 s: S0 and S2 are both leaders of term 1. This breaks a law: At most one leader per term
- * (Raft §5.2).`
- */
+/** Returns `At 1.204 s: S0 and S2 are both leaders of term 1. This breaks a law: At most one leader per term (Raft §5.2).` */
 export function breachText({ atUs, what, title, source }: Breach): string {
   const where = source === "" ? "" : ` (${source})`;
   return `At ${secondsOf(atUs)}: ${what} This breaks a law: ${title}${where}.`;
@@ -55,7 +50,6 @@ export function breachText({ atUs, what, title, source }: Breach): string {
 
 /** A buffer of the most recent items, so that a page that opens later can catch up. */
 class Feed<T> {
-  /** The total number of items ever added. */
   count = 0;
   private readonly kept: T[] = [];
 
@@ -86,7 +80,6 @@ export class PageHandler {
     setInterval(() => this.note(), EVERY_MS).unref();
   }
 
-  /** Adds a line to the page's news feed. */
   tell(text: string): void {
     this.news.add(text);
   }

@@ -11,7 +11,6 @@ import { eventOf } from "../engine/cluster/clerk";
 import type { ClerkRequest } from "../engine/trace/operations";
 import type { MethodCall } from "../engine/trace/replica-methods";
 
-/** A server's state, as its process has reported it so far. */
 class RealServer extends Server {
   /** True if the process has booted and isn't being killed. */
   hasBooted = false;
@@ -63,7 +62,7 @@ export class RealHost implements Hosting {
     this.options.sim.stop();
   }
 
-  /** Only the simulator detects message storms, because it counts per virtual second. */
+  /** Only the simulator detects message storms, because it measures message rates in virtual time. */
   storm(): undefined {
     return undefined;
   }
@@ -124,7 +123,6 @@ export class RealHost implements Hosting {
     return Promise.resolve();
   }
 
-  /** Handles an effect that a node has reported. */
   hear(node: NodeId, effect: Effect): void {
     const server = this.servers[node] as RealServer | undefined;
     if (server === undefined) this.hearClerk(effect);

@@ -15,24 +15,20 @@ import { mergeRecords } from "./record/merged-record";
 import { loopback } from "./networks";
 import { RealHost } from "./real-host";
 
-/** A run to execute, and the folder for its files. */
 interface RealRun {
   program: Program;
   scenario: Scenario;
   seed: number;
   data: string;
-  /** Aborts the run. */
   signal: AbortSignal;
 }
 
-/** The output of a real run. */
 interface RealRecord {
   file: string;
   /** The error that stopped the scenario early, if the cluster wasn't in the state that a step needed. */
   scenarioError: string | undefined;
 }
 
-/** Starts the processes, runs the scenario, and kills the processes. */
 export async function runReal({ program, scenario, seed, data, signal }: RealRun): Promise<RealRecord> {
   const { lab, name, servers, maxRaftState = -1 } = scenario;
   let host!: RealHost;

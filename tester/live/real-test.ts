@@ -12,7 +12,6 @@ import { runReal } from "./real-run";
 /** The maximum number of attempts. A run is retried if it has no verdict, which can happen on a busy machine. */
 const TRIES = 3;
 
-/** A run to execute. */
 interface RealTest {
   program: Program;
   scenario: Scenario;

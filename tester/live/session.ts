@@ -12,10 +12,8 @@ import { forgetRunning, tellRunning } from "./running";
 import type { ServerView } from "./sight";
 import { steer } from "./steering";
 
-/** An event to show to the user. */
 export interface News {
   atUs: number;
-  /** The current state of the server that the event concerns. */
   server: ServerView;
   what:
     | { kind: "state" }
@@ -31,7 +29,6 @@ export class Session {
   /** A session uses `clerks` for a key/value service, and `log` for a plain log. */
   readonly clerks: Clerks;
   readonly log: LogClient;
-  /** The token that authorizes commands to the cluster. */
   readonly secret = randomBytes(8).toString("hex");
   private http: Server | undefined;
 
@@ -53,7 +50,6 @@ export class Session {
     return this.options.program;
   }
 
-  /** True if the cluster runs the key/value service. */
   get isKeyValue(): boolean {
     return this.options.program.role === "kv";
   }
@@ -61,7 +57,7 @@ export class Session {
   /** Starts the HTTP service and the servers, and returns the port. Port 0 picks a free one. */
   async start(port: number, handlers: readonly Handler[] = []): Promise<number> {
     const { data } = this.options;
-    // A custom service has no HTTP routes. Only a test can use its clerks.
+    // Other services have no HTTP routes, so only `raftlab live test` can send them operations.
     const ofLog = this.options.program.role === "raft" ? [logHandler(this.log)] : [];
     const own = this.isKeyValue ? [keyValueHandler(this.clerks)] : ofLog;
     const served = await serveHttp(port, [...own, this.control, ...handlers]);

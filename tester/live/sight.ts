@@ -39,12 +39,10 @@ export interface Sight {
   /** The number of RPCs from servers and clients since the cluster started. */
   requests: number;
   servers: (ServerView & { name: string })[];
-  /** The result of the law checks so far. */
   laws: { isBroken: boolean; text: string };
   /** The links that are cut, such as `S0 → S1`. */
   cut: string[];
   /** The changes in server status since the last update. */
   moments: Moment[];
-  /** The lines added to the news feed since the last update. */
   news: string[];
 }

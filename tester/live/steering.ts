@@ -15,7 +15,6 @@ function serverIn(cluster: LiveCluster, word: string | undefined): NodeId {
   );
 }
 
-/** Returns a command that applies `act` to each named server. */
 function toEach(done: string, act: (cluster: LiveCluster, id: NodeId) => Promise<unknown> | void): Verb {
   return async (cluster, words) => {
     const ids = words.length === 0 ? [serverIn(cluster, undefined)] : words.map((word) => serverIn(cluster, word));

@@ -1,6 +1,4 @@
-/**
- * The network of a live cluster. Every message between its processes passes through the switchboard, which may delay or drop it.
- */
+/** The network of a live cluster. Every message between processes passes through it, and may be delayed or dropped. */
 import { Calls, type Nodes } from "../engine/net/calls";
 import type { NetworkProfile } from "../engine/net/profile";
 import type { Effect, EventIn } from "../engine/realm/mailbox";
@@ -14,7 +12,7 @@ import type { WallClock } from "./node/wall-clock";
 interface Line {
   incarnation: number;
   write: (message: ToNode) => void;
-  /** Maps the switchboard's RPC numbers to the node's own. */
+  /** Maps each RPC's number in the switchboard to its number in the calling node. */
   calls: Map<number, number>;
 }
 
@@ -24,9 +22,7 @@ export interface SwitchboardOptions {
   network: NetworkProfile;
   /** The longest that an RPC to a crashed or disconnected server may take to fail. */
   unreachableMaxUs: number;
-  /** Called for each lost message, with its RPC's ID. */
   lost: (happening: Happening, call: string) => void;
-  /** Called for every network event. */
   seen?: (happening: Happening) => void;
 }
 
@@ -41,7 +37,6 @@ export class Switchboard implements Nodes {
     this.calls = new Calls(clock, record, this, randomness, network, unreachableMaxUs, new Edits());
   }
 
-  /** Registers a node that has booted. */
   connect(node: NodeId, incarnation: number, write: Line["write"]): void {
     this.lines.set(node, { incarnation, write, calls: new Map() });
   }
@@ -69,7 +64,6 @@ export class Switchboard implements Nodes {
     });
   }
 
-  /** Sends an event to a node, if it is up. */
   give(node: NodeId, event: EventIn, from: { call?: string; sentAtUs?: number } = {}): void {
     this.lines.get(node)?.write({ kind: "event", node, event, ...from });
   }

@@ -11,7 +11,6 @@ const LAST_ANSWERS_MS = 10_000;
 /** The clients switch to new keys this often, because a long history on one key is slow to check. */
 const KEYS_CHANGE_MS = 10_000;
 const KEYS = 3;
-/** How often progress is reported. */
 const PROGRESS_EVERY_MS = 5_000;
 
 export interface TortureOptions {
@@ -20,7 +19,6 @@ export interface TortureOptions {
   forMs: number;
   bearable: Bearable;
   guard: Guard;
-  /** Called periodically with the totals so far. */
   progress: (operations: number, kills: number) => void;
 }
 

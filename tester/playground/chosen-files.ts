@@ -6,19 +6,17 @@ import { takeFiles, whyNotName, type SubmittedFile } from "../submission/take";
 import { Refusal, Unreadable } from "../submission/tree";
 import { ZipTree } from "../submission/zip-tree";
 
-/** A file from the user's disk. */
 interface Chosen {
   name: string;
   bytes: Uint8Array;
 }
 
-/** The files accepted from one upload, and notes about anything that was left out. */
 interface Opened {
   files: readonly SubmittedFile[];
   notes: readonly string[];
 }
 
-/** The shape of a submission: its protocol, its replica's file, and the files that the course's services load. */
+/** Describes the files that a submission must have: `main` holds the replica, and `entries` the course's services. */
 export interface Expected {
   protocol: string;
   main: string;
@@ -33,7 +31,7 @@ function fromZip({ name, bytes }: Chosen, { protocol, main, entries }: Expected)
     const tree = new ZipTree({ size: bytes.length, read, close: () => undefined });
     const place = placeOf(tree, protocol, entries);
     const { files, ignored, notes, problem } = takeFiles(tree, place.folder, main, entries);
-    // The browser's bundle supports only TypeScript, but the grader may accept these files.
+    // The zip may hold a submission in another language, which the grader accepts but the browser can't run.
     if (problem !== undefined && ignored.length > 0)
       return {
         files,

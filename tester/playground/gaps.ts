@@ -1,6 +1,5 @@
 /** Finds the `todo` calls that a submission still contains. */
 
-/** A part of a lab that the student still has to write. */
 export interface Gap {
   /** The description in the `todo` call: `Raft.start`. */
   what: string;

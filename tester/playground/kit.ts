@@ -4,10 +4,8 @@ import type { Expected } from "./chosen-files";
 import type { ListedTest } from "./messages";
 import type { Scene } from "./scenes/scene";
 
-/** File contents by file name. */
 type Files = Readonly<Record<string, string>>;
 
-/** A lab part, and its tests. */
 export interface ListedLab extends Expected {
   lab: string;
   title: string;
@@ -16,7 +14,7 @@ export interface ListedLab extends Expected {
   tests: readonly ListedTest[];
   /** The subfolder of `starter/` that holds the submission: `vr`, or "" for `starter/` itself. */
   starter: string;
-  /** The submission's files that this lab part needs. The first file contains the part's first `todo`. */
+  /** The submission's files that this lab part needs. The editor opens the first one, which has the part's first `todo`. */
   files: readonly string[];
   hand: HandRules;
 }

@@ -3,11 +3,8 @@ import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
 import { whyNotName } from "../submission/take";
 import { base64Of, bytesOf } from "../base/text/base64";
 
-/** The contents of a link. */
 export interface Linked {
-  /** The run's token, as printed in a failure report. */
   token: string;
-  /** The submission's files, by name. */
   files: Readonly<Record<string, string>>;
 }
 

@@ -10,7 +10,6 @@ import type { SeedChoice } from "../course/tiers";
 
 /** The files that the workers need. The page loads them once. */
 export interface Assets {
-  /** The script that runs in each worker. */
   worker: string;
   quickjs: WebAssembly.Module;
   esbuild: WebAssembly.Module;
@@ -18,7 +17,6 @@ export interface Assets {
   kit: Readonly<Record<string, string>>;
 }
 
-/** A request to run tests. */
 export interface TestRequest {
   files: Readonly<Record<string, string>>;
   lab: string;
@@ -30,7 +28,6 @@ export interface TestRequest {
   columns: number;
 }
 
-/** A request for a hand-driven run. */
 export interface DriveRequest extends Pick<TestRequest, "files" | "lab"> {
   servers: number;
   seed: number;
@@ -62,7 +59,6 @@ export interface ListedTest {
   title: string;
 }
 
-/** One test's result, as the page lists it. */
 export interface TestRow {
   name: string;
   verdict: Verdict | "not-run";
@@ -82,7 +78,6 @@ export interface SuiteSummary {
   runs: readonly RunHash[];
 }
 
-/** A message from the suite worker to the page. */
 export type FromSuite =
   /** Compile errors, warnings or an error in the tester, with ANSI colors. */
   | { kind: "text"; text: string }
@@ -95,7 +90,6 @@ export type FromSuite =
   | { kind: "timeline"; token: string; page: string }
   | { kind: "end"; ran?: SuiteSummary | undefined };
 
-/** The suite worker's reply to `drive`. */
 export interface FromDriver {
   kind: "driven";
   driven: DriveResult;

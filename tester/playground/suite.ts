@@ -34,7 +34,6 @@ import { firstToFix } from "../explain/first-to-fix";
 import { startRunners, WorkerPool } from "./worker-pool";
 import { withAccount, type ExplainedResult } from "../explain/explain";
 
-/** The number of parallel runs. */
 const JOBS = Math.min(navigator.hardwareConcurrency, 8);
 
 /** Progress updates are throttled, because redrawing the page slows the runs down. */
@@ -55,7 +54,6 @@ async function begin(given: Assets): Promise<void> {
   await transform(given.kit["/.raftlab/inside.js"]!, { loader: "ts" });
 }
 
-/** Returns a listener that sends the progress to the page. */
 function progressSender(): (done: number, total: number) => void {
   let sentAtMs = 0;
   return (done, total) => {
@@ -144,7 +142,6 @@ async function test({ files, lab, test: name, seeds, edits, columns }: TestReque
 const faultOf = (error: unknown): string =>
   `tester: an error in raftlab, not in your code: ${String((error as Error).stack ?? error)}`;
 
-/** The latest hand-driven run. The next one waits for it to finish. */
 let driving: Promise<unknown> = Promise.resolve();
 
 function driveNext(asked: DriveRequest): void {

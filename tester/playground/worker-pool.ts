@@ -8,10 +8,9 @@ import type { FromRunner, ToRunner } from "./messages";
 import { startWorker } from "./start-worker";
 import type { Runner } from "../run/runner";
 
-/** Idle workers. They are reused because a new worker's JIT warm-up takes half the time of its first suite. */
+/** Idle workers. They are reused because a new worker spends half of its first suite on JIT warm-up. */
 const spare: Worker[] = [];
 
-/** Starts workers ahead of time. */
 export function startRunners(count: number): void {
   while (spare.length < count) spare.push(startWorker(assets().worker, "runner"));
 }

@@ -9,7 +9,9 @@ import { unusedAmong, type Unused } from "./unused-files";
 export const ADDED_KINDS = ["scenarios", "hidden", "laws"] as const;
 type AddedKind = (typeof ADDED_KINDS)[number];
 
-/** The files of one lab part that its lab.ts doesn't import. Each list has sorted names without `.ts`. */
+/**
+ * A lab part's tests and laws that the build adds, because lab.ts doesn't import them. The lists hold sorted names without `.ts`.
+ */
 export interface LabFiles extends Record<AddedKind, readonly string[]> {
   lab: string;
 }
@@ -105,7 +107,6 @@ export function findLabs(root: string): LabFiles[] {
   return parts;
 }
 
-/** Returns a message for each unused definition in labs/. */
 export function notesOnLabs(root: string): string[] {
   return survey(root).unused.map(({ sentence }) => sentence);
 }

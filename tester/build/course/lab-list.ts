@@ -4,10 +4,8 @@ import { basename, dirname, relative, resolve } from "node:path";
 import type { Plugin } from "esbuild";
 import { ADDED_KINDS, isSecret, secretImport, type LabFiles } from "./lab-files";
 
-/** The path of the list, relative to the kit. */
 export const LAB_LIST = "labs/labs.ts";
 
-/** Returns the source of labs/labs.ts. */
 export function labList(parts: readonly LabFiles[]): string {
   const imports: string[] = [];
   const imported = (path: string): string => {
@@ -51,7 +49,6 @@ export function withTexts(kit: string, texts: ReadonlyMap<string, string>): Plug
   };
 }
 
-/** Returns a plugin that bundles exactly these lab parts. */
 export function withLabs(kit: string, parts: readonly LabFiles[]): Plugin {
   return withTexts(kit, new Map([[LAB_LIST, labList(parts)]]));
 }

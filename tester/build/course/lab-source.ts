@@ -15,7 +15,6 @@ const RELATIVE_IMPORT = /\b(?:from|import|require)\s*\(?\s*["'](\.[^"']*)["']/g;
 /** Matches the start of a top-level statement, up to its value. Captures the variable's name. */
 const TOP = String.raw`(?:^|;(?<=^\S.*;)[ \t]*)(?:export\s+default\s+|(?:export\s+)?(?:const|let|var)\s+([\w$]+)[^=\n]*=\s*|export\s*=\s*|(?:module\.)?exports[.\w]*\s*=\s*)?`;
 
-/** One source file of a course. */
 export class LabSource {
   readonly hasDefaultExport: boolean;
   private readonly withoutComments: string;
@@ -51,7 +50,6 @@ export class LabSource {
     return [...imports].flatMap(([, path]) => this.meantBy(path));
   }
 
-  /** Returns how many times a name appears in the code. */
   count(name: string): number {
     return this.code.split(/[^\w$]+/).filter((word) => word === name).length;
   }
@@ -67,12 +65,10 @@ export class LabSource {
     return [...calls].map(([, name = ""]) => name);
   }
 
-  /** Whether the file exports the result of a function call. */
   exportsCall(): boolean {
     return /^export\s+(?:const|let|var)\s[^=\n]*=\s*[\w$.]+\(/m.test(this.code);
   }
 
-  /** Whether the file is a jest suite. */
   isSuite(): boolean {
     return /\.test\.\w+$/.test(this.path) && /^\s*(test|it|describe)\b|^lab\(""\)/m.test(this.code);
   }

@@ -13,9 +13,7 @@ import { settingsText } from "./settings-text";
 
 const GRADE_SEEDS = "tester/course/grade-seeds.json";
 
-/** The inputs for generating a handout or a site. */
 export interface Release {
-  /** The kit's folder. */
   root: string;
   /** The released lab parts, in order. */
   labs: readonly string[];
@@ -56,10 +54,7 @@ function openTests(parts: readonly LabFiles[]): { key: string; points: number; i
   );
 }
 
-/**
- * Returns the students' settings. If a lab part has hidden tests, its open tests get explicit points, so that they match the
- * grader's.
- */
+/** Returns the students' settings. Open tests next to hidden ones get explicit points, so that they match the grader's. */
 function settingsFor(
   parts: readonly LabFiles[],
   { bounds, raft, scope = "auto", continuations = false, tests, grading, playground }: Settings,
@@ -73,7 +68,7 @@ function settingsFor(
   return {
     bounds,
     raft,
-    // Students run the same tests as the grader, in any language.
+    // With "auto", the set of tests would depend on the submission's language. Students must run all that the grader runs.
     scope: scope === "auto" ? "all" : scope,
     continuations,
     tests: Object.fromEntries(set),

@@ -11,7 +11,6 @@ const TYPES: Readonly<Record<keyof Settings, string>> = {
   playground: "string",
 };
 
-/** The names that raftlab.config.ts exports. */
 export const SETTING_NAMES = Object.keys(TYPES) as readonly (keyof Settings)[];
 
 export function settingsText(settings: Readonly<Partial<Record<keyof Settings, unknown>>>): string {

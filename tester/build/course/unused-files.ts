@@ -2,7 +2,6 @@
 import { distance } from "../../base/usage-error";
 import type { LabSource } from "./lab-source";
 
-/** A file that the build ignores. */
 export interface Unused {
   sentence: string;
   /** Whether the author probably meant the file to be loaded. If so, the command fails. Otherwise it only prints a note. */

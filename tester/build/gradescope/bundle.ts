@@ -19,7 +19,6 @@ const PROGRAMS = [
   ...LANGUAGES.flatMap(({ id, releasePrograms }) => releasePrograms.map((path) => `${id}/${path}`)),
 ];
 
-/** The options for a bundle's grader. */
 export interface BundleOptions {
   /** The arguments of `raftlab grade-one`, without the submission's folder and the output files. */
   args: readonly string[];

@@ -26,9 +26,7 @@ import {
 import { starterOf } from "./starter";
 import { jsonFile } from "../../base/text/json";
 
-/** The instructor's options for a handout. */
 export interface HandoutChoice {
-  /** Whether students may ask for hints. */
   hints: boolean;
 }
 
@@ -39,10 +37,7 @@ export function settingsOf({ hints }: HandoutChoice): { raftlab?: { hints: false
   return hints ? {} : { raftlab: { hints: false } };
 }
 
-/**
- * Returns the handout's package.json.
- * @param files the kit's files that the handout includes
- */
+/** Returns the handout's package.json. `files` are the kit's files that the handout includes. */
 function manifestOf({ root, labs }: Release, files: ReadonlySet<string>, choice: HandoutChoice): KitManifest {
   const kit = kitManifest(root);
   const needed = new Set([...packagesIn(root, files), ...packagesFor("handout"), ...TOOLS]);
@@ -67,14 +62,12 @@ function manifestOf({ root, labs }: Release, files: ReadonlySet<string>, choice:
   };
 }
 
-/** Returns the part of the kit's lock file that the handout's packages need. */
 function lockOf(root: string, { name, version, license, dependencies, bin, engines }: KitManifest): object {
   const top = { name, version, license, dependencies, bin, engines };
   const { lockfileVersion, packages } = lockFor(top, kitLock(root), NEVER_LOADED);
   return { name, version, lockfileVersion, requires: true, packages };
 }
 
-/** Returns the kit's tsconfig.json without the folders that a handout lacks. */
 function tsconfigOf(root: string): object {
   const config = JSON.parse(readFileSync(join(root, "tsconfig.json"), "utf8")) as {
     include: string[];
@@ -101,7 +94,6 @@ function makefileOf(root: string): string {
 
 const TASKS = ".vscode/tasks.json";
 
-/** Returns the editor's tasks.json, restricted to the released lab parts. */
 function tasksOf(release: Release): string {
   const tasks = JSON.parse(readFileSync(join(release.root, TASKS), "utf8")) as { inputs: object[] };
   return jsonFile({ ...tasks, inputs: [{ ...tasks.inputs[0], options: release.labs, default: firstLab(release) }] });
@@ -122,10 +114,7 @@ export function commonFilesOf(release: Release): Map<string, Buffer> {
   return files.set("README.md", Buffer.from(readmeOf(release)));
 }
 
-/**
- * Returns the jest suite of a lab part.
- * @param tester the module that defines the suite, relative to the handout's root
- */
+/** Returns the jest suite of a lab part. `tester` is the module that defines it, relative to the handout's root. */
 export function suiteOf(lab: string, tester = "tester/cli/jest/lab"): [path: string, text: string] {
   return [`labs/${lab}/${lab}.test.ts`, `import { lab } from "../../${tester}";\n\nlab("${lab}");\n`];
 }

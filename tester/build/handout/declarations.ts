@@ -1,6 +1,4 @@
-/**
- * Generates the types of raftlab/kit and raftlab/testing, for the editor of a student whose handout lacks the tester's sources.
- */
+/** Generates the types of raftlab/kit and raftlab/testing, for editors in a handout that lacks the tester's sources. */
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import ts from "typescript";

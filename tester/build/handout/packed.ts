@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { BUILT, builtPath, outputsOf, packagesFor } from "../../base/outputs";
+import { builtPath, outputsOf, packagesFor } from "../../base/outputs";
 import { bundled, shippedPath } from "../bundling";
 import type { Release } from "../course/release";
 import { withWholeLabs } from "../lab-scripts";
@@ -13,15 +13,14 @@ import { kitLock, kitManifest, versionsOf, type KitManifest } from "../runtime-l
 import { packageTarball } from "../tarball";
 import { jsonFile } from "../../base/text/json";
 import type { Contents } from "../../base/written-folder";
-import { commonFilesOf, settingsOf, suiteOf, type HandoutChoice } from "./contents";
+import { commonFilesOf, settingsOf, type HandoutChoice } from "./contents";
 import { declarationsOf } from "./declarations";
 import { DESCRIPTION } from "./selection";
 
 const TEMPLATES = "tester/build/handout/packed";
-/** The folder in which npm installs the tester. */
 const INSTALLED = "node_modules/raftlab";
 
-/** The script that `npx raftlab` runs, and the files that mention its path for a debugger. */
+/** The script that `npx raftlab` runs, and the files that mention its path. A packed handout has it in node_modules. */
 const CLI = builtPath("cli.js");
 const NAMING_CLI = [".vscode/launch.json", "docs/students/debugging.md"];
 
@@ -83,7 +82,7 @@ function manifestsOf({ root, labs }: Release, kit: KitManifest, [tarball, bytes]
     dependencies: { ...tools, raftlab: `file:${tarball}` },
   };
   const { "": _, ...others } = lockFor({ dependencies: { ...dependencies, ...tools } }, whole, NEVER_LOADED).packages;
-  // A later handout may have the same version. The checksum changes the lock file, so that make installs the new tester.
+  // A later handout may have the same version number. The checksum changes the lock file, so make installs the new tester.
   const integrity = `sha512-${createHash("sha512").update(bytes).digest("base64")}`;
   const raftlab = { version, resolved: `file:${tarball}`, integrity, license, dependencies, bin, engines };
   const packages = { "": own, ...others, [INSTALLED]: raftlab };
@@ -104,7 +103,6 @@ function manifestsOf({ root, labs }: Release, kit: KitManifest, [tarball, bytes]
   };
 }
 
-/** Returns the starter's tsconfig.json, adapted to find the installed tester's declarations. */
 function starterConfig(root: string): object {
   const config = JSON.parse(textIn(root, "starter/tsconfig.json")) as { compilerOptions: object; exclude: string[] };
   const paths = { raftlab: [`../${INSTALLED}/tester/api.ts`] };
@@ -117,7 +115,6 @@ function starterConfig(root: string): object {
   };
 }
 
-/** Returns jest's configuration files and suites, adapted to find the installed tester. */
 function jestFiles({ root, labs }: Release): Record<string, string> {
   const installed = (text: string): string =>
     text

@@ -1,7 +1,6 @@
 /** Keeps the limits that the handouts quote in sync with raftlab.config.ts. */
 import type { Bounds } from "../../settings";
 
-/** One place where a page quotes a limit. */
 interface Limit {
   file: string;
   /** Matches the text right before the number. A space matches any whitespace. */

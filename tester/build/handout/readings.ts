@@ -47,7 +47,6 @@ export function readingsOf({ root, labs, settings }: Release): Map<string, Buffe
   return files;
 }
 
-/** Returns the lab part that students start with. */
 export function firstLab({ labs }: Release): string {
   return labs.find((lab) => defaultLabs().includes(lab)) ?? labs[0];
 }

@@ -1,6 +1,4 @@
-/**
- * Lists the parts of the kit that contents.ts puts into a handout. See docs/internals/decisions/0013-what-a-handout-contains.md.
- */
+/** Lists what a handout gets from the kit. See docs/internals/decisions/0013-what-a-handout-contains.md. */
 
 /** Files and folders that are copied unchanged. The labs and the starter aren't listed, because they depend on the release. */
 export const TAKEN = [
@@ -32,7 +30,6 @@ export const READ_LATER = [
   "tester/smoke.test.ts",
 ] as const;
 
-/** The description in the handout's package.json. */
 export const DESCRIPTION = "Labs for building Raft, with a tester that runs your code in virtual time";
 
 /** Fields of package.json that only the kit's maintainers need. */
@@ -45,7 +42,6 @@ export const TOOLS = ["jest", "ts-jest", "ts-node", "typescript", "p-limit", "@t
 export const SCRIPTS =
   /^((pre)?lab|(pre)?explorer|watch|build:.*|jest:.*|(pretest|test|watch)-.*|replay|hint|live|submit-check)$/;
 
-/** The scripts that a handout has in place of the kit's. */
 export const OWN_SCRIPTS = {
   build: "ts-node --transpile-only tester/build/build.ts handout",
   prepare: "npm run --silent build",

@@ -18,17 +18,13 @@ export function isStudents(path: string): boolean {
   return path.startsWith(`${STARTER}/`) && path !== SETTINGS;
 }
 
-/** Returns these lab parts, and all the parts that they depend on. */
 export function withDependencies(labs: readonly string[]): string[] {
   const all = new Set(labs);
   for (const lab of all) for (const below of labPart(lab).standsOn.filter(isLab)) all.add(below);
   return [...all].sort();
 }
 
-/**
- * Checks that a starter file still has its `todo` calls. A completed file would give away the solution, even for an unreleased
- * part.
- */
+/** Checks that a starter file still has its `todo` calls, even those of unreleased parts. Otherwise it holds a solution. */
 function checkGaps(root: string, file: string): void {
   if (!existsSync(join(root, file)))
     throw new UsageError(`A lab part lists ${file} as a starter file, but that file doesn't exist.`);
@@ -41,10 +37,7 @@ function checkGaps(root: string, file: string): void {
     );
 }
 
-/**
- * Returns the starter files that a lab part needs. A part that lists none uses the files of the first part with the same protocol
- * and role.
- */
+/** Returns the starter files that a lab part needs. If it lists none, the first part with its protocol and role supplies them. */
 function gapsOf(lab: string): string[] {
   const gapsBelow = (name: string) => withDependencies([name]).flatMap((each) => labPart(each).gaps);
   const { protocol, role } = labPart(lab);
@@ -64,7 +57,7 @@ export function starterOf({ root, labs }: Release): string[] {
   const later = gaps.map(unitOf).filter((unit) => !isDue(unit));
   const isLater = (path: string) => later.some((unit) => path === unit || path.startsWith(`${unit}/`));
   for (const file of needed) checkGaps(root, file);
-  // Users experiment in a checkout's starter, so any extra file there may be a solution.
+  // Maintainers experiment in a checkout's starter/, so take only the needed files there. Any other may be a solution.
   const offered = projectRoot() === kitRoot() ? [SETTINGS, ...needed.map(unitOf)] : [STARTER];
   const given = offered.flatMap((path) => filesAt(root, path)).filter((path) => !isLater(path));
   const stray = given.find((path) => isStray(root, path));

@@ -17,7 +17,9 @@ import { mistakeInSettings } from "./whole-settings";
 /** Entry points that a course's kit doesn't need, because it neither runs jest nor builds another course. */
 const NOT_NEEDED = /^tester\/(dev|cli\/(jest|own)|build\/installed)\//;
 
-/** Throws a settings error with its line number. The message starts with the setting's path, or quotes a name. */
+/**
+ * Throws an error in the settings, with its line number. The line is found from the setting or name that the message mentions.
+ */
 function refuse(course: string, objection: string | undefined): void {
   if (objection === undefined) return;
   const path = /^(\S+): /.exec(objection)?.[1].split(".") ?? [];
@@ -26,10 +28,7 @@ function refuse(course: string, objection: string | undefined): void {
   throw mistakeInSettings(course, words, objection);
 }
 
-/**
- * Type-checks the course's sources, since esbuild only strips types. A type error could crash a grading or silently change a
- * grade.
- */
+/** Type-checks the course's sources, which esbuild doesn't do. A type error could crash a grading or change a grade. */
 function checkTypes(draft: string, sources: readonly string[]): void {
   if (sources.length === 0) return;
   const config: unknown = ts.readConfigFile(join(draft, "tsconfig.json"), (file) => ts.sys.readFile(file)).config;

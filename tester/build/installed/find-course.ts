@@ -5,7 +5,6 @@ import { SETTINGS_FILE } from "../../base/kit-root";
 import { parsedJson } from "../../base/text/json";
 import { UsageError } from "../../base/usage-error";
 
-/** The fields of package.json that raftlab reads. */
 export interface Manifest {
   name?: string;
   version?: string;
@@ -24,7 +23,6 @@ export function manifestIn(folder: string): Manifest {
   return manifest;
 }
 
-/** Returns all dependencies of a package.json, each with its version or source. */
 export function wantedBy({ dependencies, devDependencies, optionalDependencies }: Manifest): Record<string, string> {
   return { ...devDependencies, ...optionalDependencies, ...dependencies };
 }
@@ -41,7 +39,6 @@ export function ownerOf(program: string): string | undefined {
   return dependentAbove(installedIn(program) ?? dirname(program));
 }
 
-/** Returns the folder whose node_modules contains this path. */
 function installedIn(path: string): string | undefined {
   const at = path.indexOf(`${sep}node_modules${sep}`);
   return at < 0 ? undefined : resolve(path.slice(0, at + 1));
@@ -51,7 +48,6 @@ function hasSettings(folder: string | undefined): folder is string {
   return folder !== undefined && existsSync(join(folder, SETTINGS_FILE));
 }
 
-/** Where a command runs. All paths are absolute. */
 interface Invocation {
   /** The folder of the running package or checkout. */
   kit: string;

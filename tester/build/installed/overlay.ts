@@ -13,7 +13,6 @@ import { manifestIn, wantedBy } from "./find-course";
 import { unpackedFiles } from "./unpacked";
 import { wholeSettings } from "./whole-settings";
 
-/** The folders that a course may have. */
 const COURSE_FOLDERS = ["labs", "starter"];
 
 function contentsOf(root: string, files: readonly string[]): Map<string, Buffer> {
@@ -22,7 +21,6 @@ function contentsOf(root: string, files: readonly string[]): Map<string, Buffer>
 
 /** A snapshot of a course's kit. The files are read once, so the hash always matches what is written. */
 export class Overlay {
-  /** The course's own files, by path. */
   private readonly own: ReadonlyMap<string, Buffer>;
   private readonly sources: ReadonlyMap<string, Buffer>;
   /** The packages that the kit can resolve but the course can't, because they are nested or belong to a linked checkout. */
@@ -46,7 +44,6 @@ export class Overlay {
     return hash.digest("hex").slice(0, 12);
   }
 
-  /** The course's own tests, laws and lab parts, and their helpers. */
   labSources(): string[] {
     return [...this.own.keys()].filter((path) => /^labs\/.*\.ts$/.test(path));
   }

@@ -2,17 +2,13 @@
 import { filesAt } from "../course/lab-files";
 import { manifestIn } from "./find-course";
 
-/**
- * Converts a glob to a pattern that matches a path and everything below it. `*` matches within a name, and `**` across folders.
- */
+/** Converts a glob to a pattern for a path and everything below it. `*` matches within a name, and `**` across folders. */
 function patternOf(glob: string): RegExp {
   const source = glob.replace(/\*\*\/|\*|\./g, (sign) => ({ "**/": "(.*/)?", "*": "[^/]*" })[sign] ?? "\\.");
   return new RegExp(`^${source}(/|$)`);
 }
 
-/**
- * Returns the sorted paths that `files` in the kit's package.json selects. A file that is listed explicitly is never excluded.
- */
+/** Returns the sorted paths that `files` in package.json selects. A file that is listed by name is never excluded. */
 export function packedFiles(kit: string): string[] {
   const listed = ["package.json", ...manifestIn(kit).files!];
   const leftOut = listed.filter((entry) => entry.startsWith("!")).map((entry) => patternOf(entry.slice(1)));

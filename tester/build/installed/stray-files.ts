@@ -4,15 +4,13 @@ import { join, posix } from "node:path";
 import { CODE, LabSource } from "../course/lab-source";
 import { isLikeHidden, WHERE_THEY_BELONG } from "../course/unused-files";
 
-/** The search depth: one level deeper than a misplaced `lab/2a/hidden/`. */
+/** The search depth. It reaches one level below a misplaced folder such as `lab/2a/hidden/`. */
 const DEPTH_MAX = 4;
 
 /** A folder with one of these entries is a kit, a handout, a student's copy or a grading's output, and isn't searched. */
 const FOREIGN = ["package.json", "my-tests", "grading.json", "grades.json"];
 
-/**
- * Ignores read errors. A course folder may contain other users' files, and an unreadable file can't be one of the course's tests.
- */
+/** Ignores read errors. A course folder may hold other users' files, and an unreadable file can't be one of its tests. */
 function orElse<T>(read: () => T, fallback: T): T {
   try {
     return read();
@@ -41,7 +39,6 @@ export function isStray(root: string, path: string): boolean {
   return source !== undefined && source.usesKit() && source.callsDefiner() && !source.isSuite();
 }
 
-/** Returns a message for each misplaced test, law or lab part. */
 export function notesOnStrays(course: string): string[] {
   const outside = codeBelow(course, "", 0).filter((path) => !path.startsWith("labs/") || path.includes("/."));
   return outside.filter((path) => isStray(course, path)).map((path) => `${path} isn't used. ${WHERE_THEY_BELONG}`);

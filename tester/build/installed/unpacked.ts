@@ -1,6 +1,4 @@
-/**
- * npm omits some files from every package. A handout needs them, so the build stores their contents in a file that npm does pack.
- */
+/** npm omits these files from every package. A handout needs them, so the build copies them into a file that npm packs. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../../base/outputs";

@@ -1,6 +1,4 @@
-/**
- * Fills in a course's raftlab.config.ts with the kit's defaults, so that a new setting doesn't require editing existing courses.
- */
+/** Fills in a course's raftlab.config.ts with the kit's defaults, so that existing courses needn't add new settings. */
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -51,7 +49,7 @@ export function wholeSettings(kit: string, course: string): string {
       `The export "${strange}" is not a setting. The settings are ${SETTING_NAMES.join(", ")}`,
     );
   const built = join(kit, builtPath("settings.js"));
-  // Default to false, because a course that predates continuations has handouts that don't state what continuations check.
+  // `continuations` defaults to false, because an older course's handouts don't state the requirements that it adds.
   const defaults = { ...(createRequire(built)(built) as Settings), continuations: false };
   return settingsText(completed(given, defaults) as Settings);
 }

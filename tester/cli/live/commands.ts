@@ -26,7 +26,7 @@ export async function controlLive(
   words: readonly string[],
   { data }: { data?: string },
 ): Promise<number> {
-  // The cluster may have been started in another folder.
+  // Send an absolute path, because the cluster may have been started in another folder.
   const sent = verb === "network" ? words.map((word) => (existsSync(word) ? resolve(word) : word)) : words;
   const answered = await ask(dataFolder(data), verb, sent);
   if (answered === undefined) throw new UsageError(NONE_RUNS);
@@ -35,7 +35,6 @@ export async function controlLive(
   return EXIT.pass;
 }
 
-/** The raw command-line options of `raftlab live load`. */
 export interface LoadAsked {
   data?: string;
   clients: string;
@@ -72,7 +71,6 @@ export async function loadLive(asked: LoadAsked): Promise<number> {
   return checkHistory(file, { model: "auto" });
 }
 
-/** Runs `raftlab live record OUT`, which writes one file that can be replayed anywhere. Returns the exit code. */
 export function recordLive(file: string, { data }: { data?: string }): number {
   const folder = dataFolder(data);
   if (!existsSync(join(folder, "facts.json")))

@@ -35,7 +35,6 @@ import { say } from "../say";
 import { checkImpl } from "../submission";
 import { UsageError } from "../../base/usage-error";
 
-/** The raw command-line options of `raftlab live test`. */
 export interface LiveTestAsked {
   impl: string;
   protocol?: string;

@@ -10,13 +10,11 @@ import { sharedSecret } from "./options";
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 
-/** The raw command-line options of `raftlab live host`. */
 export interface HostAsked {
   listen: string;
   data?: string;
 }
 
-/** Serves until Ctrl-C, then returns the exit code. */
 export async function hostLive({ listen, data = join(projectRoot(), BUILT, "host") }: HostAsked): Promise<number> {
   const [, address, port] = /^(.+):(\d{1,5})$/.exec(listen) ?? [];
   if (address === undefined)

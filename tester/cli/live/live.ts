@@ -23,7 +23,6 @@ import { UsageError } from "../../base/usage-error";
 const RESPAWN_MS = 1_000;
 const PORT_MAX = 65_535;
 
-/** Runs the cluster until Ctrl-C, then returns the exit code. */
 export async function live(asked: LiveAsked): Promise<number> {
   const facts = factsFor(asked);
   const port = integerIn(asked.port, 0, PORT_MAX, "a port");
@@ -73,7 +72,6 @@ export async function live(asked: LiveAsked): Promise<number> {
   return EXIT.pass;
 }
 
-/** Describes a violation, and how to investigate it. */
 function violationText(breach: Breach): Shown {
   return paragraph([
     fitted(shown(breachText(breach)), widthOf(process.stdout, process.env)),
@@ -83,7 +81,6 @@ function violationText(breach: Breach): Shown {
   ]);
 }
 
-/** Describes a `todo` that the servers ran into. */
 function gapText({ text, frames, todo }: Thrown): string {
   const [place = ""] = frames;
   const isOfService = labNames().some((lab) => lab === todo!.lab && labPart(lab).role !== "raft");
@@ -115,7 +112,6 @@ function greeting({ cluster, secret }: Session, { role }: Program, port: number)
   ]);
 }
 
-/** Formats a server's event as one line. */
 function newsLine({ atUs, server, what }: News, servers: number): Shown {
   const name = nameOf(server.id, servers);
   const prefixed = (text: Shown): Shown => line`${secondsOf(atUs)}  ${name} ${text}`;

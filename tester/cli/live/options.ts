@@ -21,7 +21,6 @@ import { say } from "../say";
 import { checkImpl } from "../submission";
 import { UsageError } from "../../base/usage-error";
 
-/** The raw command-line options of `raftlab live`. */
 export interface LiveAsked {
   impl: string;
   lab: string;
@@ -39,11 +38,10 @@ export interface LiveAsked {
 }
 
 const SERVERS_MAX = 9;
-/** The file that stores the id by which other machines know the cluster. */
+/** The file that stores the ID by which other machines know the cluster. */
 const CLUSTER_ID = "cluster-id";
 const SECRET_MIN = 8;
 
-/** Returns the cluster's data folder: `--data`, or the default. */
 export function dataFolder(data: string | undefined): string {
   return data ?? join(projectRoot(), BUILT, "live");
 }
@@ -63,7 +61,6 @@ export async function programFor({
   return undefined;
 }
 
-/** Parses `--hosts` into one address per server. @throws UsageError */
 export function addressesIn(hosts: string): string[] {
   return hosts.split(",").map((each) => {
     const address = each.trim();
@@ -122,13 +119,12 @@ export async function farServers(
   return far;
 }
 
-/** Parses `--disk`. @throws UsageError */
 export function diskFor({ disk }: LiveAsked): DiskKind {
   if (disk === "real" || disk === "lossy") return disk;
   throw new UsageError(`There is no disk type "${disk}". Use real or lossy.`);
 }
 
-/** Prepares the data folder. Data from different code or options can't be reused. */
+/** Deletes the folder's data if it comes from different code or options, because the servers couldn't read it back. */
 export async function prepare(
   data: string,
   { fresh, data: named }: LiveAsked,

@@ -1,3 +1,4 @@
+/** `raftlab live torture`: starts a cluster, injects faults under client load, and checks the recording. */
 import { join, relative } from "node:path";
 import { counted } from "../../base/text/counted";
 import { BUILT } from "../../base/outputs";
@@ -18,16 +19,11 @@ import { say } from "../say";
 import { checkImpl } from "../submission";
 import { UsageError } from "../../base/usage-error";
 
-/** The raw command-line options of `raftlab live torture`. */
 export interface TortureAsked extends LiveAsked {
   minutes: string;
   clients: string;
 }
 
-/**
- * Runs `raftlab live torture`: starts a cluster, injects faults under client load, and checks the recording. Returns the exit
- * code.
- */
 export async function tortureLive(asked: TortureAsked): Promise<number> {
   const facts = factsFor(asked);
   const minutes = /^\d{1,4}(\.\d+)?$/.test(asked.minutes) ? Number(asked.minutes) : 0;

@@ -10,24 +10,21 @@ import type { FromHost, ToHost } from "./far-frame";
 import type { FromNode, ToNode } from "../frame";
 import type { DiskKind, ServerProcess } from "../live-process";
 
-/** The timeout for a reply from the other machine. */
 const ANSWER_MS = 5_000;
 const PORT = 7110;
 
-/** A server on another machine. */
 export interface Far {
   /** The host and port: `alice:7110`. */
   address: string;
   secret: string;
   /** The cluster's ID, which names its data folder on the other machine. */
   cluster: string;
-  /** The server's name: `S1`. */
   name: string;
   /** The cluster's local data folder, which holds a copy of the server's record. */
   data: string;
 }
 
-/** Returns the time (µs) up to which the local copy of a record is complete, or undefined if nothing is missing. */
+/** Returns the time (µs) up to which the local copy of a remote server's record is complete, or undefined if it all is. */
 export function copiedUntil(folder: string): number | undefined {
   const file = join(folder, "copied-until");
   return existsSync(file) ? Number(readFileSync(file, "utf8")) : undefined;
@@ -59,10 +56,7 @@ export class FarProcess implements ServerProcess {
     });
   }
 
-  /**
-   * Copies the missing part of the server's record, and disconnects.
-   * @throws UsageError if the host refuses or doesn't respond
-   */
+  /** Copies the missing part of the server's record, and disconnects. @throws UsageError if the host refuses or is down */
   static async copyRecord(far: Far, program: Program): Promise<void> {
     const process = new FarProcess(far, () => undefined);
     await process.greet(program);
@@ -110,7 +104,6 @@ export class FarProcess implements ServerProcess {
     rmSync(join(this.folder, "copied-until"), { force: true });
   }
 
-  /** Sends a request and waits for its reply. */
   private ask(question: ToHost): Promise<void> {
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => this.socket.destroy(), ANSWER_MS);

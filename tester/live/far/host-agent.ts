@@ -15,13 +15,11 @@ import { steadyUs } from "../node/wall-clock";
 
 /** The maximum number of bytes that a client may send before it has authenticated. */
 const UNAUTHENTICATED_BYTES_MAX = 65_536;
-/** How often the host sends new record lines to the cluster. */
 const COPY_EVERY_MS = 250;
 
 interface HostOptions {
   address: string;
   port: number;
-  /** The folder for the servers' files. */
   data: string;
   secret: string;
   /** Called with a status line when a server starts or exits. */

@@ -36,7 +36,7 @@ class NodeProcess {
 
   constructor(
     private readonly program: LoadedProgram,
-    /** Opens the files lazily, because another process still owns them until the first node boots. */
+    /** Opens the files only at the first boot. A spare process starts while its predecessor is still writing them. */
     private readonly opens: { disk: () => SavedFile; record: () => RecordWriter },
     private readonly clock: WallClock,
     private readonly socket: Socket,

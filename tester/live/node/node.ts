@@ -11,7 +11,6 @@ import type { WallClock } from "./wall-clock";
 /** The maximum number of timers that a node reports to the switchboard. */
 const TIMERS_REPORTED = 8;
 
-/** The services that a node gets from its process. */
 export interface NodeServices {
   clock: WallClock;
   record: RecordWriter;
@@ -35,7 +34,6 @@ export class LiveNode {
     private readonly around: NodeServices,
   ) {}
 
-  /** Makes the process send itself SIGKILL right after the reply that `trap` selects. */
   trap(trap: Trap): void {
     this.trapped = trap;
   }
@@ -59,7 +57,7 @@ export class LiveNode {
     this.perform(atUs, effects);
   }
 
-  /** Performs effects in order. Those before a save are sent before it, and those after it wait until the state is on disk. */
+  /** Performs effects in order. A message that comes after a save isn't sent until the state is on disk. */
   private perform(atUs: number, effects: readonly Effect[]): void {
     let seen: Effect[] = [];
     const saves = effects.some(([kind]) => kind === "save");

@@ -26,7 +26,6 @@ export class SavedFile {
     if (existsSync(file)) this.saved = JSON.parse(readFileSync(file, "utf8")) as Saved;
   }
 
-  /** The number of times this server has saved so far. */
   get number(): number {
     return this.saved.number;
   }

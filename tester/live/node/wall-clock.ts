@@ -1,4 +1,3 @@
-/** Real time, in microseconds since the start of a run. */
 import type { RunClock, Scheduled } from "../../engine/sim/simulator";
 
 /** Returns the machine's monotonic clock in µs. All processes on a machine share it. */
@@ -54,7 +53,6 @@ export class WallClock implements RunClock {
     return this.stopped;
   }
 
-  /** Cancels all scheduled actions. */
   stop(): void {
     this.isStopped = true;
     for (const timer of this.timers.values()) clearTimeout(timer);

@@ -13,7 +13,6 @@ export class Strip {
   readonly element = Object.assign(element("div", "strip"), { ariaHidden: "true" });
   private stretches: Stretch[] = [];
 
-  /** Records the server's status from `fromUs` onward. */
   add(fromUs: number, condition: Condition): void {
     if (this.stretches.at(-1)?.condition !== condition) this.stretches.push({ fromUs, condition });
   }

@@ -5,10 +5,7 @@ import type { CheckResult } from "./law-watch";
 import type { LiveCluster } from "../live-cluster";
 import { WatchProcess } from "./watch-process";
 
-/**
- * The pause between checks is at least REST_MS, and at least REST_FACTOR times the last check's duration, to leave CPU time for
- * the servers.
- */
+/** To leave CPU time for the servers, the pause between checks is at least REST_MS, and REST_FACTOR times the last check. */
 const REST_MS = 1_000;
 const REST_FACTOR = 3;
 
@@ -20,7 +17,6 @@ export class Guard {
 
   constructor(
     private readonly cluster: Pick<LiveCluster, "records" | "clock">,
-    /** The cluster's data folder. */
     data: string,
   ) {
     this.watch = new WatchProcess(data);

@@ -20,7 +20,7 @@ import { TraceConverter } from "./trace-converter";
 
 type RunHead = Pick<RecordedHead, "facts" | "program">;
 
-/** Returns a placeholder scenario for a run that had none. */
+/** Returns a stand-in scenario for a run of `raftlab live`, which follows no test. */
 function placeholderScenario({ lab, maxRaftState }: LiveFacts): ScenarioInfo {
   const card = { title: "real processes", points: 0, ...inheritedFields(lab, "live") };
   return { ...card, shows: [], maxRaftState: maxRaftState < 0 ? undefined : maxRaftState };
@@ -45,7 +45,6 @@ export function lawsFor(head: RunHead): ReturnType<typeof judgeRun> {
   return judgeRun(protocolOf(head.program.protocol), scenarioOf(head.facts).laws ?? [], run);
 }
 
-/** Yields the run's events in order, each with its time. */
 function* eventsOf(file: string): Generator<{ atUs: number; happening: Happening }> {
   const converter = new TraceConverter();
   let atUs = 0;
@@ -56,7 +55,6 @@ function* eventsOf(file: string): Generator<{ atUs: number; happening: Happening
   yield { atUs, happening: { kind: "end" } };
 }
 
-/** Converts a record to a trace of at most `last` events. */
 export function traceOfRecord(file: string, last = Infinity): Trace {
   const trace = new Trace();
   for (const { atUs, happening } of eventsOf(file)) {
@@ -80,7 +78,6 @@ export function turnsOfRecord(file: string): Delivery[] {
   return turns;
 }
 
-/** The result of checking a record against the laws. */
 export interface Judged {
   breach: Breach | undefined;
   /** The number of events checked, including the one with the violation. */
@@ -94,10 +91,7 @@ export interface Judged {
   commits: number;
 }
 
-/**
- * Heartbeats this late can cause needless elections in servers with short timeouts. A missed deadline then may not be the
- * program's fault.
- */
+/** A machine that delays heartbeats this much can cause needless elections, so a missed deadline proves nothing. */
 const LATE_MS = 100;
 
 /** Turns a missed deadline or a failed check into an unknown verdict if the machine was too busy. */

@@ -4,7 +4,6 @@ import { lawsFor } from "./judged-record";
 import { RecordReader, type Recorded, type RecordedHead } from "./record";
 import { TraceConverter } from "./trace-converter";
 
-/** The record of one process. */
 export interface Watched {
   file: string;
   /** While the process runs, the time before which all its events are complete and recorded. */
@@ -17,9 +16,7 @@ interface Source {
   lines: Recorded[];
 }
 
-/** The result of checking the run so far. */
 export interface CheckResult {
-  /** The number of events checked. */
   events: number;
   breach: Breach | undefined;
 }
@@ -45,7 +42,7 @@ export class LawWatch {
     for (const { file, doneUs = Infinity } of records) {
       const { reader, lines } = this.sourceOf(file);
       for (const line of reader.read()) lines.push(line as Recorded);
-      // A kill may still cut off the effects of a process's last event.
+      // A kill may still cut off the effects of a process's last event, so wait until the process has moved past it.
       const isDone = reader.last === undefined || reader.last.atUs < doneUs;
       untilUs = Math.min(untilUs, isDone ? doneUs : reader.last!.atUs);
       if (!isDone) continue;

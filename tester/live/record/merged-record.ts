@@ -4,7 +4,6 @@ import { dirname, join } from "node:path";
 import { copiedUntil } from "../far/far-process";
 import { lastInstantOf, readRecord, RecordWriter, startedWith, type Recorded, type RecordedHead } from "./record";
 
-/** One record, and its next line. */
 interface Source {
   lines: Generator<Recorded | RecordedHead>;
   next: Recorded | RecordedHead;
@@ -41,8 +40,8 @@ export function mergeRecords(data: string, file: string): number {
   writer.append({ kind: "head", atUs: 0, format: "raftlab/live/1", ...startedWith(data) });
   let events = 0;
   const files = recordsIn(data);
-  // The cluster may still be running. An event's causes are recorded before it, so all causes of the events up to `untilUs` are
-  // in the files.
+  // The cluster may still be running, so stop at the time that all records have reached now. An event's causes are recorded
+  // before it, so none is missing.
   const copiedUs = files.map((each) => copiedUntil(dirname(each)) ?? Infinity);
   const untilUs = Math.min(Math.max(0, ...files.map(lastInstantOf)), ...copiedUs);
   for (const line of mergedLines(files)) {

@@ -53,7 +53,6 @@ export interface RecordedHead {
   program: Program;
 }
 
-/** The settings that a live cluster was started with. */
 export interface LiveFacts {
   lab: string;
   /** The name of the scenario that drove the cluster, if any. */
@@ -69,7 +68,7 @@ export interface LiveFacts {
 export type Recorded = RecordedTurn | RecordedAction;
 type Line = Recorded | RecordedCut | RecordedHead;
 
-/** The length of the hash at the start of each line. The hash covers that line and all earlier ones. */
+/** The length of the hash at the start of each line. The hash covers that line and all earlier ones, so it reveals edits. */
 const HASH_DIGITS = 16;
 const FIRST_HASH = "0".repeat(HASH_DIGITS);
 
@@ -101,7 +100,7 @@ export function lastInstantOf(file: string): number {
   return text === "" ? 0 : (JSON.parse(text.slice(HASH_DIGITS)) as Line).atUs;
 }
 
-/** Tracks each node's saved state since its latest boot, so that the record can store only the changes. */
+/** Tracks each node's saved state since its latest boot, so that the record needs to store only what each save changed. */
 class SavedTexts {
   private readonly nodes = new Map<NodeId, TextChanges>();
 
@@ -202,7 +201,7 @@ export class RecordReader {
       throw new DamagedRecord(`${this.file} was changed after the run: the checksum of a line doesn't match.`);
     const line = JSON.parse(json) as Line;
     if (line.kind === "head") this.servers = line.facts.servers;
-    // In a record from an earlier version, a fault has only its text.
+    // Earlier versions recorded only a fault's description, so parse its fields from that text.
     if (line.kind === "deed" && this.servers !== undefined)
       return { ...line, happening: withFault(line.happening, this.servers) ?? line.happening };
     if (line.kind !== "turn") return line;
@@ -221,18 +220,15 @@ export function* readRecord(file: string): Generator<Recorded | RecordedHead> {
 
 const HEAD = '{"kind":"head"';
 
-/** Returns whether a file starts like a merged record. */
 export function isWholeRun(file: string): boolean {
   return readPart(file, HASH_DIGITS, HEAD.length).toString("latin1") === HEAD;
 }
 
-/** Reads the settings and the program of the cluster in a data folder. */
 export function startedWith(data: string): Pick<RecordedHead, "facts" | "program"> {
   const read = (name: string): unknown => JSON.parse(readFileSync(join(data, name), "utf8"));
   return { facts: read("facts.json") as LiveFacts, program: read("program.json") as Program };
 }
 
-/** Returns the first line of a merged record. */
 export function headOf(file: string): RecordedHead {
   return readRecord(file).next().value as RecordedHead;
 }

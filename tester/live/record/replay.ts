@@ -7,7 +7,6 @@ import type { NodeId } from "../../engine/trace/event";
 import { DamagedRecord, readRecord, type RecordedTurn } from "./record";
 import { roleInterface } from "../../course/roles";
 
-/** The result of a replay. */
 export interface Replayed {
   /** The number of events replayed. `effects` counts the effects that were compared. */
   events: number;
@@ -21,7 +20,6 @@ export interface Replayed {
 interface Difference {
   node: NodeId;
   atUs: number;
-  /** The kind of the event. */
   event: string;
   /** The effect in the real run (`real`) and in the replay (`again`), as JSON, or `nothing` if it is missing. */
   real: string;
@@ -81,10 +79,7 @@ function isSame(a: Effect | undefined, b: Effect | undefined): boolean {
   return a !== undefined && a.length === b?.length && a.every((field, i) => field === b[i]);
 }
 
-/**
- * Upgrades a program from a version 0.2 record, which doesn't name its service. The service is added as the last argument of the
- * script's final call.
- */
+/** Upgrades a program from a version 0.2 record, which lacks its service: the script's final call gets it as an argument. */
 export function withService(program: Program): Program {
   const service = program.service ?? roleInterface(program.role);
   if (service === "raft" || program.service !== undefined) return program;

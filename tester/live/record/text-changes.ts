@@ -2,7 +2,6 @@
 import { ChangingText, type Change } from "../../base/text/changing-text";
 import type { Effect } from "../../engine/realm/mailbox";
 
-/** The saved state and snapshot of one node since its boot. */
 export class TextChanges {
   private readonly state = new ChangingText();
   private readonly snapshot = new ChangingText();

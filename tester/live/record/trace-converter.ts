@@ -8,7 +8,6 @@ import type { Recorded, RecordedAction, RecordedTurn } from "./record";
 import { answerOf } from "../../engine/cluster/clerk";
 import type { ClerkRequest } from "../../engine/trace/operations";
 
-/** An RPC, with its number in the trace. */
 interface Call {
   number: number;
   from: NodeId;
@@ -33,7 +32,6 @@ export class TraceConverter {
   private readonly operations = new Map<string, { operation: number; isInJson: boolean }>();
   private readonly nodes = new Map<NodeId, Known>();
 
-  /** Yields the trace events for one line. */
   *tell(line: Recorded): Iterable<Happening> {
     if (line.kind === "deed") {
       const told = this.deed(line);

@@ -6,7 +6,6 @@ import { ProcessGroup } from "../../run/sandbox/process-group";
 import { onJson, sendJson } from "../sockets";
 import type { CheckResult, Watched } from "./law-watch";
 
-/** A request for a check, sent as one line of JSON: the records and the current time. */
 export interface CheckRequest {
   records: Watched[];
   nowUs: number;
@@ -24,10 +23,7 @@ export class WatchProcess {
     this.group.pipe<Duplex>(0).on("error", () => undefined);
   }
 
-  /**
-   * Requests a check. Calls must not overlap. Resolves with undefined if the process has exited, which happens when the run gets
-   * too long.
-   */
+  /** Calls must not overlap. Resolves with undefined if the process has exited, which happens when the run gets too long. */
   look(look: CheckRequest): Promise<CheckResult | undefined> {
     const looked = new Promise<CheckResult | undefined>((done) => (this.answered = done));
     if (this.group.isStarted) sendJson(this.group.pipe<Duplex>(0), look);

@@ -13,14 +13,13 @@ export interface TimedMove {
   move: Exclude<Move, { kind: "wait" }>;
 }
 
-/** These moves take effect after all other moves with the same time, so the next move needs a later time. */
+/** These moves take effect after all other moves made at the same time, so a move that follows one needs a later time. */
 const DEFERRED: readonly Move["kind"][] = ["ask", "resume"];
 
 /** A list of timed moves. It is immutable, so Undo can restore an earlier list. */
 export class Drive {
   constructor(
     readonly timed: readonly TimedMove[] = [],
-    /** The virtual time at which the run ends. */
     readonly endUs = AFTERWARDS_US,
   ) {}
 
@@ -34,7 +33,6 @@ export class Drive {
     return new Drive(timed, atUs);
   }
 
-  /** The moves with the waits between them. */
   get moves(): Move[] {
     const waitBefore = (i: number, atUs: number): Move[] => {
       const us = atUs - (this.timed[i - 1]?.atUs ?? 0);
@@ -44,7 +42,6 @@ export class Drive {
     return [...made, ...waitBefore(this.timed.length, this.endUs)];
   }
 
-  /** Returns the moves made at or before `atUs`. */
   upTo(atUs: number): TimedMove[] {
     return this.timed.filter((each) => each.atUs <= atUs);
   }

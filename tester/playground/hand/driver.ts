@@ -40,7 +40,7 @@ export async function drive(asked: DriveRequest, answer: (driven: DriveResult) =
   }
 }
 
-/** A saved test needs a separate run to get its hash: its name and edits differ, and both are part of the trace's first event. */
+/** A saved test needs its own run to get its trace hash, because the trace's first event includes the test's name and edits. */
 async function run(
   loaded: QuickJSProgram,
   { lab, servers, seed, moves: given, title }: DriveRequest,

@@ -33,7 +33,7 @@ export class Offers {
     private readonly drive: Drive,
     private readonly film: Film,
   ) {
-    // Each hold and each drop records exactly one "hold" fault.
+    // The trace has exactly one "hold" fault for each move that holds or drops a message, in the same order.
     const begun = film.events.filter((event) => event.kind === "fault" && event.verb === "hold");
     let holds = 0;
     this.claims = drive.timed

@@ -5,7 +5,6 @@ import type { ClusterSetting } from "../../engine/cluster/cluster";
 import type { NodeId } from "../../engine/trace/event";
 import type { Move } from "../../engine/trace/moves";
 
-/** The inputs for a saved test. */
 export interface SavedTest {
   lab: string;
   /** The file name without its extension: `figure-8`. */
@@ -15,18 +14,14 @@ export interface SavedTest {
   setting: ClusterSetting;
   /** The lab part must allow all of these moves. */
   moves: readonly Move[];
-  /**
-   * True if a restarted server must recover its state from its peers. The test then calls `boot`, because `restart` would wait
-   * for the recovery.
-   */
+  /** True if a restarted server recovers from its peers. The test then calls `boot`, since `restart` would wait for recovery. */
   forgets: boolean;
 }
 
-/** Returns the text of the test's file. */
 export function testFile(test: SavedTest): string {
   const { lab, name, title, seed, setting, moves } = test;
   const writer = new Writer(test);
-  // A paragraph holds the moves with the same time, and the wait that follows them.
+  // A blank line follows each wait, so that moves made at the same time form a paragraph.
   const lines = moves.flatMap((move, i) => [...writer.linesOf(move), ...(endsParagraph(moves, i) ? [""] : [])]);
   const settings = Object.entries({ ...setting, seeds: [seed] })
     .filter(([, value]) => value !== undefined)
@@ -52,7 +47,6 @@ function endsParagraph(moves: readonly Move[], i: number): boolean {
   return moves[i].kind === "wait" && i > 0 && i < moves.length - 1;
 }
 
-/** Formats a JSON value as a TypeScript literal. */
 function literal(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(literal).join(", ")}]`;
   if (typeof value !== "object" || value === null) return JSON.stringify(value);

@@ -14,16 +14,14 @@ import { useMemory } from "./typescript-system";
 
 const GLOBALS = "/tester/realm/globals.d.ts";
 
-/** CodeMirror's `boost` goes down to -99. */
+/** The worst rank of a completion. CodeMirror's `boost` is the negated rank, and can't be below -99. */
 const RANK_MAX = 99;
 
-/** A submission, and the protocol that it is written for. */
 export interface Submission {
   files: Readonly<Record<string, string>>;
   protocol: string;
 }
 
-/** One completion. */
 interface Offer {
   name: string;
   /** TypeScript's name for the kind of symbol: `method`, `local var`. */
@@ -79,7 +77,6 @@ export class Language {
     this.service.getProgram();
   }
 
-  /** Replaces the files with the current version of the submission. */
   take({ files, protocol }: Submission): void {
     this.replica = this.replicas[protocol];
     rmSync(OWN_FOLDER, { recursive: true });
@@ -89,7 +86,6 @@ export class Language {
     for (const name of this.names) writeFileSync(pathOf(name), files[name]);
   }
 
-  /** Returns the completions at an offset in a file. */
   offers(file: string, at: number): Offers | undefined {
     const found = this.service.getCompletionsAtPosition(pathOf(file), at, {});
     if (found === undefined) return undefined;
@@ -99,14 +95,12 @@ export class Language {
     return { from: found.optionalReplacementSpan?.start, offers };
   }
 
-  /** Returns the signature and doc comment of one completion. */
   meaningOfOffer(file: string, at: number, name: string): SymbolInfo | undefined {
     return meaningOf(
       this.service.getCompletionEntryDetails(pathOf(file), at, name, undefined, undefined, undefined, undefined),
     );
   }
 
-  /** Returns the signature, doc comment and range of the name at an offset. */
   meaning(file: string, at: number): (SymbolInfo & { from: number; to: number }) | undefined {
     const found = this.service.getQuickInfoAtPosition(pathOf(file), at);
     const meaning = meaningOf(found);

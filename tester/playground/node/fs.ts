@@ -41,7 +41,6 @@ export const realpathSync = slashed;
 /** Does nothing: a folder exists as soon as it contains a file. */
 export const mkdirSync = (): void => undefined;
 
-/** Deletes everything in a folder. */
 export function rmSync(folder: string): void {
   for (const name of files.keys()) if (name.startsWith(`${slashed(folder)}/`)) files.delete(name);
 }

@@ -24,7 +24,7 @@ export class Choice {
     if (!this.set(lab, test, seeds)) this.set(labs[0].lab, "", "quick");
     this.lab.addEventListener("change", () => this.set(this.lab.value, "", "quick"));
     this.test.addEventListener("change", () => {
-      // A single seed is meant for replaying one failure. Other tests would pass too easily with just that seed.
+      // A single seed is meant for replaying one failure, so go back to the usual seeds when the user picks another test.
       if (/^(\d+)(\.\.\1$|\+)/.test(this.seeds.value)) this.seeds.value = "quick";
     });
     this.seeds.addEventListener("input", () => this.seeds.setCustomValidity(""));

@@ -12,7 +12,6 @@ export class Editor {
   private readonly view: EditorView;
   /** The editor state and scroll position of each file that was open earlier. */
   private readonly states = new Map<string, { state: EditorState; scroll: StateEffect<unknown> }>();
-  /** The name of the open file. */
   name = "";
 
   /**
@@ -49,7 +48,6 @@ export class Editor {
     this.view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: "center" }) });
   }
 
-  /** Discards the state and undo history of all files. */
   forget(): void {
     this.states.clear();
     this.name = "";

@@ -21,7 +21,6 @@ import { isSameCode, saveAs, type Files } from "./zip";
 /** Figure 8 of the Raft paper needs five servers. */
 const USUAL_SERVERS = 5;
 
-/** The services that the pane needs from the rest of the page. */
 export interface PageServices {
   files(): Files;
   run(asked: DriveRequest): Promise<DriveResult>;
@@ -31,7 +30,6 @@ export interface PageServices {
   openPlace(place: string): void;
 }
 
-/** The hand-driven run on the screen. */
 interface Shown {
   asked: DriveRequest;
   drive: Drive;
@@ -87,9 +85,7 @@ export class HandPane {
     find("no-restart").hidden = mayRestart;
   }
 
-  /**
-   * Shows the run for a token of the current lab part. Returns false unless the token is a hand-driven run with no other edits.
-   */
+  /** Shows a hand-driven run of the current lab part. Returns false if the token names another run, or has other edits. */
   open(token: string): boolean {
     const [, name = "", seed, text] = /^[^/]+\/([^/]+)\/(\d+)\+u([^,]+)$/.exec(token) ?? [];
     const servers = serversByHand(name) ?? 0;
@@ -298,8 +294,7 @@ export class HandPane {
   }
 
   /**
-   * Handles the cursor reaching the end. It extends the run if the user asks for more, or if the cluster is still changing.
-   * Returns true to keep playing.
+   * Called at the run's end. Extends the run if the user wants more or the cluster is still changing. Returns true to play on.
    */
   private handleEnd(how: "play" | "step"): boolean {
     const { shown, film, view } = this;
@@ -308,7 +303,7 @@ export class HandPane {
     if (shown === undefined && isRequested && how === "play") view.seek(0);
     if (shown === undefined) return isRequested && how === "play";
     const { drive, outcome } = shown;
-    // The last change is always the end of the run itself.
+    // `news` lists the events that change the picture. Its last entry is always the end of the run, so skip that one.
     const isChanging = film.events[film.news.at(-2) ?? 0].atUs > drive.endUs - AFTERWARDS_US / 2;
     if (outcome.verdict !== "pass" || drive.endUs >= BY_HAND_MAX_US || !(isRequested || isChanging)) return false;
     this.queue(async () => {

@@ -23,7 +23,6 @@ export class HandRecord {
     private readonly openPlace: (place: string) => void,
   ) {}
 
-  /** Shows a message in place of the verdict. */
   say(text: string, verdict = ""): void {
     find("verdict").textContent = shownLines(text);
     find("cluster").dataset["verdict"] = verdict;

@@ -32,7 +32,6 @@ const ICONS: Readonly<Record<string, string>> = {
   string: "text",
 };
 
-/** Returns the editor extensions for one file. */
 export function languageHelp(file: string, ask: Ask): Extension {
   const offer = (context: CompletionContext): Promise<CompletionResult | null> => offersFor(context, file, ask);
   return [

@@ -18,7 +18,6 @@ export class LanguageWorker {
     this.tell({ kind: "load", declarations });
   }
 
-  /** Calls a method of the TypeScript service on the given version of the submission. */
   ask<M extends Method>(written: Submission, method: M, ...given: Arguments<M>): Promise<Answer<M>> {
     const id = ++this.asked;
     return new Promise((resolve, reject) => {

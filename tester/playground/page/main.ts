@@ -1,6 +1,4 @@
-/**
- * The playground page: edit a submission, test it, drive it by hand, and view a failure's timeline. Nothing leaves the browser.
- */
+/** The playground page: edit a submission, test it, drive it by hand, and view timelines. Nothing leaves the browser. */
 import type { Role } from "../../submission/compiler/compile";
 import { showProblem } from "../../submission/compiler/problem";
 import { find } from "../../report/element";
@@ -22,7 +20,6 @@ import { isSameCode } from "./zip";
 class Playground {
   /** Undefined until all assets are loaded. */
   private suite: SuiteWorker | undefined;
-  /** The current or most recent test request. */
   private asked: TestRequest | undefined;
   private readonly workspace: Workspace;
   private readonly choice: Choice;
@@ -75,7 +72,6 @@ class Playground {
     });
   }
 
-  /** Enables running tests, once the assets are loaded. */
   start(assets: Assets): void {
     this.suite = new SuiteWorker(assets, (message) => this.hear(message));
     this.setRunning(false, "Ready");
@@ -210,7 +206,7 @@ async function begin(): Promise<void> {
   const kit = await loadKit();
   const linked = linkedIn(location.hash);
   if (linked === undefined && location.hash.startsWith("#run=")) throw new Error("the link is incomplete");
-  // Opening another link in the same tab changes only the fragment, which doesn't reload the page.
+  // Opening another playground link in this tab changes only the URL's fragment, so the browser wouldn't reload the page.
   addEventListener("hashchange", () => location.reload());
   const assets = loadAssets(kit, esbuild);
   const playground = new Playground(kit, linked, loadLanguage(assets));

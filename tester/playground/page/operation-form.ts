@@ -5,7 +5,6 @@ import { element, find } from "../../report/element";
 
 const SIMPLE = ["string", "number", "boolean"];
 
-/** The operation that the user entered. */
 export interface Operation {
   /** The client class that has this operation, or "" for the service's own clerk. */
   client: string;
@@ -29,7 +28,6 @@ export class OperationForm {
     });
   }
 
-  /** Lists the operations of these clients. The form is hidden if there are none. */
   offer(clients: HandRules["clients"]): void {
     this.offered = Object.entries(clients).flatMap(([client, operations]) =>
       Object.entries(operations).map(([op, { takes }]) => ({ client, op, takes: Object.entries(takes) })),
@@ -39,10 +37,7 @@ export class OperationForm {
     if (!this.form.hidden) this.showArguments();
   }
 
-  /**
-   * Shows the fields of the selected operation. A field keeps its value if the previous operation had an argument with the same
-   * name.
-   */
+  /** Shows the fields of the selected operation. An argument keeps its value if the previous operation had one with its name. */
   private showArguments(): void {
     const before = new Map(this.inputs.map(({ name, value }) => [name, value]));
     this.inputs = this.offered[this.choice.selectedIndex].takes.map(([name, type], i) => {
@@ -67,10 +62,7 @@ export class OperationForm {
   }
 }
 
-/**
- * Parses a field: a string as typed, any other type as JSON. For an invalid value, it sets the field's error and returns
- * undefined.
- */
+/** Parses a field: a string as typed, any other type as JSON. If it is invalid, sets the field's error and returns undefined. */
 function read(input: HTMLInputElement, type: string): Json | undefined {
   if (type === "string") return input.value;
   const isSimple = SIMPLE.includes(type);

@@ -11,7 +11,6 @@ const LINK =
 const ENDS: Readonly<Record<string, RegExp>> = { "22": /^[12]$/, "39": /^(3|9)\d$/ };
 
 export class ReportView {
-  /** The active color codes. */
   private colours: string[] = [];
 
   /** @param follow is called with the source location, timeline path or token that the user clicks */

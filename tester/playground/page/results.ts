@@ -17,7 +17,6 @@ export class Results {
   readonly notes: ReportView;
   private readonly rows = new Map<string, { title: string; item: HTMLElement }>();
 
-  /** @param follow is called with the source location or token that the user clicks */
   constructor(private readonly follow: (link: string) => void) {
     this.errors = new ReportView(find("errors"), follow);
     this.notes = new ReportView(find("notes"), follow);
@@ -30,7 +29,6 @@ export class Results {
     find("summary").textContent = "";
   }
 
-  /** Lists the tests that are about to run. */
   list(tests: readonly ListedTest[]): void {
     this.rows.clear();
     for (const { name, title } of tests)
@@ -48,7 +46,6 @@ export class Results {
     item.replaceChildren(element("details", "", element("summary", "row", ...content), text));
   }
 
-  /** Opens a test's report, and scrolls the list to it. */
   open(name: string): void {
     const { item } = this.rows.get(name)!;
     item.querySelector("details")?.setAttribute("open", "");

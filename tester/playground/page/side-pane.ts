@@ -37,7 +37,6 @@ export class SidePane {
     find("side").dataset["shows"] = name;
   }
 
-  /** Shows a run's timeline page. */
   draw(page: string, run: Linked): void {
     this.frame = document.createElement("iframe");
     this.frame.title = "Timeline of the run";

@@ -4,7 +4,6 @@ import type { Declarations } from "../language/declarations";
 import type { Assets } from "../messages";
 import { LanguageWorker } from "./language-worker";
 
-/** Downloads a gzipped file and decompresses it. */
 async function unpacked(name: string, priority: RequestPriority = "auto", type = "text/plain"): Promise<Response> {
   const response = await fetch(`${name}.packed`, { priority });
   if (!response.ok || response.body === null) throw new Error(`can't load ${name} (HTTP ${response.status})`);
@@ -13,7 +12,6 @@ async function unpacked(name: string, priority: RequestPriority = "auto", type =
   });
 }
 
-/** Compiles a WebAssembly module while it downloads. */
 export function loadWasm(name: string): Promise<WebAssembly.Module> {
   return WebAssembly.compileStreaming(unpacked(name, "auto", "application/wasm"));
 }

@@ -49,7 +49,6 @@ export class Workspace {
     if (gap !== undefined) this.editor.goTo(gap.line);
   }
 
-  /** Opens a file, if it exists, and moves the cursor to `line`. */
   open(name: string, line?: number): void {
     if (!(name in this.files)) return;
     const isShown = (each: string): boolean =>

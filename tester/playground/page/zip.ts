@@ -1,7 +1,6 @@
 /** Compares and downloads a submission's files. */
 import { strToU8, zipSync } from "fflate";
 
-/** File contents by file name. */
 export type Files = Readonly<Record<string, string>>;
 
 export function isSameCode(a: Files, b: Files): boolean {
@@ -14,7 +13,6 @@ export function download(files: Files): void {
   saveAs("submission.zip", new Blob([bytes as BlobPart], { type: "application/zip" }));
 }
 
-/** Downloads one file. */
 export function saveAs(name: string, contents: Blob): void {
   const link = document.createElement("a");
   link.href = URL.createObjectURL(contents);
