@@ -15,10 +15,10 @@ export class Boots {
     if (existsSync(file)) this.nodes = JSON.parse(readFileSync(file, "utf8")) as Record<NodeId, Started>;
   }
 
-  /** The nodes that the file lists as up, each with its boot number. */
-  get up(): { node: NodeId; incarnation: number }[] {
-    const up = Object.entries(this.nodes).filter(([, { isUp }]) => isUp);
-    return up.map(([node, { times }]) => ({ node: Number(node), incarnation: times }));
+  get up(): NodeId[] {
+    return Object.keys(this.nodes)
+      .map(Number)
+      .filter((node) => this.nodes[node].isUp);
   }
 
   /** Records a boot, and returns its number, starting at 1. */
@@ -28,10 +28,13 @@ export class Boots {
     return times;
   }
 
-  end(node: NodeId): void {
-    this.write(node, { times: this.nodes[node]!.times, isUp: false });
+  /** Records that a node is down. Returns its boot number, or undefined if it was down already. */
+  end(node: NodeId): number | undefined {
+    if (!this.nodes[node]?.isUp) return undefined;
+    const { times } = this.nodes[node];
+    this.write(node, { times, isUp: false });
+    return times;
   }
-
   private write(node: NodeId, started: Started): void {
     this.nodes[node] = started;
     writeWholeFile(this.file, JSON.stringify(this.nodes));

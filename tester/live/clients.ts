@@ -18,24 +18,16 @@ export class Clerks {
   /** Operations that are waiting for a free clerk. */
   private readonly queue: ((clerk: NodeId) => void)[] = [];
   private count = 0;
-  private readonly open = new Map<number, (value: string | undefined) => void>();
-  private operations = 0;
-
   constructor(private readonly cluster: LiveCluster) {}
 
   /** Resolves when the service replies, which may be never. For a get, it resolves with the value. */
-  async operate({ op, key, value }: KeyValueRequest): Promise<string | undefined> {
+  async operate(request: KeyValueRequest): Promise<string | undefined> {
     const clerk = await this.clerk();
-    const operation = ++this.operations;
-    return new Promise((resolve) => {
-      this.open.set(operation, (read) => {
-        const next = this.queue.shift();
-        if (next === undefined) this.free.push(clerk);
-        else next(clerk);
-        resolve(read);
-      });
-      this.cluster.give(clerk, ["operation", operation, op, key, value]);
-    });
+    const value = await new Promise<string | undefined>((resolve) => this.cluster.operate(clerk, request, resolve));
+    const next = this.queue.shift();
+    if (next === undefined) this.free.push(clerk);
+    else next(clerk);
+    return value;
   }
 
   /** Removes a clerk whose process has exited. The outcome of its operation is unknown. */
@@ -53,12 +45,6 @@ export class Clerks {
     this.count++;
     return this.cluster.bootClerk();
   }
-
-  hear(effect: Effect): void {
-    if (effect[0] !== "done") return;
-    this.open.get(effect[1])?.(effect[2]);
-    this.open.delete(effect[1]);
-  }
 }
 
 /** A command that a leader accepted, and the callback to run when it is applied. */
@@ -72,7 +58,6 @@ interface PendingEntry {
 export class LogClient {
   /** The applied commands, by log index. Index 0 is unused. */
   readonly entries: JsonText[] = [""];
-  private readonly started = new Map<NodeId, ((index: number | undefined) => void)[]>();
   private readonly promised = new Map<number, PendingEntry>();
 
   constructor(private readonly cluster: LiveCluster) {}
@@ -82,11 +67,9 @@ export class LogClient {
     const { leader } = this.cluster;
     if (leader === undefined) return undefined;
     const json = JSON.stringify(command);
-    const index = await new Promise<number | undefined>((resolve) => {
-      this.started.set(leader.id, [...(this.started.get(leader.id) ?? []), resolve]);
-      this.cluster.give(leader.id, ["start", json]);
-    });
-    if (index === undefined) return undefined;
+    const started = await this.cluster.startCommand(leader.id, json);
+    if (!started?.isLeader) return undefined;
+    const { index } = started;
     // In a cluster of one, the server applies the entry before `start` returns.
     if (leader.applied >= index) return this.entries[index] === json ? index : undefined;
     const isThere = await new Promise<boolean>((applied) => {
@@ -96,9 +79,8 @@ export class LogClient {
   }
 
   hear(node: NodeId, effect: Effect): void {
-    // The server is no longer the leader, so another leader may overwrite its entries.
+    // A new leader may overwrite the old leader's entries.
     if (effect[0] === "state" && !effect[2]) this.giveUp(node);
-    if (effect[0] === "started") this.started.get(node)?.shift()?.(effect[3] ? effect[1] : undefined);
     if (effect[0] !== "apply") return;
     const [, index, command] = effect;
     this.entries[index] = command;
@@ -108,13 +90,8 @@ export class LogClient {
     promised.applied(promised.command === command);
   }
 
-  /** Fails the pending appends of a server whose process has exited. */
-  forget(node: NodeId): void {
-    for (const resolve of this.started.get(node)?.splice(0) ?? []) resolve(undefined);
-    this.giveUp(node);
-  }
-
-  private giveUp(node: NodeId): void {
+  /** Fails the pending appends of a server that has exited or lost its leadership. */
+  giveUp(node: NodeId): void {
     for (const [index, { server, applied }] of this.promised) {
       if (server !== node) continue;
       this.promised.delete(index);

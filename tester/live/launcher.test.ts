@@ -10,7 +10,7 @@ afterAll(() => rmSync(data, { recursive: true }));
 test.each(["{", "null", '{"word":"S0/1","secret":"guessed"}'])("a stranger that says %s isn't heard", async (text) => {
   const heard: unknown[] = [];
   const joining = { data, secret: "known", originUs: 0, disk: "real" } as const;
-  const launcher = new Launcher({ joining, hear: (told) => heard.push(told) });
+  const launcher = new Launcher(joining, (told) => heard.push(told));
   const port = await launcher.open();
   const socket = connect(port, "127.0.0.1");
   socket.on("error", () => undefined);

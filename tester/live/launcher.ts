@@ -4,11 +4,6 @@ import type { FromNode, Hello } from "./frame";
 import { LiveProcess, type Joining } from "./live-process";
 import { listen, onJson } from "./sockets";
 
-export interface LauncherOptions {
-  joining: Omit<Joining, "port">;
-  hear: (told: FromNode) => void;
-}
-
 export class Launcher {
   /** The running processes, by the ID that each one sends in its hello. */
   private readonly running = new Map<string, LiveProcess>();
@@ -18,7 +13,10 @@ export class Launcher {
   private isClosed = false;
   private count = 0;
 
-  constructor(private readonly options: LauncherOptions) {
+  constructor(
+    private readonly joining: Omit<Joining, "port">,
+    private readonly hear: (told: FromNode) => void,
+  ) {
     this.listener = createServer({ noDelay: true }, (socket) => this.welcome(socket));
   }
 
@@ -48,7 +46,7 @@ export class Launcher {
 
   private launch(name: string): LiveProcess {
     const word = `${name}/${++this.count}`;
-    const started = new LiveProcess(name, word, { ...this.options.joining, port: this.port });
+    const started = new LiveProcess(name, word, { ...this.joining, port: this.port });
     this.running.set(word, started);
     void started.gone.then(() => this.running.delete(word));
     return started;
@@ -58,10 +56,10 @@ export class Launcher {
   private welcome(socket: Socket): void {
     let isKnown = false;
     onJson(socket, (message: unknown) => {
-      if (isKnown) return this.options.hear(message as FromNode);
+      if (isKnown) return this.hear(message as FromNode);
       // Any program on this machine can connect and send anything.
       const hello = message as Hello | undefined;
-      if (hello?.secret !== this.options.joining.secret) return void socket.destroy();
+      if (hello?.secret !== this.joining.secret) return void socket.destroy();
       isKnown = true;
       this.running.get(hello.word)?.join(socket);
     });

@@ -9,7 +9,7 @@ import type { Boot, Effect, EventIn } from "../engine/realm/mailbox";
 import { withFile } from "../base/machine-error";
 import { unreachableMaxMs } from "../run/playthrough";
 import { Randomness } from "../engine/sim/random";
-import { nameOf, type Fault, type Happening, type NodeId } from "../engine/trace/event";
+import { nameOf, type Fault, type Happening, type JsonText, type NodeId } from "../engine/trace/event";
 import { recordedFault } from "../engine/trace/fault-text";
 import { Majority } from "../engine/trace/majority";
 import { Boots } from "./boots";
@@ -22,10 +22,13 @@ import type { DiskKind, ServerProcess } from "./live-process";
 import { recordsIn } from "./record/merged-record";
 import { completeRecord, lastInstantOf, RecordWriter, type LiveFacts } from "./record/record";
 import { SavedFile } from "./node/saved-file";
-import type { ServerView } from "./sight";
+import { DOWN, type ServerView } from "./sight";
 import { Switchboard } from "./switchboard";
 import { steadyUs, WallClock } from "./node/wall-clock";
 import { protocolOf } from "../protocols/protocols";
+import { eventOf } from "../engine/cluster/clerk";
+import type { Started } from "../engine/cluster/host";
+import type { ClerkRequest } from "../engine/trace/operations";
 
 export interface LiveOptions {
   program: Program;
@@ -35,7 +38,8 @@ export interface LiveOptions {
   disk: DiskKind;
   /** Keeps a spare process ready for each server, so that a restart takes only milliseconds. */
   hasSpares?: true;
-  far?: ReadonlyMap<NodeId, Far>;
+  /** The servers on other machines. */
+  far?: readonly Far[];
   /** Called for each effect of a node, except for messages. */
   heard: (node: NodeId, effect: Effect) => void;
   /** Called when the process of a server or clerk has exited. `how` describes the exit. */
@@ -52,7 +56,6 @@ export class LiveCluster {
   readonly happenings = new Happenings(() => this.clock.nowUs);
   private readonly switchboard: Switchboard;
   private readonly processes = new Map<string, ServerProcess>();
-  private readonly incarnations = new Map<NodeId, number>();
   /** For each process, the time before which all its events are complete. */
   private readonly doneUs = new Map<string, number>();
   private readonly launcher: Launcher;
@@ -62,6 +65,10 @@ export class LiveCluster {
   private clerkProcess: Promise<ServerProcess> | undefined;
   /** For each booting server, a callback for its first message, which reports its state or an error. */
   private readonly booting = new Map<NodeId, () => void>();
+  /** For each server, the callers waiting for the result of `start`, oldest first. */
+  private readonly starting = new Map<NodeId, ((started: Started | undefined) => void)[]>();
+  private readonly operations = new Map<number, (value: string | undefined) => void>();
+  private operationCount = 0;
   private isOver = false;
   private clerks = 0;
   private faults = 0;
@@ -78,10 +85,7 @@ export class LiveCluster {
     const originUs = steadyUs() - lastUs - 1;
     this.clock = new WallClock(originUs);
     const secret = randomBytes(16).toString("hex");
-    this.launcher = new Launcher({
-      joining: { data, secret, originUs, disk },
-      hear: (told) => this.hear(told),
-    });
+    this.launcher = new Launcher({ data, secret, originUs, disk }, (told) => this.hear(told));
     this.record = new RecordWriter(join(data, TESTER, "record.jsonl"));
     this.boots = new Boots(join(data, "boots.json"));
     this.randomness = new Randomness(facts.seed);
@@ -93,10 +97,9 @@ export class LiveCluster {
       lost: (happening, call) => this.note(happening, call),
       seen: (happening) => this.happenings.addSealed(happening),
     });
-    this.servers = Array.from({ length: facts.servers }, (_, id) => {
-      return { id, isUp: false, isPaused: false, pid: undefined, term: 0, isLeader: false, applied: 0 };
-    });
-    for (const { node, incarnation } of this.boots.up) this.recordCrash(node, incarnation);
+    this.servers = Array.from({ length: facts.servers }, (_, id) => ({ id, ...DOWN }));
+    // Nodes that are still listed as up were killed together with an earlier cluster.
+    for (const node of this.boots.up) this.end(node);
   }
 
   async open(): Promise<void> {
@@ -128,7 +131,7 @@ export class LiveCluster {
   }
 
   private farOf(name: string): Far | undefined {
-    return [...(this.options.far?.values() ?? [])].find((far) => far.name === name);
+    return this.options.far?.find((far) => far.name === name);
   }
 
   folderOf(id: NodeId): string {
@@ -179,11 +182,11 @@ export class LiveCluster {
     server.pid = started.pid;
     void started.gone.then((how) => {
       this.end(id);
-      Object.assign(server, { isUp: false, isPaused: false, pid: undefined, term: 0, isLeader: false, applied: 0 });
+      Object.assign(server, DOWN);
       this.clock.see(this.completed(this.folderOf(id)));
       this.options.gone(id, how);
     });
-    if (this.processes.get(started.name) !== started) return;
+    if (this.processes.get(`S${id}`) !== started) return;
     const { program, facts } = this.options;
     const booted = new Promise<void>((resolve) => this.booting.set(id, resolve));
     this.boot(id, started, { role: program.role, me: id, maxRaftState: facts.maxRaftState });
@@ -232,11 +235,24 @@ export class LiveCluster {
     this.switchboard.give(node, event);
   }
 
+  /** Calls a server's `start`. Resolves with undefined if its process exits first. */
+  startCommand(id: NodeId, command: JsonText): Promise<Started | undefined> {
+    return new Promise((resolve) => {
+      this.starting.set(id, [...(this.starting.get(id) ?? []), resolve]);
+      this.give(id, ["start", command]);
+    });
+  }
+
+  operate(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): void {
+    this.operations.set(++this.operationCount, answered);
+    this.give(clerk, eventOf(this.operationCount, request));
+  }
+
   private async launchClerks(): Promise<ServerProcess> {
     const started = await this.launch(CLERKS);
     void started.gone.then((how) => {
       this.clerkProcess = undefined;
-      for (const node of [...this.incarnations.keys()].filter((each) => each >= this.size)) {
+      for (const node of this.boots.up.filter((each) => each >= this.size)) {
         this.end(node);
         this.options.gone(node, how);
       }
@@ -258,7 +274,6 @@ export class LiveCluster {
 
   private boot(node: NodeId, process: ServerProcess, told: Pick<Boot, "role" | "me" | "maxRaftState">): void {
     const incarnation = this.boots.begin(node);
-    this.incarnations.set(node, incarnation);
     if (node < this.size) this.happenings.add({ kind: "boot", server: node, incarnation });
     this.switchboard.connect(node, incarnation, (message) => process.write(message));
     const dice = this.randomness.dice(node, incarnation);
@@ -267,14 +282,10 @@ export class LiveCluster {
 
   private end(node: NodeId): void {
     this.switchboard.disconnect(node);
-    const incarnation = this.incarnations.get(node);
-    this.incarnations.delete(node);
-    if (incarnation !== undefined) this.recordCrash(node, incarnation);
-  }
-
-  private recordCrash(node: NodeId, incarnation: number): void {
-    this.boots.end(node);
-    if (node < this.size) this.note({ kind: "crash", server: node, incarnation, kept: 0, cut: 0 });
+    for (const resolve of this.starting.get(node)?.splice(0) ?? []) resolve(undefined);
+    const incarnation = this.boots.end(node);
+    if (incarnation !== undefined && node < this.size)
+      this.note({ kind: "crash", server: node, incarnation, kept: 0, cut: 0 });
   }
 
   private hear(told: FromNode): void {
@@ -284,11 +295,21 @@ export class LiveCluster {
     this.booting.delete(told.node);
     const effects = this.switchboard.perform(told);
     this.happenings.addTold(told);
-    for (const effect of effects) {
-      const server = this.servers[told.node] as ServerView | undefined;
-      if (effect[0] === "state") [server!.term, server!.isLeader] = [effect[1], effect[2]];
-      if (effect[0] === "apply" || effect[0] === "applySnapshot") server!.applied = effect[1];
-      this.options.heard(told.node, withGaps(effect));
+    for (const effect of effects.map(withGaps)) {
+      this.track(told.node, effect);
+      this.options.heard(told.node, effect);
+    }
+  }
+
+  private track(node: NodeId, effect: Effect): void {
+    const server = this.servers[node];
+    if (effect[0] === "state") [server.term, server.isLeader] = [effect[1], effect[2]];
+    else if (effect[0] === "apply" || effect[0] === "applySnapshot") server.applied = effect[1];
+    else if (effect[0] === "started")
+      this.starting.get(node)?.shift()?.({ index: effect[1], term: effect[2], isLeader: effect[3] });
+    else if (effect[0] === "done") {
+      this.operations.get(effect[1])?.(effect[2]);
+      this.operations.delete(effect[1]);
     }
   }
 

@@ -29,7 +29,6 @@ export type DiskKind = "real" | "lossy";
 
 /** A server's process, on this machine or another one. */
 export interface ServerProcess {
-  readonly name: string;
   readonly pid: number | undefined;
   /** Resolves with a description of the exit, once the process has exited and all its messages have arrived. */
   readonly gone: Promise<string>;
@@ -53,11 +52,7 @@ export class LiveProcess implements ServerProcess {
   readonly joined = new Promise<void>((resolve) => (this.hasJoined = resolve));
   readonly gone: Promise<string>;
 
-  constructor(
-    readonly name: string,
-    word: string,
-    { data, port, secret, originUs, disk }: Joining,
-  ) {
+  constructor(name: string, word: string, { data, port, secret, originUs, disk }: Joining) {
     mkdirSync(join(data, name), { recursive: true });
     const args = ["serve", data, name, word, String(port), String(originUs), disk];
     const launch = childLaunch(args, MEMORY_LIMIT_MB);

@@ -35,8 +35,8 @@ export interface Bearable {
   forgets: boolean;
 }
 
-async function until(condition: () => boolean): Promise<void> {
-  for (const endMs = performance.now() + TIMEOUT_MS; !condition() && performance.now() < endMs;) await sleep(2);
+async function until(condition: () => boolean, timeoutMs = TIMEOUT_MS): Promise<void> {
+  for (const endMs = performance.now() + timeoutMs; !condition() && performance.now() < endMs;) await sleep(2);
 }
 
 export class Nemesis {
@@ -77,7 +77,7 @@ export class Nemesis {
   }
 
   /** The faults to choose from. The most effective ones appear several times. */
-  private get faults(): readonly (() => Promise<void>)[] {
+  private get faults(): readonly (() => Promise<void> | void)[] {
     const { crashes, forgets } = this.bearable;
     const network = [() => this.pause(), () => this.partition(), () => this.cut(), () => this.disturb()];
     if (!crashes) return network;
@@ -207,8 +207,7 @@ export class Nemesis {
     const id = this.victim();
     const { applied } = this.cluster.servers[id];
     await this.kill(id);
-    const untilMs = performance.now() + RECOVERY_MS;
-    while (this.cluster.servers[id].applied < applied && performance.now() < untilMs) await sleep(50);
+    await until(() => this.cluster.servers[id].applied >= applied, RECOVERY_MS);
   }
 
   private async pause(): Promise<void> {
@@ -227,14 +226,12 @@ export class Nemesis {
     cluster.heal();
   }
 
-  private async cut(): Promise<void> {
+  private cut(): void {
     const [from, to] = this.dice.sample(this.cluster.servers, 2);
     if (to !== undefined) this.cluster.cut(from.id, to.id);
-    return Promise.resolve();
   }
 
-  private async disturb(): Promise<void> {
+  private disturb(): void {
     this.cluster.become(this.dice.pick(Object.values(NETWORKS)));
-    return Promise.resolve();
   }
 }

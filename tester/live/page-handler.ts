@@ -70,13 +70,12 @@ class Feed<T> {
 }
 
 export class PageHandler {
+  /** Set once the servers have booted. */
+  guard: Guard | undefined;
   private readonly news = new Feed<string>();
   private readonly moments = new Feed<Moment>();
 
-  constructor(
-    private readonly session: () => Session,
-    private readonly guard: () => Guard | undefined,
-  ) {
+  constructor(private readonly session: Session) {
     setInterval(() => this.note(), EVERY_MS).unref();
   }
 
@@ -87,7 +86,7 @@ export class PageHandler {
   readonly handle: Handler = ({ method, path, secret }, response) => {
     const [page, ...rest] = path;
     if (rest.length > 0 || method !== "GET" || (page !== "" && page !== "sight")) return undefined;
-    if (secret !== this.session().secret) return answer(403, "Use the address that raftlab live printed.");
+    if (secret !== this.session.secret) return answer(403, "Use the address that raftlab live printed.");
     if (page === "sight") return this.stream(response);
     const html = documentOf({ title: "raftlab live", body: BODY, isServed: true, ...pageParts("live-page") });
     return { status: 200, text: html, type: "text/html; charset=utf-8" };
@@ -95,7 +94,7 @@ export class PageHandler {
 
   /** Records each server's status, if any has changed. */
   private note(): void {
-    const { cluster } = this.session();
+    const { cluster } = this.session;
     const conditions = cluster.servers.map(conditionOf);
     if (conditions.join() === this.moments.last?.conditions.join()) return;
     this.moments.add({ atUs: cluster.clock.nowUs, conditions });
@@ -108,7 +107,7 @@ export class PageHandler {
     const tell = (): void => {
       // Skip the update if the page isn't reading, or the buffer would grow without limit.
       if (response.writableNeedDrain) return;
-      const { events, isAnew, next } = this.session().cluster.happenings.since(seen);
+      const { events, isAnew, next } = this.session.cluster.happenings.since(seen);
       const fresh = { events, isAnew, news: this.news.since(news), moments: this.moments.since(moments) };
       response.write(`data: ${JSON.stringify({ ...this.sight(), ...fresh })}\n\n`);
       [news, moments, seen] = [this.news.count, this.moments.count, next];
@@ -118,15 +117,15 @@ export class PageHandler {
   }
 
   private sight(): Omit<Sight, "news" | "moments" | "events" | "isAnew"> {
-    const { cluster, program } = this.session();
-    const guard = this.guard();
+    const { guard } = this;
+    const { cluster, options } = this.session;
     const laws = lawsOf(guard === undefined ? { events: 0, breach: undefined } : guard.looked);
     const servers = cluster.servers.map((server) => ({ ...server, name: cluster.name(server.id) }));
     const pairs = servers.flatMap((from) => servers.map((to) => [from, to] as const));
     const cut = pairs
       .filter(([from, to]) => !cluster.isOpen(from.id, to.id))
       .map(([from, to]) => `${from.name} → ${to.name}`);
-    const { protocol = "raft", role } = program;
+    const { protocol = "raft", role } = options.program;
     return { protocol, role, atUs: cluster.clock.nowUs, requests: cluster.calls.rpcs, servers, laws, cut };
   }
 }

@@ -7,7 +7,6 @@ import type { Effect } from "../engine/realm/mailbox";
 import type { JsonText, NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
 import { SavedFile } from "./node/saved-file";
-import { eventOf } from "../engine/cluster/clerk";
 import type { ClerkRequest } from "../engine/trace/operations";
 import type { MethodCall } from "../engine/trace/replica-methods";
 
@@ -42,11 +41,6 @@ function diskIn(folder: string): Disk {
 
 export class RealHost implements Hosting {
   readonly servers: readonly RealServer[];
-  /** For each server, the callers waiting for the result of `start`, oldest first. */
-  private readonly started = new Map<NodeId, ((started: Started | undefined) => void)[]>();
-  private readonly operations = new Map<number, (value: string | undefined) => void>();
-  private operationNumber = 0;
-
   constructor(
     private readonly live: LiveCluster,
     private readonly options: HostOptions,
@@ -110,23 +104,17 @@ export class RealHost implements Hosting {
   }
 
   start(id: NodeId, command: JsonText): Promise<Started | undefined> {
-    return new Promise((resolve) => {
-      this.started.set(id, [...(this.started.get(id) ?? []), resolve]);
-      this.live.give(id, ["start", command]);
-    });
+    return this.live.startCommand(id, command);
   }
 
   operate(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): Promise<void> {
-    const operation = ++this.operationNumber;
-    this.operations.set(operation, answered);
-    this.live.give(clerk, eventOf(operation, request));
+    this.live.operate(clerk, request, answered);
     return Promise.resolve();
   }
 
   hear(node: NodeId, effect: Effect): void {
     const server = this.servers[node] as RealServer | undefined;
-    if (server === undefined) this.hearClerk(effect);
-    else if (server.ending === undefined) this.hearServer(server, effect);
+    if (server !== undefined && server.ending === undefined) this.hearServer(server, effect);
     void this.options.afterEvent();
   }
 
@@ -136,22 +124,12 @@ export class RealHost implements Hosting {
     if (server === undefined) return;
     server.clear();
     server.ending = undefined;
-    for (const resolve of this.started.get(id)?.splice(0) ?? []) resolve(undefined);
     void this.options.afterEvent();
-  }
-
-  private hearClerk(effect: Effect): void {
-    if (effect[0] !== "done") return;
-    this.operations.get(effect[1])?.(effect[2]);
-    this.operations.delete(effect[1]);
   }
 
   private hearServer(server: RealServer, effect: Effect): void {
     if (effect[0] === "state") [server.term, server.isLeader] = [effect[1], effect[2]];
-    else if (effect[0] === "started") {
-      const [, index, term, isLeader] = effect;
-      this.started.get(server.id)?.shift()?.({ index, term, isLeader });
-    } else if (effect[0] === "applySnapshot") server.applied = server.restored = effect[1];
+    else if (effect[0] === "applySnapshot") server.applied = server.restored = effect[1];
     else if (effect[0] === "apply") {
       const [, index, command] = effect;
       server.applied = index;

@@ -1,5 +1,5 @@
 /** Runs one of the simulator's scenarios on real processes. */
-import { join } from "node:path";
+import { rmSync } from "node:fs";
 import { ClusterEngine } from "../engine/cluster/cluster";
 import { reliable } from "../engine/net/profile";
 import { protocolOf } from "../protocols/protocols";
@@ -15,21 +15,19 @@ import { mergeRecords } from "./record/merged-record";
 import { loopback } from "./networks";
 import { RealHost } from "./real-host";
 
-interface RealRun {
+export interface RealRun {
   program: Program;
   scenario: Scenario;
   seed: number;
-  data: string;
+  /** The path for the merged record. The cluster's files go into a temporary folder next to it. */
+  file: string;
   signal: AbortSignal;
 }
 
-interface RealRecord {
-  file: string;
-  /** The error that stopped the scenario early, if the cluster wasn't in the state that a step needed. */
-  scenarioError: string | undefined;
-}
-
-export async function runReal({ program, scenario, seed, data, signal }: RealRun): Promise<RealRecord> {
+/** Returns the error that stopped the scenario early, if the cluster wasn't in the state that a step needed. */
+export async function runReal({ program, scenario, seed, file, signal }: RealRun): Promise<string | undefined> {
+  const data = `${file}.d`;
+  rmSync(data, { recursive: true, force: true });
   const { lab, name, servers, maxRaftState = -1 } = scenario;
   let host!: RealHost;
   let isBroken = false;
@@ -82,7 +80,7 @@ export async function runReal({ program, scenario, seed, data, signal }: RealRun
     signal.removeEventListener("abort", breakOff);
     await live.stop();
   }
-  const file = join(data, "run.jsonl");
   mergeRecords(data, file);
-  return { file, scenarioError };
+  rmSync(data, { recursive: true, force: true });
+  return scenarioError;
 }

@@ -3,26 +3,12 @@ import { randomBytes } from "node:crypto";
 import type { Server } from "node:http";
 import { isUsageError } from "../base/usage-error";
 import type { Effect } from "../engine/realm/mailbox";
-import { thrownOf } from "../engine/realm/thrown";
-import type { NodeId, Thrown } from "../engine/trace/event";
+import type { NodeId } from "../engine/trace/event";
 import { Clerks, LogClient } from "./clients";
 import { answer, keyValueHandler, logHandler, serveHttp, type Handler } from "./http-service";
 import { LiveCluster, type LiveOptions } from "./live-cluster";
 import { forgetRunning, tellRunning } from "./running";
-import type { ServerView } from "./sight";
 import { steer } from "./steering";
-
-export interface News {
-  atUs: number;
-  server: ServerView;
-  what:
-    | { kind: "state" }
-    | { kind: "gone"; how: string }
-    | { kind: "log"; text: string }
-    | { kind: "throw"; error: Thrown };
-}
-
-export type SessionOptions = Omit<LiveOptions, "heard" | "gone"> & { news: (news: News) => void };
 
 export class Session {
   readonly cluster: LiveCluster;
@@ -32,22 +18,18 @@ export class Session {
   readonly secret = randomBytes(8).toString("hex");
   private http: Server | undefined;
 
-  constructor(private readonly options: SessionOptions) {
+  constructor(readonly options: LiveOptions) {
     this.cluster = new LiveCluster({
       ...options,
       heard: (node, effect) => this.hear(node, effect),
       gone: (id, how) => {
-        this.log.forget(id);
+        this.log.giveUp(id);
         this.clerks.forget(id);
-        this.tell(id, { kind: "gone", how });
+        options.gone(id, how);
       },
     });
     this.clerks = new Clerks(this.cluster);
     this.log = new LogClient(this.cluster);
-  }
-
-  get program(): LiveOptions["program"] {
-    return this.options.program;
   }
 
   get isKeyValue(): boolean {
@@ -88,21 +70,9 @@ export class Session {
   };
 
   private hear(node: NodeId, effect: Effect): void {
-    this.clerks.hear(effect);
     this.log.hear(node, effect);
-    if (effect[0] === "state") this.tell(node, { kind: "state" });
-    else if (effect[0] === "log") this.tell(node, { kind: "log", text: effect[2] });
-    else if (effect[0] === "throw") {
-      this.tell(node, { kind: "throw", error: thrownOf(effect) });
-      // An uncaught error kills the server, as it would any real process.
-      if (node < this.cluster.size) void this.cluster.kill(node);
-    }
-  }
-
-  private tell(node: NodeId, what: News["what"]): void {
-    const server = this.cluster.servers[node] ?? { ...CLERK, id: node };
-    this.options.news({ atUs: this.cluster.clock.nowUs, server, what });
+    this.options.heard(node, effect);
+    // An uncaught error kills the server, as it would any real process.
+    if (effect[0] === "throw" && node < this.cluster.size) void this.cluster.kill(node);
   }
 }
-
-const CLERK = { isUp: true, isPaused: false, pid: undefined, term: 0, isLeader: false, applied: 0 };

@@ -12,6 +12,8 @@ export interface ServerView {
   applied: number;
 }
 
+export const DOWN = { isUp: false, isPaused: false, pid: undefined, term: 0, isLeader: false, applied: 0 };
+
 /** A server's status. The page's style sheet has a color for each one. */
 export type Condition = "leader" | "follower" | "paused" | "down";
 

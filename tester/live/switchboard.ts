@@ -22,8 +22,9 @@ export interface SwitchboardOptions {
   network: NetworkProfile;
   /** The longest that an RPC to a crashed or disconnected server may take to fail. */
   unreachableMaxUs: number;
+  /** `call` is the ID of the lost message's RPC. */
   lost: (happening: Happening, call: string) => void;
-  seen?: (happening: Happening) => void;
+  seen: (happening: Happening) => void;
 }
 
 /** Routes messages between processes with the simulator's network code, driven by the wall clock. */
@@ -91,7 +92,7 @@ export class Switchboard implements Nodes {
   }
 
   private note(happening: Happening): void {
-    this.options.seen?.(happening);
+    this.options.seen(happening);
     if (happening.kind !== "lose") return;
     const caller = happening.part === "request" ? happening.from : happening.to;
     const line = this.lines.get(caller);

@@ -71,12 +71,13 @@ export async function testLive(what: readonly string[], asked: LiveTestAsked): P
   const programs = await programsFor(scenarios, impl, protocol);
   const runs = scenarios.map((scenario) => seedsFor(seeds, 1, scenario).map((seed) => ({ scenario, seed })));
   const count = runs.flat().length;
-  if (chosen.length > scenarios.length) say(leftOutText(chosen.length - scenarios.length));
+  if (chosen.length > scenarios.length)
+    say(line`Skipped ${counted(chosen.length - scenarios.length, "test")} that can run only in the simulator.`);
   const bar = progressOn(process.stderr);
   let done = 0;
   const make = async ({ scenario, seed }: (typeof runs)[number][number]): Promise<ScenarioResult> => {
     const program = programs.get(scenario.role ?? "raft")!;
-    const result = await testReal({ program, scenario, seed, record: recordOf(scenario, seed), signal });
+    const result = await testReal({ program, scenario, seed, file: recordOf(scenario, seed), signal });
     bar.update(++done, count);
     return result;
   };
@@ -112,10 +113,6 @@ async function programsFor(
     if (!programs.has(role)) programs.set(role, (await programFor({ impl, lab, protocol }))!);
   }
   return programs;
-}
-
-function leftOutText(count: number): Shown {
-  return line`Skipped ${counted(count, "test")} that can run only in the simulator.`;
 }
 
 function headOf(lab: string, isFirst: boolean): Shown {

@@ -5,20 +5,22 @@ import { networkNamed } from "../../live/networks";
 import { Guard } from "../../live/record/guard";
 import type { Handler } from "../../live/http-service";
 import { breachText, PageHandler } from "../../live/page-handler";
-import { Session, type News } from "../../live/session";
+import { Session } from "../../live/session";
 import type { Program } from "../../engine/realm/program";
 import { fitted } from "../../report/terminal/fitted";
 import { widthOf } from "../../report/terminal/width";
 import { EXIT } from "../../run/outcome";
 import { labPart, labNames } from "../../course/registry";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
-import { nameOf, secondsOf, type Thrown } from "../../engine/trace/event";
+import { nameOf, secondsOf, type NodeId, type Thrown } from "../../engine/trace/event";
 import { integerIn } from "../choose";
 import { interruptSignal } from "../interrupt";
 import { dataFolder, diskFor, factsFor, farServers, prepare, programFor, type LiveAsked } from "./options";
 import { pictureHandler } from "./picture";
 import { paintOfOutput, say } from "../say";
 import { UsageError } from "../../base/usage-error";
+import type { Effect } from "../../engine/realm/mailbox";
+import { thrownOf } from "../../engine/realm/thrown";
 
 const RESPAWN_MS = 1_000;
 const PORT_MAX = 65_535;
@@ -37,34 +39,36 @@ export async function live(asked: LiveAsked): Promise<number> {
   const ended = new Promise<Thrown | undefined>((resolve) => (end = resolve)).finally(() => (isOver = true));
   interruptSignal().addEventListener("abort", () => end());
   const paint = paintOfOutput();
-  let guard: Guard | undefined;
-  const page = new PageHandler(
-    () => session,
-    () => guard,
-  );
-  const news = (each: News): void => {
+  const tell = (node: NodeId, what: Shown): void => {
     if (isOver) return;
-    if (each.what.kind === "throw" && each.what.error.todo !== undefined) return end(each.what.error);
-    const text = newsLine(each, facts.servers);
+    const text = line`${secondsOf(session.cluster.clock.nowUs)}  ${nameOf(node, facts.servers)} ${what}`;
     say(paint.speaker(text));
     page.tell(text);
-    if (asked.respawn && each.what.kind === "gone")
-      setTimeout(() => void session.cluster.restart(each.server.id), RESPAWN_MS);
   };
-  const session = new Session({ program, facts, data, network, disk: diskFor(asked), far, news });
+  const heard = (node: NodeId, effect: Effect): void => {
+    if (effect[0] === "throw" && thrownOf(effect).todo !== undefined) return end(thrownOf(effect));
+    const news = newsOf(effect);
+    if (news !== undefined) tell(node, news);
+  };
+  const gone = (node: NodeId, how: string): void => {
+    tell(node, line`is down (${shown(how)})`);
+    if (asked.respawn && !isOver && node < facts.servers)
+      setTimeout(() => void session.cluster.restart(node), RESPAWN_MS);
+  };
+  const session = new Session({ program, facts, data, network, disk: diskFor(asked), far, heard, gone });
+  const page = new PageHandler(session);
   let gap: Thrown | undefined;
   try {
-    const picture = pictureHandler(() => session, data, asked.impl);
-    const opened = await started(session, port, [page.handle, picture]);
+    const opened = await started(session, port, [page.handle, pictureHandler(session, asked.impl)]);
     // If a server hit a `todo` while booting, `isOver` is already set.
     if (!isOver) {
       say(greeting(session, program, opened));
-      guard = new Guard(session.cluster, data);
-      void guard.run().then((breach) => breach !== undefined && !isOver && say(violationText(breach)));
+      page.guard = new Guard(session.cluster, data);
+      void page.guard.run().then((breach) => breach !== undefined && !isOver && say(violationText(breach)));
     }
     gap = await ended;
   } finally {
-    guard?.end();
+    page.guard?.end();
     await session.stop();
   }
   if (gap !== undefined) throw new UsageError(gapText(gap));
@@ -112,17 +116,12 @@ function greeting({ cluster, secret }: Session, { role }: Program, port: number)
   ]);
 }
 
-function newsLine({ atUs, server, what }: News, servers: number): Shown {
-  const name = nameOf(server.id, servers);
-  const prefixed = (text: Shown): Shown => line`${secondsOf(atUs)}  ${name} ${text}`;
-  switch (what.kind) {
-    case "state":
-      return prefixed(server.isLeader ? line`is the leader in term ${server.term}` : line`is in term ${server.term}`);
-    case "gone":
-      return prefixed(line`is down (${shown(what.how)})`);
-    case "log":
-      return prefixed(line`prints: ${shown(what.text)}`);
-    case "throw":
-      return prefixed(shown([what.error.text, ...what.error.frames].join("\n")));
-  }
+/** Describes an effect, if it is one that the user should see. */
+function newsOf(effect: Effect): Shown | undefined {
+  if (effect[0] === "state")
+    return effect[2] ? line`is the leader in term ${effect[1]}` : line`is in term ${effect[1]}`;
+  if (effect[0] === "log") return line`prints: ${shown(effect[2])}`;
+  if (effect[0] !== "throw") return undefined;
+  const { text, frames } = thrownOf(effect);
+  return shown([text, ...frames].join("\n"));
 }

@@ -13,7 +13,6 @@ import { projectRoot } from "../../base/kit-root";
 import { compile } from "../../run/gate/compile";
 import { labPart, protocolOfLab } from "../../course/registry";
 import { line } from "../../base/text/shown";
-import type { NodeId } from "../../engine/trace/event";
 import { chooseProtocol, chooseSeed, integerIn } from "../choose";
 import { checkLab } from "../../course/choose-tests";
 import { terminalReport } from "../output";
@@ -72,13 +71,7 @@ export function addressesIn(hosts: string): string[] {
   });
 }
 
-export function factsFor({
-  lab,
-  servers,
-  seed,
-  maxRaftState,
-  hosts,
-}: Pick<LiveAsked, "lab" | "servers" | "seed" | "maxRaftState" | "hosts">): LiveFacts {
+export function factsFor({ lab, servers, seed, maxRaftState, hosts }: LiveAsked): LiveFacts {
   const count = hosts === undefined ? servers : String(addressesIn(hosts).length);
   return {
     lab,
@@ -98,24 +91,17 @@ export function sharedSecret(): string {
   );
 }
 
-/**
- * Returns the servers that `--hosts` places on other machines (`here,alice:7110`), and fetches any new recorded events from them.
- * @throws UsageError if a machine is unreachable
- */
-export async function farServers(
-  { hosts }: Pick<LiveAsked, "hosts">,
-  data: string,
-  program: Program,
-): Promise<Map<NodeId, Far>> {
-  const far = new Map<NodeId, Far>();
+/** Returns the servers on other machines, and fetches their new events. @throws UsageError if a machine is unreachable */
+export async function farServers({ hosts }: LiveAsked, data: string, program: Program): Promise<Far[]> {
+  const far: Far[] = [];
   const file = join(data, CLUSTER_ID);
   for (const [id, address] of (hosts === undefined ? [] : addressesIn(hosts)).entries()) {
     if (address === "here") continue;
     mkdirSync(data, { recursive: true });
     if (!existsSync(file)) writeFileSync(file, newClusterId());
-    far.set(id, { address, secret: sharedSecret(), cluster: readFileSync(file, "utf8"), name: `S${id}`, data });
+    far.push({ address, secret: sharedSecret(), cluster: readFileSync(file, "utf8"), name: `S${id}`, data });
   }
-  for (const each of far.values()) await FarProcess.copyRecord(each, program);
+  for (const each of far) await FarProcess.copyRecord(each, program);
   return far;
 }
 

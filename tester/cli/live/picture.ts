@@ -12,10 +12,11 @@ async function raftlab(...args: readonly string[]): Promise<void> {
 }
 
 /** Returns the handler of `GET /run`, which serves the timeline so far. */
-export function pictureHandler(session: () => Session, data: string, impl: string): Handler {
+export function pictureHandler(session: Session, impl: string): Handler {
+  const { data } = session.options;
   return async ({ method, path, secret }) => {
     if (path[0] !== "run" || path.length > 1 || method !== "GET") return undefined;
-    if (secret !== session().secret) return answer(403, "Use the address that raftlab live printed.");
+    if (secret !== session.secret) return answer(403, "Use the address that raftlab live printed.");
     const [record, page] = [join(data, "so-far.jsonl"), join(data, "so-far.html")];
     await raftlab("live", "record", record, "--data", data);
     await raftlab("replay", record, "--impl", impl, "--html", page);

@@ -41,7 +41,8 @@ export async function tortureLive(asked: TortureAsked): Promise<number> {
     network: loopback,
     disk: diskFor(asked),
     hasSpares: true,
-    news: () => undefined,
+    heard: () => undefined,
+    gone: () => undefined,
   });
   const beganAtMs = performance.now();
   const progress = (operations: number, kills: number): void => {

@@ -31,7 +31,6 @@ export function copiedUntil(folder: string): number | undefined {
 }
 
 export class FarProcess implements ServerProcess {
-  readonly name: string;
   pid: number | undefined;
   readonly gone: Promise<string>;
   private readonly folder: string;
@@ -43,7 +42,6 @@ export class FarProcess implements ServerProcess {
     private readonly far: Far,
     private readonly hear: (told: FromNode) => void,
   ) {
-    this.name = far.name;
     this.folder = join(far.data, far.name);
     mkdirSync(this.folder, { recursive: true });
     this.gone = new Promise((resolve) => (this.end = resolve));

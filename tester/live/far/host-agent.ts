@@ -117,13 +117,10 @@ class Connection {
   private async begin({ atUs, disk }: ToHost & { kind: "begin" }): Promise<void> {
     const { name, folder, data } = this;
     const joining = { data, secret: randomBytes(16).toString("hex"), originUs: steadyUs() - atUs, disk };
-    const launcher = new Launcher({
-      joining,
-      hear: (told) => {
-        // A progress marker (a message without effects) guarantees that all earlier events are recorded, so send those first.
-        if (told.effects.length === 0) this.copy();
-        this.send({ kind: "told", told });
-      },
+    const launcher = new Launcher(joining, (told) => {
+      // A progress marker (a message without effects) guarantees that all earlier events are recorded, so send those first.
+      if (told.effects.length === 0) this.copy();
+      this.send({ kind: "told", told });
     });
     await launcher.open();
     const process = await launcher.start(name, false);

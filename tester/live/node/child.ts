@@ -18,26 +18,24 @@ import type { NodeId } from "../../engine/trace/event";
 import { SECRET, withGaps, type FromNode, type Hello, type ToNode } from "../frame";
 import { RecordWriter, startedWith } from "../record/record";
 import { onJson, sendJson } from "../sockets";
-import { LossyStore, realStore } from "./file-store";
-import { LawWatch } from "../record/law-watch";
+import { LossyStore, realStore, type FileStore } from "./file-store";
+import { LawWatch, type CheckRequest } from "../record/law-watch";
 import { LiveNode } from "./node";
 import { replayRecord } from "../record/replay";
 import { SavedFile } from "./saved-file";
 import { WallClock } from "./wall-clock";
-import type { CheckRequest } from "../record/watch-process";
-
 /** The nodes of this process. They share one queue, so each event finishes before the next one starts. */
 class NodeProcess {
   private readonly nodes = new Map<NodeId, LiveNode>();
-  private readonly waiting: (() => Promise<void>)[] = [];
+  private readonly waiting: (() => Promise<void> | void)[] = [];
   private isBusy = false;
   private isPaused = false;
   private record: RecordWriter | undefined;
 
   constructor(
     private readonly program: LoadedProgram,
-    /** Opens the files only at the first boot. A spare process starts while its predecessor is still writing them. */
-    private readonly opens: { disk: () => SavedFile; record: () => RecordWriter },
+    private readonly folder: string,
+    private readonly store: FileStore,
     private readonly clock: WallClock,
     private readonly socket: Socket,
   ) {}
@@ -53,10 +51,11 @@ class NodeProcess {
   }
 
   private boot({ node, incarnation, told }: ToNode & { kind: "boot" }): void {
-    const disk = told.role === "clerk" ? undefined : this.opens.disk();
+    // Open the files only now, because a spare process starts while its predecessor is still writing them.
+    const disk = told.role === "clerk" ? undefined : new SavedFile(this.folder, this.store);
     const { clock } = this;
-    const record = (this.record ??= this.opens.record());
-    const tell = (told: FromNode): void => this.tell(told);
+    const record = (this.record ??= new RecordWriter(join(this.folder, "record.jsonl")));
+    const tell = (told: FromNode): void => sendJson(this.socket, told);
     const later = (event: EventIn): void => this.soon(node, event);
     this.nodes.set(node, new LiveNode(node, new Realm(this.program), { clock, record, disk, tell, later }));
     const boot = { ...told, state: disk?.state, snapshot: disk?.snapshot };
@@ -67,7 +66,7 @@ class NodeProcess {
     this.queue(() => this.nodes.get(node)!.turn(event, more));
   }
 
-  private queue(turn: () => Promise<void>): void {
+  private queue(turn: () => Promise<void> | void): void {
     this.waiting.push(turn);
     if (!this.isBusy) void this.work();
   }
@@ -77,14 +76,9 @@ class NodeProcess {
     if (!this.isBusy) void this.work();
   }
 
-  private tell(told: FromNode): void {
-    sendJson(this.socket, told);
-  }
-
-  private tellMark(): Promise<void> {
+  private tellMark(): void {
     const [node] = this.nodes.keys();
-    if (node !== undefined) this.tell({ node, atUs: this.clock.nowUs, effects: [] });
-    return Promise.resolve();
+    if (node !== undefined) sendJson(this.socket, { node, atUs: this.clock.nowUs, effects: [] } satisfies FromNode);
   }
 
   private async work(): Promise<void> {
@@ -96,14 +90,15 @@ class NodeProcess {
 
 function serve([data, name, word, port, originUs, disk]: readonly string[]): void {
   const program = JSON.parse(readFileSync(join(data, "program.json"), "utf8")) as Program;
-  const folder = join(data, name);
   const socket = connect({ port: Number(port), host: "127.0.0.1", noDelay: true });
   const store = disk === "lossy" ? new LossyStore() : realStore;
-  const opens = {
-    disk: () => new SavedFile(folder, store),
-    record: () => new RecordWriter(join(folder, "record.jsonl")),
-  };
-  const own = new NodeProcess(new LoadedProgram(program), opens, new WallClock(Number(originUs)), socket);
+  const own = new NodeProcess(
+    new LoadedProgram(program),
+    join(data, name),
+    store,
+    new WallClock(Number(originUs)),
+    socket,
+  );
   const hello: Hello = { word, secret: process.env[SECRET]! };
   sendJson(socket, hello);
   onJson<ToNode>(socket, own.hear.bind(own), () => process.exit(1));

@@ -34,8 +34,8 @@ type Server = Sight["servers"][number];
 /** One server's row: its role, a strip of its last minute, and its buttons. */
 class Lane {
   private readonly lane = element("section", "lane");
-  private readonly role = element("strong", "role");
-  private readonly facts = element("span", "facts");
+  private readonly role = element("span", "role");
+  private readonly facts = element("span", "faint");
   readonly strip = new Strip();
   private readonly life: HTMLElement;
   private readonly pace: HTMLButtonElement;

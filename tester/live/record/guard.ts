@@ -1,9 +1,13 @@
-/** Periodically checks a running cluster against the laws. */
+/** Periodically checks a running cluster against the laws, in a child process so that the switchboard isn't blocked. */
+import { resolve } from "node:path";
+import type { Duplex, Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Breach } from "../../laws/violation";
-import type { CheckResult } from "./law-watch";
+import type { CheckRequest, CheckResult } from "./law-watch";
 import type { LiveCluster } from "../live-cluster";
-import { WatchProcess } from "./watch-process";
+import { childLaunch } from "../live-process";
+import { ProcessGroup } from "../../run/sandbox/process-group";
+import { onJson, sendJson } from "../sockets";
 
 /** To leave CPU time for the servers, the pause between checks is at least REST_MS, and REST_FACTOR times the last check. */
 const REST_MS = 1_000;
@@ -12,14 +16,19 @@ const REST_FACTOR = 3;
 export class Guard {
   /** The result of the latest check, or undefined once the run has become too long to check. */
   looked: CheckResult | undefined = { events: 0, breach: undefined };
-  private readonly watch: WatchProcess;
+  private readonly group: ProcessGroup;
+  private answered: ((looked: CheckResult) => void) | undefined;
   private isOver = false;
 
   constructor(
     private readonly cluster: Pick<LiveCluster, "records" | "clock">,
     data: string,
   ) {
-    this.watch = new WatchProcess(data);
+    this.group = new ProcessGroup(childLaunch(["watch", resolve(data)]), ["pipe", "pipe", "ignore"]);
+    if (!this.group.isStarted) return;
+    const hear = (looked: CheckResult): void => this.answered?.(looked);
+    onJson(this.group.pipe<Readable>(1), hear, () => this.group.kill());
+    this.group.pipe<Duplex>(0).on("error", () => undefined);
   }
 
   /** Checks until a law is violated or {@link end} is called. Returns the violation, if any. */
@@ -28,7 +37,7 @@ export class Guard {
       await sleep(restMs);
       const beganAtMs = performance.now();
       const { records, clock } = this.cluster;
-      const looked = await this.watch.look({ records, nowUs: clock.nowUs });
+      const looked = await this.look({ records, nowUs: clock.nowUs });
       if (this.isOver) break;
       this.looked = looked;
       if (looked === undefined || looked.breach !== undefined) break;
@@ -40,6 +49,13 @@ export class Guard {
 
   end(): void {
     this.isOver = true;
-    this.watch.end();
+    this.group.kill();
+  }
+
+  /** Resolves with undefined if the child process has exited, which happens when the run gets too long. */
+  private look(request: CheckRequest): Promise<CheckResult | undefined> {
+    const looked = new Promise<CheckResult>((done) => (this.answered = done));
+    if (this.group.isStarted) sendJson(this.group.pipe<Duplex>(0), request);
+    return Promise.race([looked, this.group.ended.then(() => undefined)]);
   }
 }

@@ -16,6 +16,11 @@ interface Source {
   lines: Recorded[];
 }
 
+export interface CheckRequest {
+  records: Watched[];
+  nowUs: number;
+}
+
 export interface CheckResult {
   events: number;
   breach: Breach | undefined;
