@@ -54,24 +54,16 @@ export async function bundled(
     const options = { ...BUNDLING[runner], ...places, logLevel: "warning", ...more, plugins } as const;
     return (await build({ ...options, write: false })).outputFiles;
   });
-  const hashes = hashesFile(kit, names, parts);
+  const hashes = names.includes("hashes.json") ? hashKit(kit, parts) : undefined;
   // A broken source file makes both hashing and bundling fail. Throw the bundler's error, which has already been printed.
-  hashes.catch(() => undefined);
-  const files = [...(await Promise.all(built)).flat(), ...(await hashes)];
+  hashes?.catch(() => undefined);
+  const files = (await Promise.all(built)).flat();
+  if (hashes !== undefined) files.push(dataFile(kit, "hashes.json", jsonFile(await hashes)));
   return licenses === undefined ? files : [...files, dataFile(kit, LICENSES, licenses.text())];
 }
 
 function dataFile(kit: string, name: OutputName, text: string): OutputFile {
   return { path: join(kit, builtPath(name)), contents: Buffer.from(text), text, hash: "" };
-}
-
-async function hashesFile(
-  kit: string,
-  names: readonly OutputName[],
-  parts: readonly LabFiles[],
-): Promise<OutputFile[]> {
-  if (!names.includes("hashes.json")) return [];
-  return [dataFile(kit, "hashes.json", jsonFile(await hashKit(kit, parts)))];
 }
 
 /** Returns a built file's path in a package or a bundle. The licenses go in the top folder, where users look for them. */

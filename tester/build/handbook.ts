@@ -2,14 +2,14 @@
  * Renders the students' pages as HTML. They keep their paths (`labs/2a/README.md` becomes `labs/2a/README.html`), so their
  * relative links and images still work.
  */
-import { mkdirSync, writeFileSync } from "node:fs";
-import { dirname, join, posix } from "node:path";
+import { join, posix } from "node:path";
 import hljs from "highlight.js/lib/common";
 import MarkdownIt from "markdown-it";
 import type { Contents } from "../base/written-folder";
 import { anchorOf } from "./doc-page";
 import type { FoundSection } from "../playground/handbook/section";
 import { escape } from "../report/markup";
+import { writeWholeFile } from "../base/whole-file";
 
 const SEARCH_DATA = "handbook-search.js";
 
@@ -116,11 +116,8 @@ export function writeHandbook(readings: Contents, site: string, pages: readonly 
     ...[...readings].filter(([path]) => !path.endsWith(".md")),
     ...pages.map((page) => [page.path.replace(/\.md$/, ".html"), frame(pages, page)] as const),
   ];
-  for (const [path, contents] of files) {
-    mkdirSync(dirname(join(site, path)), { recursive: true });
-    writeFileSync(join(site, path), contents);
-  }
+  for (const [path, contents] of files) writeWholeFile(join(site, path), contents);
   // A script rather than JSON, because a page opened from a file: URL can't fetch data.
   const sections = JSON.stringify(pages.flatMap(sectionsOf));
-  writeFileSync(join(site, SEARCH_DATA), `var raftlabSections=${sections};`);
+  writeWholeFile(join(site, SEARCH_DATA), `var raftlabSections=${sections};`);
 }

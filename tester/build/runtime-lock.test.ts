@@ -13,13 +13,13 @@ const LOCK = {
 };
 
 test("what is needed is kept, each package as the one that needs it finds it, and nothing else", () => {
-  const { manifest, lock } = runtimeManifests("raftlab", "0.1.0", ["a"], LOCK);
+  const { manifest, lock } = runtimeManifests("0.1.0", ["a"], LOCK);
   expect(manifest).toEqual({ name: "raftlab", version: "0.1.0", private: true, dependencies: { a: "1.0.0" } });
   expect(Object.keys(lock.packages)).toEqual(["", "node_modules/a", "node_modules/a/node_modules/b", "node_modules/c"]);
 });
 
 test("a package that the lock doesn't have is named", () => {
-  expect(() => runtimeManifests("raftlab", "0.1.0", ["x"], LOCK)).toThrow("package-lock.json has no package x");
+  expect(() => runtimeManifests("0.1.0", ["x"], LOCK)).toThrow("package-lock.json has no package x");
 });
 
 test("a package that is left out is nobody's dependency any more, and takes with it what only it needs", () => {
@@ -41,6 +41,6 @@ test("a peer comes along, unless it is optional", () => {
     "node_modules/b": { version: "1.0.0" },
     "node_modules/c": { version: "1.0.0" },
   };
-  const { lock } = runtimeManifests("raftlab", "0.1.0", ["a"], { lockfileVersion: 3, packages });
+  const { lock } = runtimeManifests("0.1.0", ["a"], { lockfileVersion: 3, packages });
   expect(Object.keys(lock.packages)).toEqual(["", "node_modules/a", "node_modules/b"]);
 });

@@ -44,18 +44,11 @@ export function versionsOf(names: readonly string[], { packages }: LockFile): Te
   return Object.fromEntries(names.map((name) => [name, versionOf(name)]));
 }
 
-/**
- * Returns a manifest with these dependencies, and the matching part of the lock file. Throws the same errors as {@link
- * versionsOf}.
- */
-export function runtimeManifests(
-  name: string,
-  version: string,
-  packages: readonly string[],
-  lock: LockFile,
-): RuntimeManifests {
+/** Returns a manifest with these packages, and the matching part of the lock. @throws Error if the lock lacks one of them */
+export function runtimeManifests(version: string, packages: readonly string[], lock: LockFile): RuntimeManifests {
   const dependencies = versionsOf(packages, lock);
-  return { manifest: { name, version, private: true, dependencies }, lock: lockFor({ version, dependencies }, lock) };
+  const manifest = { name: "raftlab", version, private: true, dependencies } as const;
+  return { manifest, lock: lockFor({ version, dependencies }, lock) };
 }
 
 export function manifestFiles({ manifest, lock }: RuntimeManifests): Record<string, string> {

@@ -2,11 +2,10 @@
  * Builds the site's assets that are the same for every course. The package ships them prebuilt, so a course doesn't install the
  * editor, the Markdown renderer or a second esbuild. A checkout rebuilds them when their sources change.
  */
-import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { basename, dirname, join, relative } from "node:path";
+import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { basename, join, relative } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Plugin } from "esbuild";
-import { makeFolder } from "../base/make-folder";
 import { outputsOf, SITE_PARTS } from "../base/outputs";
 import { packageFolder } from "../base/packages";
 import { sha256 } from "../base/platform/sha256";
@@ -15,6 +14,7 @@ import { bundled, bundledPackage } from "./bundling";
 import { packedFiles } from "./installed/packed-files";
 import { LICENSES, Licenses } from "./licenses";
 import { withoutNode } from "./without-node";
+import { writeWholeFile } from "../base/whole-file";
 
 /** Packages that are prebundled for the course-specific part of the site's build, keyed by the name that it imports. */
 const FOR_HANDBOOK = { "markdown-it": "markdown-it", "highlight.js/lib/common": "highlight.js/lib/common" };
@@ -94,10 +94,7 @@ async function buildUnlessFresh(kit: string, esbuildWasm: string | undefined): P
     throw new UsageError(`The site's assets are missing or older than their sources. Run npm ci in ${kit} first.`);
   const parts = (await builtParts(kit, esbuildWasm)).set(BUILT_FROM, hash);
   const draft = `${folder}.${process.pid}`;
-  for (const [path, contents] of parts) {
-    makeFolder(dirname(join(draft, path)));
-    writeFileSync(join(draft, path), contents);
-  }
+  for (const [path, contents] of parts) writeWholeFile(join(draft, path), contents);
   // Another command may have built the assets in the meantime, and may be reading them.
   if (isFresh()) return rmSync(draft, { recursive: true });
   rmSync(folder, { recursive: true, force: true });

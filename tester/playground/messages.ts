@@ -48,12 +48,6 @@ export type ToSuite =
   /** Each `drive` request gets one reply, in order. */
   | { kind: "drive"; asked: DriveRequest };
 
-/** A run that counts toward a verdict, and its trace's hash as `raftlab replay --verbose` prints it. */
-export interface RunHash {
-  token: string;
-  traceHash: string;
-}
-
 export interface ListedTest {
   name: string;
   title: string;
@@ -75,7 +69,8 @@ export interface SuiteSummary {
   passed: number;
   /** The points, and how long the runs took. */
   summary: string;
-  runs: readonly RunHash[];
+  /** The runs that count toward a verdict. */
+  runs: readonly Pick<RunOutcome, "token" | "traceHash">[];
 }
 
 export type FromSuite =

@@ -12,11 +12,9 @@ import { pageOfRun } from "../report/timeline/run-page";
 import { compile, interfaceOf } from "../run/gate/compile";
 import { findScenario, labPart, protocolOfLab, scenariosOf } from "../course/registry";
 import { serviceFiles } from "../course/roles";
-import type { ScenarioResult } from "../run/result";
 import { runSuiteWith } from "../run/suite";
 import { MemoryTree } from "../submission/memory-tree";
 import { Sources } from "../submission/sources";
-import { setAssets } from "./assets";
 import { drive } from "./hand/driver";
 import type {
   TestRequest,
@@ -26,7 +24,6 @@ import type {
   FromDriver,
   FromSuite,
   SuiteSummary,
-  RunHash,
   ToSuite,
 } from "./messages";
 import { rowOf } from "./test-row";
@@ -43,15 +40,15 @@ function tell(message: FromSuite | FromDriver): void {
   postMessage(message);
 }
 
-let ready: Promise<void> | undefined;
+let ready: Promise<Assets> | undefined;
 
-async function begin(given: Assets): Promise<void> {
-  setAssets(given);
-  startRunners(JOBS);
+async function begin(given: Assets): Promise<Assets> {
+  startRunners(given.worker, JOBS);
   for (const [path, text] of Object.entries(given.kit)) writeFileSync(path, text);
   await initialize({ wasmModule: given.esbuild, worker: false });
   // Warm up esbuild before the user needs it. Its first compilation takes seconds.
   await transform(given.kit["/.raftlab/inside.js"]!, { loader: "ts" });
+  return given;
 }
 
 function progressSender(): (done: number, total: number) => void {
@@ -91,11 +88,8 @@ class ResultSender {
   }
 }
 
-function hashesOf(results: readonly ScenarioResult[]): RunHash[] {
-  return results.flatMap(({ runs }) => runs.map(({ token, traceHash }) => ({ token, traceHash })));
-}
-
-async function test({ files, lab, test: name, seeds, edits, columns }: TestRequest): Promise<SuiteSummary | undefined> {
+async function test(asked: TestRequest, assets: Assets): Promise<SuiteSummary | undefined> {
+  const { files, lab, test: name, seeds, edits, columns } = asked;
   rmSync(`/${DEFAULT_IMPL}`, { recursive: true });
   for (const [file, text] of Object.entries(files)) writeFileSync(`/${DEFAULT_IMPL}/${file}`, text);
   // A user who selects a single test gets its timeline even if it passes.
@@ -119,7 +113,7 @@ async function test({ files, lab, test: name, seeds, edits, columns }: TestReque
       impl: DEFAULT_IMPL,
       protocol,
       gated: compiled.program,
-      newRunner: (program) => new WorkerPool(program, JOBS),
+      newRunner: (program) => new WorkerPool(program, assets, JOBS),
       base: 1,
       keepGoing: false,
       scenarios,
@@ -136,7 +130,8 @@ async function test({ files, lab, test: name, seeds, edits, columns }: TestReque
   if (suite.fault !== undefined) tell({ kind: "text", text: faultOf(suite.fault) });
   const passed = suite.scenarios.filter(({ verdict }) => verdict === "pass").length;
   const summary = summaryText(suite, { paint: paintFor(false), impl: DEFAULT_IMPL }).replaceAll("\n", " · ");
-  return { role, tests: scenarios.length, passed, summary, runs: hashesOf(suite.scenarios) };
+  const runs = suite.scenarios.flatMap((each) => each.runs).map(({ token, traceHash }) => ({ token, traceHash }));
+  return { role, tests: scenarios.length, passed, summary, runs };
 }
 
 const faultOf = (error: unknown): string =>
@@ -146,8 +141,8 @@ let driving: Promise<unknown> = Promise.resolve();
 
 function driveNext(asked: DriveRequest): void {
   const answer = (driven: DriveResult): void => tell({ kind: "driven", driven });
-  driving = Promise.all([ready, driving])
-    .then(() => drive(asked, answer))
+  driving = Promise.all([ready!, driving])
+    .then(([assets]) => drive(asked, assets, answer))
     .catch((error: unknown) => answer({ problem: faultOf(error) }));
 }
 
@@ -156,7 +151,7 @@ export function hear(message: ToSuite): void {
   else if (message.kind === "drive") driveNext(message.asked);
   else
     void ready!
-      .then(() => test(message.asked))
+      .then((assets) => test(message.asked, assets))
       .then(
         (ran) => tell({ kind: "end", ran }),
         (error: unknown) => {

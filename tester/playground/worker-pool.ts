@@ -3,16 +3,15 @@ import pLimit from "p-limit";
 import type { Program } from "../engine/realm/program";
 import { GivenUp, KitFault } from "../base/fault";
 import type { RunReply, RunRequest } from "../run/child/child-messages";
-import { assets } from "./assets";
-import type { FromRunner, ToRunner } from "./messages";
+import type { Assets, FromRunner, ToRunner } from "./messages";
 import { startWorker } from "./start-worker";
 import type { Runner } from "../run/runner";
 
 /** Idle workers. They are reused because a new worker spends half of its first suite on JIT warm-up. */
 const spare: Worker[] = [];
 
-export function startRunners(count: number): void {
-  while (spare.length < count) spare.push(startWorker(assets().worker, "runner"));
+export function startRunners(script: string, count: number): void {
+  while (spare.length < count) spare.push(startWorker(script, "runner"));
 }
 
 /** Runs one submission in up to `jobs` workers. The workers are reused across runs and submissions. */
@@ -23,13 +22,14 @@ export class WorkerPool implements Runner {
 
   constructor(
     private readonly program: Program,
+    private readonly assets: Assets,
     jobs: number | pLimit.Limit,
   ) {
     this.limit = typeof jobs === "number" ? pLimit(jobs) : jobs;
   }
 
   beside(): Runner {
-    return new WorkerPool(this.program, this.limit);
+    return new WorkerPool(this.program, this.assets, this.limit);
   }
 
   run(request: RunRequest, begins?: () => void): Promise<RunReply> {
@@ -40,7 +40,10 @@ export class WorkerPool implements Runner {
       const answer = await new Promise<FromRunner>((resolve, reject) => {
         worker.onmessage = ({ data }: MessageEvent<FromRunner>) => resolve(data);
         worker.onerror = ({ message }) => reject(new KitFault(message));
-        tell(worker, { kind: "run", request: { ...request, protocol: this.program.protocol } });
+        worker.postMessage({
+          kind: "run",
+          request: { ...request, protocol: this.program.protocol },
+        } satisfies ToRunner);
       });
       (this.isClosed ? spare : this.idle).push(worker);
       if (this.isClosed) throw new GivenUp();
@@ -56,13 +59,10 @@ export class WorkerPool implements Runner {
   }
 
   private startRunner(): Worker {
-    const { worker: script, quickjs, kit } = assets();
+    const { worker: script, quickjs, kit } = this.assets;
     const worker = spare.pop() ?? startWorker(script, "runner");
-    tell(worker, { kind: "load", program: this.program, inside: kit["/.raftlab/inside.js"], quickjs });
+    const inside = kit["/.raftlab/inside.js"];
+    worker.postMessage({ kind: "load", program: this.program, inside, quickjs } satisfies ToRunner);
     return worker;
   }
-}
-
-function tell(worker: Worker, message: ToRunner): void {
-  worker.postMessage(message);
 }

@@ -20,7 +20,7 @@ export async function classroom50Files(release: Release, args: readonly string[]
   const textOf = (path: string): string => readFileSync(join(release.root, path), "utf8").replaceAll("\r\n", "\n");
   // Build again, because the kit's own build includes all lab parts and the hidden tests.
   const built = await bundled(release.root, outputsOf("gradescope"), { plugins: [release.plugin] }, release.parts);
-  const runtime = runtimeManifests("raftlab", kitVersion(), packagesFor("gradescope"), kitLock(release.root));
+  const runtime = runtimeManifests(kitVersion(), packagesFor("gradescope"), kitLock(release.root));
   const kit = [
     ...built.map(({ path, text }) => [shippedPath(basename(path)), text]),
     ...["LICENSE", ...DECLARATIONS, ...insideFiles(release.root)].map((path) => [path, textOf(path)]),

@@ -29,18 +29,14 @@ export interface BundleOptions {
   compilers?: ByLanguage<string>;
 }
 
-/** Returns the autograder zip. Its bytes depend only on the kit and the options. `kit` is the kit's root folder. */
-export function gradescopeBundle(kit: string, options: BundleOptions): Uint8Array {
-  return zipOf(filesOf(kit, options));
-}
-
 /** Returns a zip whose bytes depend only on these files. */
 export function zipOf(files: ReadonlyMap<string, Buffer>): Uint8Array {
   const entries = [...files].sort(([a], [b]) => (a < b ? -1 : 1));
   return zipSync(Object.fromEntries(entries.map(([name, text]) => [name, entry(name, text)])) as Zippable);
 }
 
-function filesOf(kit: string, { args, salt, compilers = {}, replica }: BundleOptions): Map<string, Buffer> {
+/** Returns the autograder zip. Its bytes depend only on the kit and the options. `kit` is the kit's root folder. */
+export function gradescopeBundle(kit: string, { args, salt, compilers = {}, replica }: BundleOptions): Uint8Array {
   const read = (path: string): Buffer => readFileSync(join(kit, path));
   const files = new Map<string, Buffer>([
     ...outputsOf("gradescope").map((name) => [shippedPath(name), read(builtPath(name))] as const),
@@ -54,7 +50,7 @@ function filesOf(kit: string, { args, salt, compilers = {}, replica }: BundleOpt
     files.set(LICENSES, Buffer.from(`${files.get(LICENSES)!.toString()}${license}`));
   }
   for (const name of SCRIPTS) files.set(name, scriptOf(kit, name));
-  const runtime = runtimeManifests("raftlab", kitVersion(), packagesFor("gradescope"), kitLock(kit));
+  const runtime = runtimeManifests(kitVersion(), packagesFor("gradescope"), kitLock(kit));
   const texts: Record<string, string> = {
     ...manifestFiles(withNode(runtime)),
     "node-version": `${BUNDLED_NODE}\n`,
@@ -65,7 +61,7 @@ function filesOf(kit: string, { args, salt, compilers = {}, replica }: BundleOpt
   };
   for (const { name, text } of replica?.files ?? []) texts[name] = text;
   for (const [name, text] of Object.entries(texts)) files.set(name, Buffer.from(text));
-  return files;
+  return zipOf(files);
 }
 
 /** Reads a script with Unix line endings. A checkout on Windows may have CRLF, which bash rejects. */

@@ -26,19 +26,13 @@ import {
 import { starterOf } from "./starter";
 import { jsonFile } from "../../base/text/json";
 
-export interface HandoutChoice {
-  hints: boolean;
-}
-
-const ALL: HandoutChoice = { hints: true };
-
-/** Returns the tester's settings for package.json. Empty if all options have their defaults. */
-export function settingsOf({ hints }: HandoutChoice): { raftlab?: { hints: false } } {
+/** Returns the tester's settings for package.json. `hints` says whether students may ask for hints. */
+export function settingsOf(hints: boolean): { raftlab?: { hints: false } } {
   return hints ? {} : { raftlab: { hints: false } };
 }
 
 /** Returns the handout's package.json. `files` are the kit's files that the handout includes. */
-function manifestOf({ root, labs }: Release, files: ReadonlySet<string>, choice: HandoutChoice): KitManifest {
+function manifestOf({ root, labs }: Release, files: ReadonlySet<string>, hints: boolean): KitManifest {
   const kit = kitManifest(root);
   const needed = new Set([...packagesIn(root, files), ...packagesFor("handout"), ...TOOLS]);
   const labPackages = packagesIn(
@@ -58,7 +52,7 @@ function manifestOf({ root, labs }: Release, files: ReadonlySet<string>, choice:
     description: DESCRIPTION,
     scripts: withLabScripts(labs, { ...only(kit.scripts, (name) => SCRIPTS.test(name)), ...OWN_SCRIPTS }),
     dependencies: Object.fromEntries(Object.entries(only(installable, (name) => needed.has(name))).sort()),
-    ...settingsOf(choice),
+    ...settingsOf(hints),
   };
 }
 
@@ -120,14 +114,14 @@ export function suiteOf(lab: string, tester = "tester/cli/jest/lab"): [path: str
 }
 
 /** Returns every file of a handout that includes the tester's sources. @throws UsageError if the starter contains a solution */
-export function handoutOf(release: Release, choice: HandoutChoice = ALL): Contents {
+export function handoutOf(release: Release, { hints } = { hints: true }): Contents {
   const { root, labs, texts } = release;
   const contents = commonFilesOf(release);
   const entries = outputsOf("handout").map((name) => OUTPUTS[name].entry);
   const sources = closureOf(root, [...entries, ...READ_LATER], texts);
   for (const file of sources) contents.set(file, Buffer.from(texts.get(file) ?? readFileSync(join(root, file))));
   for (const file of insideFiles(root)) contents.set(file, readFileSync(join(root, file)));
-  const manifest = manifestOf(release, sources, choice);
+  const manifest = manifestOf(release, sources, hints);
   const written = [
     ...labs.map((lab) => suiteOf(lab)),
     ["Makefile", makefileOf(root)],

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { builtPath, outputsOf, packagesFor } from "../../base/outputs";
+import { BUILT, builtPath, outputsOf, packagesFor } from "../../base/outputs";
 import { bundled, shippedPath } from "../bundling";
 import type { Release } from "../course/release";
 import { withWholeLabs } from "../lab-scripts";
@@ -13,7 +13,7 @@ import { kitLock, kitManifest, versionsOf, type KitManifest } from "../runtime-l
 import { packageTarball } from "../tarball";
 import { jsonFile } from "../../base/text/json";
 import type { Contents } from "../../base/written-folder";
-import { commonFilesOf, settingsOf, type HandoutChoice } from "./contents";
+import { commonFilesOf, settingsOf, suiteOf } from "./contents";
 import { declarationsOf } from "./declarations";
 import { DESCRIPTION } from "./selection";
 
@@ -128,7 +128,7 @@ function jestFiles({ root, labs }: Release): Record<string, string> {
 }
 
 /** Returns every file of a handout that has the tester as one tarball. @throws UsageError if the starter contains a solution */
-export async function packedHandoutOf(release: Release, choice: HandoutChoice): Promise<Contents> {
+export async function packedHandoutOf(release: Release, { hints }: { hints: boolean }): Promise<Contents> {
   const contents = commonFilesOf(release);
   const { root } = release;
   const kit = kitManifest(root);
@@ -137,7 +137,7 @@ export async function packedHandoutOf(release: Release, choice: HandoutChoice): 
   const texts = {
     "README.md": `${contents.get("README.md")!.toString("utf8")}\n${textIn(root, `${TEMPLATES}/UPDATE.md`)}`,
     Makefile: textIn(root, `${TEMPLATES}/Makefile`),
-    "package.json": jsonFile({ ...manifest, ...settingsOf(choice) }),
+    "package.json": jsonFile({ ...manifest, ...settingsOf(hints) }),
     "package-lock.json": jsonFile(lock),
     "starter/tsconfig.json": jsonFile(starterConfig(root)),
     ...jestFiles(release),

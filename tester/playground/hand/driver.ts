@@ -12,25 +12,24 @@ import { compile } from "../../run/gate/compile";
 import { runOnce } from "../../run/run";
 import { showProblem } from "../../submission/compiler/problem";
 import { MemoryTree } from "../../submission/memory-tree";
-import { assets } from "../assets";
-import type { DriveResult, DriveRequest } from "../messages";
+import type { Assets, DriveResult, DriveRequest } from "../messages";
 import { testFile } from "./test-file";
 import { nameFor } from "./test-name";
 
 /** The latest submission, with its compiled program or its compile error. */
 let latest: { key: string; loaded: QuickJSProgram | string } | undefined;
 
-async function load({ files, lab }: DriveRequest): Promise<QuickJSProgram | string> {
+async function load({ files, lab }: DriveRequest, { kit, quickjs }: Assets): Promise<QuickJSProgram | string> {
   const compiled = await compile(new MemoryTree(files), labPart(lab).role, protocolOfLab(lab));
-  if (compiled.ok) return QuickJSProgram.load(compiled.program, assets().kit["/.raftlab/inside.js"], assets().quickjs);
+  if (compiled.ok) return QuickJSProgram.load(compiled.program, kit["/.raftlab/inside.js"], quickjs);
   const [first] = compiled.problems;
   return `Your code doesn't compile. ${showProblem({ ...first, file: first.file && `${DEFAULT_IMPL}/${first.file}` })}`;
 }
 
 /** Executes one run. Calls must not overlap. `answer` is called before the sandboxes for the next run are prepared. */
-export async function drive(asked: DriveRequest, answer: (driven: DriveResult) => void): Promise<void> {
+export async function drive(asked: DriveRequest, assets: Assets, answer: (driven: DriveResult) => void): Promise<void> {
   const key = JSON.stringify([asked.lab, asked.files]);
-  if (latest?.key !== key) latest = { key, loaded: await load(asked) };
+  if (latest?.key !== key) latest = { key, loaded: await load(asked, assets) };
   const { loaded } = latest;
   if (typeof loaded === "string") return answer({ problem: loaded });
   try {

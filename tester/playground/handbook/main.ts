@@ -1,14 +1,15 @@
 /** The handbook's search box, which finds sections as the user types. */
 import MiniSearch from "minisearch";
 import type { FoundSection } from "./section";
+import { element, find } from "../../report/element";
 
 declare const raftlabSections: readonly FoundSection[];
 
 /** The maximum number of results. More don't fit on the screen. */
 const SHOWN_MAX = 12;
 
-const input = document.getElementById("search") as HTMLInputElement;
-const list = document.getElementById("found") as HTMLOListElement;
+const input = find<HTMLInputElement>("search");
+const list = find("found");
 let index: MiniSearch<FoundSection> | undefined;
 
 /** Builds the search index on first use, since most visitors never search. */
@@ -21,21 +22,16 @@ function sections(): MiniSearch<FoundSection> {
 }
 
 function itemFor({ link, page, heading }: FoundSection): HTMLLIElement {
-  const item = document.createElement("li");
-  const anchor = document.createElement("a");
+  const anchor = element("a", "", heading);
   anchor.href = `${document.documentElement.dataset["up"]}${link}`;
-  anchor.textContent = heading;
-  item.append(anchor, heading === page ? "" : ` ${page}`);
-  return item;
+  return element("li", "", anchor, heading === page ? "" : ` ${page}`);
 }
 
 function search(): void {
   const options = { prefix: true, fuzzy: 0.2, boost: { heading: 3, page: 2 }, combineWith: "AND" } as const;
   const found = sections().search(input.value, options).slice(0, SHOWN_MAX);
-  const nothing = document.createElement("li");
-  nothing.textContent = "No results.";
   list.replaceChildren(...found.map((each) => itemFor(each as unknown as FoundSection)));
-  if (found.length === 0) list.append(nothing);
+  if (found.length === 0) list.append(element("li", "", "No results."));
   list.hidden = input.value.trim() === "";
 }
 

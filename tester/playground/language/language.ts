@@ -1,7 +1,7 @@
 /** The editor's TypeScript service: completions, type information and errors for a submission. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import * as ts from "typescript";
-import { entriesOf, type ReplicaClass, type ServiceInterface } from "../../engine/realm/entries";
+import { entriesOf, type ReplicaClass } from "../../engine/realm/entries";
 import type { Role } from "../../submission/compiler/compile";
 import type { Problem } from "../../submission/compiler/problem";
 import { engineLint } from "../../submission/compiler/engine-lint";
@@ -44,17 +44,13 @@ export interface SymbolInfo {
 
 export class Language {
   private readonly service: ts.LanguageService;
-  private readonly replicas: Declarations["replicas"];
   private replica!: ReplicaClass;
-  private readonly services: readonly ServiceInterface[];
   private names: readonly string[] = [];
   private sources = new Sources(new MemoryTree({}));
 
-  constructor({ files, replicas, services }: Declarations) {
+  constructor(private readonly declarations: Declarations) {
     const system = useMemory();
-    for (const [path, text] of Object.entries(files)) writeFileSync(path, text);
-    this.replicas = replicas;
-    this.services = services;
+    for (const [path, text] of Object.entries(declarations.files)) writeFileSync(path, text);
     const options = optionsFor("/");
     this.service = ts.createLanguageService({
       getCompilationSettings: () => options,
@@ -78,9 +74,9 @@ export class Language {
   }
 
   take({ files, protocol }: Submission): void {
-    this.replica = this.replicas[protocol];
+    this.replica = this.declarations.replicas[protocol];
     rmSync(OWN_FOLDER, { recursive: true });
-    const entries = this.services.flatMap((service) => entriesOf(service, this.replica));
+    const entries = this.declarations.services.flatMap((service) => entriesOf(service, this.replica));
     this.sources = new Sources(new MemoryTree(files), this.replica.file, entries);
     this.names = Object.keys(files);
     for (const name of this.names) writeFileSync(pathOf(name), files[name]);
@@ -111,14 +107,15 @@ export class Language {
 
   /** Returns the errors that would stop the grader from running the submission as `role`. */
   errors(role: Role): Problem[] {
-    const demanded = this.services.find(({ name }) => name === role) ?? "raft";
+    const demanded = this.declarations.services.find(({ name }) => name === role) ?? "raft";
     const { diagnostics, contract } = findTypeErrors(this.sources, demanded, this.replica, "/");
     return [...diagnostics, ...contract];
   }
 
   /** Returns the type errors and warnings that the command line would report for a file. */
   problems(file: string): Problem[] {
-    const role = this.services.find((service) => entriesOf(service, this.replica).includes(file)) ?? "raft";
+    const role =
+      this.declarations.services.find((service) => entriesOf(service, this.replica).includes(file)) ?? "raft";
     const { diagnostics, contract, warnings } = findTypeErrors(this.sources, role, this.replica, "/");
     return [...diagnostics, ...contract, ...warnings, ...engineLint(file, readFileSync(pathOf(file), "utf8"))].filter(
       (problem) => problem.file === file,

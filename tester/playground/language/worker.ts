@@ -2,10 +2,6 @@
 import { Language } from "./language";
 import type { Answer, Arguments, FromLanguage, Method, ToLanguage } from "./messages";
 
-function tell(message: FromLanguage): void {
-  postMessage(message);
-}
-
 let language: Language | undefined;
 
 addEventListener("message", ({ data }: MessageEvent<ToLanguage>) => {
@@ -17,8 +13,8 @@ addEventListener("message", ({ data }: MessageEvent<ToLanguage>) => {
   try {
     language!.take(written);
     const answers = language![method] as (...given: Arguments<Method>) => Answer<Method>;
-    tell({ id, answer: answers.apply(language, given) });
+    postMessage({ id, answer: answers.apply(language, given) } satisfies FromLanguage);
   } catch (error) {
-    tell({ id, error: String(error) });
+    postMessage({ id, error: String(error) } satisfies FromLanguage);
   }
 });

@@ -11,6 +11,7 @@ import { hoverTooltip } from "@codemirror/view";
 import type { Problem } from "../../submission/compiler/problem";
 import type { SymbolInfo } from "../language/language";
 import type { Answer, Arguments, Method } from "../language/messages";
+import { element } from "../../report/element";
 
 export type Ask = <M extends Method>(method: M, ...given: Arguments<M>) => Promise<Answer<M>>;
 
@@ -64,12 +65,7 @@ async function offersFor(context: CompletionContext, file: string, ask: Ask): Pr
 }
 
 function shown({ signature, comment }: SymbolInfo): HTMLElement {
-  const made = document.createElement("div");
-  made.className = "meaning";
-  const code = document.createElement("code");
-  code.textContent = signature;
-  made.append(code, comment);
-  return made;
+  return element("div", "meaning", element("code", "", signature), comment);
 }
 
 /** A problem has a position but no range, so this underlines the word at that position. */

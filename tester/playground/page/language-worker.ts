@@ -15,7 +15,7 @@ export class LanguageWorker {
       this.waiting.get(data.id)!(data);
       this.waiting.delete(data.id);
     });
-    this.tell({ kind: "load", declarations });
+    this.worker.postMessage({ kind: "load", declarations } satisfies ToLanguage);
   }
 
   ask<M extends Method>(written: Submission, method: M, ...given: Arguments<M>): Promise<Answer<M>> {
@@ -24,11 +24,7 @@ export class LanguageWorker {
       this.waiting.set(id, (heard) =>
         "error" in heard ? reject(new Error(heard.error)) : resolve(heard.answer as Answer<M>),
       );
-      this.tell({ kind: "ask", id, written, method, given });
+      this.worker.postMessage({ kind: "ask", id, written, method, given } satisfies ToLanguage);
     });
-  }
-
-  private tell(message: ToLanguage): void {
-    this.worker.postMessage(message);
   }
 }

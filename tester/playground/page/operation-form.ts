@@ -53,11 +53,7 @@ export class OperationForm {
       input.addEventListener("input", () => input.setCustomValidity(""));
       return input;
     });
-    const labels = this.inputs.map((input) => {
-      const label = element("label", "", `${input.name} `);
-      label.append(input);
-      return label;
-    });
+    const labels = this.inputs.map((input) => element("label", "", `${input.name} `, input));
     find("arguments").replaceChildren(...labels);
   }
 }

@@ -15,11 +15,11 @@ export class SuiteWorker {
   }
 
   test(asked: TestRequest): void {
-    this.tell({ kind: "test", asked });
+    this.worker.postMessage({ kind: "test", asked } satisfies ToSuite);
   }
 
   drive(asked: DriveRequest): Promise<DriveResult> {
-    this.tell({ kind: "drive", asked });
+    this.worker.postMessage({ kind: "drive", asked } satisfies ToSuite);
     return new Promise((resolve) => this.driving.push(resolve));
   }
 
@@ -37,9 +37,5 @@ export class SuiteWorker {
     );
     worker.postMessage({ kind: "assets", assets: this.assets } satisfies ToSuite);
     return worker;
-  }
-
-  private tell(message: ToSuite): void {
-    this.worker.postMessage(message);
   }
 }

@@ -1,3 +1,5 @@
+import { button } from "../../report/element";
+
 /** A row of tabs that supports the arrow keys. */
 export class Tabs {
   constructor(
@@ -9,12 +11,10 @@ export class Tabs {
   show(names: readonly string[], chosen: string): void {
     const hasFocus = this.list.contains(document.activeElement);
     const tabs = names.map((name, i) => {
-      const tab = document.createElement("button");
-      tab.textContent = name;
+      const tab = button(name, () => this.choose(name));
       tab.tabIndex = name === chosen ? 0 : -1;
       tab.setAttribute("role", "tab");
       tab.setAttribute("aria-selected", String(name === chosen));
-      tab.addEventListener("click", () => this.choose(name));
       tab.addEventListener("keydown", ({ key }) => {
         const step = { ArrowLeft: -1, ArrowRight: 1 }[key];
         if (step !== undefined) this.choose(names.at((i + step) % names.length)!);
