@@ -1,11 +1,11 @@
 /** Hashes code while ignoring comments, formatting, line endings, types and file paths. */
-import { createHash } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { dirname, extname, resolve } from "node:path";
 import { tokenizer } from "acorn";
 import { transform, type Loader } from "esbuild";
 import { packagePath } from "../base/packages";
+import { sha256 } from "../base/platform/sha256";
 
 interface Module {
   /** The SHA-256, in hex, of the code without its import paths. */
@@ -24,7 +24,7 @@ const HINT = /(?<=\boften[:=])(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`(?:[^`\\$]
 const LOADERS: Readonly<Record<string, Loader>> = { ".css": "css", ".json": "json" };
 
 export function hashOf(...parts: readonly unknown[]): string {
-  return createHash("sha256").update(JSON.stringify(parts)).digest("hex");
+  return sha256([JSON.stringify(parts)]);
 }
 
 /** Returns a file's tokens, for files whose types must affect the hash. */

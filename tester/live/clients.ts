@@ -2,12 +2,7 @@
 import type { Effect } from "../engine/realm/mailbox";
 import type { JsonText, NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
-
-export interface KeyValueRequest {
-  op: "get" | "put" | "append";
-  key: string;
-  value?: string;
-}
+import type { ClerkRequest } from "../engine/trace/operations";
 
 /** The maximum number of clerks. Adding more doesn't increase throughput. */
 const CLERKS_MAX = 100;
@@ -21,7 +16,7 @@ export class Clerks {
   constructor(private readonly cluster: LiveCluster) {}
 
   /** Resolves when the service replies, which may be never. For a get, it resolves with the value. */
-  async operate(request: KeyValueRequest): Promise<string | undefined> {
+  async operate(request: ClerkRequest): Promise<string | undefined> {
     const clerk = await this.clerk();
     const value = await new Promise<string | undefined>((resolve) => this.cluster.operate(clerk, request, resolve));
     const next = this.queue.shift();

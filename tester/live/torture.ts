@@ -1,7 +1,6 @@
 /** Runs clients and random faults together for a given time. The cluster must never violate a law. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { Randomness, type Stream } from "../engine/sim/random";
-import type { KeyValueRequest } from "./clients";
 import type { Guard } from "./record/guard";
 import { Nemesis, type Bearable } from "./nemesis";
 import type { Session } from "./session";
@@ -57,7 +56,7 @@ async function operate(session: Session, dice: Stream, name: string): Promise<vo
   if (!session.isKeyValue) return void (await log.append(name));
   const time = Math.floor(cluster.clock.nowUs / 1_000 / KEYS_CHANGE_MS);
   const key = `${"abc"[dice.int(0, KEYS - 1)]}${time}`;
-  const asked: KeyValueRequest = dice.pick([
+  const asked = dice.pick([
     { op: "get", key },
     { op: "append", key, value: `${name} ` },
     { op: "append", key, value: `${name} ` },
