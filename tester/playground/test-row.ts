@@ -4,7 +4,8 @@ import { paragraph } from "../base/text/shown";
 import type { ExplainedResult } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
 import { linesOfFailure } from "../report/branches/failure-lines";
-import { failureText, logSection } from "../report/failure";
+import { briefFailure, briefFoot } from "../report/brief-failure";
+import { logSection } from "../report/failure";
 import { DEFAULT_IMPL } from "../report/run-commands";
 import { notStartedText } from "../report/terminal/not-started";
 import { paintFor } from "../report/terminal/paint";
@@ -28,6 +29,7 @@ export function rowOf(result: ExplainedResult, width: number): TestRow {
     return { name, verdict, note, report: notStartedText(gap, DEFAULT_IMPL, paint, width) };
   }
   if (verdict === "unknown") return { name, verdict, note: run.reason ?? "", report: run.token };
-  const report = failureText(account!, { impl: DEFAULT_IMPL, paint, width, ran: linesOfFailure(result) });
+  const options = { impl: DEFAULT_IMPL, paint, width, ran: linesOfFailure(result) };
+  const report = paragraph([...briefFailure(account!, options, Infinity), ...briefFoot(run.token, options)]);
   return { name, verdict, note: run.violation?.title ?? "", report };
 }

@@ -114,8 +114,10 @@ export function briefFailure({ run, failure }: Account, options: FailureOptions,
     [waiting, rows],
     [hidden, rows],
   ] as const;
+  // A page that scrolls has no row limit, so it shows every part in full. Only the executed lines keep their limit.
+  const unlimited = rows === Infinity ? parts.filter((part) => part !== ran).map((part) => [part, rows] as const) : [];
   // Drop the first blank line, which would follow the heading.
-  return shared(parts, claims, rows + 1, width).slice(1);
+  return shared(parts, [...claims, ...unlimited], rows + 1, width).slice(1);
 }
 
 /** The maximum number of rows for a command or a path. We never insert line breaks into them, because users copy them. */

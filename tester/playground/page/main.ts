@@ -16,6 +16,7 @@ import { loadAssets, loadKit, loadLanguage, loadWasm } from "./site-files";
 import { SuiteWorker } from "./suite-worker";
 import { Workspace } from "./workspace";
 import { isSameCode } from "./zip";
+import { counted } from "../../base/text/counted";
 
 class Playground {
   /** Undefined until all assets are loaded. */
@@ -147,11 +148,11 @@ class Playground {
     if (message.kind === "tests") return this.results.list(message.tests);
     if (message.kind === "result") return this.results.show(message.row);
     if (message.kind === "first") return this.results.open(message.name);
-    if (message.kind === "progress") return say(`${message.done} of ${message.total} runs`);
+    if (message.kind === "progress") return say(`${message.done} of ${message.total} runs done`);
     if (message.kind === "timeline")
       return this.side.draw(message.page, { token: message.token, files: this.asked!.files });
     const { ran } = message;
-    const state = ran === undefined ? "No tests ran." : `${ran.passed} of ${ran.tests} passed`;
+    const state = ran === undefined ? "No tests ran." : `${ran.passed} of ${counted(ran.tests, "test")} passed`;
     this.results.end(ran?.summary ?? "");
     this.setRunning(false, this.isCurrent ? state : "Ready");
     // On a narrow screen, the results are below the cluster and the code.

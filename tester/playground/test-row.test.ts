@@ -1,0 +1,16 @@
+import { accountOf } from "../explain/account";
+import { FAILED, resultWith } from "../run/result.fixture";
+import { rowOf } from "./test-row";
+
+test("a failure's report has the terminal's order, and a narrow page drops nothing", () => {
+  const account = accountOf(FAILED, {
+    broken: [{ n: 1, atUs: 0, rule: "a", words: "a server votes once", source: "", servers: [0], what: "S0 votes" }],
+    facts: [],
+    story: [],
+    waiting: [],
+    hidden: [],
+    readAgain: `${"a long hint ".repeat(30)}ends`,
+  });
+  const { report } = rowOf({ ...resultWith([FAILED], { verdict: "fail" }), account }, 40);
+  expect(report).toMatch(/^ {2}Broken first: [^]*Broken law: [^]*ends\n[^]*Replay: /);
+});
