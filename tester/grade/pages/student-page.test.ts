@@ -50,6 +50,11 @@ test("it starts with what failed, and says at which seed a test stopped", () => 
   expect(studentPage(FULL_GRADE, OPTIONS)).not.toContain("<article");
 });
 
+test("a failed test that keeps its points says that they are points, and why it keeps them", () => {
+  const page = studentPage(gradeWith([labWith([{ ...FAILED_TEST, points: 6, earned: 6 }])]), OPTIONS);
+  expect(page).toContain('6 <span class="faint">of 6 points</span></td><td>7 run; the test keeps its points, because');
+});
+
 test("a timeline is linked where there is one", () => {
   const [{ scenario }] = failedTests(GRADE);
   const timelineOf = (test: TestGrade) => (test.scenario === scenario ? "timelines/a&b.html" : undefined);

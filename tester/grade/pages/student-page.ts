@@ -126,7 +126,7 @@ function testsTable(lab: LabGrade): string {
     const title = test.hidden && !isMasked(test) ? `${test.title} (${hiddenTitle(lab, test)})` : test.title;
     const mark = markOf(lab, scenario);
     const name = verdict === "pass" ? escape(title) : `<a href="#${escape(anchorOf(lab, test))}">${escape(title)}</a>`;
-    return `<tr><td><span class="swatch mark-${mark}">${MARKS[mark].sign}</span>${MARKS[mark].word}</td><td>${name}</td><td class="number">${earned} <span class="faint">of ${points}</span></td><td>${escape(seedsWords(test))}</td></tr>`;
+    return `<tr><td><span class="swatch mark-${mark}">${MARKS[mark].sign}</span>${MARKS[mark].word}</td><td>${name}</td><td class="number">${earned} <span class="faint">of ${counted(points, "point")}</span></td><td>${escape(seedsWords(test))}</td></tr>`;
   });
   const head = `<th scope="col">verdict</th><th scope="col">test</th><th scope="col" class="number">points</th><th scope="col">seeds</th>`;
   return table('class="lines"', head, rows);
@@ -186,7 +186,8 @@ function seedsWords(test: TestGrade): string {
   const { verdict, seedsRun, seedsPassed, seedsPlanned } = test;
   if (isMasked(test)) return "not shown";
   if (verdict === "pass") return `all ${seedsPlanned} passed`;
-  if (keepsPoints(test)) return `${seedsRun} run; only an audit or a run with random faults failed`;
+  if (keepsPoints(test))
+    return `${seedsRun} run; the test keeps its points, because only an audit or a run with random faults failed`;
   if (seedsPassed === seedsRun) return `${seedsRun} of ${seedsPlanned} run`;
   if (seedsPassed === seedsRun - 1) return `stopped at seed ${seedsRun} of ${seedsPlanned}`;
   return `${seedsPassed} of ${seedsPlanned} passed`;
