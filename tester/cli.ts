@@ -116,7 +116,7 @@ const RUNNERS = ["test", "replay", "export", "link", "shrink", "fixed", "explore
 /** The exports of the instructors' bundle that this file uses. */
 interface Instructors {
   addInstructors(raftlab: Command): void;
-  witness(token: string, options: SubmissionAsked): Promise<number>;
+  replayInQuickJS(token: string, options: SubmissionAsked): Promise<number>;
   submissionCalled(grades: string, name: string): string;
 }
 
@@ -140,7 +140,7 @@ function addInstructorsOptions(raftlab: Command, load: () => Instructors): void 
   replay.addOption(engine.choices(["quickjs"])).hook("postAction", async (command) => {
     const { engine: name, ...options } = command.opts<SubmissionAsked & { engine?: string }>();
     if (name === undefined) return;
-    const code = await load().witness(command.args[0], options);
+    const code = await load().replayInQuickJS(command.args[0], options);
     process.exitCode ||= code;
   });
 }

@@ -21,7 +21,7 @@ import { UsageError } from "../../base/usage-error";
 import { printer } from "./grade/printer";
 
 /** The raw command-line options of `raftlab bundle`. */
-export type BundleAsked = ChoiceTexts & Others;
+type BundleAsked = ChoiceTexts & Others;
 
 type BundleOptions = Choices & Others;
 

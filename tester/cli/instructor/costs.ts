@@ -4,7 +4,7 @@ import { GradeJournal } from "../../grade/execute/journal";
 import type { Unit } from "../../grade/result";
 import { EXIT } from "../../run/outcome";
 import { labNames } from "../../course/registry";
-import { aligned, joined, line, padded, shown, shownLine, type Shown } from "../../base/text/shown";
+import { aligned, joined, line, padded, shownLine, type Shown } from "../../base/text/shown";
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 
@@ -46,24 +46,11 @@ export function costs(folder: string): number {
     ["CPU (s)", ({ cpuS }) => cpuS.toFixed(0)],
     ["runs per CPU minute", ({ runs, cpuS }) => (Math.round((runs * 0.6) / cpuS) * 100).toLocaleString("en-US")],
   ];
-  for (const [i, [title, cellOf]] of rows.entries()) {
-    say(
-      rowOf(
-        shown(title),
-        found.map((cost) => shownLine(cellOf(cost))),
-      ),
-    );
-    if (i === 0)
-      say(
-        rowOf(
-          line`---`,
-          found.map(() => line`---`),
-        ),
-      );
-  }
+  const [head, ...body] = rows.map(([title, cellOf]) => [title, ...found.map(cellOf)]);
+  for (const cells of [head, head.map(() => "---"), ...body]) say(rowOf(cells.map(shownLine)));
   return EXIT.pass;
 }
 
-function rowOf(title: Shown, cells: readonly Shown[]): Shown {
+function rowOf([title, ...cells]: readonly Shown[]): Shown {
   return line`| ${joined([padded(title, 22), ...cells.map((cell) => aligned(cell, 5))], " | ")} |`;
 }

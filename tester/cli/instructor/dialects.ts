@@ -13,7 +13,7 @@ import { dialectNamed } from "../../grade/class/dialects";
 import { printer } from "./grade/printer";
 
 /** The raw command-line options of `raftlab dialects`. */
-export interface DialectsOptions {
+interface DialectsOptions {
   roster: string;
   salt?: string;
   among?: string;

@@ -17,7 +17,7 @@ import { EXIT } from "../../run/outcome";
 import { say } from "../say";
 
 /** The raw command-line options of `raftlab handout`. */
-export interface HandoutOptions {
+interface HandoutOptions {
   labs?: string;
   force?: boolean;
   /** Whether to ship the tester as one package file that npm installs. */

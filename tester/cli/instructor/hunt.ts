@@ -11,7 +11,7 @@ import { checkFree } from "../../base/written-folder";
 import { printer } from "./grade/printer";
 
 /** The raw command-line options of `raftlab hunt`. */
-export interface HuntOptions {
+interface HuntOptions {
   lab: string;
   roster?: string;
   names?: string;

@@ -14,7 +14,7 @@ import type { Scope } from "../../settings";
 import { say } from "../say";
 
 /** The raw command-line options of `raftlab init`. */
-export interface InitOptions {
+interface InitOptions {
   kit?: string;
   scope?: Scope;
 }

@@ -5,22 +5,14 @@
 import "../../load-course";
 import { Option, type Command } from "commander";
 import { FORMAT_NAMES } from "../../grade/formats/formats";
-import type { BundleAsked } from "./bundle";
-import type { DialectsOptions } from "./dialects";
-import type { GradeAsked, GradeOneAsked } from "./grade/grade";
-import type { HandoutOptions } from "./handout";
-import type { HuntOptions } from "./hunt";
-import type { InitOptions } from "./init";
-import type { SiteOptions } from "./site";
-import type { JplagOptions } from "./jplag-export";
-import type { MergeOptions } from "../../grade/class/merge-folders";
-import type { MutantsOptions } from "./mutants";
 import { addOldOptions } from "./grade/old-options";
 import { SCOPES } from "../../course/scope";
 import { LANGUAGES } from "../../submission/languages";
 import { collect, jobsOf, MEMORY, SANDBOX } from "../shared-options";
 import type { SubmissionAsked } from "../submission";
-import type { WorkerOptions } from "./worker";
+import { newSalt } from "../../grade/salt";
+import { shown } from "../../base/text/shown";
+import { say } from "../say";
 
 /* eslint-disable @typescript-eslint/no-require-imports -- lazily, see above; import() would be asynchronous ESM */
 const load = {
@@ -29,7 +21,6 @@ const load = {
   grade: () => require("./grade/grade") as typeof import("./grade/grade"),
   worker: () => require("./worker") as typeof import("./worker"),
   costs: () => require("./costs") as typeof import("./costs"),
-  salt: () => require("./salt") as typeof import("./salt"),
   handout: () => require("./handout") as typeof import("./handout"),
   dialects: () => require("./dialects") as typeof import("./dialects"),
   init: () => require("./init") as typeof import("./init"),
@@ -37,9 +28,16 @@ const load = {
   hunt: () => require("./hunt") as typeof import("./hunt"),
   jplagExport: () => require("./jplag-export") as typeof import("./jplag-export"),
   studentName: () => require("./student-name") as typeof import("./student-name"),
-  witness: () => require("./second-engine") as typeof import("./second-engine"),
+  secondEngine: () => require("./second-engine") as typeof import("./second-engine"),
 };
 /* eslint-enable @typescript-eslint/no-require-imports */
+
+/** Returns an action that loads a command, runs it, and sets the exit code to its result. */
+function actionOf<Args extends unknown[]>(loadCommand: () => (...args: Args) => number | Promise<number>) {
+  return async (...args: Args): Promise<void> => {
+    process.exitCode = await loadCommand()(...args);
+  };
+}
 
 const MUTANTS_EXIT_CODES = `
 Exit codes: 0 every mutant that must be caught is caught, and no correct program
@@ -135,9 +133,7 @@ function addMutantsCommand(raftlab: Command): void {
     .option("--diagnose-folder <dir>", "run the submissions in a folder, and show the diagnosis of each")
     .option("--types", "type-check the programs as submissions instead of running them")
     .addHelpText("after", MUTANTS_EXIT_CODES)
-    .action(async (names: string[], options: MutantsOptions) => {
-      process.exitCode = await load.mutants().mutants(names, options);
-    });
+    .action(actionOf(() => load.mutants().mutants));
 }
 
 /** Adds the options of `grade` that depend on who the students are. */
@@ -201,9 +197,7 @@ function addGradeCommand(raftlab: Command): void {
     .option("--anonymous", "also write OUT/anonymous: the report without names, messages or files");
   withRosterOptions(grade)
     .addHelpText("after", `${GRADE_NOTES}\n${GRADE_EXIT_CODES}`)
-    .action(async (folder: string, options: GradeAsked) => {
-      process.exitCode = await load.grade().grade(folder, options);
-    });
+    .action(actionOf(() => load.grade().grade));
 }
 
 function addGradeOneCommand(raftlab: Command): void {
@@ -232,9 +226,7 @@ function addGradeOneCommand(raftlab: Command): void {
     .option(...SANDBOX, "auto")
     .option(...MEMORY)
     .addHelpText("after", GRADE_EXIT_CODES)
-    .action(async (folder: string, options: GradeOneAsked) => {
-      process.exitCode = await load.grade().gradeSubmission(folder, options);
-    });
+    .action(actionOf(() => load.grade().gradeSubmission));
 }
 
 function addBundleCommand(raftlab: Command): void {
@@ -257,9 +249,7 @@ function addBundleCommand(raftlab: Command): void {
   bundle
     .option(...SANDBOX, "auto")
     .option(...MEMORY)
-    .action(async (platform: string, zip: string, options: BundleAsked) => {
-      process.exitCode = await load.bundle().bundle(platform, zip, options);
-    });
+    .action(actionOf(() => load.bundle().bundle));
 }
 
 function addMergeCommand(raftlab: Command): void {
@@ -271,9 +261,7 @@ function addMergeCommand(raftlab: Command): void {
     .option("--allow-missing", "merge even if some students have no grades")
     .option("--show-hidden-runs", SHOW_HIDDEN_RUNS)
     .addHelpText("after", GRADE_EXIT_CODES)
-    .action((folders: string[], options: MergeOptions) => {
-      process.exitCode = load.grade().merge(folders, options);
-    });
+    .action(actionOf(() => load.grade().merge));
 }
 
 function addInitCommand(raftlab: Command): void {
@@ -290,9 +278,7 @@ function addInitCommand(raftlab: Command): void {
         SCOPES,
       ),
     )
-    .action((folder: string, options: InitOptions) => {
-      process.exitCode = load.init().init(folder, options);
-    });
+    .action(actionOf(() => load.init().init));
 }
 
 function addSiteCommand(raftlab: Command): void {
@@ -304,16 +290,14 @@ function addSiteCommand(raftlab: Command): void {
       "--examples <dir>",
       "add the example programs in this folder's subfolders, and write .raftlab/lecture-site instead",
     )
-    .action(async (options: SiteOptions) => {
-      process.exitCode = await load.site().site(options);
-    });
+    .action(actionOf(() => load.site().site));
 }
 
 function addSaltCommand(raftlab: Command): void {
   raftlab
     .command("salt")
     .description("print a new salt, the secret that generates hidden seeds")
-    .action(() => load.salt().salt());
+    .action(() => say(shown(newSalt())));
 }
 
 function addCostsCommand(raftlab: Command): void {
@@ -321,9 +305,7 @@ function addCostsCommand(raftlab: Command): void {
     .command("costs")
     .description("show the runs and CPU time needed to grade each lab part")
     .argument("<grades>", "output folder of raftlab grade, with at least one full score")
-    .action((folder: string) => {
-      process.exitCode = load.costs().costs(folder);
-    });
+    .action(actionOf(() => load.costs().costs));
 }
 
 function addWorkerCommand(raftlab: Command): void {
@@ -335,9 +317,7 @@ function addWorkerCommand(raftlab: Command): void {
     .option("--timeout <seconds>", "time limit per lab part", "900")
     .option(...SANDBOX, "auto")
     .option(...MEMORY)
-    .action(async (options: WorkerOptions) => {
-      process.exitCode = await load.worker().worker(options);
-    });
+    .action(actionOf(() => load.worker().worker));
 }
 
 function addHandoutCommand(raftlab: Command): void {
@@ -349,9 +329,7 @@ function addHandoutCommand(raftlab: Command): void {
     .option("--packed", "ship the tester as one npm package file instead of its sources")
     .option("--no-hints", "disable `raftlab hint`")
     .option("--force", "overwrite this command's earlier output; keep other files")
-    .action(async (out: string, options: HandoutOptions) => {
-      process.exitCode = await load.handout().handout(out, options);
-    });
+    .action(actionOf(() => load.handout().handout));
 }
 
 function addJplagExportCommand(raftlab: Command): void {
@@ -361,9 +339,7 @@ function addJplagExportCommand(raftlab: Command): void {
     .argument("<submissions>", "folder with one subfolder or zip per submission")
     .argument("<out>", "an empty or new folder")
     .option("--force", "overwrite this command's earlier output; keep other files")
-    .action((submissions: string, out: string, options: JplagOptions) => {
-      process.exitCode = load.jplagExport().jplagExport(submissions, out, options);
-    });
+    .action(actionOf(() => load.jplagExport().jplagExport));
 }
 
 function addDialectsCommand(raftlab: Command): void {
@@ -373,9 +349,7 @@ function addDialectsCommand(raftlab: Command): void {
     .requiredOption("--roster <csv>", "class roster")
     .option("--salt <text>", "secret from raftlab salt that picks the dialects (default: $RAFTLAB_SALT)")
     .option("--among <names>", "choose from these dialects, separated by commas (default: all of them)")
-    .action((options: DialectsOptions) => {
-      process.exitCode = load.dialects().dialects(options);
-    });
+    .action(actionOf(() => load.dialects().dialects));
 }
 
 function addHuntCommand(raftlab: Command): void {
@@ -390,14 +364,12 @@ function addHuntCommand(raftlab: Command): void {
     .option(...jobsOf("programs"))
     .option("--force", "overwrite this command's earlier output; keep other files")
     .addHelpText("after", HUNT_NOTES)
-    .action(async (out: string, options: HuntOptions) => {
-      process.exitCode = await load.hunt().hunt(out, options);
-    });
+    .action(actionOf(() => load.hunt().hunt));
 }
 
 /** Runs `raftlab replay TOKEN --engine quickjs`, which repeats the run in a second engine. Returns the exit code. */
-export function witness(token: string, options: SubmissionAsked): Promise<number> {
-  return load.witness().witness(token, options);
+export function replayInQuickJS(token: string, options: SubmissionAsked): Promise<number> {
+  return load.secondEngine().replayInQuickJS(token, options);
 }
 
 /** Returns the submission that NAME refers to in `--grades DIR NAME`. */

@@ -10,11 +10,6 @@ import { UsageError } from "../../base/usage-error";
 import { writeFolder } from "../../base/written-folder";
 import { printer } from "./grade/printer";
 
-/** The raw command-line options of `raftlab jplag-export`. */
-export interface JplagOptions {
-  force?: boolean;
-}
-
 /** JPlag's root folder. It must hold one folder per submission and nothing else. */
 const ROOT = "submissions";
 /** The folder of the starter code, which JPlag ignores in matches. It may be outside the root folder. */
@@ -34,7 +29,7 @@ function quoted(path: string): Shown {
  * @returns the exit code
  * @throws UsageError if there are fewer than two submissions
  */
-export function jplagExport(submissions: string, out: string, options: JplagOptions): number {
+export function jplagExport(submissions: string, out: string, options: { force?: boolean }): number {
   const contents = new Map<string, Buffer>();
   addFiles(contents, BASE, collectSubmission(join(kitRoot(), "starter")).files);
   let count = 0;

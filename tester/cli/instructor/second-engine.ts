@@ -20,7 +20,7 @@ const SHOWN_MAX = 300;
  * Reports whether QuickJS produces the same trace as V8.
  * @returns the exit code: 0 if the traces match, 2 if they differ or there is none
  */
-export async function witness(token: string, options: SubmissionAsked): Promise<number> {
+export async function replayInQuickJS(token: string, options: SubmissionAsked): Promise<number> {
   const chosen = chooseRun(token);
   const impl = submissionFolder(options, chosen.run.protocol);
   const [result] = (await runAgain(chosen, impl)).scenarios;

@@ -9,14 +9,8 @@ import { builtFilePath } from "../../run/kit-identity";
 import { EXIT } from "../../run/outcome";
 import { say } from "../say";
 
-/** The raw command-line options of `raftlab site`. */
-export interface SiteOptions {
-  labs?: string;
-  examples?: string;
-}
-
 /** Builds the site and returns the exit code. The builder is compiled on demand, so graders need no Markdown or editor code. */
-export async function site({ labs, examples }: SiteOptions): Promise<number> {
+export async function site({ labs, examples }: { labs?: string; examples?: string }): Promise<number> {
   const { forHandbook } = await siteParts(kitRoot());
   await buildOutputs(kitRoot(), ["site.js"], { alias: forHandbook });
   const builder = builtFilePath("site.js");

@@ -10,13 +10,8 @@ import { resourcesFrom, type ResourceOptions } from "./grade/options";
 import { interruptSignal } from "../interrupt";
 import { say } from "../say";
 
-/** The raw command-line options of `raftlab worker`. */
-export interface WorkerOptions extends ResourceOptions {
-  queue: string;
-}
-
 /** Runs `raftlab worker --queue redis://…`, which grades queued jobs until Ctrl-C. Returns the exit code. */
-export async function worker({ queue, ...asked }: WorkerOptions): Promise<number> {
+export async function worker({ queue, ...asked }: ResourceOptions & { queue: string }): Promise<number> {
   const { jobs: atOnce, timeoutMs, confined } = resourcesFrom(asked);
   const { confinement, notice } = confined;
   if (notice !== undefined) say(shown(notice));

@@ -1,6 +1,6 @@
 /** Prepares the files that `grade` and `grade-one` write for grading platforms. */
 import { fillGradebook, studentsIn, type Filled, type GradebookOptions } from "../formats/gradebook";
-import type { Classroom50Context } from "../formats/classroom50";
+import { classroom50Context } from "../formats/classroom50";
 import type { FormatContext } from "../formats/formats";
 import type { Choices } from "../folder/choices";
 import type { HandedIn } from "../intake/handed-in";
@@ -32,24 +32,9 @@ export function contextFor(
   const { hiddenTests: visibility = "visible" } = asked;
   return {
     gradescope: { hiddenTests: visibility, ...(hasHidden && { hidden: { visibility } }) },
-    classroom50: classroom50From(env),
+    classroom50: classroom50Context(env),
     folder: env.RAFTLAB_FOLDER ?? DEFAULT_IMPL,
     showsHiddenRuns: asked.showHiddenRuns ?? false,
-  };
-}
-
-function classroom50From(env: NodeJS.ProcessEnv): Classroom50Context {
-  const { CLASSROOM = "-", ASSIGNMENT = "-", USERNAME = "-", SUBMISSION_TAG = "submit/-", COMMIT_URL = "-" } = env;
-  return {
-    classroom: CLASSROOM,
-    assignment: ASSIGNMENT,
-    assignment_type: env.MODE === "group" ? "group" : "individual",
-    owner: USERNAME,
-    submission: SUBMISSION_TAG,
-    commit: COMMIT_URL,
-    release: env.RELEASE_URL ?? "-",
-    review: env.REVIEW_URL ?? COMMIT_URL,
-    datetime: `${new Date().toISOString().slice(0, 19)}Z`,
   };
 }
 

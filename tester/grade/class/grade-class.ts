@@ -166,7 +166,7 @@ async function gradeInto(input: CheckedInput, copies: Copies, testing: Testing):
   const code = tellGrades(grades, out, listener);
   tellRoster(attributed, listener);
   const drawn = await drawTimelines(timelines, { ...testing, out, atOnce: options.jobs });
-  publication.linkTimelines();
+  publication.writeOutputs();
   publication.tell();
   if (compared !== undefined) tellComparison(compared, graded, listener);
   const isVerified = sample === undefined || (await verified(part, tested, sample, testing));

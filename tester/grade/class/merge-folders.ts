@@ -52,7 +52,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     publication.write(held.copies);
     const code = tellGrades(grades, out, listener);
     gatherTimelines(folders, found, timelines, out);
-    publication.linkTimelines();
+    publication.writeOutputs();
     publication.tell();
     return code;
   } finally {

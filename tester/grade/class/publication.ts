@@ -1,6 +1,6 @@
 /** Writes all outputs of a grades folder, and reports what it replaces. Both `grade` and `merge` use it. */
 import { join } from "node:path";
-import type { GradebookOptions } from "../formats/gradebook";
+import { type Filled, type GradebookOptions } from "../formats/gradebook";
 import { counted } from "../../base/text/counted";
 import { compare, type Change } from "../comparison";
 import { FILE_CHOICES, type Memory } from "../folder/choices";
@@ -45,7 +45,7 @@ const SHOWN_MAX = 10;
 export class Publication {
   private readonly earlier: Earlier;
   private readonly outputs: Outputs;
-  private readonly gradebook: ReturnType<typeof filledGradebook> | undefined;
+  private readonly gradebook: Filled | undefined;
   /** All outputs except the pages, which are built later because they link to the existing timelines. */
   private readonly files: ReadonlyMap<string, string>;
 
@@ -78,7 +78,7 @@ export class Publication {
     this.tellNewTotals();
     copies.settle(this.earlier, this.past.isOfSubmission);
     removeOtherTimelines(this.wanted.timelines, this.wanted.out);
-    const edited = this.replace();
+    const edited = this.writeOutputs();
     if (this.earlier.path !== undefined)
       this.listener.note(line`The previous files are saved in ${shownLine(this.earlier.path)}.`);
     if (edited.length > 0)
@@ -87,11 +87,6 @@ export class Publication {
       );
     if (this.gradebook === undefined && [GRADEBOOK_FILE, CANVAS_FILE].some((path) => this.past.written.has(path)))
       this.listener.note(line`The old gradebook was removed, because this command has no --gradebook.`);
-  }
-
-  /** Rewrites the pages to link to the newly drawn timelines. */
-  linkTimelines(): void {
-    this.replace();
   }
 
   /** Reports where the optional outputs are. */
@@ -109,7 +104,8 @@ export class Publication {
     );
   }
 
-  private replace(): string[] {
+  /** Writes all outputs, with links to the timelines that exist now. @returns the edited files that were backed up */
+  writeOutputs(): string[] {
     const { grades, absent } = this.graded;
     const pages = reportFiles(grades, this.wanted.out, { showHidden: this.wanted.showHidden, absent });
     return this.outputs.replace(new Map([...this.files, ...pages]));

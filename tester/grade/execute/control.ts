@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { CONTROL_FILES, CONTROL_PROTOCOL, CONTROL_TRACE_HASH } from "../../run/control/program";
 import { CONTROL_REQUEST } from "../../run/control/scenario";
-import { KitFault, MachineFault } from "../../base/fault";
+import { KitFault } from "../../base/fault";
 import { freshRuns } from "../../run/fresh-runs";
 import { GATE_CPU_LIMIT_MS } from "../../run/gate/gate-child";
 import { isOutOfTime } from "../../run/gate/gate-step";
@@ -58,12 +58,6 @@ export async function runControl(conditions: ControlConditions): Promise<string 
   } finally {
     rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
   }
-}
-
-/** Returns the error that a grading command reports if the control run failed. */
-export function controlFault(failure: string): MachineFault {
-  const advice = "run npx raftlab doctor, and then run the same command again";
-  return new MachineFault(`No grades were given, because a correct control program ${failure}: ${advice}.`);
 }
 
 /** The grader's own copy of a submission's files, and their hash. */

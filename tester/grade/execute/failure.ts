@@ -7,7 +7,7 @@ import { paintFor } from "../../report/terminal/paint";
 import { WIDTH } from "../../report/terminal/width";
 import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
-import { cutShown, paragraph, shown, type Shown } from "../../base/text/shown";
+import { cutShown, paragraph, shown } from "../../base/text/shown";
 import type { TestGrade } from "../result";
 import { explain } from "../../explain/explain";
 
@@ -28,7 +28,8 @@ export function failureOf(result: ScenarioResult, sources: string): TestGrade["f
   const account = accountFrom(run, result.trace);
   // Truncate before wrapping. Otherwise a long text would survive as many short lines.
   const text = failureText(account, { impl: DEFAULT_IMPL, sources, paint: paintFor(false), width: Infinity });
-  const message = fitted(paragraph(text.trim().split("\n").map(cut)), WIDTH);
+  const lines = text.trim().split("\n");
+  const message = fitted(paragraph(lines.map((each) => cutShown(shown(each), LINE_MAX))), WIDTH);
   return { token: run.token, violation, message, outline: outlineText(account), cause: account.failure!.cause };
 }
 
@@ -39,8 +40,4 @@ function accountFrom(run: RunOutcome, trace: string | undefined): Account {
   } catch {
     return accountOf(run);
   }
-}
-
-function cut(text: string): Shown {
-  return cutShown(shown(text), LINE_MAX);
 }

@@ -10,11 +10,8 @@ import type { Candidate } from "../intake/candidate";
 import { groundOf, versionsIn, type GraderKit } from "./grader-kit";
 import { failingRuns, withMessages } from "./new-messages";
 import type { Earlier } from "./reuse";
-
-/** Formats a list of lab parts, such as `2A and 2B`. */
-function inTitles(labs: readonly string[]): string {
-  return labs.map((lab) => lab.toUpperCase()).join(" and ");
-}
+import { listed } from "../../base/text/shown";
+import { labName } from "../../report/terminal/test-lines";
 
 /** The outcome of grading one lab part. */
 export type Done = Pick<Unit, "result" | "cost" | "program">;
@@ -102,12 +99,12 @@ class Grading {
     const needs = failedNeeds(lab.lab, this.plan, this.earned);
     const without = needs.filter((need) => this.faults.has(need));
     if (without.length > 0) {
-      const because = `Lab ${inTitles(without)} has no grade, and this lab part depends on it.`;
+      const because = `Lab ${listed(without.map(labName))} has no grade, and this lab part depends on it.`;
       const isUnsupported = without.some((need) => this.faults.get(need)!.isUnsupported);
       return isUnsupported ? unsupportedGrade(lab, because) : faultGrade(lab, because);
     }
     if (needs.length > 0)
-      return ungraded(lab, "not-run", `Lab ${inTitles(needs)} failed, and this lab part depends on it.`);
+      return ungraded(lab, "not-run", `Lab ${listed(needs.map(labName))} failed, and this lab part depends on it.`);
     const { name: submission, hash: submissionHash } = this.candidate;
     const groundHash = groundHashOf(kit, lab, this.candidate);
     const known = journal.get({ submission, submissionHash, groundHash, lab: lab.lab });

@@ -11,7 +11,7 @@ import type { Candidate } from "../intake/candidate";
 import type { LabPlan } from "../plan";
 import type { LabGrade } from "../result";
 import { programOf, reuseFor, withRest, type Earlier } from "./reuse";
-import { faultGrade, runUnit, ungraded, unsupportedGrade, type UnitConditions } from "./unit";
+import { faultGrade, NO_COST, runUnit, ungraded, unsupportedGrade, type UnitConditions } from "./unit";
 import { WaitingPools } from "./waiting-pools";
 import type { Language } from "../../submission/language";
 import { languageIn } from "../../submission/sources";
@@ -24,23 +24,15 @@ type LabPart = ReturnType<typeof labPart>;
  */
 const GATES_KEPT = 64;
 
-const NO_COST: Done["cost"] = { cpuMs: 0, wallMs: 0, attempts: 1 };
-
-function keepNewest(kept: Map<string, unknown>, most: number): void {
-  for (const oldest of kept.keys()) if (kept.size > most) kept.delete(oldest);
-}
-
 /** Grades lab parts in child processes. It compiles and checks a submission once for each role. */
 export class LocalExecutor {
   private readonly gates = new Map<string, Promise<Gated>>();
   private readonly pools: WaitingPools;
-  private readonly witness: Witness;
-  private readonly otherWitnesses = new Map<Language, Witness>();
+  private readonly witnesses = new Map<Language | undefined, Witness>();
 
   /** Call {@link close} at the end, because child processes stay alive between lab parts. */
   constructor(private readonly conditions: UnitConditions) {
     this.pools = new WaitingPools((program) => new Pool(program, conditions.jobs, conditions.confinement));
-    this.witness = new Witness(conditions);
   }
 
   /**
@@ -48,7 +40,7 @@ export class LocalExecutor {
    * @throws MachineFault
    */
   check(staging = tmpdir()): Promise<void> {
-    return this.witness.check(staging);
+    return this.witnessFor(undefined).check(staging);
   }
 
   close(): void {
@@ -83,7 +75,7 @@ export class LocalExecutor {
 
   private async run({ impl }: Candidate, program: Program, lab: LabPlan): Promise<Done | undefined> {
     const done = await runUnit(impl, program, lab, this.conditions, this.pools);
-    if (done?.doubt !== undefined) await this.witnessFor(impl).vouch(done.doubt, dirname(impl));
+    if (done?.doubt !== undefined) await this.witnessFor(languageIn(impl)).vouch(done.doubt, dirname(impl));
     // A canceled control run proves nothing.
     if (done === undefined || this.conditions.signal.aborted) return undefined;
     return { result: done.result, cost: done.cost, program: programOf(done, program) };
@@ -109,23 +101,22 @@ export class LocalExecutor {
     const known = this.gates.get(key) ?? this.witnessed(candidate, role, protocol);
     this.gates.set(key, known);
     known.catch(() => this.gates.delete(key));
-    keepNewest(this.gates, GATES_KEPT);
+    for (const oldest of this.gates.keys()) if (this.gates.size > GATES_KEPT) this.gates.delete(oldest);
     return known;
   }
 
   /** Each language has its own control runs, so that one broken compiler doesn't block the other languages. */
-  private witnessFor(impl: string): Witness {
-    const language = languageIn(impl);
-    if (language === undefined) return this.witness;
-    const witness = this.otherWitnesses.get(language) ?? new Witness({ ...this.conditions, language });
-    this.otherWitnesses.set(language, witness);
+  private witnessFor(language: Language | undefined): Witness {
+    const witness = this.witnesses.get(language) ?? new Witness({ ...this.conditions, language });
+    this.witnesses.set(language, witness);
     return witness;
   }
 
   private async witnessed({ impl, hash }: Candidate, role: LabPart["role"], protocol: string): Promise<Gated> {
     const { confinement, signal } = this.conditions;
     const gated = await gate(impl, role, confinement, { protocol, seal: hash, signal });
-    if ("problems" in gated) await this.witnessFor(impl).vouch(doubtAboutProblems(gated.problems), dirname(impl));
+    if ("problems" in gated)
+      await this.witnessFor(languageIn(impl)).vouch(doubtAboutProblems(gated.problems), dirname(impl));
     return gated;
   }
 }

@@ -20,6 +20,7 @@ import { doubtAboutTests, type Doubt } from "./witness";
 
 /** The maximum number of attempts at a lab part before a machine or kit error is reported as a fault. */
 const ATTEMPTS_MAX = 3;
+export const NO_COST = { cpuMs: 0, wallMs: 0, attempts: 1 };
 
 /** The conditions under which a lab part runs. */
 export interface UnitConditions {
@@ -158,7 +159,7 @@ export function unsupportedGrade(lab: LabPlan, gap: string): LabGrade {
 
 /** Returns a fault with zero cost, for an error that occurred before any test ran. */
 export function withoutGrade(lab: LabPlan, fault: string): UnitRun {
-  return { result: faultGrade(lab, fault), cost: { cpuMs: 0, wallMs: 0, attempts: 1 } };
+  return { result: faultGrade(lab, fault), cost: NO_COST };
 }
 
 /** Returns the result of a lab part in which no test ran. */

@@ -50,13 +50,8 @@ function differenceOf(before: LabGrade, after: LabGrade): string | undefined {
 
 /** Returns the value as the journal stores it. A machine-dependent test keeps only its verdict, points and note. */
 function plain(value: unknown): unknown {
-  return JSON.parse(JSON.stringify(value), (_, field: unknown) => (isNoted(field) ? cameTo(field) : field));
-}
-
-function isNoted(field: unknown): field is TestGrade {
-  return typeof field === "object" && field !== null && "scenario" in field && "note" in field;
-}
-
-function cameTo({ scenario, points, earned, verdict, note }: TestGrade): object {
-  return { scenario, points, earned, verdict, note };
+  return JSON.parse(JSON.stringify(value), (_, field: Partial<TestGrade> | null) => {
+    const { scenario, points, earned, verdict, note } = field ?? {};
+    return scenario === undefined || note === undefined ? field : { scenario, points, earned, verdict, note };
+  });
 }

@@ -3,7 +3,8 @@ import pLimit from "p-limit";
 import { isOutOfTime } from "../../run/gate/gate-step";
 import type { Problem, ScenarioResult } from "../../run/result";
 import { isEndedFromOutside, isTimedOut } from "../../run/child/runaway";
-import { controlFault, runControl, type ControlConditions } from "./control";
+import { runControl, type ControlConditions } from "./control";
+import { MachineFault } from "../../base/fault";
 
 /** Why a result needs a control run: a timeout, or something else that the machine may have caused. `none` is the initial run. */
 export type Doubt = "time" | "other" | "none";
@@ -52,7 +53,8 @@ export class Witness {
     const { confinement, signal, language } = this.conditions;
     const failure = await this.control({ confinement, signal, staging, language, isAboutTime: doubt === "time" });
     if (failure === undefined) return;
-    this.fault = controlFault(failure);
+    const advice = "run npx raftlab doctor, and then run the same command again";
+    this.fault = new MachineFault(`No grades were given, because a correct control program ${failure}: ${advice}.`);
     throw this.fault;
   }
 }

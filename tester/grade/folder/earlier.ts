@@ -8,15 +8,11 @@ const EARLIER = "earlier";
 
 /** One command's backup folder. It is created with the next free number when the first file is backed up. */
 export class Earlier {
-  private made: string | undefined;
+  /** The backup folder, or undefined if nothing has been backed up. */
+  path: string | undefined;
 
   /** @param folder the grades folder, to which all paths are relative */
   constructor(private readonly folder: string) {}
-
-  /** The backup folder, or undefined if nothing has been backed up. */
-  get path(): string | undefined {
-    return this.made;
-  }
 
   copy(path: string): void {
     const place = this.placeOf(path);
@@ -30,8 +26,8 @@ export class Earlier {
   }
 
   private placeOf(path: string): string {
-    this.made ??= this.next();
-    const place = join(this.made, path);
+    this.path ??= this.next();
+    const place = join(this.path, path);
     makeFolder(dirname(place));
     return place;
   }

@@ -59,17 +59,13 @@ export class FolderLock {
   }
 }
 
-/** The part of fs-native-extensions that we use. */
-interface Locks {
-  /** Returns whether we got the lock. */
-  tryLock(descriptor: number, offset: number, length: number): boolean;
-}
-
 /** Returns whether we got the lock, or a warning if the machine or the file system doesn't support locks. */
 function tryLock(descriptor: number): boolean | string {
   try {
     // eslint-disable-next-line @typescript-eslint/no-require-imports -- native code, loaded where it is needed
-    const { tryLock } = require("fs-native-extensions") as Locks;
+    const { tryLock } = require("fs-native-extensions") as {
+      tryLock(fd: number, offset: number, length: number): boolean;
+    };
     return tryLock(descriptor, LOCKED_AT, 1);
   } catch (error) {
     const { code = "no such library" } = error as { code?: string };

@@ -1,8 +1,9 @@
 /** The output of an Autolab autograder (docs.autolabproject.com, "Guide for Lab Authors"). */
 import { line, paragraph, shown, trimmed, type Shown } from "../../base/text/shown";
 import { isGraded, noGradeWords, type Grade } from "../result";
-import { itemsOf, labName } from "./item";
+import { itemsOf } from "./item";
 import { labScores } from "./lab-scores";
+import { labTitle } from "../../report/terminal/test-lines";
 
 /**
  * Returns the feedback, followed by the scores on the last line. Each lab part is one Autolab problem, named like `2a`. The
@@ -15,7 +16,7 @@ export function autolab(grade: Grade): Shown {
     labScores(grade).map((score, i) => [grade.labs[i].lab, hasGrade[i] ? score : null]),
   );
   const feedback = grade.labs.flatMap((lab, i) => [
-    line`${labName(lab.lab)}: ${hasGrade[i] ? line`${lab.earned} of ${lab.points} points` : noGradeWords({ labs: [lab] })}`,
+    line`${labTitle(lab.lab)}: ${hasGrade[i] ? line`${lab.earned} of ${lab.points} points` : noGradeWords({ labs: [lab] })}`,
     ...itemsOf({ labs: [lab] }).flatMap(({ name, status, earned, points, message }) => [
       line`  ${name}: ${status}, ${earned} of ${points}`,
       ...(status === "passed" ? [] : indented(message)),

@@ -5,20 +5,23 @@ import { correctionOf } from "./lab-scores";
 import { shown } from "../../base/text/shown";
 import { jsonFile } from "../../base/text/json";
 
-/** Identifies the submission. The runner passes these in the environment, and overwrites owner, assignment_type and datetime. */
-export interface Classroom50Context {
-  classroom: string;
-  assignment: string;
-  assignment_type: "individual" | "group";
-  owner: string;
-  /** The submission's git tag, `submit/…`. */
-  submission: string;
-  commit: string;
-  release: string;
-  review: string;
-  /** A timestamp such as `2026-11-25T03:04:05Z`. */
-  datetime: string;
+/** Identifies the submission, from the runner's environment. The runner later overwrites owner, assignment_type and datetime. */
+export function classroom50Context(env: NodeJS.ProcessEnv) {
+  const { CLASSROOM = "-", ASSIGNMENT = "-", USERNAME = "-", SUBMISSION_TAG = "submit/-", COMMIT_URL = "-" } = env;
+  return {
+    classroom: CLASSROOM,
+    assignment: ASSIGNMENT,
+    assignment_type: env.MODE === "group" ? "group" : "individual",
+    owner: USERNAME,
+    submission: SUBMISSION_TAG,
+    commit: COMMIT_URL,
+    release: env.RELEASE_URL ?? "-",
+    review: env.REVIEW_URL ?? COMMIT_URL,
+    datetime: `${new Date().toISOString().slice(0, 19)}Z`,
+  };
 }
+
+export type Classroom50Context = ReturnType<typeof classroom50Context>;
 
 /** Returns result.json. The collector accepts only integers, so fractional points are rounded down. */
 export function classroom50(grade: Grade, context: Classroom50Context): string {

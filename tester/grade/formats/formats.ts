@@ -69,14 +69,12 @@ function seenBy(grade: Grade, { showsHiddenRuns }: FormatContext): Grade {
   return withoutHiddenTests(showsHiddenRuns ? grade : forStudents(grade));
 }
 
-/** An output file. Its name is relative to the format's folder. */
-export interface FormatFile {
-  name: string;
-  text: string;
-}
-
-/** Returns one file per submission, or one for the whole class if the format supports that. */
-export function classFiles(name: FormatName, grades: readonly Grade[], context: FormatContext): FormatFile[] {
+/** Returns one file per submission, or one for the whole class if the format supports that. Names are relative to its folder. */
+export function classFiles(
+  name: FormatName,
+  grades: readonly Grade[],
+  context: FormatContext,
+): { name: string; text: string }[] {
   const { ending, ofClass }: Format = FORMATS[name];
   if (ofClass !== undefined) {
     return [{ name: `${name}.${ending}`, text: ofClass(grades.map((grade) => seenBy(grade, context))) }];

@@ -10,8 +10,9 @@ import {
   type LabGrade,
   type TestGrade,
 } from "../result";
-import { itemsOf, labName, type Item } from "./item";
+import { itemsOf, type Item } from "./item";
 import { cut, oneLine } from "./plain";
+import { labTitle } from "../../report/terminal/test-lines";
 
 /** The maximum length of a message. It keeps six lab parts under 1 MiB, above which GitHub drops a summary. */
 const MESSAGE_MAX = 4_000;
@@ -59,13 +60,16 @@ function details({ name, message }: Item): Shown[] {
  * @param folder the submission's folder in its repository, such as `starter` or `""`
  */
 export function githubAnnotations(grade: Grade, folder: string): Shown {
-  const found = displayed(grade.labs).flatMap((lab) => [...problemsOf(lab, folder), ...failuresOf(lab, folder)]);
+  const found = displayed(grade.labs).flatMap((lab) => [
+    ...problemsOf(lab, folder),
+    ...lab.tests.flatMap((test) => failureOf(lab.lab, test, folder) ?? []),
+  ]);
   const notices = correctionsInWords(grade).map((text) => annotation("notice", { title: "Total" }, shown(text)));
   return joined([...found, ...notices], "");
 }
 
 function problemsOf({ lab, status, because = line``, problems }: Displayed<LabGrade>, folder: string): Shown[] {
-  const title = labName(lab);
+  const title = labTitle(lab);
   if (status === "graded") return [];
   if (problems.length === 0) return [annotation("warning", { title }, because)];
   return problems.map(({ file, line, column, text }) =>
@@ -73,16 +77,12 @@ function problemsOf({ lab, status, because = line``, problems }: Displayed<LabGr
   );
 }
 
-function failuresOf({ lab, tests }: Displayed<LabGrade>, folder: string): Shown[] {
-  return tests.flatMap((test) => failureOf(lab, test, folder) ?? []);
-}
-
 function failureOf(
   lab: Shown,
   { title: name, verdict, failure, reason = line`` }: Displayed<TestGrade>,
   folder: string,
 ): Shown | undefined {
-  const title = line`${labName(lab)}: ${name}`;
+  const title = line`${labTitle(lab)}: ${name}`;
   if (verdict === "unknown") return annotation("warning", { title }, line`Unknown: ${reason}`);
   if (failure === undefined) return undefined;
   return annotation("error", { ...placeIn(failure.violation.frames, folder), title }, failure.message);

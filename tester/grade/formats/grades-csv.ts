@@ -7,12 +7,6 @@ import type { Student } from "../roster/student";
 import { capInWords } from "../safety-cap";
 import { shortHash } from "../intake/submission";
 
-/** Returns a lab part's points, or "" if it has no grade. */
-function labCell({ status, earned, tests }: LabGrade): string {
-  const isUnknown = tests.some(({ verdict }) => verdict === "unknown");
-  return status === "fault" || isUnknown ? "" : String(earned);
-}
-
 /** Returns the value of the status column. */
 export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" {
   if (!isGraded(grade)) return "grade again";
@@ -102,7 +96,7 @@ export function gradesCsv(grades: readonly Grade[], absent: readonly Student[] =
       isUnsettled(grade) ? "several submissions" : statusOf(grade),
       isGraded(grade) && !isUnsettled(grade) ? String(earned) : "",
       points,
-      ...grade.labs.map(labCell),
+      ...grade.labs.map((lab) => (isGraded({ labs: [lab] }) ? String(lab.earned) : "")),
       grade.labs.flatMap(lostIn).join(" "),
       grade.labs.flatMap(unknownIn).join(" "),
       reasonsIn(grade),

@@ -2,9 +2,10 @@
 import { displayed } from "../../base/text/displayed";
 import { line, paragraph, type Shown } from "../../base/text/shown";
 import { correctionsInWords, pointsOf, type Grade } from "../result";
-import { itemsOf, labName, type Item } from "./item";
+import { itemsOf, type Item } from "./item";
 import { correctionOf } from "./lab-scores";
 import { jsonFile } from "../../base/text/json";
+import { labTitle } from "../../report/terminal/test-lines";
 
 export const VISIBILITIES = ["visible", "hidden", "after_due_date", "after_published"] as const;
 
@@ -103,11 +104,11 @@ function correctionTest(grade: Grade, { visibility }: Hidden): object[] {
 
 function summary(grade: Grade, what: "all" | "open"): Shown {
   const { earned, points } = pointsOf(grade);
-  const sums = grade.labs.map((lab) => line`${labName(lab.lab)}: ${lab.earned} of ${lab.points} points`);
+  const sums = grade.labs.map((lab) => line`${labTitle(lab.lab)}: ${lab.earned} of ${lab.points} points`);
   const total = grade.labs.length > 1 ? [line`Total: ${earned} of ${points} points`] : [];
   const unsupported = grade.labs
     .filter(({ isUnsupported }) => isUnsupported)
-    .map(({ lab }) => line`raftlab can't test ${labName(lab)} in this submission, so it counts as 0 here.`);
+    .map(({ lab }) => line`raftlab can't test ${labTitle(lab)} in this submission, so it counts as 0 here.`);
   const testable = grade.labs.filter(({ isUnsupported }) => !isUnsupported);
   const again = itemsOf({ labs: testable }).some(({ status }) => status === "unjudged")
     ? [line`Some tests have no verdict yet. They count as 0 until the submission is graded again.`]

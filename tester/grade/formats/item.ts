@@ -7,6 +7,7 @@ import { HIDDEN_TEST_WORDS } from "../hidden-test";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { capInWords, keepsPoints, takenByCap } from "../safety-cap";
 import { oneLine } from "./plain";
+import { labName, labTitle } from "../../report/terminal/test-lines";
 
 /** An item's result. `unjudged` means that a machine error or a timeout prevented a verdict. */
 export type Status = "passed" | "failed" | "unjudged" | "not-run" | "rejected";
@@ -41,22 +42,13 @@ export function itemsOf({ labs }: Pick<Grade, "labs">): Item[] {
   );
 }
 
-/** Formats a lab part's name for prose: `2a` becomes `2A`. */
-export function labName(lab: string): Shown {
-  return line`Lab ${upper(lab)}`;
-}
-
-function upper(lab: string): Shown {
-  return oneLine(lab.toUpperCase());
-}
-
 function testItem({ lab }: Displayed<LabGrade>, test: Displayed<TestGrade>): Item {
   const status = STATUS[test.verdict];
   const message = withNote(test, testMessage(test));
   return {
     lab,
     key: test.scenario,
-    name: oneLine(`${upper(lab)}: ${test.title}`),
+    name: oneLine(`${labName(lab)}: ${test.title}`),
     status,
     earned: test.earned,
     points: test.points,
@@ -99,7 +91,7 @@ function openSeedsOfOldGrade({ seedsPlanned, seedsRun, seedsPassed, verdict }: T
 function capItems(lab: Displayed<LabGrade>): Item[] {
   const words = capInWords(lab);
   if (words === undefined) return [];
-  const names = { lab: lab.lab, key: line`safety cap`, name: line`${upper(lab.lab)}: safety cap` };
+  const names = { lab: lab.lab, key: line`safety cap`, name: line`${labName(lab.lab)}: safety cap` };
   return [{ ...names, status: "failed", earned: -takenByCap(lab), points: 0, message: oneLine(words) }];
 }
 
@@ -143,5 +135,5 @@ function labItem({ lab, status, points, because = shown(""), problems, isUnsuppo
   const result = { status: LAB_STATUS[status as keyof typeof LAB_STATUS], message };
   // Showing that a lab part wasn't run could reveal the results of another part's hidden seeds.
   const open = status === "not-run" ? undefined : result;
-  return { lab, key: line`lab`, name: labName(lab), earned: 0, points, ...result, open };
+  return { lab, key: line`lab`, name: labTitle(lab), earned: 0, points, ...result, open };
 }

@@ -2,8 +2,9 @@
 import { displayed } from "../../base/text/displayed";
 import { dressed, joined, line, shown, shownLines, type Shown } from "../../base/text/shown";
 import { correctionsInWords, type Grade } from "../result";
-import { itemsOf, labName, type Item, type Status } from "./item";
+import { itemsOf, type Item, type Status } from "./item";
 import { oneLine } from "./plain";
+import { labTitle } from "../../report/terminal/test-lines";
 
 /** The XML element for each status other than `passed`. */
 const ELEMENT: Readonly<Record<Exclude<Status, "passed">, string>> = {
@@ -18,7 +19,7 @@ export function junit(grades: readonly Grade[]): Shown {
     const { submission } = displayed({ submission: grade.submission });
     const remarks = displayed(correctionsInWords(grade));
     return grade.labs.map((lab, i) =>
-      suite(line`${submission}: ${labName(lab.lab)}`, submission, itemsOf({ labs: [lab] }), i === 0 ? remarks : []),
+      suite(line`${submission}: ${labTitle(lab.lab)}`, submission, itemsOf({ labs: [lab] }), i === 0 ? remarks : []),
     );
   });
   const all = grades.flatMap(itemsOf);

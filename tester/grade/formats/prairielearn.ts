@@ -2,9 +2,10 @@
 import { displayed } from "../../base/text/displayed";
 import { line, paragraph, type Shown } from "../../base/text/shown";
 import { pointsOf, type Grade } from "../result";
-import { itemsOf, labName, type Item } from "./item";
+import { itemsOf, type Item } from "./item";
 import { cut } from "./plain";
 import { jsonFile } from "../../base/text/json";
+import { labTitle } from "../../report/terminal/test-lines";
 
 /** PrairieLearn rejects larger files. */
 export const PRAIRIELEARN_MAX_BYTES = 1_000_000;
@@ -46,7 +47,7 @@ function formatErrors(grade: Grade, max: number): Shown[] {
   return [
     ...new Set(
       blocking.map(({ status, lab, message }) => {
-        return cut(status === "rejected" ? message : line`${labName(lab)}: ${message}`, Math.max(max, 100));
+        return cut(status === "rejected" ? message : line`${labTitle(lab)}: ${message}`, Math.max(max, 100));
       }),
     ),
   ];
@@ -55,7 +56,7 @@ function formatErrors(grade: Grade, max: number): Shown[] {
 function testOf({ name, lab, earned, points, status, message, law }: Item, max: number) {
   return {
     name,
-    description: labName(lab),
+    description: labTitle(lab),
     points: Math.max(0, earned),
     max_points: points,
     message: status === "passed" ? "Passed." : (law ?? `${status}.`),

@@ -118,11 +118,6 @@ function gradeOfFix({ lab, tests }: LabGrade, changed: number): TestGrade {
   };
 }
 
-/** Returns the text of the file in which the student names the rule. */
-function answerIn(impl: string): string {
-  return new Sources(impl).named(HUNT_FILE)?.text ?? "";
-}
-
 function huntedLab(lab: LabGrade, exercise: Exercise | undefined, impl: string): LabGrade {
   const points = HUNT_POINTS.fix + HUNT_POINTS.rule;
   if (lab.status === "fault") return { ...lab, points };
@@ -131,7 +126,8 @@ function huntedLab(lab: LabGrade, exercise: Exercise | undefined, impl: string):
     return { lab: lab.lab, status: "rejected", points, earned: 0, because, problems: [], tests: [] };
   }
   if (lab.status !== "graded") return { ...lab, points };
-  const tests = [gradeOfFix(lab, changedLines(exercise.program, impl)), gradeOfRule(answerIn(impl), exercise)];
+  const answer = new Sources(impl).named(HUNT_FILE)?.text ?? "";
+  const tests = [gradeOfFix(lab, changedLines(exercise.program, impl)), gradeOfRule(answer, exercise)];
   return { ...lab, points, earned: sumBy(tests, (each) => each.earned), cap: undefined, tests };
 }
 

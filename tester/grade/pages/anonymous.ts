@@ -1,12 +1,12 @@
 /** Removes the names from a class's grades, so that the report can be shown in a lecture or to an outsider. */
-import { createHash } from "node:crypto";
 import { withholdRuns } from "../hidden-run";
 import { labWithoutHiddenTests } from "../hidden-test";
 import type { Grade, LabGrade } from "../result";
+import { sha256 } from "../../base/platform/sha256";
 
 /** Returns a sort key that doesn't reveal the alphabetical order of the names. */
 function orderOf({ submission, submissionHash }: Grade): string {
-  return createHash("sha256").update(`${submissionHash}\n${submission}`).digest("hex");
+  return sha256([`${submissionHash}\n${submission}`]);
 }
 
 /**

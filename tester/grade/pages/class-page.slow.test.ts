@@ -12,7 +12,7 @@ import { classDataOf } from "./submission-data";
 import { ODD_NAMES, sampleGrades } from "./class-grades.fixture";
 import { failureRate } from "./heat-order";
 import { columnsOf } from "./test-column";
-import { visibleName } from "./visible-name";
+import { visibleName } from "./markup";
 
 const CLASS = sampleGrades(300);
 const PARTS = { script: "run();", style: "p{}" };

@@ -3,17 +3,11 @@ import { statusOf } from "../formats/grades-csv";
 import { hasAllPoints, isGraded, pointsOf, rounded, type Grade } from "../result";
 import { medianOf } from "./distribution";
 
-/** The title and the summary at the top of the class report. */
-export interface Headline {
-  title: string;
-  sentences: string[];
-}
-
 /**
- * `grades` may be empty.
+ * Returns the title and the summary at the top of the class report.
  * @param absent the number of students who submitted nothing
  */
-export function headlineOf(grades: readonly Grade[], absent = 0): Headline {
+export function headlineOf(grades: readonly Grade[], absent = 0): { title: string; sentences: string[] } {
   const graded = grades.filter(isGraded);
   const median = medianOf(graded.map((grade) => pointsOf(grade).earned));
   const said =

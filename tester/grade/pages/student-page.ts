@@ -9,13 +9,11 @@ import { HIDDEN_TEST_WORDS, hiddenTitle, isMasked } from "../hidden-test";
 import { isGraded, noGradeWords, pointsOf, type Grade, type LabGrade, type TestGrade } from "../result";
 import { capInWords, keepsPoints } from "../safety-cap";
 import { shortHash } from "../intake/submission";
-import { commandMarkup, replayMarkup } from "./command-markup";
 import { failureGroups, type FailureGroup } from "./failure-groups";
-import { MARKS } from "./mark";
-import { nameMarkup } from "./name";
 import { BANNER } from "./student-folder";
 import { markOf } from "./test-column";
-import { visibleName } from "./visible-name";
+import { commandMarkup, nameMarkup, replayMarkup, visibleName } from "./markup";
+import { MARKS } from "./class-data";
 
 /** The inputs of a submission's page besides the grade. */
 export interface StudentPageOptions {

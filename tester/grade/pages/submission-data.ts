@@ -3,7 +3,7 @@ import type { ClassData, SubmissionData, TestColumn } from "./class-data";
 import type { Cluster } from "./failure-clusters";
 import { pageLink } from "./student-folder";
 import { markOf } from "./test-column";
-import { visibleName } from "./visible-name";
+import { visibleName } from "./markup";
 
 /** Returns the data for the class report's script. It is compact, because it covers each test of each submission. */
 export function classDataOf(

@@ -1,7 +1,6 @@
 /** The class report's tests, with the class's results on each. */
 import type { Grade, LabGrade, TestGrade } from "../result";
-import type { TestColumn } from "./class-data";
-import type { Mark } from "./mark";
+import type { Mark, TestColumn } from "./class-data";
 
 const COUNTED = { pass: "passed", fail: "failed", "not-started": "notStarted", unknown: "unknown" } as const;
 

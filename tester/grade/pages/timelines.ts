@@ -1,5 +1,4 @@
 /** Chooses, finds and draws the timelines of failed runs, which are stored next to the submissions' pages. */
-import { createHash } from "node:crypto";
 import { existsSync, readdirSync, rmSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { readPart } from "../../base/read-part";
@@ -26,6 +25,7 @@ import { writeWholeFile } from "../../base/whole-file";
 import { withAccount } from "../../explain/explain";
 import { groundOf, type GraderKit } from "../execute/grader-kit";
 import type { Grading } from "../../settings";
+import { sha256 } from "../../base/platform/sha256";
 
 /** Which failed tests get a timeline: the first of each lab part, all, or none. */
 type TimelineChoice = Grading["pages"]["timelines"];
@@ -93,9 +93,8 @@ function wanted(
 ): WantedTimeline {
   const { token } = test.failure!;
   const ground = [groundOf(kit, lab), submissionHash, token, test.hash, kit.explanations ?? []].flat().join("\n");
-  const key = createHash("sha256").update(ground).digest("hex");
   const file = `${pageFolder(reader, submission)}/${timelineFile(token)}`;
-  return { submission, hash: submissionHash, lab, test, token, reader, file, key };
+  return { submission, hash: submissionHash, lab, test, token, reader, file, key: sha256([ground]) };
 }
 
 /** Returns a timeline's last line. A file that has this line was written completely. */

@@ -16,6 +16,7 @@ import { counted } from "../../base/text/counted";
 import { joined, line, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
+import { labelOf } from "./match/match";
 
 /** @throws UsageError */
 export function lateRuleFrom({ due, latePenalty = 0, dateOrder }: Choices, zone?: Zone): LateRule {
@@ -69,12 +70,8 @@ export function rosterFrom(file: string | undefined, options: TimeOptions, liste
 /** The maximum number of names that a message lists. */
 const NAMES_SHOWN = 10;
 
-function nameOf({ name, login, id }: Student): Shown {
-  return shownLine(name || login || id);
-}
-
-function listOf(names: readonly Shown[]): Shown {
-  return joined(few(names, NAMES_SHOWN), "; ");
+function listOf(names: readonly string[]): Shown {
+  return joined(few(names.map(shownLine), NAMES_SHOWN), "; ");
 }
 
 /** Reports missing and duplicate submissions, guessed matches, and missing or suspicious times. */
@@ -85,17 +82,17 @@ export function tellRoster(attributed: Attributed, listener: Listener): void {
   const absent = attributed.absent?.filter((student) => !isSuggested(student)) ?? [];
   const waiting = attributed.absent?.filter(isSuggested) ?? [];
   if (absent.length > 0)
-    listener.result(line`${counted(absent.length, "student")} submitted nothing: ${listOf(absent.map(nameOf))}.`);
+    listener.result(line`${counted(absent.length, "student")} submitted nothing: ${listOf(absent.map(labelOf))}.`);
   if (waiting.length > 0)
     listener.result(
-      line`These students have no submission unless you confirm a match below: ${listOf(waiting.map(nameOf))}.`,
+      line`These students have no submission unless you confirm a match below: ${listOf(waiting.map(labelOf))}.`,
     );
   if (strangers.length > 0) listener.result(line`Not on the roster: ${listOf(strangers.map(showName))}.`);
   for (const each of guesses) listener.result(shownLine(each));
   for (const { student, submissions } of doubles) {
     const many = submissions.length === 2 ? line`two` : submissions.length;
     listener.result(
-      line`${nameOf(student)} has ${many} submissions, so there is no grade: ${listOf(submissions.map(showName))}.`,
+      line`${shownLine(labelOf(student))} has ${many} submissions, so there is no grade: ${listOf(submissions.map(showName))}.`,
     );
   }
   if (doubles.length > 0) listener.result(line`Remove the submissions that don't count, and run the command again.`);

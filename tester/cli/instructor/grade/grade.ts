@@ -10,12 +10,11 @@ import { isGraded, noGradeWords, pointsOf } from "../../../grade/result";
 import { checkSubmission } from "../../choose";
 import { interruptSignal } from "../../interrupt";
 import { printData, sayAside } from "../../say";
-import { saltIn } from "../salt";
-import { forgottenFrom, resourcesFrom, targetFrom, timeZoneFrom, type ResourceOptions } from "./options";
+import { forgottenFrom, resourcesFrom, saltIn, targetFrom, timeZoneFrom, type ResourceOptions } from "./options";
 import { lineOf, printer } from "./printer";
 
 /** The raw command-line options of `raftlab grade`. */
-export type GradeAsked = ChoiceTexts &
+type GradeAsked = ChoiceTexts &
   ResourceOptions &
   Pick<GradeOptions, "out" | "salt" | "only" | "force" | "failed" | "compare" | "queue"> & {
     forget?: string[];
@@ -23,7 +22,7 @@ export type GradeAsked = ChoiceTexts &
   };
 
 /** The raw command-line options of `raftlab grade-one`. */
-export type GradeOneAsked = ChoiceTexts &
+type GradeOneAsked = ChoiceTexts &
   ResourceOptions & { write?: string[]; name?: string; salt?: string; saltFile?: string };
 
 /** Runs `raftlab grade SUBMISSIONS --out GRADES` and returns the exit code. */

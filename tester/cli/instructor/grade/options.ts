@@ -6,6 +6,7 @@ import { CHOICES, countFrom, formatFrom } from "../../../grade/folder/choice-tex
 import { optionOf, type Choice } from "../../../grade/folder/choices";
 import { chooseJobs } from "../../../run/jobs";
 import { confinementFrom } from "../../../run/sandbox/choose-confinement";
+import { readFileUpTo, STANDARD_INPUT, textIn } from "../../../base/platform/text-file";
 
 /** The raw command-line options that set the resources for grading. */
 export interface ResourceOptions {
@@ -53,4 +54,13 @@ export function targetFrom(text: string): Target {
   if (file === undefined)
     throw new UsageError(`--write takes a format and a file, such as gradescope=results.json, not "${text}".`);
   return { format: formatFrom(format), file };
+}
+
+const SALT_FILE_BYTES_MAX = 64 * 1024;
+
+/** Reads the salt from a file, or from standard input for `-`. @throws UsageError */
+export function saltIn(file: string | undefined): string | undefined {
+  if (file === undefined) return undefined;
+  const bytes = readFileUpTo(file === "-" ? STANDARD_INPUT : file, SALT_FILE_BYTES_MAX);
+  return textIn(bytes, file).text.trim();
 }

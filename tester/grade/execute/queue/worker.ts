@@ -36,9 +36,9 @@ export interface WorkerMeans {
  */
 export async function work(address: QueueAddress, means: WorkerMeans): Promise<void> {
   const redis = await connect(address, means.tell);
-  const shift = new Shift(means);
+  const runner = new JobRunner(means);
   try {
-    await shift.executor.check();
+    await runner.executor.check();
     const options = {
       connection: redis,
       concurrency: means.atOnce,
@@ -47,26 +47,26 @@ export async function work(address: QueueAddress, means: WorkerMeans): Promise<v
       maxStalledCount: STALLED_MAX,
     };
     const workers = queuesOf(means.kit).map(
-      (name) => new (packages().bull.Worker)<GradingJob, Done>(name, (job, token) => shift.take(job, token), options),
+      (name) => new (packages().bull.Worker)<GradingJob, Done>(name, (job, token) => runner.take(job, token), options),
     );
     const refused = refusalReporter(address, means.tell);
     for (const worker of workers) worker.on("error", refused);
     means.tell(`Waiting for lab parts from ${address.shown}, ${means.atOnce} at a time. Press Ctrl-C to stop.`);
-    await shift.ended();
+    if (!runner.signal.aborted) await once(runner.signal, "abort");
     // A job that isn't released in time goes back to the queue when its lock expires.
     await briefly(Promise.all(workers.map((worker) => worker.close())));
   } finally {
-    shift.executor.close();
+    runner.executor.close();
     redis.disconnect();
   }
-  shift.throwIfBroken();
+  runner.broken.signal.throwIfAborted();
 }
 
 /** A worker's lifetime, from its start until it is stopped or its machine fails. */
-class Shift {
+class JobRunner {
   readonly executor: Executor;
-  private readonly broken = new AbortController();
-  private readonly signal: AbortSignal;
+  readonly broken = new AbortController();
+  readonly signal: AbortSignal;
   /** The jobs in progress. If Redis loses a job and the grader adds it again, a worker can receive it twice. */
   private readonly underWay = new Map<string, Promise<Done | undefined>>();
   /** One concurrency limit for all queues. */
@@ -76,14 +76,6 @@ class Shift {
     this.limit = pLimit(means.atOnce);
     this.signal = AbortSignal.any([means.signal, this.broken.signal]);
     this.executor = means.executorFor(this.signal);
-  }
-
-  async ended(): Promise<void> {
-    if (!this.signal.aborted) await once(this.signal, "abort");
-  }
-
-  throwIfBroken(): void {
-    this.broken.signal.throwIfAborted();
   }
 
   /** @throws Error if the job fails; the grader receives the message after the job's last attempt */

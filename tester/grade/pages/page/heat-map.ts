@@ -1,8 +1,7 @@
 /** The class report's heat map of submissions and tests. */
 import { element, find } from "../../../report/element";
-import type { ClassData } from "../class-data";
+import { MARKS, type ClassData, type Mark } from "../class-data";
 import { columnsBy, rowsBy, type ColumnOrder, type RowOrder } from "../heat-order";
-import { MARKS, type Mark } from "../mark";
 import { cellAt, gridFor, type Grid, type Size } from "./grid";
 import { HeatPainter } from "./heat-painter";
 import { linkTo } from "./names";

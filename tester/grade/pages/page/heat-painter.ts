@@ -1,6 +1,4 @@
-import type { ClassData } from "../class-data";
-import { MARKS, type Mark } from "../mark";
-import { visibleName } from "../visible-name";
+import { MARKS, type ClassData, type Mark } from "../class-data";
 import { LEGIBLE_PX, type Grid } from "./grid";
 
 /** The state of the heat map that the painter draws. */
@@ -25,7 +23,7 @@ interface Colours {
 export class HeatPainter {
   private readonly context: CanvasRenderingContext2D;
   private colours = new Map<string, Colours>();
-  private page!: Colours & { line: string; focus: string };
+  private page!: Colours & { focus: string };
 
   constructor(
     private readonly canvas: HTMLCanvasElement,
@@ -51,12 +49,7 @@ export class HeatPainter {
       this.colours.set(swatch.dataset.mark!, { paper: backgroundColor, ink: color });
     }
     const style = getComputedStyle(this.canvas);
-    this.page = {
-      paper: style.backgroundColor,
-      ink: style.color,
-      line: style.borderTopColor,
-      focus: style.outlineColor,
-    };
+    this.page = { paper: style.backgroundColor, ink: style.color, focus: style.outlineColor };
   }
 
   private fit({ widthPx, heightPx }: Picture["view"]): void {
@@ -129,7 +122,7 @@ export class HeatPainter {
       context.font = `${chosen?.row === row ? "bold " : ""}12px system-ui, sans-serif`;
       const number = points === null ? "?" : String(points);
       context.fillText(number, leftPx - 6, yPx);
-      context.fillText(this.cut(visibleName(name), leftPx - 52), leftPx - 42, yPx);
+      context.fillText(this.cut(name, leftPx - 52), leftPx - 42, yPx);
     }
   }
 

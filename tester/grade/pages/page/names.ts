@@ -1,6 +1,5 @@
 import { element } from "../../../report/element";
 import type { ClassData, SubmissionData } from "../class-data";
-import { visibleName } from "../visible-name";
 
 /** Makes each "and 12 more" button expand to the full list of submissions. */
 export function nameThem(data: ClassData): void {
@@ -29,5 +28,5 @@ function nameOfNumber({ tests }: ClassData, number: number): string {
 
 /** Returns a submission's name as a link to its page. */
 export function linkTo({ name, page }: SubmissionData): HTMLElement {
-  return Object.assign(element("a", "", element("bdi", "", visibleName(name))), { href: page });
+  return Object.assign(element("a", "", element("bdi", "", name)), { href: page });
 }

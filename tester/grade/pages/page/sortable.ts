@@ -16,20 +16,11 @@ export function makeSortable(table: HTMLTableElement): void {
       const isDescending = was === "none" ? isNumber : was === "ascending";
       for (const each of heads) each.setAttribute("aria-sort", "none");
       head.setAttribute("aria-sort", isDescending ? "descending" : "ascending");
-      sort(
-        table.tBodies[0],
-        column,
-        (a, b) => (isNumber ? Number(a) - Number(b) : a.localeCompare(b, "en", { numeric: true })),
-        isDescending,
-      );
+      const order = (a: string, b: string) =>
+        isNumber ? Number(a) - Number(b) : a.localeCompare(b, "en", { numeric: true });
+      const sign = isDescending ? -1 : 1;
+      const body = table.tBodies[0];
+      body.append(...[...body.rows].sort((a, b) => sign * order(valueOf(a, column), valueOf(b, column))));
     });
   }
-}
-
-type Order = (a: string, b: string) => number;
-
-function sort(body: HTMLTableSectionElement, column: number, order: Order, isDescending: boolean): void {
-  const sign = isDescending ? -1 : 1;
-  const rows = [...body.rows].sort((a, b) => sign * order(valueOf(a, column), valueOf(b, column)));
-  body.append(...rows);
 }

@@ -2,7 +2,7 @@
 import { isolated, table } from "../../../report/markup";
 import { adjustmentInWords } from "../../adjustment";
 import { isGraded, pointsOf, type Grade } from "../../result";
-import { nameLink } from "../name";
+import { nameLink } from "../markup";
 
 const HEAD = `<th scope="col">submission</th><th scope="col" class="number">before</th><th scope="col" class="number">after</th><th scope="col">why</th>`;
 

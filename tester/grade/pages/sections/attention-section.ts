@@ -4,7 +4,7 @@ import { dependsOnMachine } from "../../execute/repetition";
 import { isGraded, pointsOf, unsupportedLabs, type Grade } from "../../result";
 import type { Student } from "../../roster/student";
 import { takenByCap } from "../../safety-cap";
-import { nameLink } from "../name";
+import { nameLink } from "../markup";
 
 /** A reason why a submission needs attention. */
 interface Concern {

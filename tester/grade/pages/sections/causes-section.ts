@@ -2,10 +2,9 @@ import { counted } from "../../../base/text/counted";
 import { escape, table } from "../../../report/markup";
 import type { Grade } from "../../result";
 import type { Cluster, TestCluster } from "../failure-clusters";
-import { replayMarkup } from "../command-markup";
-import { nameLink } from "../name";
 import { testMarkup } from "./tests-section";
 import { nameOfTest } from "../test-column";
+import { nameLink, replayMarkup } from "../markup";
 
 /** The number of names shown before an "and N more" button. */
 const NAMES_SHOWN = 4;

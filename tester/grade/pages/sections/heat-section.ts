@@ -1,6 +1,5 @@
 import { counted } from "../../../base/text/counted";
-import { MARKS } from "../mark";
-import type { TestColumn } from "../class-data";
+import { MARKS, type TestColumn } from "../class-data";
 
 /** Returns the heat map's frame and controls. The script draws only the visible cells, so the class can be large. */
 export function heatSection(submissions: number, tests: readonly TestColumn[]): string {

@@ -4,7 +4,7 @@ import { escape, table } from "../../../report/markup";
 import { problemLine } from "../../../report/problems";
 import { dependsOnMachine } from "../../execute/repetition";
 import type { Grade, LabGrade } from "../../result";
-import { nameLink } from "../name";
+import { nameLink } from "../markup";
 
 /** One row of a list: the submission, its lab parts or test, and the reason. */
 interface Line {

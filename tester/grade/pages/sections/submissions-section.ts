@@ -3,8 +3,7 @@ import { escape, table } from "../../../report/markup";
 import { statusOf } from "../../formats/grades-csv";
 import { TOGETHER } from "../../intake/gradescope-export";
 import { hasAllPoints, isGraded, noGradeWords, pointsOf, type Grade, type LabGrade } from "../../result";
-import { nameLink } from "../name";
-import { visibleName } from "../visible-name";
+import { nameLink, visibleName } from "../markup";
 
 /** Returns a table of all submissions that the reader can sort and filter. */
 export function submissionsSection(grades: readonly Grade[]): string {
