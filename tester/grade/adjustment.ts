@@ -17,7 +17,6 @@ export function adjustedTotal(earned: number, adjustments: readonly Adjustment[]
   return Math.max(0, total);
 }
 
-/** Describes the adjustment in a sentence for the student. */
 export function adjustmentInWords({ kind, points, reason }: Adjustment): string {
   const amount = `${Math.abs(points)} ${Math.abs(points) === 1 ? "point" : "points"}`;
   const what = kind === "total" ? `set the total to ${amount}` : points < 0 ? `took off ${amount}` : `added ${amount}`;

@@ -10,7 +10,6 @@ export interface Change {
   submission: string;
   before: number | undefined;
   after: number | undefined;
-  /** The reasons, as sentences. */
   because: string[];
 }
 

@@ -11,8 +11,8 @@ export const HIDDEN_TOKEN = "hidden";
 const WHY = "This run's seed is hidden, and so is everything that the program printed or threw.";
 
 /**
- * Returns whether a test failed on a hidden seed. Open seeds start at 1 and never exceed the number of planned seeds. A hidden
- * seed that happens to fall in that range reveals no more than an open one.
+ * Returns whether a test failed on a hidden seed. Open seeds run from 1 to at most the number of planned seeds, so any larger
+ * seed is hidden. A hidden seed that happens to be that small is harmless to show.
  */
 export function failedOnHiddenSeed({ failure, seedsPlanned }: Pick<TestGrade, "failure" | "seedsPlanned">): boolean {
   if (failure === undefined) return false;
@@ -21,11 +21,11 @@ export function failedOnHiddenSeed({ failure, seedsPlanned }: Pick<TestGrade, "f
 }
 
 /**
- * Returns the grade as the student may see it. A hidden run keeps only its law, its rule and its times. Anything that the program
- * controls could encode the seed: its output, its errors, its numbers, and the line where it throws.
+ * Returns the grade as the student may see it. A hidden run keeps only the kit's own text and times, because a program could leak
+ * the seed through its output, its errors, its numbers, or the line where it throws.
  */
 export function forStudents(grade: Grade): Grade {
-  // The number of situations that the program reaches could also encode a seed.
+  // Drop the coverage statistics too, because a program could leak the seed through them.
   const labs = grade.labs.map(({ thoroughness, ...lab }) => lab);
   return withholdRuns({ ...grade, labs }, failedOnHiddenSeed);
 }
@@ -53,8 +53,7 @@ function withoutOtherToken(test: TestGrade): TestGrade {
 function withheld({ violation, outline, cause }: Failure): Failure {
   const left = outlineOf(violation);
   const text = outline ?? left.title;
-  // The cause is either a rule's text or the law's title. The stored title came from the untrusted child process, so use the
-  // kit's own.
+  // If the cause is the law's title, use the kit's own copy. The stored one came from the untrusted child process.
   return {
     token: HIDDEN_TOKEN,
     violation: left,

@@ -1,7 +1,6 @@
 /** Limits what students see of a hidden test to its number, verdict and points. For hidden seeds, see hidden-run.ts. */
 import type { Grade, LabGrade, TestGrade } from "./result";
 
-/** The text that replaces all output of a hidden test. */
 export const HIDDEN_TEST_WORDS =
   "This test is hidden. It counts toward your grade, and only your instructor can see its runs.";
 
@@ -12,7 +11,7 @@ export function hiddenTitle({ tests }: LabGrade, test: TestGrade): string {
   return `hidden test ${tests.filter(({ hidden }) => hidden).indexOf(test) + 1}`;
 }
 
-/** Copies only the listed fields, so that a new field can't leak. No real test has `_` in its name. */
+/** Copies only the listed fields, so that a new field can't leak. The made-up name has `_`, so it can't match a real test. */
 function masked(lab: LabGrade, test: TestGrade): TestGrade {
   const { points, earned, verdict } = test;
   const title = hiddenTitle(lab, test);
@@ -20,7 +19,6 @@ function masked(lab: LabGrade, test: TestGrade): TestGrade {
   return { scenario: title.replaceAll(" ", "_"), title, hidden: true, points, earned, verdict, ...seeds, hash: "" };
 }
 
-/** Returns whether this is the masked form of a hidden test. */
 export function isMasked({ hidden, hash }: TestGrade): boolean {
   return hidden === true && hash === "";
 }

@@ -3,7 +3,6 @@ import type { Shown } from "../base/text/shown";
 import { noProgress, type Progress } from "../report/terminal/progress";
 import type { Unit } from "./result";
 
-/** Receives the grader's messages and progress. */
 export interface Listener {
   /** Reports an outcome, such as the number of grades, a missing grade, or the path of an output file. */
   result(sentence: Shown): void;
@@ -15,7 +14,6 @@ export interface Listener {
   graded(unit: Unit, done: number, total: number): void;
 }
 
-/** A listener that ignores everything. */
 export const noListener: Listener = {
   result: () => undefined,
   note: () => undefined,

@@ -18,12 +18,11 @@ export interface Merged {
   missing: string[];
 }
 
-/** The maximum number of missing submissions that a message names. */
 const MISSING_SHOWN = 20;
 
 /** Merges the shards, or returns why they can't be merged, as a sentence without a final period. */
 export function mergeGrades(shares: readonly Share[]): Merged | { conflict: string } {
-  // All shards are compared with this one, so prefer a shard that names a compiler version.
+  // Compare all shards with one that records a compiler version, since a shard without one matches any version.
   const first = shares.find(({ provenance }) => versionsIn(provenance?.kit ?? {}).length > 0) ?? shares[0];
   const known = new Map<string, { grade: Grade; folder: string }>();
   for (const share of shares) {
@@ -88,7 +87,6 @@ function doubleIn(
   return `${known.get(double.submission)!.folder} and ${folder} have different grades for ${double.submission}: grade it again on one machine`;
 }
 
-/** Lists the missing submissions for a message: `ada, grace`. */
 export function namesOf(missing: readonly string[]): string {
   return few(missing, MISSING_SHOWN).join(", ");
 }

@@ -14,21 +14,19 @@ export interface PlannedTest extends Planned {
   seeds: readonly number[];
 }
 
-/** The plan for one lab part. */
 export interface LabPlan {
   lab: string;
   tests: readonly PlannedTest[];
   credit: Credit;
   /**
-   * The safety cap, as a percentage of the part's points. Without a cap, a failed audit or random walk forfeits the test's
-   * points.
+   * The maximum score, in percent, after a safety violation or a failed follow-up run (an audit or a walk). Without a cap, a
+   * failed follow-up run costs the test's points.
    */
   safetyCap?: number | undefined;
   /** The submission's protocol, if it differs from the lab part's default. */
   protocol?: string | undefined;
 }
 
-/** The plan for all lab parts. */
 export interface Plan {
   labs: readonly LabPlan[];
   /** Run a lab part even if a part that it depends on failed. */
@@ -37,7 +35,7 @@ export interface Plan {
   salt?: string | undefined;
 }
 
-/** The fraction of its points that a lab part must earn for dependent parts to run. One failed test must not block them all. */
+/** A lab part must earn this fraction of its points for later parts to run, so that one failed test doesn't block them. */
 const GROUND_SHARE = 0.5;
 
 /**
@@ -50,7 +48,6 @@ export function failedNeeds(lab: string, plan: Plan, earned: ReadonlyMap<string,
   return labPart(lab).standsOn.filter((needed) => (earned.get(needed) ?? 1) < GROUND_SHARE);
 }
 
-/** The inputs that determine a class's seeds. */
 export interface SeedPlan {
   /** The salt's key (salt.ts), from which hidden seeds are derived. Without a key, no seed is hidden. */
   key?: Buffer | undefined;

@@ -1,6 +1,4 @@
-/**
- * Records how a set of grades was produced (its provenance). Two sets can be treated as one class only if these records match.
- */
+/** The provenance of grades: a record of how they were produced. Only grades with matching records can be merged. */
 import { sumBy } from "../base/sum";
 import { sha256 } from "../base/platform/sha256";
 import * as z from "zod";
@@ -13,7 +11,7 @@ import type { GraderKit } from "./execute/grader-kit";
 
 const count = z.number().int().nonnegative();
 
-/** The range that a Date can hold. */
+/** Milliseconds since 1970, within the range that a Date can hold. */
 const instantMs = z.number().min(-8.64e15).max(8.64e15);
 
 const labSchema = z.strictObject({
@@ -23,7 +21,6 @@ const labSchema = z.strictObject({
   /** The total number of seeds across all tests. */
   seeds: count,
   credit: z.enum(["all", "fraction"]),
-  /** Absent if there is no safety cap. */
   safetyCap: count.optional(),
   /** The SHA-256 of the tests, points and seeds, in hex. */
   hash: z.string(),
@@ -65,7 +62,6 @@ export const provenanceSchema = z.strictObject({
 
 export type Provenance = z.infer<typeof provenanceSchema>;
 
-/** The inputs besides the plan and the kit that affect grades. */
 interface Circumstances {
   late?: LateRule;
   shard?: string | undefined;
@@ -123,7 +119,7 @@ export function waysChanged(before: Provenance, now: Provenance): string[] {
 
 type Aspect = [what: string, of: (each: Provenance) => unknown];
 
-/** Compares two kits. Within one version, only the lab parts that both graded must match. */
+/** Compares two kits. If their versions are equal, it compares only the code of the lab parts that both graded. */
 function kitAspect(one: GraderKit, other: GraderKit): Aspect {
   if (one.version !== other.version || one.labs === undefined || other.labs === undefined)
     return ["a different version of raftlab", ({ kit }) => `${kit.version} (${kit.hash.slice(0, 12)})`];
@@ -155,7 +151,7 @@ function differences(one: Provenance, other: Provenance): [what: string, first: 
     ["different tests or seeds", ({ labs }) => labs.map(({ hash }) => hash.slice(0, 12)).join(", ")],
   ];
   const ways = aspects.filter(([, of]) => of(one) !== of(other));
-  // Most other differences also change the last aspect, so report it only if it is the only one.
+  // The last entry is a catch-all hash, so report it only if nothing more specific differs.
   const told = ways.length > 1 ? ways.filter((way) => way !== aspects.at(-1)) : ways;
   return told.map(([what, of]) => [what, of(one), of(other)]);
 }

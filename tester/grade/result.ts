@@ -13,7 +13,6 @@ import { studentSchema } from "./roster/student";
 
 const count = z.number().int().nonnegative();
 
-/** The first failing run of a test. */
 const failureSchema = z.strictObject({
   token: z.string(),
   violation: violationSchema,
@@ -75,7 +74,6 @@ function objectionToTest({
 
 const testSchema = plainTestSchema.superRefine((test, context) => object(objectionToTest(test), context));
 
-/** One lab part of one submission. */
 const plainLabSchema = z.strictObject({
   lab: z.string(),
   /** A `rejected` part has `problems`. `fault` means a machine or kit error, so there is no grade. */
@@ -149,7 +147,6 @@ export type TestGrade = z.infer<typeof testSchema>;
 export type LabGrade = z.infer<typeof labSchema>;
 export type Unit = z.infer<typeof unitSchema>;
 
-/** The results of all lab parts of one submission. */
 const gradeSchema = z.strictObject({
   submission: z.string(),
   submissionHash: z.string(),
@@ -160,7 +157,6 @@ const gradeSchema = z.strictObject({
   students: z.array(studentSchema).optional(),
   /** Absent if the submission was on time. */
   lateness: latenessSchema.optional(),
-  /** The instructor's changes to the total, if any. */
   adjustments: z.array(adjustmentSchema).optional(),
   /** The weight of each lab part in the total, where it differs from {@link LAB_POINTS}. */
   worth: z.record(z.string(), z.number().positive()).optional(),
@@ -195,7 +191,6 @@ export function noGradeWords(grade: Pick<Grade, "labs">): "no grade" | "no grade
   return unsupportedLabs(grade).length > 0 ? "no grade" : "no grade yet";
 }
 
-/** The fields that determine a total. */
 type Counted = Pick<Grade, "labs" | "lateness" | "worth" | "adjustments">;
 
 /**

@@ -15,13 +15,12 @@ export function newSalt(): string {
   return `${secret}${checkOf(secret)}`;
 }
 
-/** Returns whether the text has a valid checksum. A salt that a person made up could be guessed. */
+/** Returns whether the text has a valid checksum, and so came from {@link newSalt}. */
 export function isSalt(text: string): boolean {
   const secret = text.slice(0, -CHECK_CHARS);
   return secret.length === 2 * SECRET_BYTES && text.endsWith(checkOf(secret));
 }
 
-/** The possible problems with a salt that {@link newSalt} didn't generate. */
 export type Weakness = "guessable" | "mistyped";
 
 /** The minimum length of a random salt: 96 bits in hex. */

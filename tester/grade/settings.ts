@@ -19,7 +19,6 @@ import type { Bounds, Grading, RaftRules, Scope, TestSettings } from "../setting
 import { chooseScenarios } from "../course/choose-tests";
 import { nearest, UsageError } from "../base/usage-error";
 
-/** The exports of raftlab.config.ts. */
 export interface Settings {
   bounds: Bounds;
   raft: RaftRules;
@@ -109,7 +108,7 @@ export function objectionToShape(settings: unknown): string | undefined {
   return read.success ? strangeTime(read.data) : objectionIn(read.error);
 }
 
-/** Compares the values, not the modification times, because npm, git and copying change those. */
+/** Compares the source's settings with the built ones. Modification times won't do, because npm, git and copying change them. */
 function hasChanged(built: Readonly<Record<string, unknown>>): boolean {
   if (!existsSync(join(kitRoot(), SETTINGS_FILE))) return false;
   const source = exportsOfSource(kitRoot(), SETTINGS_FILE);
@@ -125,8 +124,7 @@ export function courseSettings(zone?: Zone): Settings {
   const settings = createRequire(built)(built) as Settings;
   if (hasChanged({ ...settings }))
     throw new UsageError(`${SETTINGS_FILE} has changed. Run make build to apply the change.`);
-  // A bundle's settings were checked when it was built. The check could fail here, because a bundle may lack the hidden tests'
-  // points.
+  // Skip the check in a bundle: it was done when the bundle was built, and could fail here without the hidden tests' points.
   const objection = existsSync(join(kitRoot(), SETTINGS_FILE)) ? objectionToSettings(settings, zone) : undefined;
   if (objection !== undefined)
     throw new UsageError(`${SETTINGS_FILE} is invalid: ${objection.replace(/[^?]$/, "$&.")}`);

@@ -30,7 +30,6 @@ interface Others extends ByLanguage<string> {
   timeout: string;
 }
 
-/** Runs `raftlab bundle PLATFORM OUT.zip` and returns the exit code. */
 export async function bundle(platform: string, zip: string, asked: BundleAsked): Promise<number> {
   const options = withSettings(withValues(asked));
   if (platform === "gradescope") return forGradescope(zip, options);
@@ -56,7 +55,7 @@ async function forClassroom50(zip: string, options: BundleOptions): Promise<numb
   return EXIT.pass;
 }
 
-/** Returns a plan's non-hidden tests in --labs syntax. The user's own --labs may include a hidden test. */
+/** Returns a lab part's non-hidden tests in --labs syntax. The user's --labs can't be reused, as it may name a hidden test. */
 function openNamesIn({ lab, tests }: LabPlan): string[] {
   const open = tests.filter(({ isHidden }) => !isHidden);
   const isWhole = open.length === scenariosOf(lab).filter(({ isHidden }) => !isHidden).length;
@@ -96,7 +95,7 @@ function argsFrom(options: BundleOptions, salt: string | undefined, hasHiddenTes
   // Gradescope provides half a core, and 768 MB for the parent and child processes together.
   const resources = ["--jobs", "1", "--memory", "512", "--timeout", String(secondsFrom(timeout))];
   if (salt === undefined && !hasHiddenTests) return [...plan, ...resources];
-  // A skipped lab part would reveal that an earlier one failed on hidden seeds or tests.
+  // Run all lab parts, since a skipped one would reveal that an earlier one failed on hidden seeds or tests.
   const hidden = [
     ...(visibility === "visible" ? [] : ["--run-all"]),
     ...(showHiddenRuns ? ["--show-hidden-runs"] : []),

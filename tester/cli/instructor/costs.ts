@@ -16,8 +16,8 @@ export interface Cost {
 }
 
 /**
- * Returns the cost of each lab part, using the median because machines are sometimes busy. Only full scores count: failing
- * submissions stop early, and cached results cost nothing.
+ * Returns each lab part's median cost, since a busy machine causes outliers. Only full scores count, because failing submissions
+ * stop early. Reused results cost nothing and are skipped.
  */
 export function costsOf(units: readonly Unit[]): Cost[] {
   return labNames().flatMap((lab) => {
@@ -33,7 +33,6 @@ export function costsOf(units: readonly Unit[]): Cost[] {
   });
 }
 
-/** Runs `raftlab costs GRADES`, which prints the Markdown table of docs/instructors/grading.md. Returns the exit code. */
 export function costs(folder: string): number {
   const file = join(folder, "journal.jsonl");
   if (!existsSync(file)) throw new UsageError(`${file} doesn't exist. Name an output folder of raftlab grade.`);

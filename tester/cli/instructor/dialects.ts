@@ -12,7 +12,6 @@ import { UsageError } from "../../base/usage-error";
 import { dialectNamed } from "../../grade/class/dialects";
 import { printer } from "./grade/printer";
 
-/** The raw command-line options of `raftlab dialects`. */
 interface DialectsOptions {
   roster: string;
   salt?: string;
@@ -26,7 +25,6 @@ function drawnFor(student: Student, key: Buffer, among: readonly Dialect[]): Dia
   return among[Number(digest.readBigUInt64BE(0) % BigInt(among.length))];
 }
 
-/** Prints the roster with a dialect for each student, and returns the exit code. */
 export function dialects({ roster: file, salt, among }: DialectsOptions): number {
   const chosen = among === undefined ? all : among.split(",").map((name) => dialectNamed(name.trim()));
   const { key } = saltFrom(salt ?? process.env.RAFTLAB_SALT, printer);

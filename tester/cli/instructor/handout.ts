@@ -16,13 +16,10 @@ import { labNames, scenariosOf } from "../../course/registry";
 import { EXIT } from "../../run/outcome";
 import { say } from "../say";
 
-/** The raw command-line options of `raftlab handout`. */
 interface HandoutOptions {
   labs?: string;
   force?: boolean;
-  /** Whether to ship the tester as one package file that npm installs. */
   packed?: boolean;
-  /** Whether students may ask for hints. */
   hints: boolean;
 }
 
@@ -58,7 +55,7 @@ function labsIn(out: string): string[] {
   return existsSync(join(out, SUMS)) ? labNames().filter((lab) => existsSync(join(out, "labs", lab, "README.md"))) : [];
 }
 
-/** Merges in the earlier handout's options, so that forgetting an option changes nothing for students. */
+/** Carries over the earlier handout's options, so that omitting a flag doesn't change what students have. */
 function asBefore(out: string, options: HandoutOptions): HandoutOptions {
   const file = join(out, "package.json");
   const earlier = (existsSync(file) ? parsedJson(readFileSync(file, "utf8")) : undefined) as
@@ -68,7 +65,6 @@ function asBefore(out: string, options: HandoutOptions): HandoutOptions {
   return { ...options, packed, hints: options.hints && earlier.raftlab?.hints !== false };
 }
 
-/** Runs `raftlab handout` and returns the exit code. */
 export async function handout(out: string, options: HandoutOptions): Promise<number> {
   const asked = labsFrom(options.labs);
   const before = labsIn(out);

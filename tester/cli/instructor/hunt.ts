@@ -10,7 +10,6 @@ import { UsageError } from "../../base/usage-error";
 import { checkFree } from "../../base/written-folder";
 import { printer } from "./grade/printer";
 
-/** The raw command-line options of `raftlab hunt`. */
 interface HuntOptions {
   lab: string;
   roster?: string;
@@ -31,10 +30,9 @@ export interface HuntRequest {
   force: boolean;
 }
 
-/** The lab parts that a hunt supports: those whose bugs are all in one file. */
+/** A hunt supports only the lab parts whose bugs are all in one file. */
 const HUNTED = ["2a", "2b", "2c", "2d"];
 
-/** Writes a buggy program for each student, and the answer key. Returns the exit code. */
 export async function hunt(out: string, options: HuntOptions): Promise<number> {
   const lab = options.lab.toLowerCase();
   if (!HUNTED.includes(lab)) throw new UsageError(`--lab takes ${HUNTED.join(", ")}, not "${options.lab}".`);

@@ -13,7 +13,6 @@ import { EXIT } from "../../run/outcome";
 import type { Scope } from "../../settings";
 import { say } from "../say";
 
-/** The raw command-line options of `raftlab init`. */
 interface InitOptions {
   kit?: string;
   scope?: Scope;
@@ -48,7 +47,6 @@ function filesFor(folder: string, options: InitOptions): { files: Map<string, st
   return { files: new Map([...files, ...carried.files]), install };
 }
 
-/** Runs `raftlab init` and returns the exit code. */
 export function init(folder: string, options: InitOptions): number {
   const { files, install } = filesFor(folder, options);
   const taken = [...files.keys()].find((path) => lstatSync(join(folder, path), { throwIfNoEntry: false }));

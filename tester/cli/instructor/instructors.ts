@@ -136,7 +136,6 @@ function addMutantsCommand(raftlab: Command): void {
     .action(actionOf(() => load.mutants().mutants));
 }
 
-/** Adds the options of `grade` that depend on who the students are. */
 function withRosterOptions(grade: Command): Command {
   return grade
     .option(

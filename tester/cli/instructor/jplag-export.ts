@@ -1,3 +1,4 @@
+/** `raftlab jplag-export`: copies each submission's graded files into the layout that JPlag 6 reads. */
 import { join } from "node:path";
 import { showName } from "../../submission/file-name";
 import { collectSubmission, type SubmittedFile } from "../../grade/intake/submission";
@@ -10,7 +11,7 @@ import { UsageError } from "../../base/usage-error";
 import { writeFolder } from "../../base/written-folder";
 import { printer } from "./grade/printer";
 
-/** JPlag's root folder. It must hold one folder per submission and nothing else. */
+/** The folder that JPlag compares. It must hold one folder per submission and nothing else. */
 const ROOT = "submissions";
 /** The folder of the starter code, which JPlag ignores in matches. It may be outside the root folder. */
 const BASE = "base-code";
@@ -19,16 +20,12 @@ function addFiles(contents: Map<string, Buffer>, folder: string, files: readonly
   for (const { name, text } of files) contents.set(`${folder}/${name}`, Buffer.from(text));
 }
 
-/** Quotes a path if needed. Double quotes work in every shell. */
+/** Quotes a path if needed. Unlike single quotes, double quotes work in every shell. */
 function quoted(path: string): Shown {
   return /^[\w./:@-]+$/.test(path) ? shownLine(path) : line`"${shownLine(path)}"`;
 }
 
-/**
- * Runs `raftlab jplag-export SUBMISSIONS OUT`: copies each submission's graded files into the layout of JPlag 6.
- * @returns the exit code
- * @throws UsageError if there are fewer than two submissions
- */
+/** @throws UsageError if there are fewer than two submissions */
 export function jplagExport(submissions: string, out: string, options: { force?: boolean }): number {
   const contents = new Map<string, Buffer>();
   addFiles(contents, BASE, collectSubmission(join(kitRoot(), "starter")).files);

@@ -1,3 +1,4 @@
+/** `raftlab mutants`: evaluates the tests on the bank of buggy and correct programs. */
 import { buildOutputs } from "../../build/bundling";
 import { builtPath, OUTPUTS, type OutputName } from "../../base/outputs";
 import { fork } from "node:child_process";
@@ -7,11 +8,9 @@ import { kitRoot } from "../../base/kit-root";
 import { EXIT } from "../../run/outcome";
 import { UsageError } from "../../base/usage-error";
 
-/** The raw command-line options of `raftlab mutants`. */
 export interface MutantsOptions {
   /** The protocol whose bank to run. Defaults to the protocol of `lab`, or Raft. */
   protocol?: string;
-  /** Run the bank of the elective lab parts. */
   elective?: boolean;
   lab?: string;
   scenario?: string;
@@ -21,36 +20,26 @@ export interface MutantsOptions {
   base: string;
   jobs?: string;
   until?: string;
-  /** The file with an earlier results matrix. For each mutant, the tests that caught it before run first. */
   startWith?: string;
   without?: string;
   canaries?: boolean;
-  /** Skip the mutants that no test is required to catch. */
   owed?: boolean;
   /** `true` runs only variants, and `false` only mutants. */
   variants?: boolean;
-  /** Run the reference in other coding styles instead of mutants and variants: all styles, or a comma-separated list. */
   styles?: string | true;
-  /** Measure the points that fake Rafts would earn, instead of running mutants and variants. */
   fakes?: boolean;
   fresh?: boolean;
   json?: string;
   html?: string;
-  /** An earlier results matrix to compare with. */
   against?: string;
-  /** The output file for a table of each test's points and the mutants that only it catches. */
   weights?: string;
   write?: string;
   types?: boolean;
-  /** Measure the accuracy of the diagnosis. A string value is ignored. */
+  /** Measure how accurate the explanations of failures are. */
   diagnose?: string | true;
-  /** With `diagnose`: the number of runs of correct programs to check. */
   listen?: string;
-  /** With `diagnose`: the Markdown file to write. */
   writePage?: string;
-  /** With `diagnose`: the number of failing mutants per correct program. */
   sample?: string;
-  /** Run and diagnose the submissions in this folder instead of the bank. */
   diagnoseFolder?: string;
 }
 

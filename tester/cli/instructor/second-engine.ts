@@ -13,7 +13,6 @@ import { chooseRun } from "../choose";
 import { say } from "../say";
 import { submissionFolder, type SubmissionAsked } from "../submission";
 
-/** The maximum number of characters shown per event. */
 const SHOWN_MAX = 300;
 
 /**

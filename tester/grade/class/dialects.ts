@@ -15,9 +15,8 @@ export function dialectNamed(name: string): Dialect {
 }
 
 /**
- * Returns the submissions, each with its student's dialect from the roster. A team uses the dialect of the first member who has
- * one.
- * @param held the platform's information about the submissions' authors
+ * Adds each student's dialect to their submission. A team uses the dialect of its first member who has one.
+ * @param held the same submissions, with what the platform says about their authors
  */
 export function withDialects(
   candidates: readonly Candidate[],

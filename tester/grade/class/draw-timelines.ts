@@ -9,7 +9,6 @@ import { EXIT } from "../../run/outcome";
 import { pageParts } from "../../report/page-parts";
 import type { Listener } from "../listener";
 
-/** Draws the missing timelines. @returns the exit code */
 export async function drawTimelines(
   wanted: readonly WantedTimeline[],
   {

@@ -13,7 +13,6 @@ import { readTable, tellAccount } from "../roster/roster-options";
 import { writeTyped } from "../../base/typed-path";
 import type { Listener } from "../listener";
 
-/** The options that control what students see of hidden seeds, and when. */
 export type HiddenAsked = Pick<Choices, "hiddenTests" | "showHiddenRuns">;
 
 /** Returns the context that the formats need. Classroom 50 identifies the submission in environment variables. */
@@ -23,7 +22,7 @@ export function contextFrom(plan: Plan, asked: HiddenAsked, env: NodeJS.ProcessE
   return contextFor({ hasHidden }, asked, env);
 }
 
-/** Like {@link contextFrom}, but for existing grades, whose plan isn't available. */
+/** Like {@link contextFrom}, but for merging existing grades, where there is no plan. */
 export function contextFor(
   { hasHidden }: { hasHidden: boolean },
   asked: HiddenAsked,

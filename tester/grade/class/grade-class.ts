@@ -87,7 +87,7 @@ export async function gradeClass(
 
 type CheckedInput = ReturnType<typeof checkedInput>;
 
-/** Reads all options and files, so that mistakes are caught before anything is graded or written. @throws UsageError */
+/** Reads all options and files up front, so that mistakes are caught before anything is written. @throws UsageError */
 function checkedInput(found: readonly HandedIn[], typed: GradeOptions, listener: Listener) {
   const past = pastOf(typed.out, listener, [...(typed.forget ?? []), ...Object.keys(choicesAmong(typed))]);
   const recall = new Recall(typed, past, listener);
@@ -148,8 +148,7 @@ async function gradeInto(input: CheckedInput, copies: Copies, testing: Testing):
   noteEditions(all, labs, listener);
   noteOwnReplicas(all, listener);
   noteOpenScope(all, listener);
-  // Save the options now, so that a first grading can resume with them if it is interrupted. Later gradings save them with the
-  // grades.
+  // Save the options early, so that an interrupted first grading can resume. Later gradings save them with the grades.
   if (!hasGrades(out)) writeWholeFile(join(out, MEMORY_FILE), memoryText(wanted.memory, out));
   const tested = await testClass(part, testing, input.again);
   if (tested === undefined) return { graded: undefined, exitCode: EXIT.unknown };

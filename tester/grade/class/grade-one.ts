@@ -25,7 +25,6 @@ import { planFrom, type PlanOptions } from "./plan-options";
 import { replicaFrom } from "./replica-option";
 import type { Listener } from "../listener";
 
-/** Options of `raftlab grade-one`. */
 export interface GradeOneOptions extends PlanOptions, HiddenAsked {
   targets: readonly Target[];
   name?: string;
@@ -156,7 +155,7 @@ class Session {
     };
   }
 
-  /** A write error must not cause a run to be retried. It stops the grading, and the final write reports it. */
+  /** A thrown write error would make the grader retry the run. Stop grading instead, and let the final write report it. */
   private writeDraft(): void {
     try {
       this.write(this.draft.grade());

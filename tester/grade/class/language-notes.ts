@@ -15,7 +15,7 @@ function listOf(labs: readonly string[]): string {
   return labs.join(", ").toUpperCase();
 }
 
-/** Reports which lab parts the kit can grade for each edition of the course in the class. */
+/** Reports which lab parts can be graded for each edition (year) of the labs that the submissions were written for. */
 export function noteEditions(candidates: readonly Candidate[], labs: readonly string[], listener: Listener): void {
   const notes = candidates.flatMap(({ impl }) => {
     const files = filesIn(impl);
@@ -41,7 +41,7 @@ export function noteOwnReplicas(candidates: readonly Candidate[], listener: List
   );
 }
 
-/** Warns if the class has submissions in another language and the course has set no scope. */
+/** Warns if some submissions aren't in TypeScript, and the course hasn't chosen which tests count (the `scope` setting). */
 export function noteOpenScope(candidates: readonly Candidate[], listener: Listener): void {
   const other = currentScope() === "auto" ? candidates.find(({ impl }) => languageIn(impl) !== undefined) : undefined;
   if (other === undefined) return;

@@ -6,8 +6,8 @@ import { Confirmed } from "../roster/match/confirmed";
 import type { Roster } from "../roster/roster";
 
 /**
- * Returns the submissions with their `--match` assignments. A remembered match may name a submission that no longer exists.
- * @param options the command-line and remembered options combined
+ * Adds the `--match` assignments. Only new ones are checked, because a saved one may name a submission that is gone.
+ * @param options the typed and the saved options combined
  * @throws UsageError
  */
 export function withMatches(submissions: readonly HandedIn[], typed: Choices, options: Choices): HandedIn[] {

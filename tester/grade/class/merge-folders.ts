@@ -17,7 +17,6 @@ import { Publication, type Wanted } from "./publication";
 import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
 
-/** Options of `raftlab merge`. */
 export interface MergeOptions {
   showHiddenRuns?: boolean;
   env?: Readonly<NodeJS.ProcessEnv>;
@@ -25,7 +24,6 @@ export interface MergeOptions {
   allowMissing?: boolean;
 }
 
-/** Merges the grades from several machines, and writes the outputs for the whole class. @returns the exit code */
 export function mergeFolders(folders: readonly string[], options: MergeOptions, listener: Listener): number {
   const { out, showHiddenRuns: showHidden = false } = options;
   const found = merged(folders, options, listener);
@@ -33,7 +31,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     throw new UsageError(`--out ${out} is one of the folders to merge. Name another one.`);
   const { provenance, absent } = found;
   const grades = adjusted(found.grades, adjustmentsIn(out, classListOf(found), listener));
-  // A timeline's key depends on the kit that drew it, which may differ from this one.
+  // Use the shards' kit to identify their timelines, because the kit that merges may be a different version.
   const timelines = wantedTimelines(grades, provenance?.kit ?? graderKit(), { choice: "all", showHidden });
   const asked = wantedBy(folders.find(hasGrades)!, options, listener);
   const names = [...grades.map(({ submission }) => submission), ...found.missing];
@@ -102,7 +100,7 @@ function merged(folders: readonly string[], { allowMissing = false }: MergeOptio
   return found;
 }
 
-/** Version 0.1 merged folders without checking them, so these problems are only warnings. */
+/** Shards from version 0.1 can't be checked, and that version merged them anyway, so only warn. */
 function warnOfOlder(ungraded: string, listener: Listener): void {
   listener.note(
     line`These grades don't record how they were made, so raftlab can't check that all shards used the same salt and kit.`,

@@ -9,7 +9,7 @@ function classesIn(node: ts.Node): ts.ClassLikeDeclaration[] {
   return found;
 }
 
-/** Returns the named class and its base classes in the same file. */
+/** Returns the named class, followed by those of its base classes that are in the same file. */
 function lineOf(name: string | undefined, all: readonly ts.ClassLikeDeclaration[]): ts.ClassLikeDeclaration[] {
   const own = all.find((each) => name !== undefined && each.name?.text === name);
   if (own === undefined) return [];
@@ -38,7 +38,7 @@ function isMethod(member: Member): boolean {
 export function publicMembers(text: string, className: string): string[] {
   const all = classesIn(ts.createSourceFile("lent.ts", text, ts.ScriptTarget.Latest, true));
   const line = lineOf(className, all);
-  // The file may export its class under a different name.
+  // If no class has this name, use all classes, because the file may rename its class in the export.
   const named = (line.length > 0 ? line : all).flatMap(membersOf).flatMap((member) => {
     if (member.name === undefined || !ts.isIdentifier(member.name)) return [];
     const [name, flags] = [member.name.text, ts.getCombinedModifierFlags(member)];

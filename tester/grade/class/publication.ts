@@ -23,7 +23,6 @@ import { filledGradebook } from "./format-options";
 import type { Past } from "../folder/graded-folder";
 import type { Listener } from "../listener";
 
-/** The outputs that a folder should have besides its grades. */
 export interface Wanted extends GradebookOptions {
   out: string;
   memory: Memory;
@@ -32,14 +31,13 @@ export interface Wanted extends GradebookOptions {
   formats: readonly FormatName[];
   context: FormatContext;
   gradebook?: string | undefined;
-  /** Set if the gradebook was given with the old --canvas option. */
+  /** Set if the user typed the old --canvas option, which also writes canvas.csv. */
   canvas?: string | undefined;
   timelines: readonly WantedTimeline[];
 }
 
 const ANONYMOUS = "anonymous";
 
-/** The maximum number of changes or files that a message lists. */
 const SHOWN_MAX = 10;
 
 export class Publication {

@@ -1,4 +1,4 @@
-/** The control run: a program with a known trace is graded like a submission, to show that the machine works. */
+/** The control run checks that this machine can grade, by grading a correct program whose trace is known. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { CONTROL_FILES, CONTROL_PROTOCOL, CONTROL_TRACE_HASH } from "../../run/control/program";
@@ -15,25 +15,23 @@ import type { Language } from "../../submission/language";
 import { stage } from "../intake/staging";
 import { collectSubmission, hashOf } from "../intake/submission";
 
-/** A control run uses the same conditions as the submissions. */
 export interface ControlConditions {
   confinement: Confinement;
   signal: AbortSignal;
   /** The folder in which submissions are staged. The control program is staged there too, and removed afterward. */
   staging: string;
-  /** True if the control run is checking a submission's timeout, and so must finish with time to spare. */
+  /** True if a submission has timed out. The control must then finish with time to spare, or the machine is too slow. */
   isAboutTime?: boolean;
-  /** The language of the submission that the run vouches for. If set, the control's trace depends on that language's compiler. */
+  /** Unset for TypeScript. In another language, the control's trace varies with the compiler, so it isn't checked. */
   language?: Language | undefined;
 }
 
 /**
- * The fraction of the compile time limit that the control may use when it checks a timeout. Correct programs need up to twice as
- * long as the control, so they could time out on a machine that exceeds this.
+ * After a submission times out, the control may use only this fraction of the compile time limit, because correct programs take
+ * up to twice as long as the control.
  */
 const WITNESS_SHARE = 1 / 2;
 
-/** The maximum number of characters of a crash message to quote. */
 const CAUSE_MAX = 200;
 
 /** The control run failed. The message completes "the control program …". */

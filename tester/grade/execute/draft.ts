@@ -18,7 +18,6 @@ export class Draft {
     this.tests.set(lab, [...(this.tests.get(lab) ?? []), test]);
   }
 
-  /** Records a finished lab part. */
   addLab(lab: LabGrade): void {
     this.labs.set(lab.lab, lab);
   }

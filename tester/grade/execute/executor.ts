@@ -11,7 +11,6 @@ import type { Confinement } from "../../run/sandbox/sandbox";
 import { shownLine } from "../../base/text/shown";
 import type { Listener } from "../listener";
 
-/** The options of `raftlab grade` that choose the executor. */
 export interface ExecutorOptions {
   out: string;
   jobs: number;
@@ -29,7 +28,6 @@ export interface ExecutorMeans {
   listener: Listener;
 }
 
-/** Grades lab parts, for `atOnce` submissions at a time. */
 export type Executor = Pick<Means, "atOnce" | "execute"> & { close(): Promise<void> };
 
 export async function executorFor(
@@ -55,7 +53,7 @@ async function queueExecutor(
 ): Promise<Executor> {
   const address = queueAddress(url, env.RAFTLAB_QUEUE_PASSWORD);
   const queue = await QueueExecutor.open(address, kit, signal, (sentence) => listener.note(shownLine(sentence)));
-  // Each result is consumed once, so two graders of one class need separate jobs. The host and the folder identify them.
+  // A result is removed when it is collected, so two graders must not share a job. The host and the folder tell them apart.
   const grader = `${hostname()}\n${resolve(out)}`;
   const execute: Means["execute"] = (candidate, lab, key, earlier) =>
     queue.execute(candidate, lab, `${grader}\n${key}`, earlier);

@@ -4,15 +4,15 @@ import type { KitIdentity } from "../../run/result";
 import { LANGUAGES, type ByLanguage } from "../../submission/languages";
 
 /**
- * The hashes in `labs` include the hidden tests. Grades from an older kit have neither `labs` nor `explanations`. Also holds the
- * compiler version of each language besides TypeScript that a submission uses.
+ * The kit's hashes, and the compiler version of each language other than TypeScript that a submission uses. The hashes in `labs`
+ * cover the hidden tests. Grades from an older kit have neither `labs` nor `explanations`.
  */
 export interface GraderKit extends KitIdentity, ByLanguage<string> {
   /** The SHA-256 of the code that explains and draws failures, in hex. */
   explanations?: string | undefined;
 }
 
-/** @param graded the submissions to grade */
+/** @param graded the submissions whose compiler versions to include */
 export function graderKit(graded: readonly ByLanguage<string>[] = []): GraderKit {
   const used = graded.flatMap((each) => LANGUAGES.flatMap(({ id }) => (each[id] ? [[id, each[id]] as const] : [])));
   return {
@@ -28,7 +28,7 @@ export function versionsIn(versions: ByLanguage<string>): string[] {
   return LANGUAGES.flatMap(({ id }) => versions[id] ?? []);
 }
 
-/** Identifies the parts of the kit that decide a lab part's verdicts. The version covers the code that adds up points. */
+/** Identifies the code that decides a lab part's result. The version stands in for the scoring code, which isn't hashed. */
 export function groundOf({ version, hash, nodeMajor, labs }: GraderKit, lab: string): string {
   return `${version}\n${labs?.[lab] ?? hash}\n${nodeMajor}`;
 }

@@ -13,10 +13,8 @@ import type { Earlier } from "./reuse";
 import { listed } from "../../base/text/shown";
 import { labName } from "../../report/terminal/test-lines";
 
-/** The outcome of grading one lab part. */
 export type Done = Pick<Unit, "result" | "cost" | "program">;
 
-/** The limits and callbacks needed to grade a class. */
 export interface Means {
   kit: GraderKit;
   journal: GradeJournal;
@@ -66,14 +64,12 @@ export function doneBefore(
   return known.filter(({ submission, result }) => counts(submission, result)).length;
 }
 
-/** Grades one submission. */
 class Grading {
   /** The fraction of its maximum points that each lab part has earned. */
   private readonly earned = new Map<string, number>();
-  /** The lab parts that have no grade because of a fault. */
   private readonly faults = new Map<string, LabGrade>();
 
-  /** @param fresh the results from this command, which may be reused even if it regrades everything */
+  /** @param fresh the results that this command has computed, which can be reused even with --force */
   constructor(
     private readonly candidate: Candidate,
     private readonly plan: Plan,
@@ -109,7 +105,7 @@ class Grading {
     const groundHash = groundHashOf(kit, lab, this.candidate);
     const known = journal.get({ submission, submissionHash, groundHash, lab: lab.lab });
     const { fault } = this.candidate;
-    // Unreadable files hash like an empty submission, so a stored result is known to match the real files only if its tests ran.
+    // If the files can't be read, their hash is that of an empty submission. Trust a stored result then only if its tests ran.
     const isOfTheseFiles = fault === undefined || known?.result.status === "graded";
     if (known !== undefined && isOfTheseFiles && counts(submission, known.result)) {
       const unit = await this.explained(known, lab);
@@ -153,7 +149,7 @@ class Grading {
     const key = `${known.submission}\n${known.submissionHash}\n${groundHashOf(kit, failing, this.candidate)}`;
     const again = await this.means.execute(this.candidate, failing, key, []);
     if (again === undefined) return undefined;
-    // The next command will retry.
+    // If the rerun has no verdict, keep the old messages. The next command will retry.
     if (!isGraded({ labs: [again.result] })) return known;
     return journal.add({ ...known, explanations: kit.explanations, result: withMessages(known.result, again.result) });
   }

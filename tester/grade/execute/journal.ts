@@ -6,14 +6,11 @@ import { planObjection } from "./plan-objection";
 import { objectionIn, unitSchema, type Unit } from "../result";
 import { Journal } from "../../base/journal";
 
-/** The inputs that determine a lab part's result. */
 export type UnitKey = Pick<Unit, "submission" | "submissionHash" | "groundHash"> & { lab: string };
 
-/** The context against which journal lines are validated. */
 export interface Ground {
   /** This grading's plans, by `groundHash`. Lines for other plans, such as an older kit's, may have different tests. */
   plans: ReadonlyMap<string, LabPlan>;
-  /** The names of all lab parts. */
   labs: readonly string[];
 }
 

@@ -19,9 +19,7 @@ import { doubtAboutProblems, Witness } from "./witness";
 
 type LabPart = ReturnType<typeof labPart>;
 
-/**
- * The maximum number of cached compiled programs. Far more than are graded at once, but it bounds a long-running worker's cache.
- */
+/** The size of the cache of compiled programs. It is generous, and matters only for a long-running worker. */
 const GATES_KEPT = 64;
 
 /** Grades lab parts in child processes. It compiles and checks a submission once for each role. */
@@ -48,8 +46,7 @@ export class LocalExecutor {
   }
 
   /**
-   * @param earlier results for the same plan; if the submission compiles to the same program as one of them, that result is
-   * reused
+   * @param earlier results for the same plan; one is reused if the submission compiles to the same program
    * @returns undefined if it was canceled
    * @throws MachineFault if any control run fails
    */
@@ -76,7 +73,7 @@ export class LocalExecutor {
   private async run({ impl }: Candidate, program: Program, lab: LabPlan): Promise<Done | undefined> {
     const done = await runUnit(impl, program, lab, this.conditions, this.pools);
     if (done?.doubt !== undefined) await this.witnessFor(languageIn(impl)).vouch(done.doubt, dirname(impl));
-    // A canceled control run proves nothing.
+    // After a cancellation, the control run may not have finished, so the result can't be trusted.
     if (done === undefined || this.conditions.signal.aborted) return undefined;
     return { result: done.result, cost: done.cost, program: programOf(done, program) };
   }

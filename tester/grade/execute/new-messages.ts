@@ -3,7 +3,7 @@ import { parseToken } from "../../course/token";
 import type { LabPlan } from "../plan";
 import type { LabGrade, TestGrade } from "../result";
 
-/** A run that the watchdog killed has no trace to explain, and a machine-dependent run may not fail again. */
+/** Excludes runs that the watchdog killed, which have no trace, and machine-dependent runs, which may not fail again. */
 function hasDiagnosis({ failure, note }: TestGrade): boolean {
   return failure !== undefined && failure.violation.n > 0 && note === undefined;
 }

@@ -1,9 +1,8 @@
 /**
- * Repeats a few runs of a lab part in a fresh process.
+ * Repeats a few runs of a lab part in a fresh process, and compares the traces.
  *
- * A run should be a pure function, but a program can detect the history of its process. For example, the maximum recursion depth
- * depends on which functions V8 has optimized. Repeating runs ensures that such a program gains nothing. An honest program
- * behaves the same way in every process.
+ * A run should depend only on its seed, but a program can detect what its process ran before. For example, the maximum recursion
+ * depth depends on which functions V8 has optimized. Repeating runs ensures that such a program gains nothing.
  */
 import { sha256 } from "../../base/platform/sha256";
 import { wordsOfLaw } from "../../explain/law-words";
@@ -19,7 +18,7 @@ import type { TestGrade } from "../result";
 /** The number of runs to repeat for each lab part. They share one process, because starting one takes longer than a run. */
 export const REPEATED_RUNS = 3;
 
-/** The id of the law in results. */
+/** The id of the law that an unrepeatable run violates. */
 const LAW = "same-run-same-events";
 const WHAT =
   "This run gave a different result when it was repeated in a fresh process, so the program depends on the machine.";
@@ -32,13 +31,10 @@ export function dependsOnMachine({ note = "" }: TestGrade): boolean {
   return note.includes("depends on the machine");
 }
 
-/** The outcome of the repeated runs. */
 export interface Repetition {
   /** For each scenario, the run whose result differed. */
   otherwise: ReadonlyMap<string, RunOutcome>;
-  /** The scenarios with a repeated run that didn't finish. */
   unfinished: ReadonlySet<string>;
-  /** The total CPU time of all repeated runs. */
   cpuMs: number;
 }
 
@@ -61,7 +57,6 @@ export async function repeatSome(
   const runs = results.flatMap((result) => result.runs.filter(comparable));
   let cpuMs = 0;
   const unfinished = new Set<string>();
-  /** Returns the runs whose results differ. */
   const repeat = async (chosen: readonly RunOutcome[]): Promise<RunOutcome[]> => {
     if (chosen.length === 0) return [];
     const again = await fresh(chosen.map(requestOf));
@@ -86,8 +81,8 @@ function requestOf({ lab, scenario, seed, edits }: RunOutcome): RunRequest {
 }
 
 /**
- * Selects runs by a hash that can't be predicted without the hidden seeds. It uses the later half of the runs, because the first
- * ones already ran in nearly fresh processes.
+ * Picks runs by a hash, which students can't predict without the hidden seeds. It picks from the later half, because the first
+ * runs already had nearly fresh processes.
  */
 function sampleOf(runs: readonly RunOutcome[], key: string): RunOutcome[] {
   const rank = ({ token }: RunOutcome): string => sha256([`${key} ${token}`]);

@@ -15,17 +15,15 @@ export interface Earlier extends Kept {
   hasThisKitsWords: boolean;
 }
 
-/**
- * Identifies the program that a result is valid for. Returns undefined if the machine or a timeout may have affected the result.
- */
+/** Identifies the program that a result is valid for, unless the machine or a timeout may have affected the result. */
 export function programOf({ result, doubt, logsLines }: UnitRun, program: Program): Unit["program"] {
   const isFinal = doubt === undefined && isGraded({ labs: [result] });
   return isFinal ? { compiled: compiledHash(program), sources: program.hash, logsLines } : undefined;
 }
 
 /**
- * Returns a reusable earlier result, and the tests that must still run. A passed test contains no text from the submission. A
- * failure quotes source lines, so that test runs again unless the sources are identical.
+ * Returns a reusable earlier result, and the tests that must still run. Passed tests can always be reused. A failure quotes
+ * source lines, so a failed test runs again unless the sources are identical.
  */
 export function reuseFor(
   program: Program,

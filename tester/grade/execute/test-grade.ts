@@ -8,14 +8,12 @@ import { rounded, type TestGrade } from "../result";
 
 const OUT_OF_TIME = "grading ran out of time";
 
-/** Returns the result of a test that didn't finish in time. */
 export function outOfTime(test: PlannedTest): TestGrade {
   const { name: scenario, title, points, seeds } = test;
   const counts = { seedsPlanned: seeds.length, seedsRun: 0, seedsPassed: 0, openSeeds: openSeedsIn([], test) };
   return { scenario, title, points, earned: 0, verdict: "unknown", ...counts, reason: OUT_OF_TIME, hash: hashOf([]) };
 }
 
-/** Returns the points that a test's seeds earn. */
 export function earnedBySeeds(
   { points, seedsPassed, seedsPlanned }: Pick<TestGrade, "points" | "seedsPassed" | "seedsPlanned">,
   credit: Credit,

@@ -22,13 +22,11 @@ import { doubtAboutTests, type Doubt } from "./witness";
 const ATTEMPTS_MAX = 3;
 export const NO_COST = { cpuMs: 0, wallMs: 0, attempts: 1 };
 
-/** The conditions under which a lab part runs. */
 export interface UnitConditions {
   /** The number of child processes. */
   jobs: number;
   /** The wall-clock limit for one lab part. Tests that haven't finished by then are unknown. */
   timeoutMs: number;
-  /** The sandbox and the limits for child processes. */
   confinement: Confinement;
   signal: AbortSignal;
   /** Called as each test finishes, unless its result needs a control run. Called again if the lab part is retried. */
@@ -40,7 +38,7 @@ export interface UnitRun {
   cost: { cpuMs: number; wallMs: number; attempts: number };
   /** Set if the machine may have caused lost points. The result then counts only after a control run has passed. */
   doubt?: Doubt | undefined;
-  /** True if a passing run printed a source location. */
+  /** True if a passing run printed a file name and line number, so that its trace depends on the source's layout. */
   logsLines?: true | undefined;
 }
 
@@ -146,13 +144,11 @@ export function gradeSoFar(plan: LabPlan, ended: readonly TestGrade[]): LabGrade
   return { lab: plan.lab, status: "graded", ...score, earned: rounded(score.earned), problems: [], tests };
 }
 
-/** Returns the ungraded result of a lab part that hit a machine or kit error. */
 export function faultGrade(lab: LabPlan, fault: string): LabGrade {
   const grade = ungraded(lab, "fault", fault.split("\n", 1)[0]);
   return lab.tests.some(({ isHidden }) => isHidden) ? { ...grade, hasHiddenTests: true } : grade;
 }
 
-/** Returns the result of a lab part that the kit can't test in this submission. */
 export function unsupportedGrade(lab: LabPlan, gap: string): LabGrade {
   return { ...faultGrade(lab, gap), isUnsupported: true };
 }
@@ -162,7 +158,6 @@ export function withoutGrade(lab: LabPlan, fault: string): UnitRun {
   return { result: faultGrade(lab, fault), cost: NO_COST };
 }
 
-/** Returns the result of a lab part in which no test ran. */
 export function ungraded(
   plan: LabPlan,
   status: "not-run" | "rejected" | "fault",

@@ -2,9 +2,8 @@ import type { Program } from "../../engine/realm/program";
 import type { Pool } from "../../run/child/pool";
 
 /**
- * A child process that uses more memory than this is stopped between lab parts. After each part, a fresh process repeats some
- * runs, and both processes plus the parent must fit in Gradescope's 768 MB. TypeScript needs about 200 MB, and the Go labs' Lab 5
- * needs up to 500 MB.
+ * A child process that uses more memory than this is stopped between lab parts. It must fit in Gradescope's 768 MB along with the
+ * parent and the fresh process that repeats some runs. TypeScript needs about 200 MB, and Lab 5 in Go up to 500 MB.
  */
 const WAITING_MAX_MB = 256;
 
@@ -15,12 +14,9 @@ const WAITING_MAX_MB = 256;
 export class WaitingPools {
   private readonly waiting = new Map<Program, Pool>();
   private inUse = 0;
-  /**
-   * The peak number of pools in use, which is also the limit on open pools. The pool that has been idle longest is closed first.
-   */
+  /** The peak number of pools in use. No more than this many stay open, and the longest-idle one is closed first. */
   private most = 0;
 
-  /** @param open starts a pool for a program that has none */
   constructor(private readonly open: (program: Program) => Pool) {}
 
   /** Gives `work` exclusive use of a pool for the program. If `work` closes the pool, it is discarded. */
@@ -37,7 +33,6 @@ export class WaitingPools {
     }
   }
 
-  /** Closes all idle pools. */
   close(): void {
     for (const program of [...this.waiting.keys()]) this.end(program);
   }

@@ -6,15 +6,15 @@ import { isEndedFromOutside, isTimedOut } from "../../run/child/runaway";
 import { runControl, type ControlConditions } from "./control";
 import { MachineFault } from "../../base/fault";
 
-/** Why a result needs a control run: a timeout, or something else that the machine may have caused. `none` is the initial run. */
+/** The reason for a control run: a timeout, another failure that the machine may have caused, or `none` for the first check. */
 export type Doubt = "time" | "other" | "none";
 
-/** A broken compiler installation reports errors in the student's code, so every rejection needs a control run. */
+/** Every compile error needs a control run, because a broken compiler would also report errors in the student's code. */
 export function doubtAboutProblems(problems: readonly Problem[]): Doubt {
   return problems.some(isOutOfTime) ? "time" : "other";
 }
 
-/** Returns undefined if no run was killed. In that case the laws decided every verdict, which is the same on every machine. */
+/** Returns undefined if no run was killed, because all other verdicts are the same on every machine. */
 export function doubtAboutTests(results: readonly ScenarioResult[]): Doubt | undefined {
   const ended = results.flatMap(({ runs }) => runs).filter(isEndedFromOutside);
   if (ended.length === 0) return undefined;

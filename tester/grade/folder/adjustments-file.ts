@@ -6,10 +6,8 @@ import { inQuotes, lettersOf, RowError, TableError, type Row } from "../roster/t
 import { listOf, Table, type Column, type Source } from "../roster/table/table";
 import type { ClassList, Meant } from "./class-list";
 
-/** The table's possible file names in the grades folder. */
 export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
 
-/** The adjustments for each submission, by its name. */
 export type Adjustments = ReadonlyMap<string, readonly Adjustment[]>;
 
 const SUBMISSION = "submission";
@@ -88,7 +86,7 @@ export class AdjustmentsTable {
   private submissionIn(row: Row): string {
     const columns = this.filled(row, this.who, "enter the student or the submission");
     const meant = columns.map((column) => this.list.meantBy(this.table.text(row, column)));
-    // An id or a login in another column can distinguish students with the same name.
+    // If students share a name, an id or a login in another column tells them apart.
     const [sure] = meant.flatMap((each) => ("entries" in each ? each.entries : []));
     const names = meant.map((each, i) =>
       "among" in each && each.among?.includes(sure) ? sure.submission : this.submissionAt(row, columns[i], each),

@@ -60,7 +60,6 @@ export function formatFrom(typed: string): FormatName {
   throw new UsageError(`There is no format "${typed}". The formats are ${FORMAT_NAMES.join(", ")}.`);
 }
 
-/** The parsers for the options that aren't plain strings or flags. */
 const READERS: { [K in Choice]?: (typed: string) => Choices[K] } = {
   labs: (typed) => typed.split(","),
   seeds: (typed) => (typed === "grade" ? typed : countFrom(typed, "seeds")),

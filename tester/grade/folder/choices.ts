@@ -1,4 +1,4 @@
-/** The options ("choices") that a grades folder remembers, and the rules for reusing them. */
+/** The options that a grades folder saves for later commands (called choices), and the rules for reusing them. */
 import type { FormatName } from "../formats/formats";
 import type { Visibility } from "../formats/gradescope";
 import type { Grading } from "../../settings";
@@ -63,7 +63,7 @@ export interface Memory {
   fromSettings: readonly Choice[];
   /** The salt's fingerprint, or {@link SOME_SALT}; absent if no seed was hidden. */
   salt?: string | undefined;
-  /** The file options that were used, but whose paths weren't recorded. */
+  /** The options such as --roster that an older version used without saving the file's path. */
   unnamed?: readonly Choice[];
 }
 
@@ -72,12 +72,11 @@ export function optionOf(choice: Choice): string {
   return choice.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }
 
-/** Returns the choices that have a value. */
+/** Drops the options whose value is undefined. */
 export function choicesIn(options: { [K in Choice]?: Choices[K] | undefined }): Choices {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
 }
 
-/** Returns the names of the choices that are set. */
 export function namesIn(choices: Choices): Choice[] {
   return Object.keys(choicesIn(choices)) as Choice[];
 }
@@ -86,16 +85,14 @@ export function namesIn(choices: Choices): Choice[] {
 export function recalled({ choices, fromSettings }: Memory, typed: Choices, forgotten: readonly Choice[]): Choices {
   const replaced = namesIn(typed).filter((name) => !LIST_CHOICES.some((each) => each === name));
   const dropped = [...replaced, ...forgotten, ...forgotten.flatMap((name) => DEPENDENT[name] ?? [])];
-  // The settings have a deadline for each lab part, so the old deadline doesn't apply to other parts.
+  // Deadlines in the settings are per lab part, so a saved one doesn't carry over to different lab parts.
   const hasOtherLabs =
     forgotten.includes("labs") || (typed.labs !== undefined && typed.labs.join() !== choices.labs?.join());
   if (hasOtherLabs) dropped.push(...fromSettings.filter((name) => name === "due" || name === "latePenalty"));
   return Object.fromEntries(Object.entries(choices).filter(([name]) => !dropped.includes(name as Choice)));
 }
 
-/** The salt that a command was given. */
 export interface SaltGiven {
-  /** Absent if there is no salt. */
   fingerprint: string | undefined;
   /** The salt came from --salt, not from the environment. */
   isTyped: boolean;

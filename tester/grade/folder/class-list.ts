@@ -18,7 +18,6 @@ export type Meant =
       /** The submissions of the students who share the name. */ among?: readonly Entry[];
     };
 
-/** A student with their submissions. */
 type Listed = Known & { entries: Entry[] };
 
 export class ClassList {

@@ -9,7 +9,6 @@ import type { IsOfSubmission } from "./unlisted-outputs";
 const COPIES = "submissions";
 
 export class Copies {
-  /** The folder for the new copies. */
   readonly path: string;
   private readonly aside: string;
 

@@ -11,7 +11,6 @@ export class Earlier {
   /** The backup folder, or undefined if nothing has been backed up. */
   path: string | undefined;
 
-  /** @param folder the grades folder, to which all paths are relative */
   constructor(private readonly folder: string) {}
 
   copy(path: string): void {

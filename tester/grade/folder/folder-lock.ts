@@ -14,7 +14,7 @@ interface Holder {
 
 /** The offset of the locked byte. It is past the file's contents, because Windows doesn't allow reading a locked range. */
 const LOCKED_AT = 2 ** 30;
-/** The maximum number of retries. We retry if the previous holder removes the file after we open it but before we lock it. */
+/** The maximum number of attempts to lock. One fails if the previous holder removes the file just after we open it. */
 const TRIES_MAX = 100;
 /**
  * An operating system lock on a grades folder. Only one process can hold it, and it is released even if that process crashes. The
@@ -52,7 +52,6 @@ export class FolderLock {
     return new FolderLock(file, descriptor);
   }
 
-  /** Releases the lock and removes the file. */
   release(): void {
     if (isAt(this.file, this.descriptor)) rmSync(this.file, { force: true });
     closeSync(this.descriptor);

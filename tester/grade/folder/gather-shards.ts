@@ -10,7 +10,6 @@ import type { Grade } from "../result";
 import { removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
 import { writeWholeFile } from "../../base/whole-file";
 
-/** Copies the wanted timelines from the shards into `out`. */
 export function gatherTimelines(
   shards: readonly string[],
   { provenance }: Merged,
@@ -36,7 +35,6 @@ function copyAll(from: string, to: string): void {
   for (const name of readdirSync(from)) copyAll(join(from, name), join(to, name));
 }
 
-/** Copies the shards' submissions into the folder `to`. */
 export function gatherSubmissions(shards: readonly string[], to: string, grades: readonly Grade[]): void {
   const renamed = new Map(grades.map(({ submission }) => [olderFolderName(submission), folderName(submission)]));
   for (const from of shards.map((shard) => join(shard, "submissions")))

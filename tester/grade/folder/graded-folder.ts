@@ -21,7 +21,6 @@ import { readTable, tellAccount } from "../roster/roster-options";
 import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
 
-/** The state that earlier commands left in a folder. */
 export interface Past {
   /** The previous grades. Absent if no grading has finished in the folder. */
   before: GradesFile | undefined;

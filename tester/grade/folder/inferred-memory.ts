@@ -20,7 +20,7 @@ export function inferredMemory(file: GradesFile, folder: string, outputs: readon
   const tests = testsIn(grades);
   const choices = choicesIn({
     labs: isHunt ? undefined : labsOf(grades),
-    // A hunt's grade has only the sum of all tests' seeds, so use the provenance.
+    // A hunt's grade merges all tests into one, so take the number of seeds per test from the provenance.
     seeds: seedsOf(isHunt || tests.length === 0 ? averageSeeds(provenance) : tests.map((test) => test.seedsPlanned)),
     ...scoringOf(file),
     ...withValues({ shard: provenance?.shard }),
@@ -48,7 +48,7 @@ function testsIn(grades: readonly Grade[]): TestGrade[] {
   return grades.flatMap(({ labs }) => labs.flatMap(({ tests }) => tests));
 }
 
-/** Infers --labs. A lab part with less than the usual maximum was graded on only some of its tests. */
+/** Infers --labs. If a lab part is worth fewer points than usual, only some of its tests were selected. */
 function labsOf(grades: readonly Grade[]): string[] | undefined {
   const parts = (grades.at(0)?.labs ?? []).filter(({ lab }) => isLab(lab));
   const names = parts.flatMap(({ lab, points }) => {
@@ -63,7 +63,7 @@ function averageSeeds(provenance: Provenance | undefined): number[] {
   return provenance?.labs.map(({ seeds, tests }) => seeds / tests) ?? [];
 }
 
-/** Infers --seeds, which gives every test the same number of seeds. The grade tier doesn't. */
+/** Infers --seeds from equal seed counts. Without that option, the counts differ from test to test. */
 function seedsOf(numbers: readonly number[]): number | undefined {
   const [first] = numbers;
   return Number.isInteger(first) && first > 0 && numbers.every((each) => each === first) ? first : undefined;
@@ -99,10 +99,7 @@ function outputChoices(folder: string, outputs: readonly string[]): Choices {
   });
 }
 
-/**
- * Returns whether the grades may have used hidden seeds without recording it. The oldest grades don't record their salt, so only
- * a failed run reveals a hidden seed.
- */
+/** Returns whether hidden seeds may have been used. The oldest grades don't record their salt, so only a failure proves it. */
 export function mayHaveHiddenSeeds({ grades, provenance }: GradesFile): boolean {
   const tests = testsIn(grades);
   return (
@@ -111,8 +108,8 @@ export function mayHaveHiddenSeeds({ grades, provenance }: GradesFile): boolean 
 }
 
 /**
- * Returns whether a plan's hidden seeds differ from those that old grades failed on. It compares only tests that have enough
- * seeds to include the failed one.
+ * Returns whether the salt must have changed, because the plan has none of the hidden seeds that the old grades failed on. Tests
+ * with too few seeds to reach the failed one are skipped.
  */
 export function hasOtherHiddenSeeds({ grades }: GradesFile, plan: Plan): boolean {
   const planned = plan.labs.flatMap(({ tests }) => tests);

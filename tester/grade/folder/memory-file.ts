@@ -81,7 +81,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Memor
     const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
     return path && existsSync(path) ? [[name, path]] : [];
   });
-  // A folder from a kit that predates the safety cap stays uncapped until the instructor passes --forget safety-cap.
+  // A folder that was graded before safety caps existed stays uncapped, until the instructor passes --forget safety-cap.
   const isBeforeCap = texts.safetyCap === undefined;
   return {
     choices: { safetyCap: "none", ...choices, ...(Object.fromEntries(found) as Choices) },

@@ -28,7 +28,6 @@ import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
 import { isFile } from "./unlisted-outputs";
 
-/** The options that interact with the remembered ones. */
 export interface MemoryAsked extends Choices {
   out: string;
   forget?: readonly (Choice | "salt")[];
@@ -160,7 +159,7 @@ export class Recall<T extends MemoryAsked> {
     for (const name of KEPT_SETTINGS.filter((each) => this.isOldSetting(each))) {
       const others = { ...this.remembered, [name]: undefined };
       const set = textsOf(withSettings({ ...choicesIn(others), ...choicesAmong(this.typed) }, zone))[name];
-      // An older folder stores the start of the deadline's minute, so accept both forms.
+      // Older versions stored 23:59 as 23:59:00 instead of 23:59:59, so accept both.
       const forms =
         name === "due" && set ? [deadlineFrom, momentFrom].map((read) => instantOf(read(set, { zone })!, zone)) : [set];
       const isSame = forms.includes(textsOf(this.remembered)[name]);

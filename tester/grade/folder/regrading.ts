@@ -4,7 +4,6 @@ import { waysChanged, type Provenance } from "../provenance";
 import type { GradesFile } from "../result";
 import { groundOf } from "../execute/grader-kit";
 
-/** The options that ask for regrading. */
 export interface Again {
   force?: boolean | undefined;
   failed?: boolean | undefined;

@@ -1,3 +1,4 @@
+/** The result formats of the grading platforms. */
 import { folderName } from "../intake/folder-name";
 import { forStudents } from "../hidden-run";
 import { withoutHiddenTests } from "../hidden-test";
@@ -9,7 +10,6 @@ import { gradescope, type GradescopeOptions } from "./gradescope";
 import { junit } from "./junit";
 import { prairielearn } from "./prairielearn";
 
-/** The inputs that formats need besides a grade. */
 export interface FormatContext {
   gradescope: GradescopeOptions;
   classroom50: Classroom50Context;
@@ -20,10 +20,9 @@ export interface FormatContext {
 }
 
 interface Format {
-  /** The file extension. */
   ending: string;
   text(grade: Grade, context: FormatContext): string;
-  /** The platform shows any result file as a score, so no file may be written if there is no grade. */
+  /** The platform treats any result file as a score, so no file may be written if there is no grade. */
   isAlwaysAScore?: true;
   /** Returns one file for the whole class, if the platform wants that instead of one per submission. */
   ofClass?(grades: readonly Grade[]): string;
@@ -47,18 +46,15 @@ export type FormatName = keyof typeof FORMATS;
 
 export const FORMAT_NAMES = Object.keys(FORMATS) as FormatName[];
 
-/** Returns a format's file extension, without the dot. */
 export function endingOf(name: FormatName): string {
   return FORMATS[name].ending;
 }
 
-/** Returns whether a format can tell its platform that there is no grade. */
 export function canSayNoGrade(name: FormatName): boolean {
   const format: Format = FORMATS[name];
   return format.isAlwaysAScore !== true;
 }
 
-/** Returns one submission's result in a platform's format. */
 export function formatted(name: FormatName, grade: Grade, context: FormatContext): string {
   const format: Format = FORMATS[name];
   return format.text(seenBy(grade, context), context);

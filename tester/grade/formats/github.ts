@@ -17,7 +17,6 @@ import { labTitle } from "../../report/terminal/test-lines";
 /** The maximum length of a message. It keeps six lab parts under 1 MiB, above which GitHub drops a summary. */
 const MESSAGE_MAX = 4_000;
 
-/** Returns one submission's summary, for `$GITHUB_STEP_SUMMARY`. */
 export function githubSummary(grade: Grade): Shown {
   const { earned, points } = pointsOf(grade);
   const items = itemsOf(grade);
@@ -37,7 +36,7 @@ export function githubSummary(grade: Grade): Shown {
     ...rows,
     ...items.filter(({ status }) => status !== "passed").flatMap(details),
   ];
-  // Headings start with ##, which the runner doesn't treat as a command in a summary.
+  // Join without escaping: a heading's ## looks like a CI command, but GitHub doesn't run commands in a summary.
   return joined([...lines, line``], "\n");
 }
 
@@ -55,10 +54,7 @@ function details({ name, message }: Item): Shown[] {
   return [line``, line`### ${cell(name)}`, line``, line`${fence}text`, text, fence];
 }
 
-/**
- * Returns the annotations.
- * @param folder the submission's folder in its repository, such as `starter` or `""`
- */
+/** @param folder the submission's folder in its repository, such as `starter` or `""` */
 export function githubAnnotations(grade: Grade, folder: string): Shown {
   const found = displayed(grade.labs).flatMap((lab) => [
     ...problemsOf(lab, folder),

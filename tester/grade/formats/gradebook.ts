@@ -36,7 +36,7 @@ export interface GradebookOptions {
   held?: readonly (Clues & { name: string; submittedAtMs?: number | undefined })[] | undefined;
   /** True if there is a late penalty and the roster determines who was late. */
   hasLateRoster?: boolean | undefined;
-  /** The submissions for which the command already suggests a `--match`. */
+  /** The submissions for which a `--match` was already suggested, so that the gradebook doesn't repeat the advice. */
   undecided?: readonly string[] | undefined;
 }
 
@@ -46,7 +46,6 @@ export interface Filled {
   account: string[];
   /** Sentences for the instructor, such as who wasn't found and which cells weren't changed. */
   notes: string[];
-  /** Lines that describe each inexact match. */
   guesses: string[];
   /** The number of grades written. A team's grade counts once. */
   filled: number;
@@ -55,7 +54,6 @@ export interface Filled {
 /** A student's row, and the grades that were matched to it. */
 interface Entry extends Person {
   row: Row;
-  /** The student's name as shown in messages. */
   label: string;
   grades: Grade[];
   /** True if a grade may belong to this student, but the instructor must confirm it. */
@@ -165,7 +163,7 @@ function entryIn(table: Table, row: Row, student: Column | undefined): Entry[] {
 
 /** Returns a student with only one column's value, so that no other column can match. */
 function knownBy({ meaning }: Column, text: string, person: Person | undefined): Person {
-  // Moodle's number alone could also refer to a team, so keep the name.
+  // Keep the name for a Moodle participant, because the number alone could also be a team's.
   if (text === person?.participant) return person;
   return {
     name: meaning === "name" ? text : "",
@@ -225,7 +223,7 @@ function countSubmissions(directory: Directory<Entry>, students: readonly Studen
       entry.submissions = student.submissions;
 }
 
-/** Returns the student whose Canvas or Moodle number appears at the end of the submission's name, if any. */
+/** Returns the student whose Canvas or Moodle number ends the submission's name, if there is exactly one. */
 function holdersOf(directory: Directory<Entry>, submission: string, clues: Clues): Entry[] {
   const own = matchOf(directory, submission, { ...clues, confirmed: undefined });
   const isHolder = (entry: Entry): boolean => submission.endsWith(`_${entry.canvasId || participantNumberOf(entry)}`);
@@ -282,7 +280,7 @@ function countOf(count: number): string {
   return count === 2 ? "two" : String(count);
 }
 
-/** Canvas names a team's files after the team and one member, and its gradebook doesn't say who the others are. */
+/** Warns about a likely team. Canvas names a team's files after the team and one member, so only that member can be matched. */
 function teamNotes({ name, canvasId, grades: [{ submission, students = [] }] }: Entry): string[] {
   const suffix = `_${canvasId}`;
   if (canvasId === "" || students.length > 1 || !submission.endsWith(suffix)) return [];
@@ -298,7 +296,6 @@ function pointsPossible(table: Table, column: Column): string {
   return most === undefined || table.rows.length === 0 ? "" : table.peek(table.rows[0], most);
 }
 
-/** Warns if the gradebook's maximum points differ from ours. */
 function scaleNotes(possible: string, { name }: Column, [grade]: readonly Grade[]): string[] {
   if (possible === "" || grade === undefined) return [];
   const { points } = pointsOf(grade);

@@ -1,3 +1,4 @@
+/** grades.csv, the instructor's table of all grades. */
 import { stringify } from "csv-stringify/sync";
 import { problemLine } from "../../report/problems";
 import { shownLine } from "../../base/text/shown";
@@ -7,7 +8,6 @@ import type { Student } from "../roster/student";
 import { capInWords } from "../safety-cap";
 import { shortHash } from "../intake/submission";
 
-/** Returns the value of the status column. */
 export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" {
   if (!isGraded(grade)) return "grade again";
   return grade.labs.some(({ status }) => status === "graded") ? "graded" : "rejected";
@@ -54,7 +54,6 @@ function lateCell({ lateness }: Grade): string {
   return lateness === undefined ? "" : String(lateness.days ?? "late");
 }
 
-/** These columns appear only if a total was adjusted. */
 const ADJUSTED = ["adjustment", "adjusted because"];
 
 /** Returns the net change that the adjustments made, and their reasons. */

@@ -9,11 +9,9 @@ import { labTitle } from "../../report/terminal/test-lines";
 
 export const VISIBILITIES = ["visible", "hidden", "after_due_date", "after_published"] as const;
 
-/** Gradescope's setting for when students can see a test's result. */
 export type Visibility = (typeof VISIBILITIES)[number];
 
 export interface GradescopeOptions {
-  /** How long the grading took. */
   executionSeconds?: number;
   /** When students may see the results of hidden seeds. Absent if there are none. */
   hidden?: { visibility: Visibility };

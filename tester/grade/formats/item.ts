@@ -25,17 +25,14 @@ export interface Item {
   points: number;
   /** The feedback in plain text. It is never empty. */
   message: Shown;
-  /** The law that was broken. */
   law?: Shown;
   /** Absent if the run is hidden. */
   token?: Shown;
   /** The result that students may see while the hidden seeds are still secret, if there is one. */
   open?: { status: Status; message: Shown } | undefined;
-  /** True if the whole test is hidden. */
   isHiddenTest?: true;
 }
 
-/** Returns a grade's items, in the order of the lab parts and their tests. */
 export function itemsOf({ labs }: Pick<Grade, "labs">): Item[] {
   return displayed(labs).flatMap((lab) =>
     lab.status === "graded" ? [...lab.tests.map((test) => testItem(lab, test)), ...capItems(lab)] : [labItem(lab)],
@@ -77,8 +74,8 @@ function openResult(test: Displayed<TestGrade>, whole: NonNullable<Item["open"]>
 }
 
 /**
- * Older grades don't record their number of open seeds. In those grades, the first of two or more seeds was open, and a test
- * stopped at its first failure.
+ * Older grades don't count their open seeds. Back then, the first of several seeds was open, and a test stopped at its first
+ * failure.
  */
 function openSeedsOfOldGrade({ seedsPlanned, seedsRun, seedsPassed, verdict }: TestGrade): {
   planned: number;

@@ -6,7 +6,6 @@ import { itemsOf, type Item, type Status } from "./item";
 import { oneLine } from "./plain";
 import { labTitle } from "../../report/terminal/test-lines";
 
-/** The XML element for each status other than `passed`. */
 const ELEMENT: Readonly<Record<Exclude<Status, "passed">, string>> = {
   failed: "failure",
   unjudged: "error",

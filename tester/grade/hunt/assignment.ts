@@ -25,11 +25,10 @@ interface Assignment {
   /** The options that the assignment dictates. */
   asked: { labs?: string[] };
   roster?: Roster;
-  /** The hunt's fingerprint. */
+  /** A hash that identifies the hunt's answer key. */
   hunt?: string;
   /** Returns the weights of the lab parts, given those from the settings. */
   worth(labs: Readonly<Record<string, number>>): Readonly<Record<string, number>>;
-  /** Turns the test results into the assignment's grades. */
   judged(tested: readonly Grade[], candidates: readonly Candidate[], held: readonly HandedIn[]): readonly Grade[];
 }
 

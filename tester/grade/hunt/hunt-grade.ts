@@ -14,7 +14,6 @@ import type { Exercise } from "./hunt-key";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { stage } from "../intake/staging";
 
-/** The points for the fix and for naming the rule. */
 export const HUNT_POINTS = { fix: 70, rule: 30 } as const;
 
 /** The maximum number of lines that a fix may change or add. No planted bug needs even half as many. */

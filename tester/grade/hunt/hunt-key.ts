@@ -1,6 +1,4 @@
-/**
- * A bug hunt's answer key, which records each student's buggy program. `raftlab hunt` writes it, and `raftlab grade` reads it.
- */
+/** A bug hunt's answer key, with each student's buggy program. `raftlab hunt` writes it, and `raftlab grade` reads it. */
 import { sha256 } from "../../base/platform/sha256";
 import { stringify } from "csv-stringify/sync";
 import * as z from "zod";
@@ -8,7 +6,6 @@ import type { Clues } from "../intake/clues";
 import { Roster } from "../roster/roster";
 import { studentSchema, type Student } from "../roster/student";
 
-/** One student's buggy program. */
 const exerciseSchema = z.strictObject({
   student: studentSchema,
   /** The student's folder inside `students/`. */
@@ -38,12 +35,10 @@ export const huntKeySchema = z.strictObject({
 
 export type HuntKey = z.infer<typeof huntKeySchema>;
 
-/** Returns a fingerprint that identifies the hunt. */
 export function huntOf(key: HuntKey): string {
   return sha256([JSON.stringify(key)]).slice(0, 12);
 }
 
-/** Returns a roster of the students who got a program. */
 export function rosterOf({ exercises }: Pick<HuntKey, "exercises">): Roster {
   return new Roster(
     stringify(

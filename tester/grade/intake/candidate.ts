@@ -1,4 +1,3 @@
-/** The form in which the grader runs a submission. */
 import type { ByLanguage } from "../../submission/languages";
 
 /** A submission that is ready to run. If it isn't in TypeScript, it includes its compiler's version. */

@@ -21,7 +21,6 @@ export function candidatesOf(
   return submissions.map(({ name, path }) => candidateOf(name, path, join(staging, folderName(name)), protocol, lent));
 }
 
-/** The maximum number of ignored files that a note lists. */
 const IGNORED_MAX = 50;
 
 /**

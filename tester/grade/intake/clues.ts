@@ -11,7 +11,7 @@ export interface Clues {
   submitters?: readonly Submitter[] | undefined;
   /** The gradebook's student whose id or login appears in the submission's name. */
   inGradebook?: Submitter | undefined;
-  /** See {@link sharedStart}. */
+  /** The prefix that most submission names share, which is probably the assignment's name. */
   start?: string | undefined;
   /** The student whom the instructor named with --match. "" means no one. */
   confirmed?: string | undefined;

@@ -18,7 +18,6 @@ const LINES_MAX = 100_000;
 /** The separator between the names of a team's members. */
 export const TOGETHER = " + ";
 
-/** The metadata of one submission folder. */
 export interface Exported {
   /** The name and the student number, such as `Ada Lovelace_201`. A team's members are joined with {@link TOGETHER}. */
   owner: string;
@@ -102,7 +101,6 @@ export function gradescopeExport(folder: string): ReadonlyMap<string, Exported> 
   return new Map(entriesIn(file).map(([name, entry]) => [name, exported(name, entry, `${file}, ${name}`)]));
 }
 
-/** @throws FileError */
 function exported(folder: string, entry: unknown, place: string): Exported {
   const read = entrySchema.safeParse(withoutColons(entry));
   if (!read.success) throw damaged(place, `Its ${String(read.error.issues[0].path[0] ?? "entry")} can't be read`);

@@ -11,7 +11,6 @@ import { platformNames, type PlatformName } from "./platform-name";
 import { collectSubmission, isEntryFile } from "./submission";
 import { UsageError } from "../../base/usage-error";
 
-/** One student's or team's submission. */
 export interface HandedIn extends Clues {
   /** The submission's name, without an archive's extension. */
   name: string;
@@ -23,7 +22,6 @@ export interface HandedIn extends Clues {
   submittedAtMs?: number | undefined;
 }
 
-/** The contents of a folder of submissions. */
 export interface Holdings {
   /** Sorted by code unit, so that the order doesn't depend on the locale. */
   submissions: HandedIn[];
@@ -35,10 +33,8 @@ export interface Holdings {
   unlisted: string[];
 }
 
-/** System files that aren't submissions. */
 const LITTER = ["__MACOSX", "Thumbs.db", "desktop.ini", METADATA_FILE];
 
-/** One file or subfolder in the folder of submissions. */
 interface Entry extends Omit<PlatformName, "platform">, Partial<Omit<Exported, "owner">> {
   platform?: PlatformName["platform"];
   name: string;

@@ -9,10 +9,8 @@ import { joined, line, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
 
-/** The maximum number of names that a message lists. */
 const NAMES_SHOWN = 5;
 
-/** Lists the first few names for a message. */
 export function someNames(names: readonly string[]): Shown {
   return joined(few(names.map(showName), NAMES_SHOWN), ", ");
 }

@@ -1,6 +1,5 @@
 /** Parses the file names that Canvas and Moodle give to submissions. */
 
-/** The parts of such a file name. */
 export interface PlatformName {
   platform: "Canvas" | "Moodle";
   /** The student or the team, with a number: `lovelaceada_12345`. */
@@ -54,8 +53,8 @@ function readingsOf(name: string): PlatformName[] {
 }
 
 /**
- * Chooses the parse whose attachment id is closer to the others in the download. If there are no others, a number of up to three
- * digits is assumed to be part of a team's name.
+ * Picks the parse whose attachment id is closer to the download's typical id. If there is nothing to compare with, a number of up
+ * to three digits is taken as part of a team's name.
  */
 function likelier([plain, numbered]: readonly PlatformName[], usualOrder: number | undefined): PlatformName {
   if (usualOrder === undefined) return /_\d{1,3}$/.test(plain.owner) && numbered.order > plain.order ? numbered : plain;

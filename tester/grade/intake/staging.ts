@@ -1,11 +1,10 @@
-/** Writes a submission's files to the folder in which they are run. */
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { makeFolder } from "../../base/make-folder";
 import { withFile } from "../../base/machine-error";
 import type { SubmittedFile } from "./submission";
 
-/** @param folder a folder for this submission alone */
+/** Writes a submission's files to the folder in which they are run, which no other submission may share. */
 export function stage(files: readonly SubmittedFile[], folder: string): void {
   makeFolder(folder);
   for (const { name, text } of files) {

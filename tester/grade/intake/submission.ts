@@ -18,7 +18,6 @@ import { serviceFiles } from "../../course/roles";
 export { FILE_BYTES_MAX } from "../../submission/source-text";
 export { isEntryFile, type SubmittedFile } from "../../submission/take";
 
-/** The maximum number of zip entries with invalid paths that a note lists. */
 const STRAYS_MAX = 20;
 
 /** Returns the submission's hash: the SHA-256 of its files' names and contents, in hex. */
@@ -31,7 +30,6 @@ export function shortHash(hash: string): string {
   return hash.slice(0, 12);
 }
 
-/** The files to grade from a folder or a zip, and the files that were ignored. */
 export interface Submission extends Taken {
   /** The folder that holds the files. Absent for a zip. */
   folder?: string | undefined;
@@ -39,7 +37,6 @@ export interface Submission extends Taken {
   fault?: string | undefined;
 }
 
-/** An opened submission, with notes on how it was found. */
 interface Found {
   tree: Tree;
   notes: string[];

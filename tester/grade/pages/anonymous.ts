@@ -9,10 +9,7 @@ function orderOf({ submission, submissionHash }: Grade): string {
   return sha256([`${submissionHash}\n${submission}`]);
 }
 
-/**
- * Returns the grades with names replaced by numbers, and without any text from the submissions. Points and verdicts are
- * unchanged.
- */
+/** Replaces the names with numbers, and removes all text that came from the submissions. Points and verdicts stay. */
 export function withoutNames(grades: readonly Grade[]): Grade[] {
   const digits = String(grades.length).length;
   const inOrder = [...grades].sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));

@@ -21,7 +21,7 @@ export interface TestColumn {
   points: number;
   /** The number of submissions that the test ran on. */
   ran: number;
-  /** This count and the next three add up to `ran`. */
+  /** `passed`, `failed`, `notStarted` and `unknown` add up to `ran`. */
   passed: number;
   failed: number;
   notStarted: number;
@@ -37,7 +37,6 @@ export interface ClassData {
 
 export interface SubmissionData {
   name: string;
-  /** The link to the submission's page. */
   page: string;
   /** `null` if the submission has no grade. */
   points: number | null;

@@ -1,3 +1,4 @@
+/** Assembles the class report from its sections. */
 import { documentOf, escape, type PageParts } from "../../report/markup";
 import { displayed } from "../../base/text/displayed";
 import type { Grade } from "../result";
@@ -18,7 +19,6 @@ import { columnsOf } from "./test-column";
 import { lawsSection, testsSection } from "./sections/tests-section";
 import { thoroughnessSection } from "./sections/thoroughness-section";
 
-/** The class report's inputs besides the grades. */
 export interface ClassPageOptions extends PageParts {
   /** Returns a submission's folder for use in commands, or undefined in an anonymous report. */
   implOf: (submission: string) => string | undefined;
@@ -68,7 +68,7 @@ export function classPage(
     leftOutSection(grades),
     absentSection(named),
     adjustmentsSection(grades),
-    // Students see the anonymous report, and a program could encode a hidden seed in these numbers.
+    // Students may see the anonymous report, and a program could leak a hidden seed through these statistics.
     isAnonymous ? "" : thoroughnessSection(grades),
   ];
   const main = sections.filter((section) => section !== "").join("\n");

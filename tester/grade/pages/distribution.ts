@@ -1,4 +1,5 @@
-/** One bar of a histogram of points. */
+/** The median and the histogram of points. */
+
 export interface Bin {
   /** The range of points, such as `0`, `1–9` or `100`. */
   label: string;
@@ -8,7 +9,6 @@ export interface Bin {
 /** The maximum number of bins between zero and full points. */
 const BETWEEN_MAX = 10;
 
-/** Returns the median, or undefined for an empty list. */
 export function medianOf(values: readonly number[]): number | undefined {
   if (values.length === 0) return undefined;
   const sorted = [...values].sort((a, b) => a - b);

@@ -16,7 +16,7 @@ export interface TestCluster {
 export interface Cluster {
   /** The first rule that was broken, or the law's title if the diagnosis found none. */
   cause: string;
-  /** The sections of the paper that state the cause, if it is a law. A grade doesn't store a rule's section. */
+  /** The cause's sections in the Raft paper. Empty unless the cause is a law, since grades store no others. */
   sources: string[];
   /** The indexes of all affected submissions, in ascending order and without duplicates. */
   submissions: number[];
@@ -25,7 +25,6 @@ export interface Cluster {
   tests: TestCluster[];
 }
 
-/** A law, with counts of its violations in the class. */
 export interface LawCount {
   title: string;
   source: string;
@@ -34,7 +33,6 @@ export interface LawCount {
   tests: number;
 }
 
-/** One failed test of one submission. */
 interface Failed {
   submission: number;
   /** The submission's total. */

@@ -3,7 +3,6 @@ import { groupBy } from "../../base/group-by";
 import { failedOnHiddenSeed } from "../hidden-run";
 import type { LabGrade, TestGrade } from "../result";
 
-/** Tests that failed for the same reason. */
 export interface FailureGroup {
   /** The test whose failure is shown in full. */
   shown: TestGrade;

@@ -1,6 +1,6 @@
 import type { ClassData, TestColumn } from "./class-data";
 
-/** Returns the share of submissions that ran the test and didn't pass it, or 0 if none ran it. */
+/** Returns the fraction of the test's submissions that didn't pass it, or 0 if it never ran. */
 export function failureRate({ ran, passed }: Pick<TestColumn, "ran" | "passed">): number {
   return ran === 0 ? 0 : (ran - passed) / ran;
 }
@@ -14,10 +14,7 @@ export function mostFailedFirst<T extends Pick<TestColumn, "ran" | "passed">>(te
 export type RowOrder = "points" | "name";
 export type ColumnOrder = "lab" | "rate";
 
-/**
- * Returns the submissions' indexes from top to bottom. Ties keep their order. When sorting by points, ungraded submissions go
- * last.
- */
+/** Returns the submissions' indexes from top to bottom. Ties keep their order, and ungraded submissions rank below 0 points. */
 export function rowsBy(order: RowOrder, { submissions }: ClassData): number[] {
   const rows = submissions.map((_, i) => i);
   if (order === "name") return rows;

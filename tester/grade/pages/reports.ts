@@ -67,9 +67,8 @@ export function timelineFile(token: string): string | undefined {
 }
 
 /**
- * Returns the relative link to a failed test's timeline, or undefined if there is no such file.
- * @param folder the folder of the page that contains the link
- * @param beside the prefix to put before the timeline's path
+ * Returns the link from a page in `folder` to a failed test's timeline, or undefined if there is no such file.
+ * @param beside the path from `folder` to the folder whose timelines to use, or "" for its own
  */
 function timelineIn(folder: string, beside: string, { failure }: TestGrade): string | undefined {
   const file = failure && timelineFile(failure.token);

@@ -1,3 +1,4 @@
+/** The page with one submission's results. */
 import { DEFAULT_IMPL, linkCommand } from "../../report/run-commands";
 import { isOnline } from "../../course/registry";
 import { counted } from "../../base/text/counted";
@@ -15,7 +16,6 @@ import { markOf } from "./test-column";
 import { commandMarkup, nameMarkup, replayMarkup, visibleName } from "./markup";
 import { MARKS } from "./class-data";
 
-/** The inputs of a submission's page besides the grade. */
 export interface StudentPageOptions {
   style: string;
   /** The submission's folder for use in commands. Only the instructor's page has it. */
@@ -26,10 +26,7 @@ export interface StudentPageOptions {
   timelineOf: (test: TestGrade) => string | undefined;
 }
 
-/**
- * Returns the page of one submission: its points, verdicts and failures, without the details that would reveal a hidden seed. The
- * page mentions no other student and has no script.
- */
+/** The page has no script, mentions no other student, and reveals no hidden seed unless `showHidden` is set. */
 export function studentPage(all: Grade, options: StudentPageOptions): string {
   const grade = options.showHidden ? all : forStudents(all);
   const { submission, submissionHash, notes, labs } = grade;
@@ -150,7 +147,7 @@ function testHeading(lab: LabGrade, test: TestGrade): string {
   return `${sign} ${escape(test.title)} <span class="faint">${escape(where)}, ${word}</span>`;
 }
 
-/** Without a diagnosis, we know only that the tests break the same law. */
+/** Returns a group's heading. It says "law" if there is no diagnosis, since the tests may then fail for different reasons. */
 function causeHeading(lab: LabGrade, { scenario, failure }: TestGrade, tests: number): string {
   const { sign, word } = MARKS[markOf(lab, scenario)];
   const shared = failure!.cause === failure!.violation.title ? "law" : "requirement";

@@ -27,10 +27,8 @@ import { groundOf, type GraderKit } from "../execute/grader-kit";
 import type { Grading } from "../../settings";
 import { sha256 } from "../../base/platform/sha256";
 
-/** Which failed tests get a timeline: the first of each lab part, all, or none. */
 type TimelineChoice = Grading["pages"]["timelines"];
 
-/** A timeline that the grades folder should contain. */
 export interface WantedTimeline {
   submission: string;
   /** The SHA-256 of the submission's files, in hex. */
@@ -46,21 +44,19 @@ export interface WantedTimeline {
   key: string;
 }
 
-/** The resources for drawing timelines. */
 export interface TimelineMeans {
   /** The folder with the grades and the copies of the submissions. */
   folder: string;
   atOnce: number;
   confinement: Confinement;
-  /** The script and the style sheet of a timeline page. */
   parts: PageParts;
   signal: AbortSignal;
   done(): void;
 }
 
 /**
- * Returns the timelines that a class should have. A run that the watchdog killed has no trace, so it gets none. Timelines of
- * hidden tests go to the instructor's folder, and so do those of hidden seeds, unless `showHidden` is set.
+ * Returns the timelines that a class should have. Those of hidden tests go to the instructor's folder, and so do those of hidden
+ * seeds, unless `showHidden` is set.
  */
 export function wantedTimelines(
   grades: readonly Grade[],
@@ -97,7 +93,7 @@ function wanted(
   return { submission, hash: submissionHash, lab, test, token, reader, file, key: sha256([ground]) };
 }
 
-/** Returns a timeline's last line. A file that has this line was written completely. */
+/** Returns a timeline's last line, which shows that the file was written completely. */
 function lastLine(key: string): string {
   return `<!-- raftlab timeline ${key} -->\n`;
 }
@@ -128,12 +124,10 @@ export function removeOtherTimelines(all: readonly WantedTimeline[], folder: str
   }
 }
 
-/** Returns the timelines that still have to be drawn. */
 export function missingTimelines(all: readonly WantedTimeline[], folder: string): WantedTimeline[] {
   return all.filter(({ file, key }) => keyIn(join(folder, file)) !== key);
 }
 
-/** A timeline that couldn't be drawn. */
 export interface MissedTimeline {
   wanted: WantedTimeline;
   /** The machine error, as a sentence. Absent if the problem was that the failure didn't reproduce. */

@@ -10,7 +10,6 @@ import type { Enrolled, Roster } from "./roster";
 import type { Student } from "./student";
 import { NEAR_MS } from "./table/time-column";
 
-/** A student who has several submissions, with their names. */
 interface Double {
   student: Student;
   submissions: string[];
@@ -42,7 +41,6 @@ export interface Course {
   worth?: Readonly<Record<string, number>>;
 }
 
-/** A submission with its students. */
 interface Owned extends HandedIn {
   owners: readonly Enrolled[];
   candidates: readonly Enrolled[];
@@ -93,7 +91,7 @@ function guessesIn(held: readonly HandedIn[], { directory }: Roster): string[] {
   return held.flatMap((each) => {
     const match = matchOf(directory, each.name, each);
     if (each.confirmed === undefined) return matchInWords(each.name, match, { directory, option: "--match" });
-    // Mismatches with ids that only the gradebook knows are reported when the gradebook is filled in.
+    // Ignore the gradebook here. Conflicts with its ids are reported when it is filled in.
     const own = matchOf(directory, each.name, { ...each, confirmed: undefined, inGradebook: undefined });
     return overruledInWords(each.name, match.owners, isExact(own) ? own.owners : []);
   });

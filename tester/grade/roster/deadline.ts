@@ -19,7 +19,6 @@ export function extendedTo(extension: string, dueMs: number, zone?: Zone): numbe
   return moment;
 }
 
-/** The known facts about when a submission arrived. */
 interface Submitted {
   /** The platform marked the submission as late. */
   isLate: boolean;

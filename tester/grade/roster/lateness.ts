@@ -11,14 +11,12 @@ export const latenessSchema = z.object({
 
 export type Lateness = z.infer<typeof latenessSchema>;
 
-/** The deadline and the late penalty. */
 export interface LateRule extends TimeHabits {
   dueMs?: number | undefined;
   /** The penalty for each day or part of a day, as a percentage of the points earned. */
   percentADay: number;
 }
 
-/** Describes the lateness and its penalty in a sentence for the student. */
 export function latenessInWords({ days, percent }: Lateness): string {
   if (days === undefined) return "The submission was late.";
   const cost = percent === 0 ? "" : `, which costs ${percent}% of its points`;

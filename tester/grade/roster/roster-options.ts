@@ -51,7 +51,6 @@ export function readTable<T extends { account: readonly string[] }>(
   }
 }
 
-/** Reports which parts of a table were used and which were ignored. */
 export function tellAccount(heading: Shown, account: readonly string[], listener: Listener): void {
   listener.note(heading);
   for (const sentence of account) listener.note(line`  ${shownLine(sentence)}`);
@@ -67,7 +66,6 @@ export function rosterFrom(file: string | undefined, options: TimeOptions, liste
   return roster;
 }
 
-/** The maximum number of names that a message lists. */
 const NAMES_SHOWN = 10;
 
 function listOf(names: readonly string[]): Shown {

@@ -9,7 +9,6 @@ import { listOf, Table, type Source } from "./table/table";
 import type { TimeOptions } from "./table/time-column";
 import { RosterTimes, type Times, type UnreadColumn } from "./table/times";
 
-/** A student on the roster. */
 export interface Enrolled extends Person, Times {
   /** The student's dialect of Raft, or "" for the course's default. */
   dialect: string;
@@ -19,13 +18,11 @@ export interface Enrolled extends Person, Times {
 const STAFF =
   /^(ta$|teach|instruct|tutor|grader|reader|observer|designer|admin|manager|staff|non-editing|trainer|dozent|enseignant|profes)/i;
 
-/** A student, with their row in the table. */
 interface Listed {
   row: Row;
   student: Enrolled;
 }
 
-/** The students of a class, who can be looked up by the names of their submissions. */
 export class Roster {
   readonly students: readonly Enrolled[];
   /** Messages that report which parts of the file were used and which were ignored. */
@@ -60,7 +57,6 @@ export class Roster {
   }
 }
 
-/** @throws RowError */
 function listedIn(table: Table, row: Row, times: RosterTimes): Listed[] {
   const person = personIn(table, row);
   if (person === undefined) {

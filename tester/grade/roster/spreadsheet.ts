@@ -4,7 +4,6 @@ import { TableError } from "./table/sheet";
 import type { Source } from "./table/table";
 import { workbookSheets } from "./table/workbook";
 
-/** The size limit for a roster or a gradebook. */
 const FILE_BYTES_MAX = 16 * 2 ** 20;
 
 /** File signatures, in hex. */

@@ -13,7 +13,6 @@ import { printData, sayAside } from "../../say";
 import { forgottenFrom, resourcesFrom, saltIn, targetFrom, timeZoneFrom, type ResourceOptions } from "./options";
 import { lineOf, printer } from "./printer";
 
-/** The raw command-line options of `raftlab grade`. */
 type GradeAsked = ChoiceTexts &
   ResourceOptions &
   Pick<GradeOptions, "out" | "salt" | "only" | "force" | "failed" | "compare" | "queue"> & {
@@ -21,11 +20,9 @@ type GradeAsked = ChoiceTexts &
     verify?: string;
   };
 
-/** The raw command-line options of `raftlab grade-one`. */
 type GradeOneAsked = ChoiceTexts &
   ResourceOptions & { write?: string[]; name?: string; salt?: string; saltFile?: string };
 
-/** Runs `raftlab grade SUBMISSIONS --out GRADES` and returns the exit code. */
 export async function grade(folder: string, asked: GradeAsked): Promise<number> {
   const options = {
     ...withValues({ ...asked, timeZone: asked.timeZone === undefined ? undefined : timeZoneFrom(asked.timeZone) }),
@@ -37,7 +34,6 @@ export async function grade(folder: string, asked: GradeAsked): Promise<number> 
   return exitCode;
 }
 
-/** Runs `raftlab grade-one DIR --write gradescope=results.json` and returns the exit code. */
 export async function gradeSubmission(submission: string, asked: GradeOneAsked): Promise<number> {
   const path = checkSubmission(submission);
   const salt = asked.salt ?? saltIn(asked.saltFile) ?? process.env.RAFTLAB_SALT;
@@ -53,7 +49,6 @@ export async function gradeSubmission(submission: string, asked: GradeOneAsked):
   return exitCode;
 }
 
-/** Runs `raftlab merge GRADES… --out GRADES` and returns the exit code. */
 export function merge(folders: readonly string[], options: MergeOptions): number {
   return mergeFolders(folders, { ...withSettings(options), env: process.env }, printer);
 }

@@ -1,10 +1,9 @@
-/** Options from earlier releases. They are hidden from the help, map to the current options, and print the new name. */
+/** Options from earlier releases. They still work, but are hidden from the help and print the name of their replacement. */
 import { join } from "node:path";
 import { Option, type Command } from "commander";
 import { line, shown, shownLine } from "../../../base/text/shown";
 import { sayAside } from "../../say";
 
-/** Old options of `grade`, each with its replacement. */
 const RENAMED = [
   ["--canvas <csv>", "--gradebook"],
   ["--canvas-assignment <name>", "--gradebook-column"],
@@ -22,10 +21,7 @@ function addRenamed(command: Command, flags: string, successor: string): void {
   });
 }
 
-/**
- * The default value of --pages-for used to put hidden seeds in `students/`. Now neither value does, regardless of the course
- * settings.
- */
+/** `--pages-for` used to decide whether `students/` shows hidden seeds. Now it turns them off, whatever its value. */
 function addPagesFor(command: Command): void {
   const option = new Option("--pages-for <whom>").choices(["instructor", "students"]).conflicts("showHiddenRuns");
   command.addOption(option.hideHelp()).hook("preAction", () => {

@@ -8,7 +8,6 @@ import { chooseJobs } from "../../../run/jobs";
 import { confinementFrom } from "../../../run/sandbox/choose-confinement";
 import { readFileUpTo, STANDARD_INPUT, textIn } from "../../../base/platform/text-file";
 
-/** The raw command-line options that set the resources for grading. */
 export interface ResourceOptions {
   jobs?: string;
   timeout: string;

@@ -16,7 +16,6 @@ export const printer: Listener = {
   },
 };
 
-/** Returns a one-line summary of a graded lab part. */
 export function lineOf({ submission, result, cost }: Unit): Shown {
   const { lab, status, earned, points, because = "" } = result;
   const what = status === "graded" ? line`${earned} of ${points} points` : line`${status}: ${shown(because)}`;

@@ -28,7 +28,7 @@ export function queueAddress(url: string, password?: string): QueueAddress {
   return { url, password: own || password, shown: `${parsed.protocol}//${parsed.host}` };
 }
 
-/** Redis may quote a rejected command in its error, including the password. */
+/** Hides the password in an error message. Redis may quote the command that it rejected, including the password. */
 export function withoutPassword(text: string, { password }: QueueAddress): string {
   return password ? text.replaceAll(password, "…") : text;
 }

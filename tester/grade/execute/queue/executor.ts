@@ -19,7 +19,6 @@ import { queueName, type GradingJob } from "./job";
 import { briefly, connect, packages, refusalReporter, type Tell } from "./redis";
 import { versionsIn, type GraderKit } from "../grader-kit";
 
-/** How often the grader polls the queue. */
 const POLL_EVERY_MS = 250;
 /** How often the grader checks that a worker is connected. */
 const COUNT_EVERY_MS = 10_000;
@@ -38,7 +37,6 @@ const JOB_OPTIONS: JobsOptions = {
 const ENDED: JobType[] = ["completed", "failed"];
 const ANYWHERE: JobType[] = ["waiting", "active", "delayed", ...ENDED];
 
-/** A lab part that the grader waits for. */
 interface Waiter {
   job: GradingJob;
   /** True if this grader added the job. Otherwise the job may be left over from an interrupted grader. */
@@ -46,7 +44,6 @@ interface Waiter {
   settle(done: Done | undefined): void;
 }
 
-/** Puts lab parts in the queue, and waits for their results. */
 export class QueueExecutor {
   private readonly waiting = new Map<string, Waiter>();
   private readonly timers: NodeJS.Timeout[];

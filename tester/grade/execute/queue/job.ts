@@ -4,7 +4,6 @@ import type { LabPlan } from "../../plan";
 import { versionsIn, type GraderKit } from "../grader-kit";
 import type { Earlier } from "../reuse";
 
-/** Everything that a worker needs to grade a lab part. */
 export interface GradingJob {
   submission: string;
   hash: string;

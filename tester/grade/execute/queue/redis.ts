@@ -3,16 +3,13 @@ import type { Redis, RedisOptions } from "ioredis";
 import { withoutPassword, type QueueAddress } from "./address";
 import { UsageError } from "../../../base/usage-error";
 
-/** The timeout for the first connection. */
 const CONNECT_MS = 5_000;
-/** The delay between attempts to reconnect. */
 const RETRY_MS = 500;
 /** How long a closed connection may keep the process alive. */
 const DISCONNECT_MS = 200;
-/** The timeout for a nonessential reply. */
+/** How long to wait for a reply that we can do without. */
 const ANSWER_MS = 2_000;
 
-/** Prints a sentence for the user. */
 export type Tell = (sentence: string) => void;
 
 /** @throws UsageError if the packages aren't installed */

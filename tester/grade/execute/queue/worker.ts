@@ -21,7 +21,6 @@ type Executor = Pick<LocalExecutor, "check" | "execute" | "close">;
 
 export interface WorkerMeans {
   kit: GraderKit;
-  /** The number of lab parts to grade in parallel. */
   atOnce: number;
   /** Creates the local executor, which stops when `signal` aborts. */
   executorFor(signal: AbortSignal): Executor;
@@ -62,7 +61,7 @@ export async function work(address: QueueAddress, means: WorkerMeans): Promise<v
   runner.broken.signal.throwIfAborted();
 }
 
-/** A worker's lifetime, from its start until it is stopped or its machine fails. */
+/** Runs a worker's jobs until the worker is stopped or its machine fails. */
 class JobRunner {
   readonly executor: Executor;
   readonly broken = new AbortController();
@@ -86,7 +85,7 @@ class JobRunner {
     this.underWay.set(id, grading);
     const done = await grading;
     if (done !== undefined) return done;
-    // This doesn't use up one of the job's attempts.
+    // Return the job to the queue. This doesn't use up one of its attempts.
     await job.moveToWait(token);
     throw new (packages().bull.WaitingError)();
   }

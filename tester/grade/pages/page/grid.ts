@@ -20,7 +20,6 @@ const SMALLEST = { widthPx: 3, heightPx: 2 };
 /** The smallest row height or column width at which a label is legible. */
 export const LEGIBLE_PX = 11;
 
-/** Fits the grid into a view. */
 export function gridFor(size: Size, view: { widthPx: number; heightPx: number }, rows: number, columns: number): Grid {
   const namesPx = Math.min(200, Math.round(view.widthPx * 0.35));
   if (size === "names")
@@ -33,7 +32,6 @@ export function gridFor(size: Size, view: { widthPx: number; heightPx: number },
   return { widthPx, heightPx: fit(view.heightPx - topPx - 1, rows, SMALLEST.heightPx), leftPx, topPx, rows, columns };
 }
 
-/** Returns the cell at a point, or undefined if the point is outside the grid. */
 export function cellAt(grid: Grid, xPx: number, yPx: number): { row: number; column: number } | undefined {
   const column = Math.floor((xPx - grid.leftPx) / grid.widthPx);
   const row = Math.floor((yPx - grid.topPx) / grid.heightPx);

@@ -1,4 +1,4 @@
-/** The class report's heat map of submissions and tests. */
+/** The class report's heat map of submissions and tests: its order, scrolling and selection. */
 import { element, find } from "../../../report/element";
 import { MARKS, type ClassData, type Mark } from "../class-data";
 import { columnsBy, rowsBy, type ColumnOrder, type RowOrder } from "../heat-order";
@@ -21,7 +21,6 @@ const STEPS: Readonly<Record<string, readonly [rows: number, columns: number]>> 
 /** Room for a scrollbar and the frame's border. */
 const SCROLLBAR_PX = 20;
 
-/** Handles the heat map's order, scrolling and selection. */
 export class HeatMap {
   private readonly frame = find("heat-frame");
   private readonly painter: HeatPainter;

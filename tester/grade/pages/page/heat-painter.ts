@@ -1,7 +1,7 @@
+/** Draws the visible part of the heat map on a canvas. */
 import { MARKS, type ClassData, type Mark } from "../class-data";
 import { LEGIBLE_PX, type Grid } from "./grid";
 
-/** The state of the heat map that the painter draws. */
 export interface Picture {
   grid: Grid;
   /** The size and the scroll offset of the visible area. */
@@ -19,7 +19,6 @@ interface Colours {
   ink: string;
 }
 
-/** Draws the visible part of the heat map on the canvas. */
 export class HeatPainter {
   private readonly context: CanvasRenderingContext2D;
   private colours = new Map<string, Colours>();
@@ -186,7 +185,6 @@ export class HeatPainter {
   }
 }
 
-/** Returns the indexes of the visible rows or columns. */
 function inView(count: number, sizePx: number, scrolledPx: number, viewPx: number): number[] {
   const first = Math.max(0, Math.floor(scrolledPx / sizePx));
   const end = Math.min(count, Math.ceil((scrolledPx + viewPx) / sizePx));

@@ -26,7 +26,6 @@ function nameOfNumber({ tests }: ClassData, number: number): string {
   return `${tests[number].lab}/${tests[number].scenario}`;
 }
 
-/** Returns a submission's name as a link to its page. */
 export function linkTo({ name, page }: SubmissionData): HTMLElement {
   return Object.assign(element("a", "", element("bdi", "", name)), { href: page });
 }

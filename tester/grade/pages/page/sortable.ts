@@ -1,12 +1,10 @@
-/** Returns a cell's sort key. */
+/** Makes the column headers sort a table: numbers descending, text ascending. A second click reverses the order. */
+
 function valueOf(row: HTMLTableRowElement, column: number): string {
   const cell = row.cells[column];
   return cell.dataset.value ?? cell.textContent ?? "";
 }
 
-/**
- * Makes the column headers sort the table. Numbers first sort descending and text ascending. A second click reverses the order.
- */
 export function makeSortable(table: HTMLTableElement): void {
   const heads = [...table.tHead!.rows[0].cells];
   for (const [column, head] of heads.entries()) {

@@ -4,7 +4,6 @@ import type { Student } from "../../roster/student";
 
 const COLUMNS = ["name", "id", "login", "section"] as const;
 
-/** Returns "" if everyone submitted. Empty columns are left out. */
 export function absentSection(absent: readonly Student[]): string {
   if (absent.length === 0) return "";
   const columns = COLUMNS.filter((column) => absent.some((student) => student[column] !== ""));

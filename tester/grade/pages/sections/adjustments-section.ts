@@ -6,7 +6,6 @@ import { nameLink } from "../markup";
 
 const HEAD = `<th scope="col">submission</th><th scope="col" class="number">before</th><th scope="col" class="number">after</th><th scope="col">why</th>`;
 
-/** Returns "" if no total was adjusted. */
 export function adjustmentsSection(grades: readonly Grade[]): string {
   const rows = grades.filter(({ adjustments }) => adjustments !== undefined).map(rowOf);
   if (rows.length === 0) return "";

@@ -6,7 +6,6 @@ import type { Student } from "../../roster/student";
 import { takenByCap } from "../../safety-cap";
 import { nameLink } from "../markup";
 
-/** A reason why a submission needs attention. */
 interface Concern {
   title: string;
   /** Markup that explains the title, or says what to do. */

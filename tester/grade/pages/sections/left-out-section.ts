@@ -1,3 +1,4 @@
+/** The class report's lists of lab parts and tests that have no regular result, with the reason for each. */
 import { groupBy } from "../../../base/group-by";
 import { counted } from "../../../base/text/counted";
 import { escape, table } from "../../../report/markup";
@@ -6,7 +7,6 @@ import { dependsOnMachine } from "../../execute/repetition";
 import type { Grade, LabGrade } from "../../result";
 import { nameLink } from "../markup";
 
-/** One row of a list: the submission, its lab parts or test, and the reason. */
 interface Line {
   submission: string;
   what: string;
@@ -18,7 +18,6 @@ const OPEN_MAX = 20;
 
 const RETRY = "Run the same command again to retry.";
 
-/** Lists the lab parts and tests that have no regular result, with the reason for each. */
 export function leftOutSection(grades: readonly Grade[]): string {
   const lists = [
     list("No grade: raftlab can’t test the lab part", "Grading again won’t help.", linesOf(grades, "unsupported")),

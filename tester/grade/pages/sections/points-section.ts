@@ -1,9 +1,9 @@
+/** The class report's histograms of points. */
 import { escape } from "../../../report/markup";
 import { counted } from "../../../base/text/counted";
 import { isGraded, pointsOf, rounded, type Grade } from "../../result";
 import { distributionOf, medianOf, type Bin } from "../distribution";
 
-/** One histogram, for a lab part or for the total. */
 interface Panel {
   title: string;
   /** The points of the submissions that have a grade. */

@@ -5,7 +5,6 @@ import { TOGETHER } from "../../intake/gradescope-export";
 import { hasAllPoints, isGraded, noGradeWords, pointsOf, type Grade, type LabGrade } from "../../result";
 import { nameLink, visibleName } from "../markup";
 
-/** Returns a table of all submissions that the reader can sort and filter. */
 export function submissionsSection(grades: readonly Grade[]): string {
   const labs = grades[0].labs.map(({ lab, points }) => ({ title: lab, most: points }));
   const columns = [{ title: "total", most: pointsOf(grades[0]).points }, ...labs];

@@ -55,7 +55,6 @@ function listed(title: string, tests: readonly TestColumn[]): string {
     : `<p>${head}: ${said}</p>`;
 }
 
-/** Returns the table of broken laws. */
 export function lawsSection(laws: readonly LawCount[]): string {
   if (laws.length === 0) return "";
   const rows = laws.map(

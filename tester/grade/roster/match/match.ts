@@ -30,7 +30,6 @@ export function guess<T>(found: readonly T[], reason: string): Match<T> | undefi
   return { owners: found, candidates: [], reasons: [reason] };
 }
 
-/** Combines the matches of a team's members. */
 export function together<T>(matches: readonly Match<T>[]): Match<T> {
   const all = <V>(of: (match: Match<T>) => readonly V[]): V[] => [...new Set(matches.flatMap(of))];
   return {

@@ -21,7 +21,7 @@ export function matchOf<T extends Known>(directory: Directory<T>, submission: st
 function throughGradebook<T extends Known>(directory: Directory<T>, student: Known, own: Match<T>): Match<T> {
   const linked = sameStudent(directory, student);
   if (isExact(linked)) return linked;
-  // A matching name adds nothing if the submission's own number has already ruled that student out.
+  // Don't let a matching name override the submission's own number, which has already ruled that student out.
   if (linked === NOBODY || (linked.reasons.includes(SAME_NAME) && own.candidates.length === 1)) return own;
   return { ...linked, reasons: [`the gradebook lists it under ${fullLabelOf(student)}`, ...linked.reasons] };
 }
@@ -108,7 +108,7 @@ class OwnerFinder<T extends Known> {
   private numbered(submission: string): Match<T> | undefined {
     const { directory } = this;
     const [, name, number] = /^(.+)_([^_\s]+)$/.exec(submission) ?? [];
-    // Canvas's anonymous grading generates a code, which may look like a number.
+    // With anonymous grading, Canvas uses `anon` and a random code, which may look like a number.
     if (name === undefined || name === "anon") return undefined;
     const looksLikeCanvas = this.looksLikeCanvas(submission);
     const isCanvasId = looksLikeCanvas && directory.hasCanvasIds;
@@ -125,7 +125,7 @@ class OwnerFinder<T extends Known> {
     return guess(fitting, SAME_NAME) ?? this.byNumberAlone(name, numbered);
   }
 
-  /** Merged grades don't say which platform a name comes from. */
+  /** Guesses from the name if the platform is unknown, as it is for merged grades. */
   private looksLikeCanvas(submission: string): boolean {
     const { platform } = this.clues;
     return platform === undefined ? /^[^\s\p{Lu}]+_\d+$/u.test(submission) : platform === "Canvas";
@@ -139,7 +139,7 @@ class OwnerFinder<T extends Known> {
     return platform === undefined && (person.ids ?? []).some((id) => handleOf(id).length === handleOf(number).length);
   }
 
-  /** A platform's or a team's number may equal a student's id by chance, so the rest of the name must be compatible. */
+  /** Requires the rest of the name to fit too, because a platform's or a team's number may equal an id by chance. */
   private byNumberAlone(name: string, numbered: readonly T[]): Match<T> | undefined {
     const isTeam = /^(team|group|gruppe)$/i.test(name) || this.clues.platform === "Moodle";
     const fits = (person: T): boolean =>
@@ -169,7 +169,7 @@ class OwnerFinder<T extends Known> {
     const lists = wordsOf(name).map(this.directory.byWord);
     const [rarest = []] = lists.filter(({ length }) => length > 0).sort((a, b) => a.length - b.length);
     const pieces = cutsOf(name).flatMap(([before, after]) => [after, before]);
-    // A platform's own number says nothing about a student's id.
+    // A number from Canvas or Moodle may equal a student's id by chance, so it doesn't count.
     const isClue = (piece: string, person: T): boolean =>
       /\D/.test(piece) || (this.clues.platform === undefined && participantNumberOf(person) === "");
     const withHandle = pieces.flatMap((piece) =>

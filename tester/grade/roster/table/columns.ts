@@ -46,7 +46,6 @@ const NAMES = {
 
 export type Meaning = keyof typeof NAMES;
 
-/** The kinds of columns that identify a student. */
 export const IDENTITY: readonly Meaning[] = ["name", "first", "last", "id", "login"];
 
 /** Returns the letters and digits of a text, in lower case and without accents. */
@@ -69,9 +68,7 @@ const KNOWN: ReadonlyMap<string, Known> = new Map(
   ),
 );
 
-/**
- * Canvas puts an assignment's number after its name. Its total columns may have a year in that position, so they are excluded.
- */
+/** Matches a Canvas assignment, `Raft (4711)`, but not a total that ends in a year, such as `Final Score (2026)`. */
 const ASSIGNMENT = /^(?!.*(?:Current|Final|Override) (?:Score|Points|Grade) )(.*)\((\d+)\)$/s;
 
 /** Returns the name and the number of a Canvas assignment, or undefined for any other column. */

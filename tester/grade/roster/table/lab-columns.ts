@@ -3,13 +3,11 @@ import { assignmentIn, keyOf, knownAs, type Meaning } from "./columns";
 import { inQuotes, TableError } from "./sheet";
 import type { Column, Table } from "./table";
 
-/** The names of lab parts, such as `2a`. */
 export interface Labs {
   graded: readonly string[];
   all: readonly string[];
 }
 
-/** The columns that apply to one lab part. */
 export interface LabColumns {
   lab: string;
   columns: readonly Column[];

@@ -23,7 +23,6 @@ export interface Person {
   submissionNames: readonly string[];
 }
 
-/** The meanings of the columns that a person is read from. */
 export const PERSONAL: readonly Meaning[] = ["name", "first", "last", "id", "login", "section", "team", "submission"];
 
 /** Matches a word and a number. The word must be longer than the letter prefix of a student id. */
@@ -47,7 +46,6 @@ function nameIn(table: Table, row: Row): string {
   return `${first} ${name} ${last}`.trim();
 }
 
-/** @throws RowError */
 function handleIn(table: Table, row: Row, column: Column): string {
   const text = table.text(row, column);
   if (/^\d[.,]\d+E\+\d+$/i.test(text))

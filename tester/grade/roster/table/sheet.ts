@@ -12,7 +12,6 @@ export interface Row {
   readonly cells: readonly Cell[];
 }
 
-/** The formatting of a CSV file. */
 export interface Layout {
   /** The byte order mark, or "". */
   readonly mark: string;
@@ -65,10 +64,8 @@ export function lettersOf(column: number): string {
   return (column < 26 ? "" : lettersOf(Math.floor(column / 26) - 1)) + String.fromCharCode(65 + (column % 26));
 }
 
-/** The maximum number of characters of a cell that a message quotes. */
 const QUOTED_MAX = 60;
 
-/** Puts a cell's text in quotes, for a message. */
 export function inQuotes(text: string): string {
   return `"${text.length > QUOTED_MAX ? `${text.slice(0, QUOTED_MAX)}…` : text}"`;
 }

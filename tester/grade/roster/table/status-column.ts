@@ -23,7 +23,6 @@ function timeAtEnd(text: string, { zone }: TimeOptions): string {
 }
 
 export class StatusColumn {
-  /** Reads the extension's time. */
   readonly times: TimeColumn;
 
   /** Returns undefined unless some row's status has an extension. */

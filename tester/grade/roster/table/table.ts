@@ -22,14 +22,12 @@ export type Source = string | readonly Sheet[];
 
 export interface Column {
   readonly index: number;
-  /** The name as written in the header. */
   readonly name: string;
   readonly meaning: Meaning | undefined;
 }
 
 /** The number of rows at the top that are searched for the header. */
 const TOP_ROWS = 50;
-/** The maximum number of columns that a message lists. */
 const COLUMNS_SHOWN = 30;
 
 /** The maximum length of a cell whose value is used. */
@@ -65,7 +63,6 @@ function headerOf({ rows }: Sheet, named: readonly string[]): Row | undefined {
   return best === 0 ? undefined : top[scores.indexOf(best)];
 }
 
-/** Lists names for a message. */
 export function listOf(names: readonly string[]): string {
   return few(names.map(inQuotes), COLUMNS_SHOWN).join(", ");
 }
@@ -193,7 +190,7 @@ export class Table {
   private checkShifts(): void {
     const { separator } = this.sheet.layout;
     const width = this.columns.map(({ name }) => name !== "").lastIndexOf(true) + 1;
-    // Some programs end every row with a separator. But a space after a comma suggests an unquoted name like "Quill, Ada".
+    // An extra cell in every row is just a trailing separator, unless a cell starts with a space, as in an unquoted `Quill, Ada`.
     const isEven = this.rows.every(({ cells }) => cells.length === this.rows[0].cells.length);
     for (const row of this.rows) {
       const texts = textsOf(row);

@@ -12,7 +12,6 @@ import type { Column, Table } from "./table";
 /** A date is plausible within this distance of the deadline. Beyond it, the year is wrong or was swapped with the day. */
 export const NEAR_MS = 300 * 86_400_000;
 
-/** The command's options that affect how times are read. */
 export interface TimeOptions extends TimeHabits {
   dueMs?: number | undefined;
   labs?: Labs;
@@ -20,7 +19,6 @@ export interface TimeOptions extends TimeHabits {
   nowMs?: number;
 }
 
-/** An order of day and month, and where it came from. */
 interface Order {
   is: DateOrder;
   source: string;

@@ -49,7 +49,6 @@ function spanFrom(text: string, { name }: Column): string | undefined {
 export interface Times {
   /** `3 days`, `48 hours`, a time with its UTC offset, or "" for no extension. */
   extension: string;
-  /** Milliseconds since 1970. */
   submittedAtMs?: number | undefined;
 }
 
@@ -58,7 +57,6 @@ export interface UnreadColumn {
   cells: string[];
 }
 
-/** The columns of one kind that apply to one lab part. */
 interface ForLab {
   lab: string;
   columns: readonly TimeColumn[];
@@ -119,7 +117,6 @@ export class RosterTimes {
     return [...zone, ...this.odd.notes];
   }
 
-  /** @throws RowError */
   of(row: Row): Times {
     const extension =
       this.agreed(row, this.extensions, (column) => this.extensionIn(row, column, { isGranted: true })) ??

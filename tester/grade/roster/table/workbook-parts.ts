@@ -2,7 +2,6 @@
 import { Unzip, UnzipInflate } from "fflate";
 import { CELLS_MAX, TableError, tooManyCells } from "./sheet";
 
-/** The maximum unpacked size of a workbook. */
 export const UNPACKED_BYTES_MAX = 32 * 2 ** 20;
 const SHEETS_MAX = 200;
 const PARTS_MAX = 10_000;

@@ -18,7 +18,6 @@ interface Value {
   f?: string;
 }
 
-/** @throws TableError */
 export function workbookSheets(bytes: Uint8Array): Sheet[] {
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- it is large, and only a workbook needs it
   const { parse } = require("node-xlsx") as typeof import("node-xlsx");
@@ -39,12 +38,10 @@ export function workbookSheets(bytes: Uint8Array): Sheet[] {
   }
 }
 
-/** Tracks the total size of all sheets against the limits. */
 class Size {
   private cells = 0;
   private chars = 0;
 
-  /** @throws TableError */
   add(cells: number, chars = 0): void {
     if ((this.cells += cells) > CELLS_MAX) throw tooManyCells();
     // A workbook stores a repeated string only once, so its cells can be much larger than the file.

@@ -3,13 +3,11 @@ import { DateTime, type Zone } from "luxon";
 import { daysFrom, type Day } from "./day";
 import { isAmbiguousZone, zoneFrom } from "./zone";
 
-/** One interpretation of a date string. */
 export interface Reading extends Pick<Day, "order" | "isShort"> {
   /** For a date without a time, this is the start of the day. */
   moment: DateTime;
   hasTime: boolean;
   hasSeconds: boolean;
-  /** True if the text includes a time zone. */
   hasZone: boolean;
 }
 
@@ -23,7 +21,6 @@ const ZONE = /^ ?(?:((?:UTC|GMT)? ?[+-]\d\d?(?::?\d\d)?)(?: ?[([].*[)\]]| [A-Z]{
 /** Excel's serial dates count days from `start`. Only numbers that fall in this century are accepted as dates. */
 const SERIAL = { start: DateTime.utc(1899, 12, 30), min: 36_526, max: 73_050 };
 
-/** The maximum length of a date with a time. */
 const TEXT_CHARS_MAX = 120;
 
 /** Rewrites Excel serial dates, Unix timestamps and ISO's basic format in the usual notation. */

@@ -70,7 +70,7 @@ function ownOf(abbreviation: string, zone: Zone): number | undefined {
   if (meanings === undefined) return undefined;
   // The zone's offsets in January and July, in hours.
   const offsets = [1, 7].map((month) => DateTime.local({ zone }).set({ month }).offset / 60);
-  // British and Irish summer time have the offset that most of Europe has in winter.
+  // For BST and IST (+1), compare with the summer offset, because most of Europe has +1 in winter.
   const isOwn = (hours: number): boolean => hours === (hours === 1 ? Math.max(...offsets) : Math.min(...offsets));
   const isAmerican = abbreviation === "CST" && offsets.every((hours) => hours <= -4);
   return isAmerican ? -6 : meanings.find(isOwn);
