@@ -26,7 +26,7 @@ export function mergeGrades(shares: readonly Share[]): Merged | { conflict: stri
   const first = shares.find(({ provenance }) => versionsIn(provenance?.kit ?? {}).length > 0) ?? shares[0];
   const known = new Map<string, { grade: Grade; folder: string }>();
   for (const share of shares) {
-    const conflict = strangeness(first, share) ?? doubleIn(share, known);
+    const conflict = mismatchBetween(first, share) ?? conflictingGradeIn(share, known);
     if (conflict !== undefined) return { conflict };
     for (const grade of share.grades) known.set(grade.submission, { grade, folder: share.folder });
   }
@@ -41,7 +41,7 @@ export function mergeGrades(shares: readonly Share[]): Merged | { conflict: stri
   return { grades, provenance, absent, missing };
 }
 
-function strangeness(first: Share, share: Share): string | undefined {
+function mismatchBetween(first: Share, share: Share): string | undefined {
   if (first.provenance === undefined && share.provenance === undefined) return undefined;
   if (first.provenance === undefined || share.provenance === undefined) {
     const [older, newer] = first.provenance === undefined ? [first, share] : [share, first];
@@ -75,7 +75,7 @@ function groundsOf({ labs }: Grade): [what: string, value: string][] {
   return [["different labs", labs.map(({ lab }) => lab).join()], ...tests];
 }
 
-function doubleIn(
+function conflictingGradeIn(
   { folder, grades }: Share,
   known: ReadonlyMap<string, { grade: Grade; folder: string }>,
 ): string | undefined {

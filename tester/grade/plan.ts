@@ -36,7 +36,7 @@ export interface Plan {
 }
 
 /** A lab part must earn this fraction of its points for later parts to run, so that one failed test doesn't block them. */
-const GROUND_SHARE = 0.5;
+const PREREQUISITE_SHARE = 0.5;
 
 /**
  * Returns the failed lab parts that this one depends on. A key/value service without a working log fails every test, which tells
@@ -45,7 +45,7 @@ const GROUND_SHARE = 0.5;
  */
 export function failedNeeds(lab: string, plan: Plan, earned: ReadonlyMap<string, number>): string[] {
   if (plan.runsAll) return [];
-  return labPart(lab).standsOn.filter((needed) => (earned.get(needed) ?? 1) < GROUND_SHARE);
+  return labPart(lab).standsOn.filter((needed) => (earned.get(needed) ?? 1) < PREREQUISITE_SHARE);
 }
 
 export interface SeedPlan {

@@ -72,7 +72,7 @@ function objectionToTest({
   return undefined;
 }
 
-const testSchema = plainTestSchema.superRefine((test, context) => object(objectionToTest(test), context));
+const testSchema = plainTestSchema.superRefine((test, context) => addIssue(objectionToTest(test), context));
 
 const plainLabSchema = z.strictObject({
   lab: z.string(),
@@ -105,9 +105,9 @@ function objectionToLab({ status, points, earned, cap = points, tests }: PlainLa
   return rounded(earned) === rounded(Math.min(cap, ofTests)) ? undefined : `its ${earned} points don't match its tests`;
 }
 
-const labSchema = plainLabSchema.superRefine((lab, context) => object(objectionToLab(lab), context));
+const labSchema = plainLabSchema.superRefine((lab, context) => addIssue(objectionToLab(lab), context));
 
-function object(
+function addIssue(
   message: string | undefined,
   context: { addIssue(issue: { code: "custom"; message: string }): void },
 ): void {

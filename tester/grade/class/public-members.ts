@@ -10,12 +10,12 @@ function classesIn(node: ts.Node): ts.ClassLikeDeclaration[] {
 }
 
 /** Returns the named class, followed by those of its base classes that are in the same file. */
-function lineOf(name: string | undefined, all: readonly ts.ClassLikeDeclaration[]): ts.ClassLikeDeclaration[] {
+function ancestryOf(name: string | undefined, all: readonly ts.ClassLikeDeclaration[]): ts.ClassLikeDeclaration[] {
   const own = all.find((each) => name !== undefined && each.name?.text === name);
   if (own === undefined) return [];
   const base = own.heritageClauses?.find(({ token }) => token === ts.SyntaxKind.ExtendsKeyword)?.types[0].expression;
   const others = all.filter((each) => each !== own);
-  return [own, ...lineOf(base?.getText(), others)];
+  return [own, ...ancestryOf(base?.getText(), others)];
 }
 
 function membersOf({ members }: ts.ClassLikeDeclaration): Member[] {
@@ -37,9 +37,9 @@ function isMethod(member: Member): boolean {
 /** Returns the public members in the form that `LentFile` lists. An RPC handler counts as public. */
 export function publicMembers(text: string, className: string): string[] {
   const all = classesIn(ts.createSourceFile("lent.ts", text, ts.ScriptTarget.Latest, true));
-  const line = lineOf(className, all);
+  const ancestry = ancestryOf(className, all);
   // If no class has this name, use all classes, because the file may rename its class in the export.
-  const named = (line.length > 0 ? line : all).flatMap(membersOf).flatMap((member) => {
+  const named = (ancestry.length > 0 ? ancestry : all).flatMap(membersOf).flatMap((member) => {
     if (member.name === undefined || !ts.isIdentifier(member.name)) return [];
     const [name, flags] = [member.name.text, ts.getCombinedModifierFlags(member)];
     const isHandler = new RegExp(`["'\`]${className}\\.${name}["'\`]`).test(text);

@@ -30,7 +30,7 @@ export interface ControlConditions {
  * After a submission times out, the control may use only this fraction of the compile time limit, because correct programs take
  * up to twice as long as the control.
  */
-const WITNESS_SHARE = 1 / 2;
+const CONTROL_TIME_SHARE = 1 / 2;
 
 const CAUSE_MAX = 200;
 
@@ -76,7 +76,7 @@ function staged(scratch: string, texts: Readonly<Record<string, string>>): Stage
 
 async function compiled({ impl, hash }: Staged, conditions: ControlConditions): Promise<Program> {
   const { confinement, signal, isAboutTime } = conditions;
-  const cpuLimitMs = GATE_CPU_LIMIT_MS * (isAboutTime ? WITNESS_SHARE : 1);
+  const cpuLimitMs = GATE_CPU_LIMIT_MS * (isAboutTime ? CONTROL_TIME_SHARE : 1);
   const options = { protocol: CONTROL_PROTOCOL, seal: hash, signal, cpuLimitMs };
   const gated = await gate(impl, "raft", confinement, options);
   if ("program" in gated) return gated.program;

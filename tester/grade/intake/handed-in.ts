@@ -33,7 +33,7 @@ export interface Holdings {
   unlisted: string[];
 }
 
-const LITTER = ["__MACOSX", "Thumbs.db", "desktop.ini", METADATA_FILE];
+const SYSTEM_FILES = ["__MACOSX", "Thumbs.db", "desktop.ini", METADATA_FILE];
 
 interface Entry extends Omit<PlatformName, "platform">, Partial<Omit<Exported, "owner">> {
   platform?: PlatformName["platform"];
@@ -58,7 +58,7 @@ function entryOf(folder: string, entry: Dirent, said: Exported | PlatformName | 
  */
 export function handedIn(folder: string): Holdings {
   const found = readdirSync(folder, { withFileTypes: true }).filter(
-    ({ name }) => !name.startsWith(".") && !LITTER.includes(name),
+    ({ name }) => !name.startsWith(".") && !SYSTEM_FILES.includes(name),
   );
   const exported = gradescopeExport(folder);
   const named = platformNames(found.map(({ name }) => name));

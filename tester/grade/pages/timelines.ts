@@ -106,7 +106,7 @@ function keyIn(path: string): string | undefined {
 }
 
 /** Matches the file names from {@link timelineFile}, and their temporary `.new` files. */
-const PICTURE = /^[a-z0-9-]+-\d+\.html(\.new)?$/;
+const TIMELINE_NAME = /^[a-z0-9-]+-\d+\.html(\.new)?$/;
 
 /** Removes timelines that are outdated, incomplete or no longer wanted. Files that raftlab didn't write stay. */
 export function removeOtherTimelines(all: readonly WantedTimeline[], folder: string): void {
@@ -114,7 +114,7 @@ export function removeOtherTimelines(all: readonly WantedTimeline[], folder: str
   const within = (path: string): string[] =>
     existsSync(path) && statSync(path).isDirectory() ? readdirSync(path).map((name) => join(path, name)) : [];
   for (const page of PAGE_FOLDERS.flatMap((name) => within(join(folder, name)))) {
-    for (const file of within(join(page, TIMELINES)).filter((each) => PICTURE.test(basename(each)))) {
+    for (const file of within(join(page, TIMELINES)).filter((each) => TIMELINE_NAME.test(basename(each)))) {
       const key = keyIn(file);
       const isOurs = key !== undefined || known.has(file) || file.endsWith(".new");
       if (isOurs && (key === undefined || key !== known.get(file))) rmSync(file);

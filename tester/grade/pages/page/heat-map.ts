@@ -28,7 +28,7 @@ export class HeatMap {
   private columns: number[] = [];
   private grid!: Grid;
   private chosen = { row: 0, column: 0 };
-  private isDue = false;
+  private isScheduled = false;
 
   constructor(private readonly data: ClassData) {
     this.painter = new HeatPainter(find<HTMLCanvasElement>("heat-canvas"), find("heat-legend"), data);
@@ -69,10 +69,10 @@ export class HeatMap {
 
   /** Schedules a redraw, at most one per animation frame. */
   private drawSoon(): void {
-    if (this.isDue) return;
-    this.isDue = true;
+    if (this.isScheduled) return;
+    this.isScheduled = true;
     requestAnimationFrame(() => {
-      this.isDue = false;
+      this.isScheduled = false;
       const { frame, grid, rows, columns } = this;
       const view = {
         widthPx: frame.clientWidth,
@@ -121,8 +121,8 @@ export class HeatMap {
     const { frame, grid } = this;
     const xPx = grid.leftPx + cell.column * grid.widthPx;
     const yPx = grid.topPx + cell.row * grid.heightPx;
-    frame.scrollLeft = nearest(frame.scrollLeft, xPx + grid.widthPx - frame.clientWidth, xPx - grid.leftPx);
-    frame.scrollTop = nearest(frame.scrollTop, yPx + grid.heightPx - frame.clientHeight, yPx - grid.topPx);
+    frame.scrollLeft = clamp(frame.scrollLeft, xPx + grid.widthPx - frame.clientWidth, xPx - grid.leftPx);
+    frame.scrollTop = clamp(frame.scrollTop, yPx + grid.heightPx - frame.clientHeight, yPx - grid.topPx);
     this.describe(cell);
     this.drawSoon();
   }
@@ -151,6 +151,6 @@ export class HeatMap {
 }
 
 /** Clamps `at` to [low, high]. */
-function nearest(at: number, low: number, high: number): number {
+function clamp(at: number, low: number, high: number): number {
   return Math.min(Math.max(at, low), Math.max(low, high));
 }

@@ -2,7 +2,7 @@
 import type { ClassData } from "../class-data";
 import { HeatMap } from "./heat-map";
 import { filterSubmissions } from "./filter";
-import { nameThem } from "./names";
+import { enableMoreButtons } from "./names";
 import { makeSortable } from "./sortable";
 
 const data = JSON.parse(document.getElementById("data")!.textContent!) as ClassData;
@@ -10,4 +10,4 @@ const data = JSON.parse(document.getElementById("data")!.textContent!) as ClassD
 for (const table of document.querySelectorAll<HTMLTableElement>("table.sortable")) makeSortable(table);
 if (data.submissions.length > 0) filterSubmissions();
 if (data.tests.length > 0) new HeatMap(data);
-nameThem(data);
+enableMoreButtons(data);

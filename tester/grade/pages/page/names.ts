@@ -2,7 +2,7 @@ import { element } from "../../../report/element";
 import type { ClassData, SubmissionData } from "../class-data";
 
 /** Makes each "and 12 more" button expand to the full list of submissions. */
-export function nameThem(data: ClassData): void {
+export function enableMoreButtons(data: ClassData): void {
   for (const button of document.querySelectorAll<HTMLButtonElement>("button.more")) {
     button.addEventListener("click", () => {
       const { cause, test } = button.dataset;

@@ -1,7 +1,7 @@
 /** Indexes the people of one table, for matching against rosters, gradebooks, adjustments and typed names. */
 import type { Student } from "../student";
 import type { Person } from "../table/person";
-import { handleOf, mailboxOf, plainSpellingsOf, squeezed, teamOf, turnsOf, wordsOf } from "./spellings";
+import { handleOf, mailboxOf, plainSpellingsOf, squeezed, teamOf, rotationsOf, wordsOf } from "./spellings";
 
 /** A student from a roster has all of these fields. One from a grade has only name, id and login. */
 export type Known = Pick<Student, "name" | "id" | "login"> & Partial<Person>;
@@ -61,10 +61,10 @@ export class Directory<T extends Known> {
     this.byCanvasId = indexOf(people, ({ canvasId = "" }) => [handleOf(canvasId)], handleOf);
     this.byParticipant = indexOf(people, ({ participant }) => (participant ? [squeezed(participant)] : []), squeezed);
     this.bySubmission = indexOf(people, ({ submissionNames = [] }) => submissionNames.map(handleOf), handleOf);
-    this.bySpelling = indexOf(people, ({ name }) => turnsOf(name), squeezed, NAMESAKES_MAX);
+    this.bySpelling = indexOf(people, ({ name }) => rotationsOf(name), squeezed, NAMESAKES_MAX);
     this.byPlainSpelling = indexOf(
       people,
-      ({ name }) => plainSpellingsOf(name).flatMap(turnsOf),
+      ({ name }) => plainSpellingsOf(name).flatMap(rotationsOf),
       squeezed,
       NAMESAKES_MAX,
     );

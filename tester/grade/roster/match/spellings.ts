@@ -27,7 +27,7 @@ export function squeezed(text: string): string {
 const WORDS_MAX = 12;
 
 /** Returns every rotation of a name's words, because platforms write `Ada Lovelace`, `Lovelace, Ada` and `lovelaceada`. */
-export function turnsOf(name: string): string[] {
+export function rotationsOf(name: string): string[] {
   const words = name.split(/[\s,/]+/).map(squeezed);
   return words.slice(0, WORDS_MAX).map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(""));
 }
@@ -57,8 +57,8 @@ export function plainSpellingsOf(name: string): string[] {
 
 /** Compares two names, ignoring accents and which word comes first. */
 export function isSameName(one: string, other: string): boolean {
-  const turns = plainSpellingsOf(other).flatMap(turnsOf);
-  return squeezed(one) !== "" && plainSpellingsOf(one).some((each) => turns.includes(squeezed(each)));
+  const rotations = plainSpellingsOf(other).flatMap(rotationsOf);
+  return squeezed(one) !== "" && plainSpellingsOf(one).some((each) => rotations.includes(squeezed(each)));
 }
 
 /** Returns the words of a name without case and accents. Initials don't count. */
