@@ -11,10 +11,7 @@ export class Checkpoint<State extends object> {
     private readonly kit: string,
   ) {}
 
-  /**
-   * Returns the saved state. Returns undefined if it is missing, corrupted or from a different kit, and the work then starts
-   * over.
-   */
+  /** Returns the saved state, or undefined if it is missing, corrupted or from a different kit. */
   read(): State | undefined {
     if (!existsSync(this.file)) return undefined;
     const stored = parsedJson(withFile(this.file, () => readFileSync(this.file, "utf8")));

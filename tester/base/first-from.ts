@@ -1,5 +1,3 @@
-/** Binary search in a sorted list. */
-
 /** Returns the index of the first value that is at least `wanted`, in an ascending list. */
 export function firstFrom(sorted: ArrayLike<number>, wanted: number): number {
   let [low, high] = [0, sorted.length];

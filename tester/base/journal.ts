@@ -5,7 +5,6 @@ import { withFile } from "./machine-error";
 import { makeFolder } from "./make-folder";
 import { parsedJson } from "./text/json";
 
-/** Defines the line format of one kind of journal. */
 export interface JournalFormat<Entry> {
   /** If two entries have the same key, the later one wins. */
   keyOf(entry: Entry): string;
@@ -15,14 +14,14 @@ export interface JournalFormat<Entry> {
    * @param place the file and line number, for error messages
    */
   read(value: unknown, place: string): Entry | undefined;
-  /** A header line that identifies the inputs of all entries. If the file has a different header, the journal starts over. */
+  /** A header line that records the inputs of the work. If the file's header differs, its entries are discarded. */
   head?: object;
 }
 
 /** An open journal. It ignores a last line that was truncated by a kill or a full disk. */
 export class Journal<Entry> {
   private readonly entries = new Map<string, Entry>();
-  /** The error from a failed write, if any. */
+  /** The error from a failed write. Every later write throws it too. */
   private refused: unknown;
 
   /** @param isFresh ignore the existing entries */

@@ -1,4 +1,3 @@
-/** Finds the kit's root folder. */
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { BUILT } from "./outputs";
@@ -17,7 +16,7 @@ function isKit(folder: string): boolean {
 
 let found: string | undefined;
 
-/** Returns the kit's root folder, wherever this code was bundled to. */
+/** Returns the kit's root folder. It works from any bundle, because it searches upward for the kit's package.json. */
 export function kitRoot(): string {
   for (let folder = __dirname; found === undefined; folder = dirname(folder)) {
     if (isKit(folder)) found = folder;

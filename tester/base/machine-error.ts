@@ -37,7 +37,7 @@ const UNNAMED = "the output";
 
 /** Returns one sentence that describes a machine error and says what to do. Returns undefined for any other error. */
 export function machineSentence(error: unknown): string | undefined {
-  // Compare the name, because each bundle has its own copy of the class.
+  // `instanceof MachineFault` would fail, because each bundle has its own copy of the class.
   if (error instanceof Error && error.name === "MachineFault") return error.message;
   if (!isSystemError(error)) return undefined;
   const at = (error.syscall === "rename" ? error.dest : error.path) ?? UNNAMED;

@@ -1,8 +1,7 @@
-/** Formats a mistake in a course's or a student's code as a file, a line and one sentence. */
 import type { BuildFailure } from "esbuild";
 import { UsageError } from "./usage-error";
 
-/** Returns the error for a mistake in a file. */
+/** Returns the error for a mistake in a course's or a student's code: the file, the line and one sentence. */
 export function mistakeAt(file: string, line: number | undefined, text: string): UsageError {
   const sentence = text.split("\n")[0].replace(/[^.?]$/, "$&.");
   return new UsageError(`${file}${line === undefined ? "" : `:${line}`}: ${sentence}`);

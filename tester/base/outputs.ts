@@ -13,8 +13,8 @@ export const SITE_PARTS = `${BUILT}/site-parts`;
 export type Runner = "node" | "realm" | "page";
 
 /**
- * A distribution, whose files are built or shipped together: the instructor's repository, the handout, the package that a packed
- * handout installs, the Gradescope bundle, or the website's shared files.
+ * A set of files that are built or shipped together: the instructor's repository (`kit`), the students' handout, the npm package
+ * that a packed handout installs, the Gradescope bundle, or the website's shared files.
  */
 export type Place = "kit" | "handout" | "package" | "gradescope" | "site";
 
@@ -101,9 +101,7 @@ export type OutputName = keyof typeof TABLE;
 
 export const OUTPUTS: Readonly<Record<OutputName, Output>> = TABLE;
 
-/**
- * The packages that are loaded from node_modules instead of bundled, and the distributions (other than the kit) that need them.
- */
+/** The packages that stay in node_modules instead of being bundled, and where they are needed besides the kit. */
 export const EXTERNALS: Readonly<Record<string, readonly Place[]>> = {
   "cli-progress": ["handout", "package", "gradescope"],
   esbuild: ["handout", "package", "gradescope"],
@@ -121,12 +119,10 @@ export const EXTERNALS: Readonly<Record<string, readonly Place[]>> = {
   "quickjs-wasi/quickjs.wasm": [],
 };
 
-/** Returns the names of the build outputs that a distribution includes. */
 export function outputsOf(place: Place): OutputName[] {
   return (Object.keys(OUTPUTS) as OutputName[]).filter((name) => OUTPUTS[name].shippedIn.includes(place));
 }
 
-/** Returns the packages that a distribution needs at run time. */
 export function packagesFor(place: Place): string[] {
   return Object.keys(EXTERNALS).filter((name) => EXTERNALS[name].includes(place));
 }

@@ -1,8 +1,7 @@
-/** Finds installed packages the way Node does, whether they are hoisted, nested or linked. */
 import { existsSync, realpathSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** Returns the path at which code in `from` finds a package, or undefined if it isn't installed. The path may be a symlink. */
+/** Returns the path at which Node would find a package from the folder `from`, if any. The path may be a symlink. */
 export function packagePath(name: string, from: string): string | undefined {
   const folder = join(from, "node_modules", name);
   if (existsSync(join(folder, "package.json"))) return folder;

@@ -1,4 +1,3 @@
-/** Reads a part of a file. */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 
 /** Reads `length` bytes from an open file, starting at `position`. Returns fewer at the end of the file. */

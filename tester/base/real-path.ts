@@ -1,4 +1,3 @@
-/** Resolves paths the way the operating system does. */
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, sep } from "node:path";
 

@@ -1,6 +1,4 @@
-/**
- * Marks a UsageError. `instanceof` isn't enough, because the commands are in two bundles, each with its own copy of the class.
- */
+/** Marks a UsageError. `instanceof` isn't enough, because each bundle has its own copy of the class. */
 const MARK = Symbol.for("raftlab.UsageError");
 
 /** Invalid input from the user. The message is one clear sentence that says what to do. The exit code is 1. */

@@ -21,7 +21,6 @@ export function writeWholeFile(file: string, text: string | Uint8Array): void {
   }
 }
 
-/** Removes a partially written temporary file. */
 function discard(draft: string): void {
   try {
     rmSync(draft, { force: true });

@@ -17,7 +17,6 @@ type Sums = ReadonlyMap<string, string>;
 /** The file that lists the checksum of each written file. `sha256sum -c SHA256SUMS` verifies them. */
 export const SUMS = "SHA256SUMS";
 
-/** An error message names at most this many changed files. */
 const NAMED_MAX = 5;
 
 function sha256(contents: Buffer): string {
@@ -133,7 +132,7 @@ class Update {
 /**
  * Writes `contents` and their {@link SUMS} into `folder`. With `force`, the folder doesn't have to be empty: files from an
  * earlier run are replaced, and all others are kept. A file that the user has changed is kept, and its new version is written
- * next to it. The same goes for any file that `isGivenOnce` accepts, because it may have been changed in a clone of the folder.
+ * next to it. Files for which `isGivenOnce` is true always count as changed, because the user may have edited them in a clone.
  * @returns the changed files, and one SHA-256 hash for all of `contents`
  */
 export function updateFolder(
@@ -147,8 +146,7 @@ export function updateFolder(
 }
 
 /**
- * Like `updateFolder`, but writes all files or none. Use it for files that belong together, such as programs and their answer
- * key.
+ * Like `updateFolder`, but writes all files or none. Use it for files that belong together, such as programs and answers.
  * @throws UsageError if the user has changed one of them
  */
 export function writeFolder(folder: string, contents: Contents, options: { force?: boolean }): void {

@@ -5,7 +5,7 @@ import { isWrite, formatCall } from "../engine/trace/operations";
 import type { HappenedBefore } from "./happened-before";
 import type { Finding, Law } from "./law";
 
-/** A pending operation, and the clerk's epoch at its start. */
+/** An operation in progress, and the clerk's logical time (its epoch; see happened-before.ts) when it started. */
 interface PendingOperation {
   invoke: EventOf<"invoke">;
   epoch: number;

@@ -1,7 +1,7 @@
 import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
 import type { Finding, Law } from "./law";
 
-/** The apply state of one server. */
+/** How far one server has applied the log. */
 interface Progress {
   /** The highest index applied since the last boot. Undefined after a boot from a snapshot whose index is unknown. */
   applied: number | undefined;
@@ -25,7 +25,7 @@ export const appliedInOrder: Law = {
   fold: ({ servers, role }) => {
     const progress = new Map<NodeId, Progress>();
     const indices = new Map<string, number>();
-    /** Highest index that any server has applied. */
+    /** The highest index that any server has applied. */
     let highest = 0;
     return (event) => {
       switch (event.kind) {
@@ -50,7 +50,7 @@ export const appliedInOrder: Law = {
         case "applySnapshot": {
           const name = nameOf(event.server, servers);
           const found = onSnapshot(progress.get(event.server)!, event, name);
-          // In Lab 2D another law knows the index of every snapshot, and gives a better message.
+          // Without a service, `snapshotsCoverWhatWasApplied` knows the index of every snapshot, and gives a better message.
           return found ?? (role !== "raft" ? beyond(event, highest, name) : undefined);
         }
         default:

@@ -4,7 +4,7 @@ import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
 import type { HappenedBefore } from "./happened-before";
 import type { Law } from "./law";
 
-/** A call to `start`: the server that received the command, and the epoch that began with the call. */
+/** A call to `start`: the server that got the command, and its logical time (its epoch; see happened-before.ts). */
 interface Start {
   server: NodeId;
   epoch: number;
@@ -31,7 +31,7 @@ export const committedByAMajority: Law = {
       }
       if (event.kind !== "apply") return undefined;
       const known = starts.get(canonical(event.command));
-      // A different law reports a command that was never started.
+      // `onlyStartedCommands` reports this case.
       if (known === undefined) return undefined;
       const stored = storedBy(event, known, before);
       if (majority.isMadeBy(stored)) return undefined;

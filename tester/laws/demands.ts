@@ -8,7 +8,6 @@ interface DemandWords {
   what: string;
 }
 
-/** The text of every demand, keyed by its name in the trace. */
 export const DEMANDS: Readonly<Record<DemandName, DemandWords>> = {
   leader: {
     title: "A healthy majority elects a leader in time",

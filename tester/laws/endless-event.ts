@@ -15,9 +15,7 @@ const WITH_THREADS =
 /** Matches a stack frame in a language other than TypeScript. */
 const IN_OTHER_LANGUAGE = /\.(?!m?[jt]s:)\w+:\d+\)$/;
 
-/**
- * Fails code that never returns to the event loop. It counts steps instead of time, so it fails the same way on every machine.
- */
+/** Fails code that never returns to the event loop. It counts steps, not time, so the result is the same on every machine. */
 export const endlessEvent: Law = {
   name: ENDLESS_EVENT,
   title: "Your code must not loop forever",

@@ -1,9 +1,7 @@
 import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 import { isMethodCall } from "../engine/trace/method-calls";
 
-/**
- * An immutable record of what one server knew, as of its latest message to arrive here, either directly or through other nodes.
- */
+/** The latest news that a node has about one server's knowledge, received directly or through other nodes. */
 interface Row {
   /** Increases whenever the server learns something. */
   readonly version: number;
@@ -68,7 +66,6 @@ class NodeKnowledge {
     this.current = undefined;
   }
 
-  /** Returns the node's current knowledge. */
   stamp(): Stamp {
     return (this.current ??= this.newStamp());
   }
@@ -91,7 +88,7 @@ class NodeKnowledge {
  */
 export class HappenedBefore {
   private readonly knowers: NodeKnowledge[] = [];
-  /** Indexed by call number. */
+  /** What the sender knew when it sent each request and reply, indexed by call number. */
   private readonly requests: Stamp[] = [];
   private readonly replies: Stamp[] = [];
   /** The messages that each node has sent in its current turn: `call` for a request, and `~call` for a reply. */
@@ -103,7 +100,6 @@ export class HappenedBefore {
     this.applies = run.role !== "raft";
   }
 
-  /** Processes the next event of the run. */
   see(event: TraceEvent): void {
     switch (event.kind) {
       case "send":
@@ -143,7 +139,6 @@ export class HappenedBefore {
     }
   }
 
-  /** Returns a node's current epoch. */
   epochOf(node: NodeId): number {
     return this.knower(node).epoch;
   }
@@ -153,9 +148,7 @@ export class HappenedBefore {
     return (this.sent[node] ?? []).some((call) => call >= 0);
   }
 
-  /**
-   * Returns the servers that, as far as `observer` can know, have learned of this epoch of `origin`. That may include `observer`.
-   */
+  /** Returns the servers that, as far as `observer` can know, have heard of `origin`'s epoch. `observer` may be one of them. */
   reached(observer: NodeId, origin: NodeId, epoch: number): NodeId[] {
     const { clock, rows } = this.knower(observer);
     const reached: NodeId[] = [];
@@ -166,14 +159,11 @@ export class HappenedBefore {
     return reached;
   }
 
-  /**
-   * Whether `observer` can know that some server applied an entry after learning of this epoch of `origin`. For services only.
-   */
+  /** Whether `observer` can know that a server applied an entry after hearing of `origin`'s epoch. For services only. */
   hasApplied(observer: NodeId, origin: NodeId, epoch: number): boolean {
     return this.knower(observer).rows.some((row) => (row?.applied?.[origin] ?? 0) >= epoch);
   }
 
-  /** Starts a new turn, because the node has received an input. */
   private beginTurn(node: NodeId): void {
     this.knower(node);
     if (this.sent[node].length > 0) this.sent[node] = [];
@@ -184,9 +174,7 @@ export class HappenedBefore {
     if (stamp !== undefined) this.knower(node).learn(stamp);
   }
 
-  /**
-   * Starts a new epoch that includes the messages of the current turn. None of them has arrived yet, so they can be restamped.
-   */
+  /** Starts a new epoch, and adds it to the messages already sent in this turn. That is safe, since none has arrived yet. */
   private beginEpochWithTurn(node: NodeId): void {
     const knower = this.knower(node);
     knower.beginEpoch();

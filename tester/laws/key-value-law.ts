@@ -1,4 +1,3 @@
-/** Checks a key/value store for linearizability, with the same model and fast search as `raftlab check-history`. */
 import type { Law } from "./law";
 import { anomalyOf } from "./linearizability/anomalies";
 import { keyValue, keyValueInsight } from "./linearizability/key-value";

@@ -11,7 +11,7 @@ type ClerkOperation<Input> = Operation<Input, string>;
 type NotLinearizable<Input> = Extract<Verdict<Input, string>, { kind: "not" }>;
 type Words = Pick<Finding, "what" | "expected" | "got">;
 
-/** A known kind of wrong result, such as a stale read. `n` is the event that returned it. */
+/** A known kind of wrong result, such as a stale read. `n` is the number of the event that returned it. */
 type Anomaly<Input> = Words & { operations: readonly ClerkOperation<Input>[]; n: number | undefined };
 
 /** Defines how one service's operations are read from a trace, checked and described. */
@@ -22,11 +22,9 @@ interface Judging<Input> {
   inputOf(invoke: EventOf<"invoke">): Input;
   /** Returns undefined if the result doesn't say whether the operation took effect. */
   outputOf(ok: EventOf<"ok">, input: Input): string | undefined;
-  /** Looks for a simple reason why the operations of one part aren't linearizable. */
+  /** Looks for a simple reason why the operations on one part of the service, such as a key, aren't linearizable. */
   anomalyOf?(operations: ClerkOperation<Input>[], instantOf: (event: number) => string): Anomaly<Input> | undefined;
-  /**
-   * Returns the operations to list in a failure, sorted by invocation. `earlier` describes the ones that don't fit in the list.
-   */
+  /** Returns the operations to list in a failure, sorted by invocation. `earlier` is the label for any that don't fit. */
   toldOf(verdict: NotLinearizable<Input>): readonly ClerkOperation<Input>[];
   earlier: string;
   /** Describes a violation that isn't a known anomaly. */
@@ -35,7 +33,6 @@ interface Judging<Input> {
 
 /** The maximum number of operations that a failure lists. The latest ones are shown. */
 const EVIDENCE_LINES = 12;
-/** Longer descriptions of an operation are shortened. */
 const TEXT_MAX = 100;
 
 /**
@@ -67,7 +64,6 @@ function known(finding: Finding | undefined): Finding | undefined {
   return finding?.unknown === undefined ? finding : undefined;
 }
 
-/** Collects the clerks' operations in one run. */
 class OperationLog<Input> {
   private readonly operations = new Map<number, ClerkOperation<Input>>();
   private readonly nodes = new Map<ClerkOperation<Input>, NodeId>();

@@ -15,10 +15,7 @@ export const onlyStartedCommands: Law = {
   fold: foldWith([]),
 };
 
-/**
- * Returns a variant of {@link onlyStartedCommands} for a protocol that fills gaps in its log with a no-op. `noOp` is that
- * command, as JSON.
- */
+/** Like {@link onlyStartedCommands}, for a protocol that fills gaps in its log with the command `noOp`. */
 export function onlyStartedCommandsOr(noOp: JsonText): Law {
   return { ...onlyStartedCommands, source: "", fold: foldWith([noOp]) };
 }

@@ -127,7 +127,6 @@ class Agreements {
   }
 }
 
-/** Tracks the clients' pending writes. */
 class Writes {
   private readonly open = new Set<number>();
 
@@ -137,7 +136,7 @@ class Writes {
   }
 }
 
-/** A shorter command could appear in a saved state by coincidence. */
+/** The minimum length of a command to search for in a saved state. A shorter one could appear there by coincidence. */
 const DISTINCTIVE_LENGTH = 8;
 
 /**

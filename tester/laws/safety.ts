@@ -1,9 +1,8 @@
-/** Distinguishes safety laws from the others. Violating a safety law caps the score of the lab part. */
 import type { DemandName } from "../engine/trace/event";
 import type { Law } from "./law";
 import type { Violation } from "./violation";
 
-/** These demands require that something never happens. The others require progress or efficiency. */
+/** The demands that count as safety laws, whose violation caps a lab part's score. The others require progress or speed. */
 const SAFETY_DEMANDS: readonly string[] = [
   "no-leader-without-majority",
   "no-commit-without-majority",
@@ -13,7 +12,7 @@ const SAFETY_DEMANDS: readonly string[] = [
 
 /**
  * Whether a violation shows a wrong result, rather than a program that is slow, wasteful or stuck.
- * @param laws all laws of the run. An unmet demand matches none of them, because it is reported under its own name.
+ * @param laws all laws of the run. A violation whose name isn't among them is an unmet demand.
  */
 export function breaksSafety({ law: name }: Pick<Violation, "law">, laws: readonly Law[]): boolean {
   const law = laws.find((each) => each.name === name);

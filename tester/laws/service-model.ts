@@ -18,9 +18,7 @@ export interface ServiceModel<State> {
    * separately, which is much faster.
    */
   partOf?(op: string, args: readonly Json[]): string;
-  /**
-   * Whether this result means that the operation may or may not have taken effect. If so, it is treated as never having returned.
-   */
+  /** Whether this result leaves it open if the operation took effect. If so, the operation is treated as still pending. */
   isUncertain?(result: Json, op: string): boolean;
 }
 
@@ -74,7 +72,7 @@ export function linearizableAs<State>(name: string, model: ServiceModel<State>):
       const result = resultOf(ok);
       return model.isUncertain?.(result, op) ? undefined : canonical(JSON.stringify(result));
     },
-    // A custom model has no search hints, so few operations can be omitted. The list stops at the end of the longest valid order.
+    // Without search hints, the checker can't shrink the history. So list the longest valid order and what failed after it.
     toldOf: ({ prefix, stuck }) => [...prefix, ...stuck].sort((a, b) => a.invokedAt - b.invokedAt),
     earlier: "earlier operations",
     wordsOf({ part, prefix, stuck }, tell) {

@@ -1,7 +1,7 @@
 import type { Law } from "./law";
 import { POINTS, type Point, type PointWords } from "./points";
 
-/** The prefix of the step that a scenario records when it can't continue with this program. */
+/** The start of the `step` text that a scenario records when this program's behavior keeps it from continuing. */
 export const ENDS_EARLY = "the test ends early";
 
 /** Returns {@link showsItsPoint} for a protocol that describes or detects some behaviors differently. */

@@ -16,7 +16,6 @@ const EFFECTS: ReadonlySet<TraceEvent["kind"]> = new Set([
   "log",
 ]);
 
-/** The state that the law tracks for one server. */
 interface ServerRecord {
   term: number;
   isLeader: boolean;

@@ -30,10 +30,9 @@ export const submissionErrors: Law = {
   },
 };
 
-/** Matches the error for reading a field of undefined. */
 const READ_OF_UNDEFINED = /^TypeError: Cannot read properties of undefined \(reading '(\w+)'\)/;
 
-/** Returns the usual cause of an error message, or an empty string. */
+/** Returns the usual cause of an error, or "". `isUnanswered` is true if one of the server's RPCs has just failed. */
 function usualCauseOf(text: string, isUnanswered: boolean): string {
   const [, field] = READ_OF_UNDEFINED.exec(text) ?? [];
   if (field !== undefined && isUnanswered)

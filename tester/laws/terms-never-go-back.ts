@@ -1,10 +1,7 @@
 import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
 import type { Finding, Law } from "./law";
 
-/**
- * Checks that a server's term never decreases between two boots. Whether the term must also survive a crash depends on the
- * protocol.
- */
+/** Checks that a server's term never decreases while it is up. Each protocol decides whether the term must survive a crash. */
 export const termsNeverGoBack: Law = {
   name: "terms-never-go-back",
   title: "A server's term never goes back",
@@ -22,7 +19,6 @@ export const termsNeverGoBack: Law = {
   },
 };
 
-/** Returns a violation if the server reports a lower term than `before`. */
 export function stepBack({ server, term }: EventOf<"state">, before: number, servers: number): Finding | undefined {
   if (term >= before) return undefined;
   return {

@@ -34,10 +34,9 @@ export const violationSchema = z.object({
   todo: z.object({ lab: text(), what: text() }).optional(),
 });
 
-/** A violation that a law found in a trace, as plain data. */
 export type Violation = z.infer<typeof violationSchema>;
 
-/** A violation as a law reports it, which may be undecided. */
+/** A violation as a law reports it. Unlike a stored one, it may be inconclusive. */
 export interface Breach extends Violation {
   /** One sentence that says why the law can't be decided. If it is set, the outcome is "unknown". */
   unknown?: string;

@@ -8,12 +8,12 @@ import { CodeCache, requireThrough } from "./code-cache";
 const [, path = "", command = ""] = process.argv;
 const program = basename(path, ".js");
 
-/** Each command has its own cache, because it calls different functions. V8 also rejects code compiled with different options. */
+/** Each command has its own cache, because it calls different functions. V8 also rejects code compiled with other options. */
 const use = program === "cli" && /^[a-z-]{1,20}$/.test(command) ? command : program;
 const engine = `${process.version}-${process.arch}-${process.execArgv.length}`;
 const cache = new CodeCache(join(projectRoot(), BUILT, "cache", `${use}-${engine}.code`));
 
-/** The packages to cache. Others are left out, because they may use `import()`. */
+/** The packages to cache. Others are left out, because they may use `import()`, which fails in cached code. */
 const PACKAGES = /[\\/]node_modules[\\/](esbuild|typescript)[\\/]lib[\\/]/;
 
 const isChosen = (file: string): boolean => dirname(file) === __dirname || PACKAGES.test(file);

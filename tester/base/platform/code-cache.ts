@@ -17,10 +17,7 @@ interface Entry {
 
 const DIGEST_BYTES = 20;
 
-/**
- * Detects corruption and changes. It doesn't need to resist forgery, because anyone who can write the cache can also write the
- * program.
- */
+/** Detects corruption, not forgery. SHA-1 is enough, because anyone who can write the cache can also write the program. */
 function digestOf(data: string | Uint8Array): Buffer {
   return createHash("sha1").update(data).digest();
 }
@@ -37,7 +34,6 @@ function entriesIn(file: string): Map<string, Entry> {
   return new Map();
 }
 
-/** The cache of one program, in one file. */
 export class CodeCache {
   private readonly entries: Map<string, Entry>;
   /** The modules that weren't in the cache. */

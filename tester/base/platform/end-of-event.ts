@@ -37,15 +37,15 @@ export function own(newOwner: Owner): void {
 const schedule = setImmediate;
 
 /**
- * Node's undocumented function that runs microtasks, ticks and rejection handlers between two callbacks. Without it, each turn
- * needs its own callback, which gives the same result but costs more CPU time.
+ * Node's undocumented function that runs microtasks, ticks and rejection handlers between two callbacks. Without it, each event
+ * needs its own `setImmediate`, which gives the same result but costs more CPU time.
  */
 const drain = (process as { _tickCallback?: () => void })._tickCallback?.bind(process);
 
-/** After this many turns, yield to Node's event loop, so that it can finish pending garbage collection. */
+/** After this many events, yield to Node's event loop, so that it can finish pending garbage collection. */
 const TURNS_IN_A_ROW = drain === undefined ? 1 : 64;
 
-/** Callbacks that wait for the end of a turn. */
+/** The callbacks that are waiting for the current event's microtasks to finish. */
 const waiting: (() => void)[] = [];
 let isScheduled = false;
 

@@ -1,7 +1,6 @@
-/** Computes SHA-256 digests. */
 import { createHash } from "node:crypto";
 
-/** Returns the digest of the concatenated pieces. Strings are encoded as UTF-8. */
+/** Returns the SHA-256 digest of the concatenated pieces. Strings are encoded as UTF-8. */
 export function sha256(pieces: Iterable<string | Uint8Array>, as: "hex" | "base64" = "hex"): string {
   const hash = createHash("sha256");
   for (const piece of pieces) hash.update(piece);

@@ -28,8 +28,8 @@ let setWriter: ((writer: StackWriter) => void) | undefined;
 export const STACK_WRITER_PROBE = `typeof require("${INTERNALS}").internalBinding("errors").setPrepareStackTraceCallback === "function"`;
 
 /**
- * Enables {@link lendStackWriter}. Call it before running untrusted code. Without {@link EXPOSE_STACK_WRITER} it does nothing. In
- * that case the parent has found that this Node version lacks support, and the grader reports it.
+ * Enables {@link lendStackWriter}. Call it before running untrusted code. It does nothing if the process was started without
+ * {@link EXPOSE_STACK_WRITER}. The parent omits that option if Node doesn't support it, and the grader reports the gap.
  */
 export function chooseStackWriters(): void {
   if (!process.execArgv.includes(EXPOSE_STACK_WRITER)) return;

@@ -1,6 +1,5 @@
 /** The differences between Linux, macOS and Windows. No other non-test file checks the operating system. */
 
-/** The capabilities of one operating system. */
 export interface System {
   name: "Linux" | "macOS" | "Windows";
   /** The source of another process's CPU and memory use: /proc, the ps command, or none. */
@@ -39,7 +38,6 @@ const SYSTEMS: Readonly<Record<string, System>> = {
  */
 export const system: System = SYSTEMS[process.env.RAFTLAB_SYSTEM || process.platform] ?? SYSTEMS.darwin;
 
-/** Returns the environment variables that a child process must inherit. */
 export function neededVariables(): NodeJS.ProcessEnv {
   return Object.fromEntries(system.neededVariables.map((name) => [name, process.env[name]]));
 }

@@ -1,6 +1,4 @@
-/** UTF-8 helpers. */
-
-/** A strict decoder, which throws on invalid UTF-8. */
+/** A decoder that throws on invalid UTF-8. */
 export const UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 /** Returns the length of a string in UTF-8 bytes, without encoding it. */

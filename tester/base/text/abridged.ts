@@ -1,6 +1,4 @@
-/** Shortens a label without cutting through a word. */
-
-/** A JSON string, which stays whole, or a bracket or separator. */
+/** Matches the places where a label may be cut: brackets and separators. It also matches JSON strings, to skip over them. */
 const TOKEN = /"(?:[^"\\]|\\.)*"|, ?|[()[\]{} ]/g;
 const CLOSERS: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" };
 

@@ -1,6 +1,6 @@
 /** Encodes bytes as Base64. It uses only functions that exist in both browsers and Node. */
 export function base64Of(bytes: Uint8Array): string {
-  // Convert in chunks, because a function call can take only so many arguments.
+  // Convert in chunks, because the number of arguments in a call is limited.
   let text = "";
   for (let at = 0; at < bytes.length; at += 8_192) text += String.fromCharCode(...bytes.subarray(at, at + 8_192));
   return btoa(text);

@@ -24,7 +24,6 @@ function sameAtEnd(a: string, b: string, start: number): number {
   return same;
 }
 
-/** Tracks the current version of a string, and computes or applies edits to it. */
 export class ChangingText {
   private text = "";
 

@@ -1,4 +1,3 @@
-/** Formats a count with a singular or plural noun. */
 import { shown, type Shown } from "./shown";
 
 /** Returns `1 client` or `2 clients`. Pass both forms for phrases such as `1 backup has` and `2 backups have`. */

@@ -21,7 +21,7 @@ function startsWith(bytes: Uint8Array, mark: readonly number[]): boolean {
   return mark.every((byte, at) => bytes[at] === byte);
 }
 
-/** Converts code units to a string. Lone surrogates are preserved. */
+/** Converts UTF-16 code units to a string. Unlike TextDecoder, it preserves lone surrogates. */
 function textOf(units: Uint8Array | Uint16Array): string {
   let text = "";
   for (let at = 0; at < units.length; at += UNITS_IN_A_CALL)
@@ -51,7 +51,7 @@ function fromUtf16(bytes: Uint8Array, order: keyof typeof UTF16_MARKS): string {
   return textOf(units);
 }
 
-/** Decodes with a 256-entry table. Passing a large file to the package would allocate a string for each byte. */
+/** Decodes with a 256-entry table. Calling the package's `decode` on a large file would allocate a string for each byte. */
 function fromWindows1252(bytes: Uint8Array): string {
   const allBytes = textOf(new Uint8Array(256).map((_, byte) => byte));
   const characters = (decode as (latin1: string) => string)(allBytes);

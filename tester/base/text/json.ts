@@ -1,5 +1,3 @@
-/** Helpers for JSON files. */
-
 /** Formats a value as an indented JSON file. */
 export function jsonFile(value: unknown): string {
   return `${JSON.stringify(value, null, 2)}\n`;

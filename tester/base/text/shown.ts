@@ -12,9 +12,7 @@ declare const shownBrand: unique symbol;
 /** A string that is safe to print. It has no invisible characters and no CI commands. */
 export type Shown = string & { readonly [shownBrand]: true };
 
-/**
- * Matches invisible characters: controls, direction marks, joiners, fillers, tags, lone surrogates and private-use characters.
- */
+/** Matches invisible characters: controls, direction marks, joiners, fillers, tags, lone surrogates and private use. */
 const UNSEEN =
   /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\p{Noncharacter_Code_Point}\u2800]/gu;
 /** Like `UNSEEN`, but allows newlines. */
@@ -25,7 +23,6 @@ const PLAIN = /^[ -"$-9;-~]*$/;
 /** The characters for which JSON has a short escape. */
 const SHORT = /[\b\f\n\r\t]/;
 
-/** Returns the JSON escape of a character, with one escape for each UTF-16 unit. */
 function escapeOf(character: string): string {
   if (SHORT.test(character)) return JSON.stringify(character).slice(1, -1);
   return Array.from({ length: character.length }, (_, i) => unitOf(character.charCodeAt(i))).join("");
@@ -45,12 +42,10 @@ function withoutCommands(text: string): string {
   return text.replace(COMMAND, (found) => `${found.slice(0, -1)}${unitOf(found.charCodeAt(found.length - 1))}`);
 }
 
-/**
- * The indentation of continuation lines. None of the kit's own lines starts at this column, so untrusted text can't imitate one.
- */
+/** The indentation of continuation lines. The kit's own lines never start there, so untrusted text can't imitate them. */
 export const HANGING = 8;
 const INDENT = " ".repeat(HANGING);
-/** Matches the start of a nonempty line that isn't indented that far. */
+/** Matches the start of a nonempty line that is indented by less than {@link HANGING}. */
 const FURTHER_LEFT = new RegExp(`\\n(?!${INDENT}|\\n|$)`, "g");
 
 /** Escapes text that may span lines, and indents all lines but the first. It is idempotent. */
@@ -109,12 +104,11 @@ export function dressed(text: Shown, dress: (text: string) => string): Shown {
   return dress(text) as Shown;
 }
 
-/** Pads text on the right to the given width. */
 export function padded(text: Shown | number, width: number): Shown {
   return String(text).padEnd(width) as Shown;
 }
 
-/** Pads text on the left to the given width. */
+/** Right-aligns text in the given width. */
 export function aligned(text: Shown | number, width: number): Shown {
   return String(text).padStart(width) as Shown;
 }
@@ -123,12 +117,10 @@ export function trimmed(text: Shown): Shown {
   return text.trimEnd() as Shown;
 }
 
-/** Formats a number with a fixed number of decimals. */
 export function fixed(value: number, digits: number): Shown {
   return value.toFixed(digits) as Shown;
 }
 
-/** Joins escaped strings with a separator. */
 export function joined(
   texts: readonly Shown[],
   between: "" | " " | "  " | " | " | "; " | "," | ", " | "\n" | " and ",

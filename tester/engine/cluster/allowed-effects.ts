@@ -4,17 +4,14 @@ import type { Effect, EventIn } from "../realm/mailbox";
 import type { NodeId } from "../trace/event";
 import type { Process } from "./process";
 
-/** The effects allowed for a clerk. It can't save, apply or lead. */
 const CLERK: ReadonlySet<Effect[0]> = new Set(["send", "arm", "disarm", "log", "throw", "done"]);
 
 /** The context in which a node's effects are checked. */
 export interface Position {
   process: Process;
   isServer: boolean;
-  /** The number of servers in the cluster. */
   servers: number;
   calls: Calls;
-  /** The event that the node is handling. */
   event: EventIn;
   /** Whether the operation belongs to this clerk and is still in progress. */
   isOperating: (clerk: NodeId, operation: number) => boolean;

@@ -35,10 +35,7 @@ export const ELECTION_GRACE_MS = 2_000;
 /** Every healthy server learns a new leader's term within this time, which is one heartbeat plus slack. */
 export const SETTLE_MS = 1_000;
 
-/**
- * The factor by which time limits are stretched for real processes, since the machine may be busy or its disk slow. It doesn't
- * make passing runs any longer.
- */
+/** Time limits are multiplied by this for real processes, since the machine may be busy. Passing runs take no longer. */
 export const REAL_PATIENCE = 3;
 
 /** The longest time that a real process may take to start, in ms. */

@@ -61,7 +61,6 @@ export const BUDGETS = {
  */
 export const STORM_PER_SECOND = 500;
 
-/** The number of timers and RPCs of one server in one second of virtual time. */
 export interface BusySecond {
   second: number;
   timers: number;
@@ -70,7 +69,6 @@ export interface BusySecond {
 
 export type BudgetName = keyof typeof BUDGETS;
 
-/** Tracks usage against one limit. */
 class Meter {
   spent = 0;
   private readonly limit: number;
@@ -124,7 +122,6 @@ export class Budget implements Record<BudgetName, Meter> {
     return [...this.busyBefore, ...this.busyNow()];
   }
 
-  /** Returns a list with the current second if it is busy, and an empty list otherwise. */
   private busyNow(): BusySecond[] {
     const [timers, calls] = [this.timers.spent, this.calls.spent];
     return timers + calls >= STORM_PER_SECOND ? [{ second: this.secondEndsUs / 1_000_000 - 1, timers, calls }] : [];

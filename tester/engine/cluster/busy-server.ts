@@ -1,8 +1,7 @@
-/** Finds a server that constantly sets timers or sends RPCs although it has no commands to process. */
 import type { NodeId } from "../trace/event";
 import type { BusySecond } from "./budget";
 
-/** A busy server, and the last of its busy seconds. */
+/** A server that constantly sets timers or sends RPCs although it has no commands, and its last such second. */
 export interface Storm extends BusySecond {
   server: NodeId;
 }

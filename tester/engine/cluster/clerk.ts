@@ -6,7 +6,6 @@ import type { NodeId } from "../trace/event";
 import { isJson } from "../trace/json-text";
 import { resultOf, formatCall, type ClerkAnswer, type ClerkRequest } from "../trace/operations";
 
-/** The name of a service, and the operations that its clerks offer. */
 type ClerkService = Pick<ServiceInterface, "name" | "operations">;
 
 /** A client of the lab part's service. Each clerk has its own globals, and runs at most one operation at a time. */
@@ -67,7 +66,7 @@ export class Clerk {
   }
 }
 
-/** Whether an operation works on strings, and so uses the short trace format (see trace/operations.ts). */
+/** Whether an operation's arguments and result are strings, which a trace stores in a short form (trace/operations.ts). */
 function isOnStrings({ takes, returns, isWrite }: OperationSignature): boolean {
   return `${Object.values(takes).join()}:${returns}` === (isWrite ? "string,string:void" : "string:string");
 }
@@ -91,7 +90,7 @@ export function eventOf(operation: number, { op, key, value, args, isWrite = fal
   return args === undefined ? ["operation", operation, op, key, value] : ["ask", operation, op, args, isWrite];
 }
 
-/** Converts the text of a `done` effect to the fields of an `ok` event. JSON is validated, because traces embed it unquoted. */
+/** Converts a clerk's result to the fields of an `ok` event. JSON is validated, because traces embed it unquoted. */
 export function answerOf(isInJson: boolean, text: string | undefined): ClerkAnswer {
   return isInJson && text !== undefined && isJson(text) && !text.includes("\n") ? { reply: text } : { value: text };
 }

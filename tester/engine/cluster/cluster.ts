@@ -29,10 +29,7 @@ import { Waiting } from "./waiting";
 import type { ServiceInterface } from "../realm/entries";
 import type { ClerkRequest } from "../trace/operations";
 
-/**
- * How long a scenario waits for a `start` that blocks. Deadlocks are detected sooner, so a timeout means that the server is
- * paused.
- */
+/** How long a scenario waits for a `start` that blocks. Deadlocks are detected sooner, so a timeout means a pause. */
 const START_WAIT_US = 3_000_000;
 
 /** Servers boot at random times, up to this far apart (docs/students/interface.md#time). */
@@ -67,26 +64,19 @@ interface RealWorld {
 
 export interface ClusterOptions extends ClusterSetting {
   seed: number;
-  /** The role in which the servers run: Raft alone, or a service. */
   role: Role;
-  /** The service's interface, if the role is a service. */
+  /** The service's interface. Absent if the servers run only a replica. */
   service?: ServiceInterface | undefined;
   hasOwnMessages?: true | undefined;
   unreachableMaxMs: number;
-  /** The requirements that the tests relax for this protocol, compared with Raft. */
   differences?: Differences | undefined;
-  /** How the protocol counts a majority. */
   voting?: Voting | undefined;
-  /** The changes that a search or shrinking has made to this run's schedule. */
   edits: Edits;
   record: Recorder;
-  /** Creates a new realm that runs the submission. */
   realm: () => Mailbox;
   watch?: { server: number; atUs: number } | undefined;
-  /** Called after each event with the Raft fields that the server changed. */
   inspected?: HostOptions["inspected"];
   real?: RealWorld | undefined;
-  /** The state that survived a power cut, if this cluster continues from one. */
   remains?: Remains | undefined;
 }
 
@@ -112,7 +102,7 @@ export class ClusterEngine implements Cluster {
   /** A cache of the majorities of the cluster and its groups, indexed by first server and then by size. */
   private readonly majorities: Majority[][] = [];
   private commandNumber = 0;
-  /** The time of the scenario's most recent wait or query, if that wait or query failed. */
+  /** The last time that the scenario timed out, found no leader or had a command rejected, unless it has succeeded since. */
   private refusedAtUs: number | undefined;
   /** Absent if the protocol keeps its log on disk. */
   private readonly recoveries: Recoveries | undefined;
@@ -140,7 +130,7 @@ export class ClusterEngine implements Cluster {
     if (this.differences.forgets !== undefined) this.recoveries = new Recoveries(this, role === "raft");
     const { sim, snapshotter: stateMachine } = this;
     const afterEvent = (): void | Promise<void> => this.waiting.checkConditions();
-    // A server that runs no replica isn't required to save anything, so it crashes only when a scenario explicitly crashes it.
+    // A server without a replica isn't required to save anything, so only the scenario may crash it, never an edit.
     const isPlain = (id: NodeId): boolean =>
       this.groups?.some((group) => group.isPlain && group.servers.includes(id)) ?? false;
     const mayCrash = (id: NodeId): boolean => this.isDispensable(id) && !isPlain(id);
@@ -211,7 +201,7 @@ export class ClusterEngine implements Cluster {
     return this.options.real === undefined ? 0 : REAL_BOOT_MS;
   }
 
-  /** The factor by which the time limits of demands are stretched. */
+  /** The factor by which time limits are multiplied. */
   get patience(): number {
     return this.options.real === undefined ? 1 : REAL_PATIENCE;
   }
@@ -226,23 +216,20 @@ export class ClusterEngine implements Cluster {
     }
   }
 
-  /** Ends the run immediately. */
   stop(): void {
     this.host.stop();
   }
 
-  /** Returns {@link Host.storm}, with the source lines that kept the server busy. */
+  /** Returns a server that was busy although it had no commands, and the source lines that kept it busy. */
   get storm(): (Storm & { frames: string[] }) | undefined {
     const storm = this.host.storm();
     return storm && { ...storm, frames: this.busyFrames(storm.server) };
   }
 
-  /** See {@link Host.busyFrames}. */
   busyFrames(id: NodeId): string[] {
     return this.host.busyFrames(id);
   }
 
-  /** The number of requests sent so far in the whole cluster. */
   get rpcs(): number {
     return this.host.calls.rpcs;
   }
@@ -266,7 +253,6 @@ export class ClusterEngine implements Cluster {
     await this.waiting.sleep(Math.round(this.edits.nextWaitMs(ms) * 1_000));
   }
 
-  /** The total time that the scenario has slept. It spent the rest of the run waiting for the servers. */
   get sleptMs(): number {
     return this.waiting.sleptUs / 1_000;
   }
@@ -403,7 +389,6 @@ export class ClusterEngine implements Cluster {
     return best?.id;
   }
 
-  /** Returns the servers that have applied `index`, in ascending order. */
   appliedBy(index: number): NodeId[] {
     return this.servers.filter((id) => this.server(id).applied >= index);
   }
@@ -414,7 +399,6 @@ export class ClusterEngine implements Cluster {
     return commands.get(index) ?? (index <= restored ? this.snapshotter?.commandAt(index) : undefined);
   }
 
-  /** The requirements that the tests relax for this protocol, compared with Raft. */
   get differences(): Differences {
     return this.options.differences ?? {};
   }
@@ -436,21 +420,19 @@ export class ClusterEngine implements Cluster {
 
   // ---- commands ----
 
-  /** The number of commands that leaders have accepted. This bounds the length of a log, and so how far a leader must back up. */
+  /** The number of commands that leaders have accepted. No log is longer, which limits the time to repair a follower's log. */
   accepted = 0;
 
   command(label: string, sizeBytes = 0): string {
     return `${label} ${++this.commandNumber}`.padEnd(sizeBytes, ".");
   }
 
-  /**
-   * Calls `start` on a server, in a separate event. Returns undefined if the server isn't running or an edit skips the command.
-   */
+  /** Calls `start` in a separate event. Returns undefined if the server isn't running, or if an edit skips the command. */
   start(id: NodeId, command: unknown): Promise<Started | undefined> {
     return this.edits.next("command") === undefined ? Promise.resolve(undefined) : this.startAgain(id, command);
   }
 
-  /** Calls `start` again for the same command. Edits count the command only once. */
+  /** Like `start`, for a retry. Edits don't count it as a new command. */
   startAgain(id: NodeId, command: unknown): Promise<Started | undefined> {
     if (!this.server(id).isRunning) return Promise.resolve(undefined);
     if (this.server(id).realm?.mayWait) return this.startAndWait(id, command);
@@ -459,10 +441,7 @@ export class ClusterEngine implements Cluster {
     });
   }
 
-  /**
-   * Calls a `start` that may block, such as on a lock. Calls to one server are serialized, so each result matches its
-   * command.
-   */
+  /** Calls a `start` that may block, such as on a lock. Only one call per server is open, so each result matches its command. */
   private async startAndWait(id: NodeId, command: unknown): Promise<Started | undefined> {
     const server = this.server(id);
     const begin = async (): Promise<Server["starting"]> => {
@@ -502,7 +481,6 @@ export class ClusterEngine implements Cluster {
     );
   }
 
-  /** Whether a server or a clerk has booted, and hasn't crashed since. */
   isUp(node: NodeId): boolean {
     return this.process(node).isUp;
   }
@@ -513,9 +491,7 @@ export class ClusterEngine implements Cluster {
     throw new Error("this scenario crashes a clerk, which only the simulator can do");
   }
 
-  /**
-   * Runs a node's code for the scenario in a separate event. Otherwise the simulator could start the next event in the meantime.
-   */
+  /** Runs a node's code in its own simulator event, so that no other event can start before that code has finished. */
   private asEvent<Result>(action: () => Promise<Result>): Promise<Result> {
     const { story } = this.waiting;
     return new Promise((resolve) => {
@@ -547,7 +523,7 @@ export class ClusterEngine implements Cluster {
     return this.host.calls.network;
   }
 
-  /** Marks the start of the next random fault. A search may branch off here with different random values. */
+  /** Marks the start of the next random fault. An edit can reseed the scenario's random choices from this point on. */
   beginRandomFault(): void {
     const { number, draw } = this.edits.nextRandomFault(this.sim.nowUs);
     if (draw !== undefined) this.dice.restart(number, draw);
@@ -704,16 +680,14 @@ export class ClusterEngine implements Cluster {
     }
   }
 
-  /** Counts matching messages from now on. Kept for older scenarios. */
+  /** Counts matching messages from now on. The labs don't use this, but scenarios written for version 0.1 may. */
   count(selector: Selector): () => number {
     const capture = this.network.capture(selector);
     return () => capture.seen.length;
   }
 }
 
-/**
- * Checks that all nodes are defined. Returns a copy, so that a scenario can't change the list after the trace has recorded it.
- */
+/** Checks that all nodes are defined, and copies the list so that a scenario can't change what the trace has recorded. */
 function checkedCopy<Nodes extends readonly NodeId[]>(nodes: Nodes): Nodes {
   if (nodes.some((node) => node === undefined)) throw new Error("this scenario names a server that doesn't exist");
   return nodes.slice() as readonly NodeId[] as Nodes;

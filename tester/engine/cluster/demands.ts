@@ -15,7 +15,7 @@ import {
 import type { ClusterEngine } from "./cluster";
 import type { Started } from "./host";
 
-/** The wording for a group of exactly half the servers that the protocol counts as a majority. Laws match on this text. */
+/** How a failure message names a majority that has exactly half the servers. The tie-breaker dialect looks for this text. */
 export const HALF = "half of the cluster";
 
 /** The servers that must apply a command before it counts as agreed. */
@@ -37,7 +37,6 @@ export interface AgreeOptions {
 /** Thrown when a scenario requires progress that can no longer be guaranteed because of what the servers did earlier. */
 export class NotOwed extends Error {}
 
-/** Returns the result of `start` if the server accepted the command. */
 function ifTaken(started: Started | undefined): Started | undefined {
   return started?.isLeader === true ? started : undefined;
 }
@@ -137,10 +136,7 @@ export class Demands {
     }
   }
 
-  /**
-   * Returns the healthy servers if they are a majority only by weighted votes, although the scenario assumed they were a
-   * minority.
-   */
+  /** Returns the healthy servers if they are a minority by count but a majority by weighted votes, and otherwise none. */
   private weightedMajority(): NodeId[] {
     const members = this.cluster.healthy() ?? [];
     return members.length < this.cluster.majority ? members : [];
@@ -288,17 +284,12 @@ export class Demands {
     this.cluster.unmet("traffic", [], `at least ${limit} ${what}: ${why}`, `${count} ${what}`);
   }
 
-  /**
-   * Requires each healthy server's saved state, excluding its snapshot, to fit in `limitBytes`. Call it while the cluster is
-   * idle.
-   */
+  /** Requires each healthy server's saved state, without its snapshot, to fit in `limitBytes`. Call it on an idle cluster. */
   smallState(limitBytes: number, why: string): void {
     this.small("state-size", ({ state }) => state, limitBytes, `at most ${limitBytes} bytes of Raft state: ${why}`);
   }
 
-  /**
-   * Requires each healthy server's snapshot to fit in `limitBytes`. A snapshot should hold the service's state, not its history.
-   */
+  /** Requires each healthy server's snapshot to fit in `limitBytes`. A snapshot should hold state, not history. */
   smallSnapshot(limitBytes: number, why: string): void {
     const expected = `a snapshot of at most ${limitBytes} bytes: ${why}`;
     this.small("snapshot-size", ({ snapshot }) => snapshot, limitBytes, expected);
@@ -328,10 +319,7 @@ export class Demands {
       cluster.unmet("no-snapshot", eager, "no snapshot, because maxRaftState is -1", "a saved snapshot");
   }
 
-  /**
-   * Calls `start` on a server without requiring anything. Returns the result, or undefined if the server didn't accept the
-   * command.
-   */
+  /** Calls `start` on a server without requiring anything. Returns the result if the server accepted the command. */
   async tryAt(id: NodeId, command: unknown): Promise<Started | undefined> {
     return ifTaken(await this.cluster.start(id, command));
   }
@@ -346,16 +334,14 @@ export class Demands {
     return this.leaderWithinMs() + patience * (commitMs + accepted * BACKUP_PER_ENTRY_MS);
   }
 
-  /** Returns the time limit for an election. If the protocol rotates leaders, each server that may be down adds one attempt. */
+  /** Returns the time limit for an election. If leadership rotates, each server that may be down adds one more attempt. */
   private leaderWithinMs(): number {
     const { isLossy, differences, size, majority, patience } = this.cluster;
     const attempts = differences.takesTurns === undefined ? 1 : size - majority + 1;
     return patience * attempts * (isLossy ? LEADER_UNDER_LOSS_WITHIN_MS : LEADER_WITHIN_MS);
   }
 
-  /**
-   * Whether `agree` must retry: either the leader has been deposed, or no server accepted the command and there is a new leader.
-   */
+  /** Whether `agree` must retry: the leader was deposed, or no server accepted the command and there is a new leader. */
   private isLost(
     members: readonly NodeId[],
     leader: NodeId | undefined,

@@ -1,4 +1,3 @@
-/** Lets a scenario query the replica groups of its run, and place requirements on them. */
 import type { Group, NodeId } from "../trace/event";
 import type { Clerk } from "./clerk";
 import { operationWithinMs } from "./clients";
@@ -93,7 +92,6 @@ export class Groups {
   }
 }
 
-/** Requirements that apply to the healthy majority of one group. */
 class DemandsOnGroup extends Demands {
   constructor(
     cluster: ClusterEngine,

@@ -24,7 +24,6 @@ import { stormIn, type Storm } from "./busy-server";
 /** The maximum random delay that is added to a timer (docs/students/interface.md#time). */
 const TIMER_LATENESS_MAX_US = 1_000;
 
-/** The minimum delay of a timer. */
 const TIMER_MIN_US = 1_000;
 
 /** How long a server stays down after an edit crashes it. */
@@ -35,7 +34,6 @@ export interface HostOptions {
   record: Recorder;
   randomness: Randomness;
   servers: number;
-  /** Absent if all servers form one cluster. */
   groups?: readonly Group[] | undefined;
   network: NetworkProfile;
   /** The longest time that a caller takes to learn that a server is unreachable: 6,999 ms in Lab 2, and 99 ms in Lab 3. */
@@ -43,17 +41,13 @@ export interface HostOptions {
   edits: Edits;
   /** Whether an edit may crash this server now. It may not if too few other servers would still have the log. */
   mayCrash: (server: NodeId) => boolean;
-  /** Makes timers fire exactly on time. */
   isPunctual?: true | undefined;
-  /** The state that survived a power cut, if this cluster continues from one. */
   remains?: Remains | undefined;
-  /** Creates a new realm. */
   realm: () => Mailbox;
-  /** Selects the servers' code: raft.ts alone, or server.ts. */
   role: Role;
   /** The servers' `maxRaftState` in Lab 3, or −1 for no limit. */
   maxRaftState: number;
-  /** The service above Raft, if the tester provides it, as in lab 2d. */
+  /** The service above Raft, if the tester provides it, as in Lab 2D. */
   stateMachine?: StateMachine | undefined;
   /** Called after all effects of an event have been performed. */
   afterEvent: () => void | Promise<void>;
@@ -74,7 +68,6 @@ export interface StateMachine {
 
 export type { Started } from "./process";
 
-/** A clerk's operation in progress, and the callback for its result. */
 interface Operation {
   clerk: NodeId;
   isInJson: boolean;
@@ -87,16 +80,13 @@ export type Hosting = Omit<Host, "incarnation" | "request" | "settle" | "held" |
 /** The start of the error message for an effect that no code can cause through the interface. */
 const FORGED_EFFECT = "this server bypassed the raftlab interface";
 
-/**
- * Runs the servers and the clerks. It delivers events to their realms, and applies their effects to the network, disks and clock.
- */
+/** Runs the servers and clerks: delivers events to their realms, and applies their effects to the network, disks and clock. */
 export class Host implements Nodes {
   readonly servers: readonly Server[];
   readonly calls: Calls;
   /** The clerks' ids follow the servers' ids. */
   private readonly clerks: Process[] = [];
   private readonly budgets: Budget[];
-  /** The operations in progress, by number. */
   private readonly operations = new Map<number, Operation>();
   private operationNumber = 0;
   private readonly lateness: Stream;
@@ -133,10 +123,7 @@ export class Host implements Nodes {
     this.options.sim.stop();
   }
 
-  /**
-   * Returns a server that was busy although it had no commands. Key/value servers never count, because clerks may call at any
-   * time.
-   */
+  /** Returns a server that was busy although it had no commands. A service is exempt, since clerks may call at any time. */
   storm(): Storm | undefined {
     if (this.options.role !== "raft") return undefined;
     const busy = this.servers.map(({ id }) => this.budgets[id].busy);
@@ -198,15 +185,11 @@ export class Host implements Nodes {
     await this.turn(process, ["boot", JSON.stringify(boot)]);
   }
 
-  /** Returns a server or a clerk. */
   process(node: NodeId): Process {
     return this.servers[node] ?? this.clerks[node - this.servers.length];
   }
 
-  /**
-   * Crashes a node without calling `kill`. For a mid-event crash, `kept` is the number of effects performed, and `cut` the number
-   * dropped.
-   */
+  /** Crashes a node without calling `kill`. In a mid-event crash, `kept` effects have happened and `cut` are dropped. */
   crash(id: NodeId, kept = 0, cut = 0): void {
     const server = this.process(id);
     const { incarnation } = server;
@@ -332,7 +315,7 @@ export class Host implements Nodes {
 
   private endTurn(server: Process, realm: Mailbox, event: EventIn): void | Promise<void> {
     const effects = realm.collect();
-    // Read this first, because the effects may end in a crash that discards the realm.
+    // Get the branches that ran first, because the effects may end in a crash that discards the realm.
     const ran = this.options.inspected && realm.ran?.();
     if (this.isIdle(server, effects)) this.effect(server, effects[0]);
     else if (effects.length > 0) this.perform(server, event, effects);
@@ -364,10 +347,7 @@ export class Host implements Nodes {
     if (keep !== undefined && !this.stopped) this.crash(server.id, count, effects.length - count);
   }
 
-  /**
-   * Returns the index of the effect before which an edit crashes the server, if any, and schedules the restart. Clerks are
-   * exempt.
-   */
+  /** If an edit crashes this server (never a clerk), schedules its restart and returns how many effects happen first. */
   private editedCrash(server: Process, effects: readonly Effect[]): number | undefined {
     const { edits, sim } = this.options;
     if (!edits.hasCrashes || this.servers[server.id] === undefined) return undefined;

@@ -1,4 +1,3 @@
-/** Divides the servers of a run into groups, and says which class each server runs. */
 import type { ServiceInterface } from "../realm/entries";
 import type { Group } from "../trace/event";
 

@@ -1,14 +1,9 @@
-/**
- * Marks record whether a scenario reached the situations that it aimed for. They aren't in the trace, and never affect a verdict.
- */
+/** Marks record whether a scenario reached the situations it aimed for. They aren't in the trace and affect no verdict. */
 
-/** The maximum number of marks per run, and the maximum length of a mark's name. */
 export const MARKS_MAX = 200;
 export const MARK_CHARS_MAX = 200;
 
-/** How often a scenario reached a target situation, and how often it missed. */
 export interface Mark {
-  /** The scenario's name for the situation. */
   name: string;
   reached: number;
   missed: number;
@@ -34,7 +29,6 @@ export class Marks {
   }
 }
 
-/** Adds up the marks of several runs. */
 export function marksOfRuns(runs: readonly { marks?: readonly Mark[] | undefined }[]): Mark[] {
   const sum = new Marks();
   for (const { marks = [] } of runs) for (const mark of marks) sum.add(mark);

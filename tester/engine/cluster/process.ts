@@ -12,7 +12,6 @@ export interface Started {
   isLeader: boolean;
 }
 
-/** The host's state for one server or clerk. */
 export class Process {
   /** The number of times that the process has booted. */
   incarnation = 0;
@@ -52,7 +51,6 @@ export class Process {
     return this.realm !== undefined;
   }
 
-  /** Whether the process is up and not paused. */
   get isRunning(): boolean {
     return this.isUp && !this.paused;
   }
@@ -75,7 +73,7 @@ export class Process {
 }
 
 /**
- * Chooses where a server crashes. It gets the effects of each event in order, and returns how many of them happen
- * before the crash, or undefined if the server survives the event.
+ * Chooses where a server crashes. It gets the effects of each event in order, and returns how many of them happen before the
+ * crash, or undefined if the server survives the event.
  */
 export type CrashPlan = (effects: readonly Effect[]) => number | undefined;

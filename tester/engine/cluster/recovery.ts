@@ -1,6 +1,6 @@
 /**
- * Tracks which servers have the log, for protocols that keep it only in memory. The tester never guesses. A restarted server
- * counts as recovered once it applies entries again, or once the handout's time limit has passed.
+ * Tracks which servers have the log, for protocols that keep it only in memory. A restarted server counts as recovered only once
+ * it applies entries again, or once the handout's time limit has passed.
  */
 import { reliable } from "../net/profile";
 import type { NodeId } from "../trace/event";
@@ -14,10 +14,9 @@ import type { Cluster } from "./verbs";
 /** How long a scenario waits for a server that may be unable to recover before continuing without it. */
 const CHANCE_MS = 2_000;
 
-/** If a server hasn't shown its recovery after this time, the tester submits a new command for it to apply. */
+/** If a server has applied nothing after this time, the tester submits a command, so that it can prove its recovery. */
 const PROBE_AFTER_MS = 300;
 
-/** The parts of the cluster that recovery tracking uses. */
 interface RecoveryCluster extends Pick<Cluster, "size" | "nowMs" | "claimant" | "command" | "name"> {
   readonly network: Network;
   readonly patience: number;
@@ -29,9 +28,8 @@ interface RecoveryCluster extends Pick<Cluster, "size" | "nowMs" | "claimant" | 
   unmet(demand: "recovery" | "leader", servers: readonly NodeId[], expected: string, got: string): void;
 }
 
-/** Tracks the recoveries of one run. */
 export class Recoveries {
-  /** For each server, the incarnation (boot count) in which the recovery time limit expired while there was nothing to apply. */
+  /** For each server, the boot in which it is assumed to have recovered, because the time ran out with nothing to apply. */
   private readonly timedOut = new Map<NodeId, number>();
 
   /** @param takesCommands whether the tester may call `start`. With a service, only clerks submit commands. */
@@ -58,10 +56,7 @@ export class Recoveries {
     }
   }
 
-  /**
-   * Requires one server to recover. The time limit restarts with each new leader, and there is no verdict if leaders keep
-   * changing.
-   */
+  /** Requires one server to recover. Each new leader restarts the time limit. If leaders keep changing, this gives up. */
   private async demand(id: NodeId): Promise<void> {
     const { cluster } = this;
     const endsAtMs = cluster.nowMs + this.leaderWithinMs;
@@ -79,7 +74,7 @@ export class Recoveries {
     return this.cluster.patience * this.cluster.size * LEADER_WITHIN_MS;
   }
 
-  /** Requires the helper servers to elect a leader, since recovery needs one. Returns true if the election timed out. */
+  /** Requires the other servers to elect a leader, since recovery needs one. Returns true if the election timed out. */
   private async timesOutWithoutLeader(id: NodeId): Promise<boolean> {
     const { cluster, leaderWithinMs } = this;
     const helpers = this.helpersOf(id)!;
@@ -128,7 +123,7 @@ export class Recoveries {
     return members.includes(id) && this.cluster.majorityOf().isMadeBy(helpers) ? helpers : undefined;
   }
 
-  /** Returns a key that identifies the helper servers and their leader's term, or undefined if they aren't all in that term. */
+  /** Returns a key that changes with the helpers, the leader or its term. Undefined unless all helpers are in that term. */
   private leadershipKey(id: NodeId): string | undefined {
     const { cluster } = this;
     const helpers = this.helpersOf(id);

@@ -1,9 +1,8 @@
-/** Reconstructs from a trace what survives a power cut: the disks, and the counters for calls, clerks and operations. */
+/** What survives a simulated power cut, and lets a new cluster continue the run. It is reconstructed from the trace. */
 import type { EventOf, Happening, NodeId, TraceEvent } from "../trace/event";
 import { partOf } from "../trace/turns";
 import { Server } from "./server";
 
-/** The state that a new cluster needs in order to continue after a power cut. */
 export interface Remains {
   atUs: number;
   /** The servers, which are all down but still have their disks. */

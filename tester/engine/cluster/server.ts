@@ -25,7 +25,6 @@ export class Server extends Process {
     super(id);
   }
 
-  /** Discards the state that a crash destroys. The disk survives. */
   override clear(): void {
     super.clear();
     this.appliedBefore = Math.max(this.appliedBefore, this.applied);

@@ -8,13 +8,11 @@ import type { Server } from "./server";
 /** The maximum random delay between applying an entry and giving Raft the snapshot that ends with it. */
 const SNAPSHOT_WITHIN_US = 5_000;
 
-/** The parts of the cluster that the snapshotter uses. */
 export interface SnapshotterHost {
   randomness: Randomness;
   nowUs(): number;
   /** Runs `action` after a delay, unless the server has crashed in the meantime or is paused. */
   later(server: Server, delayUs: number, action: () => Promise<void>): void;
-  /** Calls `snapshot` on a server's Raft. */
   snapshot(id: NodeId, index: number, text: string): Promise<void>;
 }
 
@@ -55,7 +53,6 @@ export class Snapshotter implements StateMachine {
     return index;
   }
 
-  /** Returns the command that some server has applied at an index, as JSON. */
   commandAt(index: number): JsonText | undefined {
     return this.log[index - 1];
   }
@@ -74,9 +71,7 @@ export class Snapshotter implements StateMachine {
     });
   }
 
-  /**
-   * Models a slow service: it snapshots the first entry that it gets, and passes that to Raft later, even if it is stale by then.
-   */
+  /** Models a slow service, which takes a snapshot at the first entry that it gets, but passes it to Raft only much later. */
   private giveLateSnapshot(server: Server, index: number): void {
     const { host } = this;
     const { id, slowUntilUs } = server;

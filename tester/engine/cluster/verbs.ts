@@ -1,4 +1,3 @@
-/** The cluster as a scenario sees it. `ClusterEngine` implements it, with simulated servers and with real processes. */
 import type { Message, Selector } from "../net/message";
 import type { NetworkProfile } from "../net/profile";
 import type { NodeId } from "../trace/event";
@@ -71,9 +70,7 @@ export interface Cluster extends ClusterView {
   /** Records matching messages as they are sent, to count them or to deliver them again. It doesn't delay them. */
   capture(selector: Selector): Capture;
 
-  /**
-   * Redelivers old requests, like a network that duplicates and delays messages. Records a mark for whether `requests` had any.
-   */
+  /** Redelivers old requests, like a network that duplicates and delays messages. A mark records whether there were any. */
   deliverAgain(requests: readonly Message[], how: Redelivery): Promise<void>;
 
   // ---- servers ----
@@ -122,10 +119,7 @@ export interface ClusterView {
   readonly bytes: number;
   /** Whether the network loses messages at random. */
   readonly isLossy: boolean;
-  /**
-   * Whether students who use this language design the service's messages themselves. If so, a scenario may be unable to parse
-   * them.
-   */
+  /** Whether students who use this language design the service's messages themselves, so a scenario may not understand them. */
   readonly hasOwnMessages: boolean;
   /** The random number generator, derived from the seed. A scenario must not use any other source of randomness. */
   readonly dice: ScenarioDice;
@@ -139,15 +133,10 @@ export interface ClusterView {
   /** Whether a server or a clerk has booted, and hasn't crashed since. */
   isUp(node: NodeId): boolean;
 
-  /**
-   * Returns the running server with the highest term among those that claim to be leader. Unlike `demands.leader`, it doesn't
-   * wait.
-   */
+  /** Returns the running server with the highest term that claims to be leader. Unlike `demands.leader`, it doesn't wait. */
   claimant(among?: readonly NodeId[]): NodeId | undefined;
 
-  /**
-   * Whether a server has regained the state that it had before its last crash. Always true if the protocol keeps its log on disk.
-   */
+  /** Whether a server has regained the state that it had before its last crash. Always true if the log is kept on disk. */
   remembers(id: NodeId): boolean;
 
   /** Formats node names for a message, such as `S0, S2`. */

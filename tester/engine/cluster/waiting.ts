@@ -14,7 +14,7 @@ export class Waiting {
   private waiters: readonly Waiter[] = [];
   /** Whether the scenario needs to run before the next event. */
   private woken = false;
-  /** The total time that the scenario has slept. It spent the rest of the run waiting for the servers. */
+  /** The total time that the scenario has slept, as opposed to waiting for the servers. */
   sleptUs = 0;
 
   /** The number of the current scenario, which `abandon` increments. Waits of earlier scenarios never resolve. */
@@ -22,7 +22,6 @@ export class Waiting {
 
   constructor(private readonly sim: Clock) {}
 
-  /** Suspends the current scenario forever. */
   abandon(): void {
     this.story++;
     this.waiters = [];
@@ -47,7 +46,6 @@ export class Waiting {
     });
   }
 
-  /** Resolves after a delay. */
   sleep(delayUs: number): Promise<void> {
     this.sleptUs += delayUs;
     const { story } = this;

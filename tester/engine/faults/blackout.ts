@@ -12,7 +12,6 @@ export async function blackouts(cluster: Cluster, rounds: number): Promise<void>
   }
 }
 
-/** Crashes all servers, and restarts them after `downMs`. */
 async function blackout(cluster: Cluster, downMs: number): Promise<void> {
   cluster.callOffCrashes();
   for (const id of cluster.servers) cluster.crash(id);

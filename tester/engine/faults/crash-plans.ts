@@ -118,7 +118,6 @@ function isAnswer([kind]: Effect): boolean {
   return kind === "answer";
 }
 
-/** Whether the effect is a message, which another node can observe. */
 function isMessage(effect: Effect): boolean {
   return isSend(effect) || isAnswer(effect);
 }

@@ -1,4 +1,3 @@
-/** The final step of a crash test. */
 import { engineOf } from "../cluster/cluster";
 import type { Demands } from "../cluster/demands";
 import type { Cluster } from "../cluster/verbs";

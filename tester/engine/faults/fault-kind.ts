@@ -24,7 +24,7 @@ export const FAULT_KINDS = [
 /** A kind of fault that a scenario can promise. */
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
-/** Counts the faults of each kind in a trace. */
+/** Counts the faults of each kind in a trace, so that a test can check the scenarios' `promises`. */
 export function faultsIn(events: readonly TraceEvent[]): Map<FaultKind, number> {
   const counts = new Map<FaultKind, number>();
   const delays = new Delays();
@@ -59,7 +59,6 @@ function kindOf(event: TraceEvent): FaultKind | undefined {
   }
 }
 
-/** Tracks messages in transit to detect delays. */
 class Delays {
   private readonly sentAtUs = new Map<string, number>();
   private readonly held = new Set<string>();

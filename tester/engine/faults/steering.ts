@@ -28,9 +28,7 @@ export function isUnasked({ isAnswer }: Message): boolean {
   return !isAnswer;
 }
 
-/**
- * Tries to make `wanted` the leader, by pausing the others until its election timer expires. Returns whether it is the leader.
- */
+/** Tries to make `wanted` the leader by pausing the others until its election timer expires. Returns whether that worked. */
 export async function elect(cluster: Cluster, wanted: NodeId): Promise<boolean> {
   const others = cluster.except(wanted);
   const leads = (): boolean => cluster.server(wanted).isLeader;

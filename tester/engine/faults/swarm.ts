@@ -48,7 +48,6 @@ export const SWARM_CRASHES = ["crash", "crash within", "restart"] as const;
 /** The probability that a crashed server restarts at each step of the schedule. */
 const RESTART_PPM = 300_000;
 
-/** The maximum number of old requests that are delivered again in one step. */
 const OLD_REQUESTS = 12;
 
 /** How long to wait for a commit before crashing the leader anyway. A healthy cluster commits within this time. */
@@ -125,7 +124,6 @@ async function restartSome(cluster: ClusterEngine): Promise<void> {
   if (back.length > 0) await cluster.restart(...back);
 }
 
-/** Restarts all servers, and cancels the planned crashes. */
 export async function endCrashes(cluster: ClusterEngine): Promise<void> {
   cluster.callOffCrashes();
   if (cluster.differences.forgets !== undefined) {
@@ -187,7 +185,6 @@ async function inject(
   }
 }
 
-/** Delivers a random selection of `requests` again. */
 export async function repeatSome(cluster: ClusterEngine, requests: readonly Message[]): Promise<void> {
   const { dice } = cluster;
   if (requests.length === 0) return;
@@ -209,7 +206,6 @@ async function crashAfterCommit(cluster: ClusterEngine, { commands }: SwarmOptio
   for (const id of [leader, ...cluster.dice.sample(cluster.except(leader), cluster.dice.int(0, 1))]) cluster.crash(id);
 }
 
-/** Picks a server to crash, with a bias toward the leader. */
 function victim({ dice, servers }: ClusterEngine, leader: NodeId | undefined): NodeId {
   return leader !== undefined && dice.chance(400_000) ? leader : dice.pick(servers);
 }

@@ -1,6 +1,4 @@
-/**
- * One episode of a random walk. It steers the cluster into a state in which protocols are fragile, and randomizes the details.
- */
+/** One episode of a random walk. It steers the cluster into a state where protocols are fragile, with random details. */
 import type { Message } from "../net/message";
 import { drawCrash } from "./crash-plans";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "./walk-moves";
@@ -19,10 +17,7 @@ interface Episode {
   /** The text that is recorded in the trace when the episode starts. */
   title: string;
   play: (stage: Stage) => Promise<void>;
-  /**
-   * The episode's relative frequency: [without clerks, with clerks]. Elections matter less with clerks, since earlier labs test
-   * them.
-   */
+  /** The relative frequency [without clerks, with clerks]. Labs with clerks need fewer elections: earlier labs test those. */
   weights: readonly [number, number];
   needs?: keyof Features;
 }

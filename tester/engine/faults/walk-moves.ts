@@ -81,9 +81,7 @@ export class Walker {
     }
   }
 
-  /**
-   * Randomly undoes some earlier faults. Message holds last the longest, so that held messages tend to arrive in a later term.
-   */
+  /** Undoes some earlier faults at random. Holds last the longest, so that held messages tend to arrive in a later term. */
   async undoSomeFaults(): Promise<void> {
     const { cluster } = this;
     const { dice, servers } = cluster;

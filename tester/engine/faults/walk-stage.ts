@@ -18,13 +18,13 @@ export interface Stage {
   mayCrash: boolean;
   leader: NodeId;
   follower: NodeId;
-  /** Gives the cluster something to do. */
+  /** Submits commands, or starts clerk operations. */
   work: () => void | Promise<void>;
   /** Submits `count` commands or clerk operations to this server only. Their kind is random unless `kind` is given. */
   offer: (server: NodeId, count: number, kind?: "read" | "write") => Promise<void>;
-  /** Immediately makes one random move against `target`. */
+  /** Immediately injects one random fault that affects `target`. */
   strike: (target: NodeId) => Promise<void>;
-  /** Repeats `steps` times: waits for a server's state to change, and may then make a random move against that server. */
+  /** Repeats `steps` times: waits for a server's state to change, and may then inject a random fault at that server. */
   wander: (steps: number) => Promise<void>;
 }
 

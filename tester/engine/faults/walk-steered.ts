@@ -1,19 +1,13 @@
-/**
- * The walk episodes that control which server leads and which servers hear from it. None relies on a program's messages or
- * fields.
- */
+/** The walk episodes that control who leads and who hears from the leader. They don't depend on a program's messages. */
 import type { Message } from "../net/message";
 import type { NodeId } from "../trace/event";
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from "./walk-moves";
 import { busy, campaign, handOver, nextApply, nextLeader, only, type Stage } from "./walk-stage";
 
-/** The maximum number of rounds (two operations each) before a service takes a snapshot. */
+/** The maximum number of rounds, of two operations each, to wait for a service to take a snapshot. */
 const ROUNDS_TO_A_SNAPSHOT = 8;
 
-/**
- * Elects a series of leaders that each reach only some servers. The logs diverge, and old leaders return with conflicting
- * entries.
- */
+/** Elects several leaders that each reach only some servers, so that old leaders return with conflicting entries. */
 export async function partlyConnectedLeaders(stage: Stage): Promise<void> {
   const { cluster, walker, mayCrash } = stage;
   const { dice } = cluster;
@@ -146,7 +140,7 @@ export async function oldVotes(stage: Stage): Promise<void> {
   for (let rounds = dice.int(1, 2); rounds > 0; rounds--) {
     const voters = dice.sample(cluster.except(candidate, leader), dice.int(1, size - 2));
     only(cluster, [candidate, ...voters]);
-    // Replies to pre-votes aren't held.
+    // Hold only real votes. During a pre-vote, the candidate's term hasn't increased yet.
     const held = walker.hold({ from: voters, to: candidate, where: () => cluster.server(candidate).term > term });
     await campaign(cluster, candidate, voters);
     await cluster.sleep(3 * ROUND_TRIP_MS);

@@ -19,11 +19,10 @@ export interface Nodes {
   request(node: NodeId, request: number, method: string, args: JsonText): void;
   /** Completes one of the node's calls with its reply, or with undefined if there is none. */
   settle(node: NodeId, call: number, reply: JsonText | undefined): void;
-  /** Called when a hold intercepts a message. */
+  /** Called when a hold intercepts a message, so that a scenario waiting for one can continue. */
   held(): void | Promise<void>;
 }
 
-/** An RPC that has been sent. */
 interface Call {
   readonly number: number;
   readonly from: NodeId;
@@ -35,7 +34,6 @@ interface Call {
   settled: boolean;
 }
 
-/** A request that a handler is working on. */
 interface Handling {
   readonly call: Call;
   /** The request's number on its link. */
@@ -50,7 +48,6 @@ export class Calls implements Receiver {
   bytes = 0;
   private readonly calls = new Map<number, Call>();
   private readonly handling = new Map<number, Handling>();
-  /** The number of the most recent call. */
   lastCall = 0;
   private lastRequest = 0;
 
@@ -85,7 +82,6 @@ export class Calls implements Receiver {
     return this.handling.get(request)?.call.to === node;
   }
 
-  /** Sends the reply to a request that is being handled. */
   answer(request: number, reply: JsonText): void {
     const handling = this.handling.get(request)!;
     this.handling.delete(request);

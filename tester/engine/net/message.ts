@@ -7,9 +7,7 @@ export interface Message {
   readonly to: NodeId;
   /** The call's number, unique in the run. */
   readonly call: number;
-  /**
-   * The message's sequence number on its link, from 0, which determines its random fate. A duplicate keeps the original's number.
-   */
+  /** The message's number on its link, from 0, which determines its delay and loss. A duplicate has the original's number. */
   readonly number: number;
   /** The RPC's method name, in both the request and the reply. */
   readonly method: string;
@@ -50,7 +48,6 @@ function isOfPart({ part }: Selector, message: Message): boolean {
   return part === "answer" ? message.isAnswer : part === undefined || part === message.part;
 }
 
-/** Whether a selector can match messages from one node to another. */
 export function isBetween(selector: Selector, from: NodeId, to: NodeId): boolean {
   return covers(selector.from, from) && covers(selector.to, to);
 }

@@ -13,7 +13,6 @@ import { reliable, type NetworkProfile } from "./profile";
 export interface Receiver {
   /** Called when a message arrives over an open link. */
   arrive(message: Message): void;
-  /** Called for a message that will never arrive. */
   lose(message: Message, why: LossReason): void;
   /** Called when a hold intercepts a message, so that a scenario waiting for one can continue. */
   held(): void | Promise<void>;
@@ -31,9 +30,7 @@ function isCaught(message: Message, { selector, closedAtUs = Infinity }: HeldMes
   return message.sentAtUs <= closedAtUs && matches(selector, message);
 }
 
-/** The state of a one-way link. */
 interface Link {
-  /** The number of messages sent so far. */
   sent: number;
   /** The arrival time of the latest message in µs, or -1 if none has arrived. */
   arrivedAtUs: number;
@@ -84,7 +81,6 @@ export class Network {
     this.priorities = edit && new Priorities(edit);
   }
 
-  /** Sends a message. The {@link Receiver} is notified when it arrives or is lost. */
   send(part: Part, from: NodeId, to: NodeId, call: number, method: string, text: JsonText): void {
     const number = this.link(from, to).sent++;
     const fate = this.draw(from, to, number);
@@ -111,13 +107,11 @@ export class Network {
     }
   }
 
-  /** Delivers a duplicate of an earlier request. */
   repeat(request: Message): void {
     if (!this.mayRepeat(request)) return;
     this.sim.after(this.profile.minUs, () => this.deliver(this.copyOf(request)));
   }
 
-  /** Starts intercepting matching messages just before they arrive. */
   hold(selector: Selector): HeldMessages {
     const hold = { selector, caught: [] };
     this.holds.push(hold);
@@ -139,7 +133,7 @@ export class Network {
     );
   }
 
-  /** Whether any hold is still open. */
+  /** Whether any hold still intercepts new messages. */
   get isCatching(): boolean {
     return this.holds.some(({ closedAtUs }) => closedAtUs === undefined);
   }
@@ -173,14 +167,12 @@ export class Network {
     return this.holds.splice(0);
   }
 
-  /** Starts recording matching messages as they are sent. */
   capture(selector: Selector): SeenMessages {
     const capture = { selector, seen: [] };
     this.captures.push(capture);
     return capture;
   }
 
-  /** Ends a capture. The capture keeps the messages that it has recorded. */
   endCapture(capture: SeenMessages): void {
     this.captures = this.captures.filter((other) => other !== capture);
   }
@@ -193,7 +185,6 @@ export class Network {
     return this.randomness.stream("news", from, to, number).int(0, this.unreachableMaxUs);
   }
 
-  /** Returns how many messages have been sent on a link. */
   sentOn(from: NodeId, to: NodeId): number {
     return this.link(from, to).sent;
   }

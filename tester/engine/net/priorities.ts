@@ -29,7 +29,6 @@ export class Priorities {
     this.changes = new Set(Array.from({ length: depth - 1 }, (_, i) => changeAt(i)));
   }
 
-  /** Returns the delay of the next message from one node to another. */
   delayUs(from: NodeId, to: NodeId): number {
     const link = `${from}>${to}`;
     if (this.changes.has(this.sent++)) this.demoted.set(link, this.demoted.size + 1);

@@ -6,7 +6,7 @@ import { EffectChecker } from "./effects";
 import { misuse, type Effect } from "./mailbox";
 import { Positions } from "./source-map";
 
-/** Reads the output of one program's realms, independently of the JavaScript engine. */
+/** Reads the output of one program's realms. It works the same for every JavaScript engine. */
 export class EffectReader {
   private readonly positions: Positions;
   private readonly checker: EffectChecker;

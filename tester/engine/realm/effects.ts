@@ -19,7 +19,7 @@ class Malformed {
 function integer(field: unknown, low: number, high = Number.MAX_SAFE_INTEGER): number {
   if (typeof field !== "number" || !Number.isSafeInteger(field) || field < low || field > high)
     throw new Malformed("have a number that is out of range");
-  // Turns -0 into 0.
+  // Adding 0 turns -0 into 0.
   return field + 0;
 }
 
@@ -64,10 +64,8 @@ function thrown(raw: readonly unknown[]): Effect {
   return ["throw", how, said, frames, optional(raw[4]), optional(raw[5])];
 }
 
-/** The maximum number of validated method names to cache. */
 const CACHED_METHODS_MAX = 64;
 
-/** Checks the effects of one program's realms. */
 export class EffectChecker {
   private readonly methods = new Set<string>();
 
@@ -77,7 +75,9 @@ export class EffectChecker {
     private readonly servers: readonly string[] | "any" = [USUAL_SERVER],
   ) {}
 
-  /** Returns copies of the first `count` effects. The first malformed one ends the list, as a misuse. */
+  /**
+   * Returns copies of the first `count` effects. A malformed one ends the list, and is replaced by an error of the submission.
+   */
   check(raw: Readonly<Record<number, unknown>>, count: number): Effect[] {
     const effects: Effect[] = [];
     try {

@@ -22,7 +22,6 @@ export interface ReplicaClass {
   others: Readonly<Record<string, readonly string[]>>;
 }
 
-/** The parts of a protocol that a submission must implement. */
 export interface ProtocolInterface {
   name: string;
   replica: ReplicaClass;
@@ -53,23 +52,16 @@ export interface OperationSignature {
   takes: Readonly<Record<string, string>>;
   /** The type of the result, without `Promise`. The default is `void`. */
   returns: string;
-  /**
-   * True if the operation changes the state. Its reply must then wait until a majority has stored it and a server has applied it.
-   */
+  /** True if the operation changes the state. Its reply must then wait until a majority stores it and a server applies it. */
   isWrite: boolean;
 }
 
-/**
- * The classes that a submission must export for a service. It is plain data, so it can be passed to other processes and realms.
- */
+/** The classes that a submission must export for a service. As plain data, it can be passed to processes and realms. */
 export interface ServiceInterface {
   /** The service's name, which is also the `role` of its runs. */
   name: string;
-  /** The server's class. */
   server: ServerClass;
-  /** The clerk's class. */
   clerk: ExportedClass;
-  /** The clerk's methods. */
   operations: Readonly<Record<string, OperationSignature>>;
   /** This field and the following ones are copied from the service's definition (course/service.ts). */
   otherServers?: Readonly<Record<string, ServerClass>> | undefined;
@@ -96,7 +88,6 @@ export function clientsOf({ clerk, operations, otherClients = {} }: ServiceInter
   ];
 }
 
-/** Returns the files from which a service is loaded. */
 export function filesOf(service: ServiceInterface): string[] {
   return [...new Set([...serversOf(service), ...clientsOf(service)].map(([, { file }]) => file))];
 }
@@ -112,7 +103,7 @@ export function entriesOf(role: RoleInterface, { file }: ReplicaClass): readonly
 /** The file with a student's answer to a bug hunt. If a program has this file, the tester doesn't explain its failures. */
 export const HUNT_FILE = "hunt.ts";
 
-/** The namespace of the submission's files. Their paths are relative to its folder, so that no host path leaks in. */
+/** The esbuild namespace of the submission's files. Paths in it are relative, so that no host path leaks into a run. */
 export const OWN = "submission";
 
 /** The prefix of the submission's own files in the source map. */

@@ -13,17 +13,13 @@ import type { MethodCall } from "../trace/replica-methods";
 export interface Boot {
   /** `raft` runs the replica alone, `clerk` runs the service's clerk, and a service's name runs that service's server. */
   role: string;
-  /** Number of servers in the cluster. */
   servers: number;
   /** This server's number, or −1 for a clerk. */
   me: number;
-  /**
-   * The server's group, if the run has groups. A clerk gets the first group. `first` is the number of the group's first server.
-   */
+  /** The server's group, if the run has groups. A clerk gets the first group. `first` is the number of its first server. */
   group?: { name: string; first: number; size: number } | undefined;
   /** A clerk's number among the clerks. */
   client?: number | undefined;
-  /** All groups of the run. */
   groups?: readonly Group[] | undefined;
   /** The entry of the service's `otherServers` or `otherClients` that this node runs. */
   runs?: string | undefined;
@@ -93,9 +89,7 @@ export interface Mailbox {
    * (base/platform/end-of-event.ts).
    */
   deliver(nowUs: number, event: EventIn): void;
-  /**
-   * Returns the effects since the last call, in order. Also calls `getState`, and appends a `state` effect if the result changed.
-   */
+  /** Returns the effects since the last call, in order. It calls `getState`, and adds a `state` effect if that changed. */
   collect(): Effect[];
   /**
    * Returns the replica's fields that changed since the last call, as JSON, or "" if none did. Only data fields that the protocol
@@ -106,9 +100,7 @@ export interface Mailbox {
   printedAt?(): string[];
   /** Returns the stack of a timer or RPC from the submission's last busy second, innermost first. Empty if it was never busy. */
   busyFrames?(): string[];
-  /**
-   * Returns each branch that has run, with the time of its first run in µs: `,7,1500,9,2100`. Runs none of the submission's code.
-   */
+  /** Returns each branch that has run, and when it first ran in µs: `,7,1500,9,2100`. Runs none of the submission's code. */
   branches?(): string;
   /** In an inspected realm, returns the branches that have run since the last call, in order and without repeats: `,7,9,8`. */
   ran?(): string;
@@ -124,16 +116,12 @@ export interface Mailbox {
   readonly sizeOf?: ((saved: string) => number) | undefined;
 }
 
-/** A program that an engine has loaded, and from which it creates the realms of many runs. */
+/** A program that an engine has loaded, and from which it creates the realms of many runs. `Program` documents the fields. */
 export interface Bootable {
   readonly program: {
-    /** The name of the protocol that the program was compiled for. */
     readonly protocol: string;
-    /** True for a bug hunt, whose failures the kit must not explain. */
     readonly isHunt?: true | undefined;
-    /** See `Program`. */
     readonly hasOwnMessages?: true | undefined;
-    /** The branches whose execution the realms record. */
     readonly branches?: readonly unknown[] | undefined;
   };
   /** Creates a realm that contains the program but hasn't booted yet. */

@@ -8,7 +8,6 @@ export interface Branch {
    * or await.
    */
   kind: "function" | "block" | "operand" | "no else" | "rest";
-  /** A function's name, if it has one. */
   name?: string | undefined;
   file: string;
   /** The line on which the branch starts, and the line on which the statement or expression that selects it starts. */
@@ -28,16 +27,11 @@ export interface Branch {
 export interface Code {
   /** The branches that the script records, by number. Absent in a debugger's script and in older recordings. */
   branches?: Branch[] | undefined;
-  /**
-   * The source of each file that may be quoted. Files that the course provides are excluded, and so are all files of a bug hunt.
-   */
+  /** The source of each file that a report may quote. The course's own files and all files of a bug hunt are left out. */
   texts?: Record<string, string> | undefined;
 }
 
-/**
- * A compiled submission. It is plain data, so it can be sent to child processes. Each other language adds a field named after its
- * id.
- */
+/** A compiled submission, as plain data that can be sent to child processes. Other languages each add a field of their own. */
 export interface Program extends Code {
   role: Role;
   /** The name of the protocol that the program was compiled for, and the replica class that the protocol requires. */

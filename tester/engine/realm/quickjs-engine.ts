@@ -19,17 +19,14 @@ const STACK_MAX = 192 * 1_024;
  */
 const RESERVED = 128 * 1_048_576;
 
-/**
- * The maximum number of interrupt checks per event. This stops runaway code whose steps aren't counted, such as a regex or a
- * sort.
- */
+/** The maximum number of interrupt checks per event. It stops runaway code that has no step counter, such as a regex. */
 const INTERRUPT_CHECKS_MAX = 2_000;
 
 /** The addresses of an isolated QuickJS runtime and its context. */
 export type Runtime = readonly [runtime: number, context: number];
 
 export class QuickJSEngine {
-  /** The package's API. It operates on the most recently entered runtime. */
+  /** The package's API. It operates on the current runtime, which `enter` selects. */
   vm!: QuickJS;
   /** The unhandled rejections, by promise id. Holding on to the promise keeps its id from being reused. */
   private readonly rejections = new Map<number, { promise: JSValueHandle; reason: JSValueHandle }>();
@@ -52,7 +49,7 @@ export class QuickJSEngine {
     return engine;
   }
 
-  /** Creates a runtime, and enters it. */
+  /** Creates a runtime, and makes it the current one. */
   newRuntime(): Runtime {
     const { exports } = this;
     this.enter([0, 0]);
@@ -69,10 +66,7 @@ export class QuickJSEngine {
     this.exports.qjs_set_runtime_and_context(runtime, context);
   }
 
-  /**
-   * Creates a string in the current runtime. ASCII is copied directly, because in a browser encoding takes longer than most
-   * events.
-   */
+  /** Creates a string in the current runtime. ASCII is copied directly, because a browser's TextEncoder is slow. */
   newString(text: string): JSValueHandle {
     if (/[^ -~]/.test(text)) return this.vm.newString(text);
     const { exports } = this;
@@ -95,7 +89,7 @@ export class QuickJSEngine {
   /** Saves a memory image of all runtimes. */
   keep(): void {
     const { exports } = this;
-    // A block this large fits only after all used memory, so its address marks the end.
+    // Find the end of the used memory: a block this large doesn't fit in any gap, so it is allocated after everything else.
     const end = exports.malloc(RESERVED / 8);
     exports.free(end);
     this.image = new Uint8Array(exports.memory.buffer.slice(0, end));

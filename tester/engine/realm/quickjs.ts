@@ -41,7 +41,6 @@ export class QuickJSProgram implements Bootable {
     this.scripts = [engine.vm.compile(inside, INSIDE_NAME), engine.vm.compile(program.script, SUBMISSION_NAME)];
   }
 
-  /** @inheritdoc */
   realm(): Mailbox {
     return this.kept[this.used++] ?? this.newRealm();
   }
@@ -76,7 +75,6 @@ const ENTRY_POINTS = [
 ] as const;
 type EntryPoint = (typeof ENTRY_POINTS)[number];
 
-/** One server's realm, which has its own QuickJS runtime. */
 class QuickJSRealm implements Mailbox {
   readonly hasOwnMicrotasks = true;
   private readonly runtime: Runtime;
@@ -97,39 +95,32 @@ class QuickJSRealm implements Mailbox {
     vm.evalBytecode(submission);
   }
 
-  /** @inheritdoc */
   deliver(nowUs: number, event: EventIn): void {
     this.breakdown = undefined;
     this.ask("deliverJson", JSON.stringify([nowUs, ...event]));
   }
 
-  /** @inheritdoc */
   collect(): Effect[] {
     const effects = this.reader.readJson(this.ask("collectJson") || "[]");
     return this.breakdown === undefined ? effects : [...effects, misuse(this.breakdown)];
   }
 
-  /** @inheritdoc */
   inspect(): string {
     return this.ask("inspect");
   }
 
-  /** @inheritdoc */
   printedAt(): string[] {
     return this.reader.places(this.ask("printedAt"));
   }
 
-  /** @inheritdoc */
   busyFrames(): string[] {
     return this.reader.frames(this.ask("busyFrames"));
   }
 
-  /** @inheritdoc */
   branches(): string {
     return this.ask("branches");
   }
 
-  /** @inheritdoc */
   ran(): string {
     return this.ask("ran");
   }

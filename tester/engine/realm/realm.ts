@@ -48,7 +48,6 @@ export class LoadedProgram implements Bootable {
     this.reader = new EffectReader(program);
   }
 
-  /** @inheritdoc */
   realm(): Realm {
     return new Realm(this);
   }
@@ -74,7 +73,6 @@ export class Realm implements Mailbox {
     loaded.script.runInContext(context);
   }
 
-  /** @inheritdoc */
   deliver(nowUs: number, event: EventIn): void {
     own(this.entryPoints.rejected);
     // The stack writer stays installed until `collect`, because the event's microtasks run after this function returns.
@@ -84,7 +82,6 @@ export class Realm implements Mailbox {
     deliver(nowUs, fields[0], fields[1], fields[2], fields[3], fields[4]);
   }
 
-  /** @inheritdoc */
   collect(): Effect[] {
     return this.loaded.reader.read(this.entryPoints.outbox, this.withStackWriter(this.entryPoints.collect));
   }
@@ -94,27 +91,22 @@ export class Realm implements Mailbox {
     return this.loaded.reader.readJson(text);
   }
 
-  /** @inheritdoc */
   inspect(): string {
     return this.withStackWriter(this.entryPoints.inspect);
   }
 
-  /** @inheritdoc */
   printedAt(): string[] {
     return this.loaded.reader.places(this.withStackWriter(this.entryPoints.printedAt));
   }
 
-  /** @inheritdoc */
   busyFrames(): string[] {
     return this.loaded.reader.frames(this.withStackWriter(this.entryPoints.busyFrames));
   }
 
-  /** @inheritdoc */
   branches(): string {
     return this.entryPoints.branches();
   }
 
-  /** @inheritdoc */
   ran(): string {
     return this.entryPoints.ran();
   }

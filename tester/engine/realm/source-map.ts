@@ -5,7 +5,6 @@ import { OWN_SOURCE } from "./entries";
 /** The prefix of a position in the compiled script, such as `submission.js:12:3`. */
 const MARK = "submission.js:";
 const POSITION = /submission\.js:(\d+):(\d+)/g;
-/** Matches one frame of a stack trace. */
 const FRAME = /^\s*at .*submission\.js:\d+:\d+\)?$/;
 
 /**
@@ -21,7 +20,6 @@ export function withShifts(map: string, shifts: Shifts): string {
   return JSON.stringify({ ...(JSON.parse(map) as SourceMapPayload), x_raftlab_shifts: shifts } satisfies ShiftedMap);
 }
 
-/** Rewrites script positions in the output of one program's realms. */
 export class Positions {
   private parsed: { map: SourceMap; shifts: Shifts } | undefined;
 
@@ -66,7 +64,6 @@ export class Positions {
     return isForeign && FRAME.test(line) ? undefined : rewritten;
   }
 
-  /** Rewrites a multi-line string, such as a logged stack trace. */
   rewriteText(text: string): string {
     if (!text.includes(MARK)) return text;
     return text
@@ -76,7 +73,6 @@ export class Positions {
       .join("\n");
   }
 
-  /** Rewrites an error's stack frames, and drops the kit's own. */
   rewriteFrames(frames: readonly string[]): string[] {
     return frames.map((frame) => this.rewriteLine(frame)).filter((frame) => frame !== undefined);
   }

@@ -11,9 +11,7 @@ import { execOf, indexOf, slice } from "./inside/builtins";
  */
 export const EFFECTS_MAX = 64 * 1024 * 1024;
 
-/**
- * The maximum number of effects per server in one second of virtual time, and therefore in one event (engine/cluster/budget.ts).
- */
+/** The maximum number of effects per server in one virtual second, and so also in one event (cluster/budget.ts). */
 export const EFFECT_COUNT_MAX = 100_000;
 
 /**
@@ -30,13 +28,9 @@ export const TIMER_MAX_MS = 2_147_483_647;
 
 const METHOD_MAX = 200;
 const METHOD = /^[^\s.\p{C}]+$/u;
-/**
- * The server class that api.ts declares. A standalone replica may call it too, and then gets an error saying that it doesn't
- * exist.
- */
+/** The server class that api.ts declares. Its name is valid even without a service, so that the error can say it is absent. */
 export const USUAL_SERVER = "KVServer";
 
-/** The allowed types for a field of an event or an effect. */
 export type Field = string | number | boolean | undefined;
 
 /** Whether `method` is a valid RPC name such as `"Raft.x"`, whose class is the replica or one of the service's servers. */

@@ -11,7 +11,6 @@ const ROUNDS = 8;
 export const KEY_WORDS = 8;
 export const BLOCK_WORDS = 16;
 
-/** A ChaCha key: {@link KEY_WORDS} 32-bit words. */
 export type Key = Int32Array;
 
 /** The input block: the constant "expand 32-byte k", followed by the key, counter and nonce of the latest call. */

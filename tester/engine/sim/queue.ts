@@ -1,6 +1,5 @@
 /** An item that is scheduled for a point in virtual time. */
 export interface Due {
-  /** Virtual time, in whole µs. */
   readonly atUs: number;
   /** The order of scheduling. If two items have the same `atUs`, the one that was scheduled first runs first. */
   readonly order: number;
@@ -31,7 +30,7 @@ export class DueQueue<T extends Due> {
     return first;
   }
 
-  /** Removes an item. Does nothing if the item isn't in the queue. */
+  /** Does nothing if the item isn't in the queue. */
   remove(item: T): void {
     const { place } = item;
     if (place === undefined || this.heap[place] !== item) return;

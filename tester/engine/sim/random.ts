@@ -23,7 +23,7 @@ export interface Streams {
   late: [number, number, number];
   /** When a caller learns that the server crashed while handling its request: sender, receiver, and number on that link. */
   news: [number, number, number];
-  /** The scenario's faults and their times. A search that branches off adds the random fault's number and the draw number. */
+  /** The scenario's faults and their times. An edit that reseeds them adds the number of the fault, and its own seed. */
   scenario: [] | [number, number];
   /** When the service above Raft takes a snapshot: node, incarnation, index. */
   snapshot: [number, number, number];
@@ -31,7 +31,7 @@ export interface Streams {
   change: [number];
   /** The speed of a link in a priority-based schedule: sender, receiver. */
   pace: [number, number];
-  /** The choice of the next runs in a search. */
+  /** A search's choice of its next runs. */
   search: [];
   /** The choice of the events at which a run is audited, and of the majority for each audit. */
   audits: [];
@@ -89,18 +89,15 @@ export class Stream {
     return low + Math.floor((upper + lower) / 0x1_0000);
   }
 
-  /** Returns true with a probability of `ppm` parts per million. */
   chance(ppm: number): boolean {
     return this.int(0, ALL_PPM - 1) < ppm;
   }
 
-  /** Returns a random element of `items`, which must not be empty. */
   pick<T>(items: readonly T[]): T {
     if (items.length === 0) throw new Error("can't pick a random item from an empty list");
     return items[this.int(0, items.length - 1)];
   }
 
-  /** Returns a shuffled copy of `items`. */
   shuffle<T>(items: readonly T[]): T[] {
     const shuffled = [...items];
     for (let last = shuffled.length - 1; last > 0; last--) {
@@ -110,7 +107,6 @@ export class Stream {
     return shuffled;
   }
 
-  /** Returns `count` distinct elements of `items`, in random order. */
   sample<T>(items: readonly T[], count: number): T[] {
     return this.shuffle(items).slice(0, count);
   }
@@ -122,7 +118,7 @@ export interface Dice {
   key: string;
   /**
    * The first words of the key's stream, as two UTF-16 units each, low half first. The realm computes later words itself. The
-   * host precomputes these because a realm's code is cold after each boot and runs slowly at first.
+   * host precomputes these, because V8 hasn't optimized a new realm's code yet.
    */
   words: string;
 }
@@ -141,7 +137,6 @@ export class Randomness {
     this.root = blake3(`${seed}`, { context: CONTEXT });
   }
 
-  /** Returns a stream, positioned at its start. */
   stream<N extends StreamName>(name: N, ...[a = 0, b = 0, c = 0]: Streams[N]): Stream {
     return new Stream(this.keyOf(name), a, b, c);
   }
@@ -168,12 +163,11 @@ export class Randomness {
   }
 }
 
-/** The maximum number of seeds whose keys are cached. */
 const CACHED_SEEDS_MAX = 16;
 
 const cache = new Map<number, Randomness>();
 
-/** Returns the streams of a seed. The result is cached, because tests, audits and walks use the same seeds. */
+/** Returns the streams of a seed. The result is cached, because a test and its follow-up runs use the same seeds. */
 export function randomnessOf(seed: number): Randomness {
   if (!cache.has(seed) && cache.size >= CACHED_SEEDS_MAX) cache.clear();
   if (!cache.has(seed)) cache.set(seed, new Randomness(seed));

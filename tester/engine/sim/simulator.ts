@@ -25,7 +25,6 @@ export class Scheduled implements Due {
 /** The clock used by RPCs and messages. Both the simulator and the real-time clock implement it. */
 export type Clock = Pick<Simulator, "nowUs" | "at" | "after" | "cancel">;
 
-/** A clock that can also start and stop a run. */
 export type RunClock = Clock & Pick<Simulator, "run" | "stop">;
 
 /**
@@ -48,12 +47,11 @@ export class Simulator {
     return scheduled;
   }
 
-  /** Schedules `action` after a delay in µs. */
   after(delayUs: number, action: Action): Scheduled {
     return this.at(this.nowUs + delayUs, action);
   }
 
-  /** Cancels an action. Does nothing if the action has already run. */
+  /** Does nothing if the action has already run. */
   cancel(scheduled: Scheduled): void {
     scheduled.action = undefined;
     this.queue.remove(scheduled);

@@ -5,7 +5,6 @@ import * as z from "zod";
 const TEXT_MAX = 100_000;
 const LIST_MAX = 1_000;
 
-/** A non-negative integer. */
 export const count = z.int().nonnegative();
 
 /** Returns a schema for a string, which it truncates to `max` characters. */

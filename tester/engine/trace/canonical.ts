@@ -10,7 +10,6 @@ export function canonical(json: JsonText): string {
   return latest.text;
 }
 
-/** Serializes a value as {@link canonical} JSON. */
 export function canonicalOf(value: unknown): JsonText {
   return canonical(JSON.stringify(value));
 }

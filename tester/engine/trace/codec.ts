@@ -4,9 +4,7 @@ import { frequentLine } from "./frequent";
 /** The fields that already hold JSON text. They are written to the line verbatim, not quoted again. */
 const RAW_FIELDS = ["args", "reply", "command"] as const;
 
-/**
- * Encodes an event as one line of JSON, without the newline. The fields are n, atUs, kind, and then the rest in recorded order.
- */
+/** Encodes an event as one line of JSON, without the newline: n, atUs, kind, and then the other fields in recorded order. */
 export function encode(event: TraceEvent): string {
   if (event.kind === "unmet") return anyLine({ ...event, law: undefined });
   if (event.kind !== "fault") return frequentLine(event) ?? anyLine(event);

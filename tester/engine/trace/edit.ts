@@ -1,10 +1,7 @@
-/**
- * An edit is one change to a run's schedule. This file defines the type, and parses and prints edits as they appear in tokens.
- */
+/** An edit is one change to a run's schedule. This file defines the type, and converts edits to and from token syntax. */
 import type { NodeId } from "./event";
 import { movesIn, textOfMoves, type Move } from "./moves";
 
-/** The syntax of edits, as shown in error messages. */
 const EDITS_FORM = [
   "f3, c3, w3   skip the third fault, command or wait (f3-9: a range)",
   "w3.120       end the third wait after 120 ms",
@@ -28,7 +25,7 @@ const EDITS_FORM = [
 /** The largest number allowed in an edit. No run gets near it, and a random position must be below 2³². */
 const NUMBER_MAX = 1_000_000_000;
 
-/** The maximum depth of a priority-based schedule. Deeper ones find nothing in reasonable time. */
+/** The maximum depth of a priority-based schedule (net/priorities.ts). Deeper ones find nothing in reasonable time. */
 const DEPTH_MAX = 9;
 
 /** The names that tokens use for the entries of run/continuation/continuations.ts. */
@@ -92,9 +89,9 @@ export type Edit =
   | { kind: "crash" | "expire"; server: NodeId; number: number }
   /** A random priority-based schedule: its seed, and the window of messages in which it demotes `depth` − 1 links. */
   | { kind: "priorities"; draw: number; depth: number; within: number }
-  /** Regenerates this random fault and all later ones from `draw`. */
+  /** Replaces this random fault and all later ones with new ones, using `draw` as the seed. */
   | { kind: "redraw"; fault: number; draw: number }
-  /** Replaces the test's fault schedule with a random walk. */
+  /** Replaces the test's fault schedule with random faults (a walk). */
   | { kind: "walk"; servers: number; draw: number }
   /** Manual moves from the playground. Only the scenario in course/by-hand.ts performs them. */
   | { kind: "moves"; moves: readonly Move[] }
@@ -159,7 +156,6 @@ const PATTERNS = Object.entries(FORMS).map(([kind, form]) => {
   return { kind, pattern: new RegExp(`^${source}$`) };
 });
 
-/** Formats the edits as they appear in a token. */
 export function printEdits(edits: readonly Edit[]): string {
   const print = (edit: Edit): string =>
     FORMS[edit.kind].replace(FIELD, (_, name: string) => fieldOf(name).write(edit[name as keyof Edit]));
@@ -201,7 +197,6 @@ function isWithinBounds(edit: Edit): boolean {
   return !("servers" in edit) || (edit.servers >= (edit.kind === "walk" ? 3 : 1) && edit.servers <= 7);
 }
 
-/** Returns the edits of the given kinds, in order. */
 export function ofKind<Kind extends Edit["kind"]>(edits: readonly Edit[], ...kinds: readonly Kind[]): EditOf<Kind>[] {
   return edits.filter((edit): edit is EditOf<Kind> => kinds.includes(edit.kind as Kind));
 }

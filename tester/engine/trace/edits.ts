@@ -2,7 +2,6 @@
 import { ofKind, type Edit, type EditOf, type Range, type ScenarioPart } from "./edit";
 import type { NodeId } from "./event";
 
-/** The shortest wait that is worth halving, in ms. */
 const HALVABLE_MS = 20;
 
 type MessageEdit = EditOf<"pardon" | "lose" | "delay" | "double">;
@@ -31,14 +30,11 @@ export class Edits {
     this.hasCrashes = this.crashesToCome.length > 0;
   }
 
-  /** Returns the last edit of one of the given kinds. */
   last<Kind extends Edit["kind"]>(...kinds: readonly Kind[]): EditOf<Kind> | undefined {
     return ofKind(this.all, ...kinds).at(-1);
   }
 
-  /**
-   * Returns the number (from 1) of the next fault, command or wait, or undefined if an edit omits that step or its node, `by`.
-   */
+  /** Returns the number (from 1) of the next fault, command or wait, or undefined if an edit omits it or its node, `by`. */
   next(part: ScenarioPart, by?: NodeId): number | undefined {
     const number = ++this.counts[part];
     if (this.leavesOut(part, number) || (by !== undefined && this.isAbsent(by))) {
@@ -96,9 +92,7 @@ export class Edits {
     this.dispensable.push({ kind: "pardon", from, to, range: [number] });
   }
 
-  /**
-   * Returns the kind of edit that applies to a message. An edit for this specific message takes precedence over a `pardon` range.
-   */
+  /** Returns the kind of edit that applies to a message. An edit for that one message wins over a `pardon` range. */
   messageEdit(from: NodeId, to: NodeId, number: number): MessageEdit["kind"] | undefined {
     let isPardoned = this.pardonsAll;
     for (const edit of this.ofMessages) {
@@ -110,7 +104,7 @@ export class Edits {
     return isPardoned ? "pardon" : undefined;
   }
 
-  /** Starts the next random fault. Returns its number (from 1), and the new draw if an edit regenerates faults from here on. */
+  /** Starts the next random fault. Returns its number (from 1), and a new seed (`draw`) if an edit reseeds from here on. */
   nextRandomFault(atUs: number): { number: number; draw: number | undefined } {
     const number = this.faultsAtUs.push(atUs);
     const redraws = ofKind(this.all, "redraw").filter(({ fault }) => fault === number);

@@ -1,6 +1,4 @@
-/**
- * Describes events in words, as a label, a log line or a sentence. Reports choose which events to show, and get the text here.
- */
+/** Describes an event as a label, a log line or a sentence. Reports choose which events to show, and get the text here. */
 import { counted } from "../../base/text/counted";
 import { brief } from "./brief";
 import {
@@ -55,7 +53,6 @@ const TESTERS = {
   sentence: ({ text }: { text: string }) => `tester: ${text}`,
 };
 
-/** The default descriptions for a call to a replica's method. */
 const METHOD_CALL: Words<MethodCalled> = {
   label: (event) => brief(formatMethodCall(event), 32),
   line: formatMethodCall,
@@ -210,12 +207,10 @@ function listOf(args: readonly unknown[]): string {
   return args.map((each) => JSON.stringify(each)).join(", ");
 }
 
-/** Describes the events of one run. */
 export class EventDescriber {
   /** The request of each RPC, by call number. */
   readonly sent = new Map<number, EventOf<"send">>();
 
-  /** @param words the protocol's descriptions of its messages */
   constructor(
     events: readonly TraceEvent[],
     servers: number,
@@ -229,13 +224,11 @@ export class EventDescriber {
     return this.words.numbers ?? RAFT_NUMBERS;
   }
 
-  /** Returns the name of an RPC's method, without the class. */
   method(call: number): string {
     const send = this.sent.get(call);
     return send === undefined ? "call" : methodName(send.method);
   }
 
-  /** Describes a request or reply in transit. */
   message({ call, part, to }: EventOf<"lose" | "held">): string {
     const what = part === "request" ? this.method(call) : `reply to ${this.method(call)}`;
     return `${what} #${call} to ${this.name(to)}`;

@@ -1,10 +1,9 @@
 /**
- * Fast paths that create and encode the most frequent kinds of event, field by field. A spread or a loop over the fields is
- * several times slower. Fields must be in recorded order; a test compares these functions with the general ones.
+ * Fast paths that create and encode the most frequent kinds of event, and return undefined for the others. A spread or a loop
+ * over the fields is several times slower. Fields must be in recorded order; a test compares these with the general functions.
  */
 import type { Happening, TraceEvent } from "./event";
 
-/** Returns the event, or undefined if its kind isn't frequent. */
 export function frequentEvent(n: number, atUs: number, it: Happening): TraceEvent | undefined {
   switch (it.kind) {
     case "fire":
@@ -28,7 +27,6 @@ export function frequentEvent(n: number, atUs: number, it: Happening): TraceEven
   }
 }
 
-/** Returns the event's line, or undefined if its kind isn't frequent. */
 export function frequentLine(it: TraceEvent): string | undefined {
   switch (it.kind) {
     case "fire":

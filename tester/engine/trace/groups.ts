@@ -1,4 +1,3 @@
-/** The replica groups of a run, and a view that presents one group as a separate cluster. */
 import { nameOf, type EventOf, type Group, type NodeId, type TraceEvent } from "./event";
 
 /** Returns the groups of a run, or an empty list if all of its servers form one cluster of replicas. */
@@ -39,13 +38,12 @@ export class GroupView {
     return own;
   }
 
-  /** Converts a node's number in the run to its number in this view. */
+  /** Converts a node's number in the run to its number in this view. `nodeOf` is the inverse. */
   numberOf(node: NodeId): NodeId {
     if (!this.numbers.has(node)) this.numbers.set(node, this.nodes.push(node) - 1);
     return this.numbers.get(node)!;
   }
 
-  /** Converts a node's number in this view to its number in the run. */
   nodeOf(number: NodeId): NodeId {
     return this.nodes[number];
   }

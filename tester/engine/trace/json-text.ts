@@ -47,7 +47,6 @@ function skipSpace(): void {
   }
 }
 
-/** Reads one or more digits. Returns false if there are none. */
 function digits(): boolean {
   const begin = at;
   while (isDigit(text.charCodeAt(at))) at++;
@@ -98,7 +97,6 @@ function literal(): boolean {
   return found !== undefined;
 }
 
-/** Reads a value that is nested at most `depth` levels deep. */
 function value(depth: number): boolean {
   skipSpace();
   const unit = text.charCodeAt(at);

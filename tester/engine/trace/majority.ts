@@ -12,7 +12,6 @@ export interface Voting {
   needed?(allVotes: number): number;
 }
 
-/** The majorities of one cluster, or of one group. */
 export class Majority {
   /** The number of servers that always form a majority. With unequal votes, a smaller set may be a majority too. */
   readonly size: number;

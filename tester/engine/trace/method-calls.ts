@@ -25,7 +25,6 @@ export function perMethod<const Row>(rowOf: (name: CalledMethod) => Row): Record
   return Object.fromEntries(CALLED_METHODS.map((name) => [name, rowOf(name)])) as Record<CalledMethod, Row>;
 }
 
-/** Converts a call to its trace event. */
 export function recordOf(server: NodeId, call: MethodCall): MethodCalled {
   const event: Record<string, unknown> = { kind: call[0], server };
   parametersOf(call[0]).forEach(([name], i) => (event[name] = call[i + 1]));

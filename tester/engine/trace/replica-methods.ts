@@ -15,7 +15,6 @@ export interface ArgumentForms {
 /** One parameter. Its name is also the name of its field in a trace. */
 export type MethodParameter = readonly [name: string, type: keyof ArgumentForms];
 
-/** One method of a replica. */
 export interface ReplicaMethod {
   /** At most four parameters. */
   takes: readonly MethodParameter[];

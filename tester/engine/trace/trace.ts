@@ -18,7 +18,6 @@ export class Trace {
   /** Whether the trace was upgraded from an older format. If so, its hash differs from the hash of the original text. */
   isMigrated = false;
 
-  /** Appends an event, and gives it the next number. */
   record(atUs: number, happening: Happening): TraceEvent {
     const n = this.events.length;
     const event = frequentEvent(n, atUs, happening) ?? { n, atUs, ...happening };

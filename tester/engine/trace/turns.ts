@@ -1,6 +1,4 @@
-/**
- * Splits a trace into turns. A turn is one input to a node, plus the effects that it caused. All trace readers share this code.
- */
+/** Splits a trace into turns. A turn is one input to a node, plus the effects that it caused. */
 import type { EventOf, Happening, NodeId, TraceEvent } from "./event";
 import { perMethod } from "./method-calls";
 
@@ -44,14 +42,12 @@ export function partOf({ kind }: TraceEvent): (typeof PARTS)[keyof typeof PARTS]
 
 type KindsWith<Part> = { [K in keyof typeof PARTS]: (typeof PARTS)[K] extends Part ? K : never }[keyof typeof PARTS];
 
-/** An event that starts a turn. */
 export type Trigger = EventOf<KindsWith<"trigger">>;
 
 /** One input to a server, with all of its effects. The trace doesn't show how the server's state changed between effects. */
 export interface Turn {
   server: NodeId;
   trigger: Trigger;
-  /** The effects, in the order in which they happened. */
   effects: TraceEvent[];
   /** For a `resume`, the inputs that arrived during the pause. The trace doesn't show which input caused which effect. */
   waited: Trigger[];
@@ -95,7 +91,6 @@ export function turnsOf(events: readonly TraceEvent[]): (Turn | TraceEvent)[] {
   return items;
 }
 
-/** Whether the event is an error, or a crash in the middle of a turn. */
 function isInterruption(event: TraceEvent): boolean {
   return event.kind === "throw" || (event.kind === "crash" && event.cut > 0);
 }

@@ -13,11 +13,9 @@ export interface Anomaly {
     /** A get sees a value that was never written, or was written only later. */
     | "unwritten value";
   key: string;
-  /** One sentence that describes the anomaly. */
   what: string;
   expected: string;
   got: string;
-  /** The get that returned the wrong value. */
   get: KeyValueOperation;
   /** The incorrect get, the write in question, and another get that saw the write, if they exist. Sorted by invocation time. */
   operations: KeyValueOperation[];
@@ -55,16 +53,13 @@ export function anomalyOf(operations: readonly KeyValueOperation[], instantOf: I
   return describe.stale(missing, seen.find(({ returnedAt }) => returnedAt! < get.invokedAt) ?? seen[0]);
 }
 
-/** Returns the first write that repeats an earlier one in the list. */
 function firstRepeated(shows: readonly KeyValueOperation[]): KeyValueOperation | undefined {
   const before = new Set<KeyValueOperation>();
   return shows.find((write) => before.size === before.add(write).size);
 }
 
-/** Longer values are shortened for display. */
 const BRIEF_MAX = 100;
 
-/** Builds the description of each kind of anomaly. */
 class AnomalyDescriber {
   constructor(private readonly instantOf: InstantOf) {}
 

@@ -30,12 +30,10 @@ export class Answers {
     this.number();
   }
 
-  /** The estimated memory use. It is the same on every machine. */
   get bytes(): number {
     return this.nodeBytes + (this.grams?.bytes ?? 0);
   }
 
-  /** Returns the node of an answer. */
   at(answer: string): number {
     return this.nodeOf.get(answer)!;
   }
@@ -55,7 +53,6 @@ export class Answers {
     return node;
   }
 
-  /** Whether the node's prefix starts with `text`. */
   startsWith(node: number, text: string): boolean {
     return this.length[node] >= text.length && this.text[node].startsWith(text);
   }

@@ -29,7 +29,6 @@ export type Verdict<Input, Output> =
   /** The budget ran out. `why` is a phrase to print after "unknown: ". */
   | { kind: "unknown"; part: string; why: string };
 
-/** The total work of all searches. */
 export interface Spent {
   steps: number;
 }
@@ -56,7 +55,7 @@ export function check<Input, Output, State extends string | number>(
   return unknown ?? { kind: "linearizable", parts };
 }
 
-/** Groups operations by part, in order of first appearance. */
+/** Groups operations by part (such as a key), in order of first appearance. */
 function partsOf<Input, Output>(
   model: Pick<Model<Input, Output, never>, "partOf">,
   operations: readonly Operation<Input, Output>[],

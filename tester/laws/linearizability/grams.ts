@@ -14,7 +14,6 @@ export class Grams {
 
   constructor(private readonly texts: readonly string[]) {}
 
-  /** The memory used so far. */
   get bytes(): number {
     return [...this.filters.values()].reduce((sum, { bytes }) => sum + bytes, 0);
   }

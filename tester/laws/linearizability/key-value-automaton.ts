@@ -3,10 +3,7 @@ import { WRONG, type Automaton } from "./automaton";
 import type { KeyValueInput, KeyValueOutput } from "./model-operations";
 import type { Operation } from "./operation";
 
-/**
- * The states for a value that isn't a prefix of any answer: one for strings, and one for other values. No get is valid until the
- * next put.
- */
+/** Two extra states, for a string or a non-string that no get's result starts with. No get is valid until the next put. */
 const LOST_TEXT = -2;
 const LOST_OTHER = -3;
 /** Marks a put whose node hasn't been looked up yet. */

@@ -36,7 +36,7 @@ export function firstMissing(readings: readonly Reading[], writes: readonly KeyV
   return { get: first.get, write, mayBeHidden, seen };
 }
 
-/** Tracks which writes the gets saw, and when. */
+/** Tracks which writes the gets saw, and when. A write is "due" for a get if that get must see it. */
 class Shown {
   /** The time by which each write must have taken effect: its return, or the return of the first get that saw it. */
   readonly dueAt = new Map<KeyValueOperation, number>();
@@ -86,9 +86,7 @@ class Shown {
     return counts;
   }
 
-  /**
-   * Returns, for each put, the sorted due times of the writes seen after it. Writes invoked after the put returned are left out.
-   */
+  /** Returns, for each put, the sorted due times of the writes seen after it, except those invoked after it returned. */
   private tallyBehind(): Map<KeyValueOperation, Float64Array> {
     const found = new Map<KeyValueOperation, Float64Array>();
     for (const [base, writes] of this.behind) {

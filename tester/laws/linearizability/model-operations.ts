@@ -1,6 +1,5 @@
 /** The inputs and outputs of the two built-in models: a key/value store and a register. */
 
-/** A client's request to the store. */
 export interface KeyValueInput {
   op: "get" | "put" | "append";
   /** The key as it is displayed, such as `"x"`. Two keys are equal if these strings are equal. */

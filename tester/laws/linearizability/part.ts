@@ -55,7 +55,6 @@ export class Part<Input, Output, State extends string | number> {
     this.groups = this.group();
   }
 
-  /** Returns a part with the same model and different operations. */
   of(operations: readonly Operation<Input, Output>[]): Part<Input, Output, State> {
     return new Part(this.model, this.insight, operations);
   }

@@ -43,9 +43,7 @@ export class Writers {
     return shows;
   }
 
-  /**
-   * Returns the write whose value appears at this offset. Only the last value that doesn't sort after the remainder can match.
-   */
+  /** Returns the write whose value appears at this offset. A binary search finds the only value that could. */
   private at(answer: string, at: number): KeyValueOperation | undefined {
     let [low, high] = [0, this.sorted.length];
     while (low < high) {

@@ -1,4 +1,4 @@
-/** Assigns numbers to a register's states for the search. */
+/** The kinds of operations on a register, as numbers that fit in a typed array. */
 import { WRONG, type Automaton } from "./automaton";
 import type { Operation } from "./operation";
 import type { RegisterInput, RegisterOutput } from "./model-operations";

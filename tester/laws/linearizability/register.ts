@@ -40,7 +40,7 @@ function formatRegister(input: RegisterInput, output: RegisterOutput | undefined
   }
 }
 
-/** Returns the value that an operation stores, if it changes the register. */
+/** Returns the value that an operation stores, or undefined for a read. */
 function writtenBy(input: RegisterInput): string | undefined {
   return input.op === "read" ? undefined : input.op === "write" ? input.value : input.to;
 }

@@ -1,4 +1,3 @@
-/** Finds the results that a write can affect, so that the search can ignore the others. */
 import type { Insight } from "./insight";
 import type { Operation } from "./operation";
 
@@ -42,10 +41,7 @@ export class Relevance {
     this.look();
   }
 
-  /**
-   * Returns the results that a write can affect, or undefined if unknown. The latest come first, because they stay unexplained
-   * the longest.
-   */
+  /** Returns the results that a write can affect, if known. The latest come first, since they stay unexplained the longest. */
   answersThat(write: number): Answers | undefined {
     return this.answers[write];
   }

@@ -25,11 +25,9 @@ const WORD_BYTES = 4;
  * Each step examines only the operations in progress, so the cost is linear in the history's length.
  */
 export class OrderFinder {
-  /** The number of transitions tried so far. */
   steps = 0;
   /** The latest return that influenced the search. Operations invoked after it were never examined. */
   horizon = -1;
-  /** The number of operations in `order`. */
   private length = 0;
   private readonly order: Int32Array;
   /** The longest order that ended in a dead end. `shared` is the length of its common prefix with `order`. */
@@ -155,7 +153,6 @@ export class OrderFinder {
     }
   }
 
-  /** The search's memory use. */
   private get bytes(): number {
     return this.visited.bytes + this.part.automaton.bytes + 2 * this.candidates.length * WORD_BYTES;
   }
@@ -181,8 +178,8 @@ export class OrderFinder {
   }
 
   /**
-   * Before an operation that overwrites the state, takes every candidate that affects no remaining result. Any valid order stays
-   * valid if such a candidate is moved here.
+   * Before an operation that overwrites the state, appends every candidate that affects no remaining result. Any valid order
+   * stays valid if such a candidate is moved here.
    */
   private sweep(from: number, to: number, tried: number): void {
     const { part, candidates } = this;
@@ -193,7 +190,7 @@ export class OrderFinder {
     }
   }
 
-  /** Takes all valid observers at once, then collects the other candidates. */
+  /** Appends all observers that are valid in `state` to the order, then collects the other candidates for the next operation. */
   private settle(state: number): void {
     const { count, next } = this;
     const { automaton } = this.part;
@@ -343,7 +340,6 @@ export class OrderFinder {
   }
 }
 
-/** Links the numbers into a circular list with the given head. */
 function link(next: Int32Array, previous: Int32Array, numbers: Iterable<number>, head: number): void {
   let last = head;
   for (const each of numbers) {

@@ -7,12 +7,10 @@ import type { Operation } from "./operation";
 /** The estimated overhead of a state. Its string takes at most two more bytes per character. */
 const STATE_BYTES = 64;
 const CHAR_BYTES = 2;
-/** The size of one cached transition: its key and its value. */
 const STEP_BYTES = 12;
 
 /** A generic automaton for any model. It calls the model once for each state and operation, and caches the result. */
 export class Transitions<Input, Output, State extends string | number> implements Automaton {
-  /** The estimated memory use. It is the same on every machine. */
   bytes = 0;
   private readonly states: State[] = [];
   private readonly ids = new Map<State, number>();

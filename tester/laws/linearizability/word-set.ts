@@ -21,7 +21,6 @@ export class WordSet {
   private placeOf = new Int32Array(128);
   /** The storage for the entries. Growing it adds a page, and copies nothing. */
   private readonly pages: Int32Array[] = [];
-  /** The number of words in use on the last page. */
   private used = 0;
 
   constructor() {
@@ -96,7 +95,6 @@ function nextSize(words: number): number {
   return Math.min(words * 2, PAGE_WORDS);
 }
 
-/** Returns a copy with twice the capacity. */
 export function twice(array: Int32Array): Int32Array<ArrayBuffer> {
   const larger = new Int32Array(array.length * 2);
   larger.set(array);

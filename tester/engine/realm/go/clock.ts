@@ -4,7 +4,7 @@ import { TIMER_MAX_MS, type Field } from "../wire";
 const NS_A_US = 1_000;
 const TIMER_MIN_NS = 1_000_000;
 
-/** A margin for `dueNs`, which is slightly late because Go reads the clock between checking its timers and going to sleep. */
+/** The tolerance when comparing with `dueNs`, which is slightly late: Go reads the clock once more before it sleeps. */
 const DUE_MARGIN_NS = 100;
 
 export class GoClock {

@@ -1,4 +1,4 @@
-/** Estimates the size of saved data in gob. The course's limits assume gob, but the kit's labgob writes JSON, which is longer. */
+/** Estimates the size that saved data would have in gob. Size limits assume gob, but the kit's labgob writes longer JSON. */
 import { utf8Bytes } from "../../../base/platform/utf8";
 
 const BASE64 = "base64:";

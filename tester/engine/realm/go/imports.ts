@@ -51,8 +51,8 @@ const [REAL_TIME, CHARACTER_DEVICE, FILE, NON_BLOCKING, CLOCK_EVENT, READ_EVENT]
 const [SUBSCRIPTION_BYTES, EVENT_BYTES, STAT_BYTES] = [48, 32, 24];
 const WORD = 2 ** 32;
 /**
- * The start date, 2020-01-01T00:00Z, as in TypeScript. It is split into two words, because BigInt is too slow for every clock
- * read.
+ * The start date, 2020-01-01T00:00Z, as for TypeScript programs. It is split into two 32-bit halves, because BigInt is too slow
+ * to use in every clock read.
  */
 const ORIGIN_NS = 1_577_836_800n * 1_000_000_000n;
 const [ORIGIN_HIGH, ORIGIN_LOW] = [Number(ORIGIN_NS / BigInt(WORD)), Number(ORIGIN_NS % BigInt(WORD))];

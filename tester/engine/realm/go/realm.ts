@@ -17,13 +17,10 @@ import { bootStep, DUMP, EFFECTS, GO_KILL_GRACE_US, nodeStep, stepOf, type Step,
 import { crashOf, deadlockOf, stackOverflow } from "./stacks";
 import { wasm } from "./web-assembly";
 
-/** A tester call that blocks for this long counts as a deadlock. Time limits are longer, so the deadlock is reported first. */
+/** A call from the tester that blocks for this long counts as a deadlock. Time limits are longer, so it is reported first. */
 const DEADLOCK_S = 2;
 
-/**
- * How often the server is checked while a call is blocked. A longer gap means that the server was paused, so the excess doesn't
- * count.
- */
+/** How often the server is checked while a call is blocked. A longer gap means a pause, which doesn't count toward a deadlock. */
 const CHECK_EVERY_NS = 500_000_000;
 
 /** The maximum skew between servers' wall clocks, which gives each a different `rand.NewSource(time.Now().UnixNano())`. */

@@ -5,7 +5,7 @@ import { framesOf } from "./thrown";
 
 /** Sampling starts after this many timers and RPCs in one second of virtual time. Quieter seconds don't need a sample. */
 const SAMPLE_AT = 100;
-/** The maximum number of further timers and RPCs to sample, looking for one with a stack. A rearming interval has no stack. */
+/** The maximum number of further timers and RPCs to try. Some have no stack, such as an interval that repeats. */
 const TRIED = 20;
 
 let secondEndsUs = 0;
@@ -13,10 +13,7 @@ let count = 0;
 let frames = "";
 let isFound = false;
 
-/**
- * Counts a timer or RPC, and samples the submission's stack. Capturing a stack takes microseconds, so at most one is kept per
- * second.
- */
+/** Counts a timer or RPC, and samples the submission's stack. That takes microseconds, so it keeps one sample per second. */
 export function sampleBusyStack(known = ""): void {
   if (currentTimeUs() >= secondEndsUs) {
     secondEndsUs = (floor(currentTimeUs() / 1_000_000) + 1) * 1_000_000;

@@ -17,7 +17,6 @@ export function setNow(us: number): void {
   readings = 0;
 }
 
-/** Returns the current virtual time, in µs. */
 export function currentTimeUs(): number {
   return nowUs;
 }
@@ -30,7 +29,6 @@ export function markBoot(): void {
   bootUs = nowUs;
 }
 
-/** Returns the number of clock reads in the current event. */
 export function clockReadings(): number {
   return readings;
 }

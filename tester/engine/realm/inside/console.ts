@@ -23,7 +23,6 @@ type Level = "log" | "info" | "warn" | "error" | "debug";
 
 let indent = "";
 
-/** Indents every line of `text` to the current `console.group` level. */
 function indented(text: string): string {
   if (indent === "") return text;
   let lines = indent;
@@ -42,10 +41,7 @@ function log(level: Level, text: string): void {
   if (places !== undefined) places += firstFrame() + "\n";
 }
 
-/**
- * The source position of each print since the last {@link takePlaces}. Undefined unless the realm is inspected, because capturing
- * stacks is slow.
- */
+/** The source position of each print since the last {@link takePlaces}. Stacks are slow, so only inspected realms set it. */
 let places: string | undefined;
 
 function firstFrame(): string {
@@ -123,7 +119,6 @@ function shown(value: unknown): string {
 
 const DIRECTIVES = "sdifjoOc%";
 
-/** Formats a value for one directive, such as `%d`. */
 function formatted(directive: string, value: unknown): string {
   switch (directive) {
     case "%s":
@@ -143,7 +138,6 @@ function formatted(directive: string, value: unknown): string {
   }
 }
 
-/** Formats the arguments of `console.log` as one string. */
 function format(args: readonly unknown[]): string {
   const pattern = args.length > 0 ? args[0] : undefined;
   let next = 0;

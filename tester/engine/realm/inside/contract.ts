@@ -1,11 +1,8 @@
-/**
- * Run-time checks that a submission exports the required classes and methods. The type check reports the same problems earlier.
- */
+/** Run-time checks that a submission has the required classes and methods. The type check usually catches these first. */
 
 import { REPLICA_METHODS } from "../../trace/replica-methods";
 import type { ReplicaClass } from "../entries";
 
-/** A class that a submission must export, with its file and its required methods. */
 export interface RequiredClass {
   file: string;
   className: string;
@@ -15,12 +12,10 @@ export interface RequiredClass {
 const REQUIRED_METHODS: string[] = [];
 for (const [name, { isOptional }] of Object.entries(REPLICA_METHODS)) if (!isOptional) REQUIRED_METHODS.push(name);
 
-/** Returns the requirements that a protocol's replica must meet when it boots. */
 export function requiredClass({ file, className }: ReplicaClass): RequiredClass {
   return { file, className, methods: REQUIRED_METHODS };
 }
 
-/** A violation of these requirements, described in one sentence. */
 export interface ContractViolation {
   readonly text: string;
 }
@@ -28,7 +23,6 @@ export interface ContractViolation {
 /** The most recent violation. Violations are recognized by identity, so that the submission can't forge one. */
 let latest: ContractViolation | undefined;
 
-/** Creates a violation for the caller to throw. */
 export function newViolation(text: string): ContractViolation {
   return (latest = { text });
 }
@@ -37,7 +31,6 @@ export function isViolation(error: unknown): error is ContractViolation {
   return error !== undefined && error === latest;
 }
 
-/** Returns the exported class, or throws a violation if it is missing. */
 export function requireClass(
   exports: Record<string, unknown>,
   demand: RequiredClass,
@@ -47,7 +40,6 @@ export function requireClass(
   return found as new (...args: unknown[]) => object;
 }
 
-/** Throws a violation unless the instance has or inherits every required method. */
 export function requireMethods(instance: object, { className, methods }: RequiredClass): void {
   for (let i = 0; i < methods.length; i++) {
     const name = methods[i]!;

@@ -10,7 +10,6 @@ const block = new Int32Array(BLOCK_WORDS);
 let ready = "";
 let drawn = 0;
 
-/** Returns the value of a hex digit, given its character code. */
 function digitOf(code: number): number {
   return code < 58 ? code - 48 : code - 87;
 }
@@ -19,7 +18,6 @@ function byteAt(hex: string, at: number): number {
   return (digitOf(charCodeAt(hex, at)) << 4) | digitOf(charCodeAt(hex, at + 1));
 }
 
-/** Seeds the realm's random stream. */
 export function seedRandom(dice: Dice): void {
   ready = dice.words;
   drawn = 0;

@@ -19,7 +19,7 @@ interface Place {
   depth: number;
   /** The number of the last observed step that ran in this loop or function. */
   last: number;
-  /** The previously observed place, which makes the places a linked list. */
+  /** The loop or function that was first observed just before this one. These links form a list of all of them. */
   before: Place | undefined;
 }
 
@@ -52,9 +52,7 @@ function outermostPlace(): Place {
   return found;
 }
 
-/**
- * Called for each step beyond the limit. After reporting the loop it throws on every step, so catching the error doesn't help.
- */
+/** Called for each step beyond the limit. Once the loop is reported, every step throws, so catching the error doesn't help. */
 export function stepOver(number: number, header: string): void {
   if (!areStepsOver()) watch(number, header);
   if (areStepsOver()) throw new ErrorBuiltin("this event has taken too many steps");

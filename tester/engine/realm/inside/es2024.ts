@@ -21,7 +21,6 @@ function callOn(owner: object, method: string | symbol): object {
   return apply(get(owner, method) as () => object, owner, []) as object;
 }
 
-/** Adds each item to the list that `groupOf` returns for its key. */
 function group(items: Iterable<unknown>, keyOf: KeyOf, groupOf: (key: unknown) => unknown[]): void {
   if (typeof keyOf !== "function") throw new TypeErrorBuiltin("groupBy needs a function");
   // The items belong to the submission, so use their iterator, as the built-in groupBy does.

@@ -7,7 +7,6 @@ import type { ReplicaClass } from "../entries";
 import { construct, get, getOwnPropertyDescriptor, getOwnPropertyNames, hasOwn, hide, isArray } from "./builtins";
 import { isFinite, mapGet, mapSet, ProxyBuiltin, put, realm, slice, stringify, weakAdd, weakHas } from "./builtins";
 
-/** The fields to report, and the field that holds the log. */
 let inspectedFields: Pick<ReplicaClass, "fields" | "log"> = { fields: [], log: "" };
 
 /** Sets the fields to report. Call it before the submission's modules run. */
@@ -94,7 +93,7 @@ function plainObject(value: object, depth: number): string {
   return json === "" ? "" : "{" + json + "}";
 }
 
-/** An entry that has been reported. Entries rarely change, so the same object with the same term is assumed to be unchanged. */
+/** A log entry that has been reported. Entries rarely change, so the same object with the same term counts as unchanged. */
 interface CachedEntry {
   entry: unknown;
   term: unknown;

@@ -6,9 +6,7 @@ import { misuse } from "./thrown";
 
 const ArrayPrototype = Array.prototype;
 
-/**
- * A fast check that doesn't track paths. Returns true if the value is valid JSON, and false if {@link findNonJson} must decide.
- */
+/** A fast check that doesn't track paths. If it returns false, {@link findNonJson} decides, and says where the problem is. */
 function isPlainJson(value: unknown, depth: number): boolean {
   switch (typeof value) {
     case "string":
@@ -115,7 +113,6 @@ function findNonJson(value: unknown, path: string, above: Nest | undefined): str
   return undefined;
 }
 
-/** Shortens a long path by removing its middle. */
 function shortened(path: string): string {
   return path.length <= 160 ? path : slice(path, 0, 80) + "…" + slice(path, -60);
 }

@@ -68,15 +68,10 @@ const entryPoints = {
   /** JSON versions of `deliver` and `collect`, for an engine whose values the host can't read directly. */
   deliverJson: (text: string): void => void apply(deliver, undefined, parse(text) as Field[]),
   collectJson: (): string => effectsAsJson(collect()),
-  /** See {@link Mailbox.inspect}. */
   inspect: inspectReplica,
-  /** See {@link Mailbox.printedAt}. */
   printedAt: takePlaces,
-  /** See {@link Mailbox.busyFrames}. */
   busyFrames,
-  /** See {@link Mailbox.branches}. */
   branches: notedBranches,
-  /** See {@link Mailbox.ran}. */
   ran: takeRan,
   /** Called for a rejected promise that still has no handler at the end of its turn. */
   rejected(reason: unknown): void {

@@ -19,7 +19,6 @@ let count = 0;
 /** The total length of the effects' strings. */
 let size = 0;
 
-/** Appends one effect. */
 export function emit(...effect: Effect): void {
   if (size > EFFECTS_MAX) return;
   for (let i = 1; i < effect.length; i++) {
@@ -62,7 +61,6 @@ export function markEffects(): number {
   return count;
 }
 
-/** Drops the effects that came after `mark`. */
 export function dropEffectsAfter(mark: number): void {
   count = mark;
 }

@@ -27,9 +27,7 @@ let lastCall = 0;
 /** Methods that have passed {@link checkMethod}. */
 const known = new Set<string>();
 
-/** The name of the replica's class. */
 let className = "";
-/** The names of the service's server classes. */
 let serverNames: readonly string[] = [];
 
 type Targets = Readonly<Record<string, object>>;
@@ -51,7 +49,7 @@ function checkMethod(method: unknown): void {
   const dot = indexOf(method, ".");
   const owner = slice(method, 0, dot);
   const target = targets[owner];
-  if (target === undefined) return; // in a clerk or a constructor, so leave the check to the receiver
+  if (target === undefined) return; // a clerk, or a server that is still being constructed: the receiver will check the name
   const name = slice(method, dot + 1);
   if (handlerOf(target, name) === undefined) throw misuse(`calls "${method}", but ${noMethod(target, owner, name)}`);
   setAdd(known, method);
@@ -123,7 +121,6 @@ function isClosed(name: string): boolean {
   return name === "constructor" || name === "kill";
 }
 
-/** Whether the method is inherited from `Object.prototype`. */
 function isFromObjectPrototype(name: string, found: unknown): boolean {
   return hasOwn(ObjectPrototype, name) && found === own(getOwnPropertyDescriptor(ObjectPrototype, name)!, "value");
 }

@@ -15,7 +15,6 @@ const RECORDED_FRAMES = 50;
 /** The maximum number of frames in a formatted stack. */
 const KEPT_FRAMES = 12;
 
-/** The part of V8's call sites that is used here. */
 export interface CallSite {
   getFileName(): string | null;
   getFunctionName(): string | null;
@@ -59,7 +58,6 @@ function frameOf(site: CallSite): string {
   return name === "" ? prefix + at : prefix + name + " (" + at + ")";
 }
 
-/** Formats a stack trace with only the submission's frames. */
 export function writeStack(error: unknown, sites: readonly CallSite[]): string {
   let text = headOf(error) ?? "Error";
   let kept = 0;

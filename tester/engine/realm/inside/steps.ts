@@ -13,12 +13,10 @@ let ran = "";
 let turn = 0;
 const lastTurns = bare<number>();
 
-/** Stores the script's setter for the step counter. */
 export function takeSteps(setSteps: SetSteps): void {
   set = setSteps;
 }
 
-/** Resets the step counter at the start of an event. */
 export function resetSteps(): void {
   if (!isOver) set(0);
 }
@@ -42,7 +40,6 @@ export function noteBranch(branch: number, atUs: number): void {
   ran += "," + branch;
 }
 
-/** See {@link Mailbox.ran}. */
 export function takeRan(): string {
   const taken = ran;
   ran = "";
@@ -50,7 +47,6 @@ export function takeRan(): string {
   return taken;
 }
 
-/** See {@link Mailbox.branches}. */
 export function notedBranches(): string {
   return branches;
 }

@@ -39,7 +39,7 @@ type ReplicaLike = Record<keyof typeof REPLICA_METHODS, (...args: unknown[]) => 
 type ClerkLike = Record<string, (...args: unknown[]) => unknown>;
 
 let load: Load | undefined;
-/** The protocol's requirements for the replica, and the field in which the service's server stores the replica. */
+/** The methods that the replica must have, and the field in which the service's server stores the replica. */
 let demand: RequiredClass;
 let field: string;
 /** Undefined if the replica runs without a service. */
@@ -48,7 +48,6 @@ let replica: ReplicaLike | undefined;
 /** The receiver of `kill`: the service's server if there is one, and otherwise the replica. */
 let server: Pick<ReplicaLike, "kill"> | undefined;
 let clerk: ClerkLike | undefined;
-/** The service's requirements for the clerk. */
 let client: ClientClass;
 let killed = false;
 let isInspected = false;
@@ -220,7 +219,6 @@ export function start(command: string): void {
   emit("started", countOr(index), countOr(term), isLeader as boolean);
 }
 
-/** Returns `value` if it is a non-negative integer, and −1 otherwise. Only a non-leader may return an invalid value. */
 function countOr(value: unknown): number {
   return isSafeInteger(value) && (value as number) >= 0 ? (value as number) : -1;
 }
@@ -318,7 +316,6 @@ export function ask(id: number, op: string, args: string): void {
   if (clerk !== undefined) answerWhenDone(id, op, apply(clerk[op]!, clerk, parse(args) as unknown[]), true);
 }
 
-/** Emits the `done` effect when the operation's result is ready. */
 function answerWhenDone(id: number, op: string, result: unknown, isInJson: boolean): void {
   void follow(
     result,

@@ -39,7 +39,7 @@ function pointAt(text: string, at: number): number {
   return isPair(text, at) ? 0x10000 + ((unit - 0xd800) << 10) + (charCodeAt(text, at + 1) - 0xdc00) : REPLACEMENT;
 }
 
-/** Writes one code point, and returns the offset after it. */
+/** Writes one code point as UTF-8, and returns the offset after it. */
 function writePoint(bytes: Uint8Array, at: number, point: number): number {
   if (point < 0x80) {
     bytes[at] = point;

@@ -110,7 +110,6 @@ export function misuse(text: string): TypeError {
   return error;
 }
 
-/** Reports an endless loop. */
 export function reportEndless(how: "endless" | "busy-wait", loop: string, frames: string): void {
   emitThrow(how, loop, frames);
 }

@@ -21,14 +21,12 @@ const offsetOfData = captureGetter<OfView<number>>(DataViewPrototype, "byteOffse
 const bytesOfData = captureGetter<OfView<number>>(DataViewPrototype, "byteLength");
 const bytesOfBuffer = captureGetter<(buffer: unknown) => number>(ArrayBuffer.prototype, "byteLength");
 
-/** The byte range of a buffer that a view covers. */
 export interface ByteRange {
   buffer: ArrayBuffer;
   offset: number;
   bytes: number;
 }
 
-/** Returns the byte range of a typed array or a DataView. */
 export function byteRangeOf(view: ArrayBufferView): ByteRange {
   return typedArrayName(view) === undefined
     ? { buffer: bufferOfData(view), offset: offsetOfData(view), bytes: bytesOfData(view) }

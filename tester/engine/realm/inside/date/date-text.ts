@@ -166,10 +166,7 @@ function skipComment(reader: Reader): void {
   }
 }
 
-/**
- * Returns midnight on the parsed date. If the first number can't be a day, it is the year. Otherwise the order is month, day,
- * year.
- */
+/** Returns midnight on the parsed date. The order is month, day, year, unless the first number can only be a year. */
 function dayMs({ first, second, third, namedMonth, isIso }: Reader): number {
   if (isIso) return midnightMs(first, second, third);
   const isYearFirst = first < 1 || first > 31;

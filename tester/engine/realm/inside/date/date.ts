@@ -110,7 +110,6 @@ function installUtcTexts(prototype: Record<string, unknown>): void {
   prototype["toTimeString"] = toTimeString;
 }
 
-/** Replaces `Date`, and adds `performance`. */
 export function installDate(): void {
   const prototype = RealDate.prototype as unknown as Record<string, unknown>;
   installUtcParts(prototype);
