@@ -1,9 +1,9 @@
 /** Writes a command's output files into a folder, and never overwrites a file that the user has changed. */
-import { createHash } from "node:crypto";
 import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { few } from "./text/few";
 import { withFile } from "./machine-error";
+import { sha256 } from "./platform/sha256";
 import { makeFolder } from "./make-folder";
 import { writeTyped } from "./typed-path";
 import { UsageError } from "./usage-error";
@@ -19,15 +19,11 @@ export const SUMS = "SHA256SUMS";
 
 const NAMED_MAX = 5;
 
-function sha256(contents: Buffer): string {
-  return createHash("sha256").update(contents).digest("hex");
-}
-
 /** Returns the text of {@link SUMS}. It is sorted by path, so that equal contents give equal text. */
 export function sumsOf(contents: Contents): string {
   return [...contents]
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([path, bytes]) => `${sha256(bytes)}  ${path}\n`)
+    .map(([path, bytes]) => `${sha256([bytes])}  ${path}\n`)
     .join("");
 }
 
@@ -104,7 +100,7 @@ class Update {
 
   private keep(path: string): KeptFile {
     const bytes = this.contents.get(path);
-    if (bytes === undefined || sha256(bytes) === this.before.get(path)) return { path };
+    if (bytes === undefined || sha256([bytes]) === this.before.get(path)) return { path };
     let beside = `${path}.new`;
     while (!this.isReplaceable(beside, path)) beside += ".new";
     this.writeFile(beside, bytes);
@@ -119,7 +115,7 @@ class Update {
     if (!found.isFile()) return false;
     const bytes = readFileSync(file);
     if (this.contents.get(path)?.equals(bytes)) return true;
-    return sha256(bytes) === this.before.get(path) && !(place === path && this.isGivenOnce(path));
+    return sha256([bytes]) === this.before.get(path) && !(place === path && this.isGivenOnce(path));
   }
 
   private writeFile(path: string, bytes: Buffer): void {
@@ -142,7 +138,7 @@ export function updateFolder(
 ): { hash: string; kept: KeptFile[] } {
   checkFree(folder, options);
   const kept = writeTyped(folder, () => new Update(folder, contents, options.isGivenOnce).write());
-  return { hash: sha256(Buffer.from(sumsOf(contents))), kept };
+  return { hash: sha256([sumsOf(contents)]), kept };
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Writes the files of a failed run: its timeline page and its log. */
-import { basename, resolve } from "node:path";
+import { basename, join, relative, resolve } from "node:path";
 import { kitRoot, projectRoot } from "../base/kit-root";
-import { folderName, typedPath, writeTexts } from "../base/platform/files";
+import { writeTexts } from "../base/platform/files";
 import { sha256 } from "../base/platform/sha256";
 import { traceOf } from "../explain/parsed-trace";
 import { exportCommand, tokenFile } from "../report/run-commands";
@@ -34,7 +34,7 @@ const COMMON_FOLDER = /^(src|starter|raft1?|vr|px)$/;
 
 /** Returns the prefix of a submission's failure files: its folder's name (`ada-`), after the parent's if generic (`ada-src-`). */
 export function filePrefixOf(impl: string): string {
-  const [name, parent] = [folderName(impl), resolve(impl, "..")];
+  const [name, parent] = [basename(resolve(impl)), resolve(impl, "..")];
   const needsParent = COMMON_FOLDER.test(name) && ![projectRoot(), kitRoot()].includes(parent);
   return `${needsParent ? filePrefixOf(parent) : ""}${name.replace(/[^\w.-]/g, "-")}-`;
 }
@@ -70,7 +70,7 @@ export function writeTimeline(
     refused(error);
     return undefined;
   }
-  return typedPath(folder, `${name}.html`);
+  return relative(process.cwd(), join(folder, `${name}.html`)).replaceAll("\\", "/");
 }
 
 /** Returns the log's text: the failure report, followed by every event. */

@@ -165,7 +165,7 @@ export function service<State>(definition: ServiceDefinition<State>): Service {
   };
   return {
     interface: { name, server, clerk, operations: withDefaults(owner, definition.operations), ...others },
-    law: isLaw(model) ? model : linearizableAs(name, model),
+    law: isLaw(model) ? model : linearizableAs(model),
     walk,
     outlastsFaults: definition.outlastsFaults ?? walk !== undefined,
   };

@@ -52,10 +52,9 @@ function stepOf<State>(model: ServiceModel<State>, before: string, { op, args, s
   return step;
 }
 
-export function linearizableAs<State>(name: string, model: ServiceModel<State>): Law {
+export function linearizableAs<State>(model: ServiceModel<State>): Law {
   const initial = canonicalOf(model.initial);
   const searched: Model<Input, string, string> = {
-    name,
     initial,
     partOf: ({ op, args }) => (model.partOf === undefined ? "the service" : JSON.stringify(model.partOf(op, args))),
     step(before, input, output) {

@@ -1,7 +1,7 @@
 /** Reads a submission from the file system. */
 import { closeSync, constants, fstatSync, opendirSync, openSync, type Dirent } from "node:fs";
 import { join } from "node:path";
-import { systemCode, withFile } from "../base/platform/system-error";
+import { systemCode, withFile } from "../base/machine-error";
 import { readAt } from "../base/read-part";
 import { Refusal, tooLarge, tooMany, Unreadable, type Bytes, type Item, type Path, type Tree } from "./tree";
 

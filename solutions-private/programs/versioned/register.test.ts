@@ -61,7 +61,7 @@ function breaks(law: Law, history: readonly Happening[]): boolean {
 }
 
 test("the law of versions agrees with the search", () => {
-  const [online, twin] = [versionsAreLinearizable(), linearizableAs("store", model)];
+  const [online, twin] = [versionsAreLinearizable(), linearizableAs(model)];
   const histories = fc
     .sample(fc.array(step, { minLength: 30, maxLength: 60 }), { numRuns: 1_500, seed: 1 })
     .map(historyOf);

@@ -2,7 +2,7 @@
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { type Decoded, decodeText } from "../text/decode";
 import { UsageError } from "../usage-error";
-import { systemCode } from "./system-error";
+import { systemCode } from "../machine-error";
 
 /** An error for a file that can't be used. The message is one sentence that names the file. */
 export class FileError extends UsageError {

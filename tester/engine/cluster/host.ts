@@ -19,6 +19,7 @@ import { Process, type Started } from "./process";
 import type { Remains } from "./remains";
 import { violationOf, type Position } from "./allowed-effects";
 import { Server } from "./server";
+import type { Snapshotter } from "./snapshotter";
 import { stormIn, type Storm } from "./busy-server";
 
 /** The maximum random delay that is added to a timer (docs/students/interface.md#time). */
@@ -48,22 +49,13 @@ export interface HostOptions {
   /** The servers' `maxRaftState` in Lab 3, or −1 for no limit. */
   maxRaftState: number;
   /** The service above Raft, if the tester provides it, as in Lab 2D. */
-  stateMachine?: StateMachine | undefined;
+  stateMachine?: Snapshotter | undefined;
   /** Called after all effects of an event have been performed. */
   afterEvent: () => void | Promise<void>;
   /** Updated before each turn, so that a watchdog can report which server hung, and when. */
   watch?: { server: number; atUs: number } | undefined;
   /** Called after each turn with the fields that the node changed, the locations of its prints, and the code that ran. */
   inspected?: ((seen: Omit<Inspected, "n">) => void) | undefined;
-}
-
-/** A service above Raft. It is notified of each applied entry, and knows the index at which a rebooted server starts. */
-export interface StateMachine {
-  /** Each server gets a snapshot at every index that is a multiple of this number. */
-  readonly every?: number;
-  /** Returns the last index that a snapshot covers. */
-  indexOf(snapshot: string): number;
-  applied(server: Server, index: number, command: JsonText): void;
 }
 
 export type { Started } from "./process";

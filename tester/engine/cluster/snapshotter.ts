@@ -2,7 +2,6 @@ import { blake3 } from "@noble/hashes/blake3";
 import { bytesToHex } from "@noble/hashes/utils";
 import type { Randomness } from "../sim/random";
 import type { EventOf, JsonText, NodeId } from "../trace/event";
-import type { StateMachine } from "./host";
 import type { Server } from "./server";
 
 /** The maximum random delay between applying an entry and giving Raft the snapshot that ends with it. */
@@ -20,7 +19,7 @@ export interface SnapshotterHost {
  * The service that the tester runs above Raft in Lab 2D. Its state is the list of applied commands, and a snapshot is a string
  * derived from that list. Each index has exactly one snapshot, because all servers apply the same commands (Raft §7).
  */
-export class Snapshotter implements StateMachine {
+export class Snapshotter {
   /** The command that was applied first at each index. */
   private readonly log: JsonText[] = [];
   /** Maps each snapshot to the last index that it covers. */
@@ -46,7 +45,7 @@ export class Snapshotter implements StateMachine {
     }
   }
 
-  /** @throws Error if the string isn't a known snapshot. A law fails the run before such a string can be loaded from disk. */
+  /** Returns the last index that a snapshot covers. An unknown string throws, but a law fails the run before it gets here. */
   indexOf(snapshot: string): number {
     const index = this.indices.get(snapshot);
     if (index === undefined) throw new Error(`${JSON.stringify(snapshot)} isn't a snapshot that the tester made`);

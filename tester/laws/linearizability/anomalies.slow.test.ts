@@ -20,7 +20,6 @@ test("a lost append", () => {
   const [append, get] = [asked(2, "append", "b", 2, 3), asked(1, "get", "a", 4, 5)];
   expect(found(asked(0, "append", "a", 0, 1), append, get)).toEqual({
     kind: "lost write",
-    key: '"k"',
     what: `C2 appended "b" to "k" (2.000 s to 3.000 s), but C1's get at 4.000 s didn't see it, and neither did any other get.`,
     expected: `an answer with "b"`,
     got: `"a"`,

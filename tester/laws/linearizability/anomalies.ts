@@ -12,7 +12,6 @@ export interface Anomaly {
     | "duplicated write"
     /** A get sees a value that was never written, or was written only later. */
     | "unwritten value";
-  key: string;
   what: string;
   expected: string;
   got: string;
@@ -97,7 +96,7 @@ class AnomalyDescriber {
     expected: string,
   ): Anomaly {
     const inOrder = operations.sort((a, b) => a.invokedAt - b.invokedAt);
-    return { kind, key: get.input.key, what, expected, got: brief(get.output!), get, operations: inOrder };
+    return { kind, what, expected, got: brief(get.output!), get, operations: inOrder };
   }
 
   /** Describes a write: `C2 appended "x 2 7 y" to "k" (0.804 s to 0.911 s)`. */

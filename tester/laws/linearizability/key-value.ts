@@ -23,7 +23,6 @@ export function formatKeyValue(
  */
 export function keyValueStore(mark: string): Model<KeyValueInput, KeyValueOutput, string> {
   return {
-    name: "key/value store",
     initial: "",
     partOf: ({ key }) => key,
     step(state, { op, value }, output) {

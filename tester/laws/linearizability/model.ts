@@ -4,8 +4,6 @@
  * States are strings or numbers, so they can be compared with `===`.
  */
 export interface Model<Input, Output, State extends string | number> {
-  /** The display name, such as `key/value store`. */
-  name: string;
   initial: State;
   /** Returns the part that an operation belongs to, such as its key. Parts are independent, and are checked separately. */
   partOf(input: Input): string;

@@ -9,7 +9,6 @@ export const NIL = "nil";
 /** Returns the model of a set of registers, each starting at `initial`. A single register has the key `""`. */
 export function register(initial: string = NIL): Model<RegisterInput, RegisterOutput, string> {
   return {
-    name: "register",
     initial,
     partOf: ({ key }) => key,
     step(state, input, output) {

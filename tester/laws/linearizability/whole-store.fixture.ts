@@ -12,7 +12,6 @@ type Row = Int32Array;
  * exists only for comparison. Equal maps get the same state number within one instance.
  */
 export class WholeStore implements Model<KeyValueInput, KeyValueOutput, number> {
-  readonly name = "key/value store, unpartitioned";
   readonly initial = 0;
   readonly tell = formatKeyValue;
   private readonly keys: ReadonlyMap<string, number>;
