@@ -134,7 +134,8 @@ function explained(
   const { facts = [] } = diagnosis;
   const isOwnError = OWN_ERRORS.has(law);
   const isCertain = origin?.isCertain === true;
-  const isStory = hasStory(diagnosis) && (origin !== undefined || diagnosis.broken.length === 0);
+  const hasStory = story.length > 1 || diagnosis.isStoryWhole === true;
+  const isStory = hasStory && (origin !== undefined || diagnosis.broken.length === 0);
   return {
     rule: layerAndRule(origin, diagnosis, isOwnError),
     facts: facts.slice(0, isCertain ? 1 : FACTS_MAX).map(({ text }) => shown(text)),
@@ -145,10 +146,6 @@ function explained(
     hidden: isCertain || isOwnError ? [] : hidden,
     readAgain: origin === undefined || readAgain.length === 0 ? line`` : line`Read: ${readAgain}`,
   };
-}
-
-function hasStory({ story, isStoryWhole }: Diagnosis): boolean {
-  return story.length > 1 || isStoryWhole === true;
 }
 
 function layerAndRule(

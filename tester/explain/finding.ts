@@ -36,9 +36,7 @@ const LAST_MAX = 25;
 export class Findings<Rule extends string = string> {
   /** The findings, in trace order. */
   private readonly kept = new Set<Finding<Rule>>();
-  /** For each rule and server, the most recent findings beyond the first FIRST_MAX. */
-  private readonly last = new Map<string, Finding<Rule>[]>();
-  private readonly counts = new Map<string, number>();
+  private readonly byRuleAndServer = new Map<string, Finding<Rule>[]>();
 
   constructor(private readonly servers: number) {}
 
@@ -59,14 +57,11 @@ export class Findings<Rule extends string = string> {
     more: Pick<Finding, "index" | "term" | "isHint" | "provenBy" | "isMissed" | "earlier" | "ranAt"> = {},
   ): void {
     const key = `${rule} ${servers[0]}`;
-    const count = (this.counts.get(key) ?? 0) + 1;
-    this.counts.set(key, count);
+    const own = this.byRuleAndServer.get(key) ?? [];
     const finding = { rule, servers, n, atUs, what, ...more };
+    this.byRuleAndServer.set(key, own);
+    own.push(finding);
     this.kept.add(finding);
-    if (count <= FIRST_MAX) return;
-    const last = this.last.get(key) ?? [];
-    this.last.set(key, last);
-    last.push(finding);
-    if (last.length > LAST_MAX) this.kept.delete(last.shift()!);
+    if (own.length > FIRST_MAX + LAST_MAX) this.kept.delete(own.splice(FIRST_MAX, 1)[0]);
   }
 }

@@ -4,9 +4,7 @@ import { brief } from "../engine/trace/brief";
 import { methodName, nameOf, secondsOf } from "../engine/trace/event";
 import type { Violation } from "../laws/violation";
 import type { Fact } from "./diagnosis";
-import type { RunView } from "./run-view";
-
-const RECENT_US = 2_000_000;
+import { RECENT_US, type RunView } from "./run-view";
 
 /** The requests whose handlers return nothing in the starter code. */
 const UNANSWERED: readonly string[] = ["commit", "startViewChange", "doViewChange"];
@@ -22,21 +20,14 @@ function recentCalls({ calls, servers }: RunView, { atUs }: Violation): Fact[] {
   const groups = [...groupBy(recent, ({ send }) => send.method).values()];
   groups.sort((a, b) => b.length - a.length);
   const counts = groups.slice(0, 5).map((same) => `${same.length} ${methodName(same[0].send.method)}`);
-  const facts = [
-    { kind: "recent-calls", text: `In the last 2 s, the servers sent ${counts.join(", ") || "nothing"}.` },
-  ];
+  const sent = { kind: "recent-calls", text: `In the last 2 s, the servers sent ${counts.join(", ") || "nothing"}.` };
   const asking = groups.find(([{ send }]) => !UNANSWERED.includes(methodName(send.method)));
   const last = asking?.findLast(({ answer }) => answer !== undefined);
-  if (last === undefined) return facts;
+  if (last === undefined) return [sent];
   const { send, answer } = last;
   const request = `${methodName(send.method)} ${brief(send.args, 60)}`;
-  return [
-    ...facts,
-    {
-      kind: "last-answer",
-      text: `${nameOf(send.to, servers)} replied to ${request} with ${brief(answer!.reply, 40)}.`,
-    },
-  ];
+  const text = `${nameOf(send.to, servers)} replied to ${request} with ${brief(answer!.reply, 40)}.`;
+  return [sent, { kind: "last-answer", text }];
 }
 
 /** Reports when the first server to leave the leader's term had last heard from that leader. */

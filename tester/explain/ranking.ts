@@ -1,10 +1,14 @@
 import type { Violation } from "../laws/violation";
 import { DEMANDS } from "../laws/demands";
 import type { Finding } from "./finding";
-import type { Past } from "./causal-past";
+import type { RunView } from "./run-view";
+import type { NodeId } from "../engine/trace/event";
 
 /** The maximum number of rules in a diagnosis. */
 const BROKEN_MAX = 6;
+
+/** The demands that require a command or an operation to complete. */
+export const COMMAND_DEMANDS: readonly string[] = ["agreement", "operation", "longest-wait"];
 
 /** Whether the violation is a liveness failure (expected progress didn't happen) rather than a safety failure. */
 export function isAboutProgress({ law }: Pick<Violation, "law">): boolean {
@@ -15,12 +19,33 @@ export function isAboutProgress({ law }: Pick<Violation, "law">): boolean {
  * Sorts findings with the most likely cause first. One mistake leads to others, so the earliest certain finding wins. Certain
  * findings outside the violation's causal past come next. Hints come last, in their given order, which is strongest first.
  */
-export function ranked<F extends Finding>(found: readonly F[], past: Past): F[] {
+export function ranked<F extends Finding>(found: readonly F[], run: RunView, violation: Violation): F[] {
+  const past = causalPast(run, violation);
   const rank = ({ isHint, servers, n }: Finding): number => {
     if (isHint === true) return 2;
-    return servers.length === 0 || past.has(servers[0], n) ? 0 : 1;
+    return servers.length === 0 || n <= (past.get(servers[0]) ?? -1) ? 0 : 1;
   };
   const ordered = [...found].sort((a, b) => rank(a) - rank(b) || (rank(a) === 2 ? 0 : a.n - b.n));
   const rules = new Set<string>();
   return ordered.filter(({ rule }) => !rules.has(rule) && rules.add(rule)).slice(0, BROKEN_MAX);
+}
+
+/**
+ * Returns each server's last event that can have caused a violation (Lamport's "happened before"). It follows messages backward
+ * from the violation's servers. If the violation names no server, all earlier events count.
+ */
+function causalPast({ events, calls }: RunView, { servers, n }: Violation): ReadonlyMap<NodeId, number> {
+  const end = Math.min(n, events.length - 1);
+  const last = events[end];
+  const own = servers.length > 0 && "server" in last ? [...servers, last.server] : servers;
+  const ids = own.length > 0 ? own : events.flatMap((event) => (event.kind === "boot" ? [event.server] : []));
+  const until = new Map(ids.map((id) => [id, end]));
+  for (let i = end; i >= 0; i--) {
+    const event = events[i];
+    if ((event.kind !== "deliver" && event.kind !== "return") || i > (until.get(event.server) ?? -1)) continue;
+    const call = calls.get(event.call);
+    const cause = event.kind === "deliver" ? call?.send : call?.answer;
+    if (cause !== undefined) until.set(cause.server, Math.max(until.get(cause.server) ?? -1, cause.n));
+  }
+  return until;
 }

@@ -22,6 +22,9 @@ export function viewOf(events: readonly TraceEvent[]): RunView {
   return { events, servers: (events[0] as EventOf<"run">).servers, items: turnsOf(events), calls };
 }
 
+/** The final stretch of a stalled run that facts and hints examine. Their sentences call it "the last 2 s". */
+export const RECENT_US = 2_000_000;
+
 /** Returns the last `state` event of each server that is up and claims to be leader. */
 export function leadersAtEnd(events: readonly TraceEvent[]): EventOf<"state">[] {
   const leaders = new Map<NodeId, EventOf<"state">>();

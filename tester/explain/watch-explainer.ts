@@ -3,7 +3,6 @@ import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 import type { MessageWords } from "../engine/trace/event-describer";
 import type { Violation } from "../laws/violation";
 import { majorityIn } from "../protocols/protocols";
-import { Past } from "./causal-past";
 import type { Explainer, Rule } from "./diagnosis";
 import { brokenFrom, type Finding, type Findings } from "./finding";
 import { messageFacts } from "./message-facts";
@@ -44,7 +43,7 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
     diagnose(events, violation) {
       const [run, watch] = [viewOf(events), watchOf(events)];
       const found = [...watch.findings.all, ...protocol.hints(run, violation, watch)];
-      const broken = ranked(found, new Past(run, violation));
+      const broken = ranked(found, run, violation);
       const waiting = [...Array(isAboutProgress(violation) ? run.servers : 0).keys()].map((server) => {
         const life = lastLifeOf(server, events);
         const text = life.change?.kind === "crash" ? "down" : protocol.standing(life);

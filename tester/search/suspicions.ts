@@ -17,7 +17,7 @@ export interface Suspicion extends Pick<Broken, "rule" | "words" | "source" | "w
  */
 export function brokenRulesIn(events: readonly TraceEvent[]): Broken[] {
   if ((events[0] as EventOf<"run">).facts.isHunt) return [];
-  const certain = brokenRules(events).filter(({ isHint }) => !isHint);
+  const certain = brokenRules(events);
   return certain.filter(({ rule }, i) => certain.findIndex((other) => other.rule === rule) === i);
 }
 

@@ -18,11 +18,6 @@ export interface Acceptance extends Moment {
   verb: "accepted" | "decided";
 }
 
-/** An accepted command that a promise should have reported. */
-export interface Omission extends Acceptance {
-  slot: number;
-}
-
 export class Acceptor {
   /** The highest ballot that this server has promised in a reply, and when it did so. */
   promised = { ballot: -1, incarnation: 0, n: 0 };
@@ -47,7 +42,11 @@ export class Acceptor {
    * Returns the first command at or after slot `from` that this server accepted but left out of its promise. Reporting the same
    * command with an older ballot is fine, because a command known to be decided needn't be accepted again.
    */
-  omittedIn({ accepted, decided, snapshot }: Promised, from: number, before: number): Omission | undefined {
+  omittedIn(
+    { accepted, decided, snapshot }: Promised,
+    from: number,
+    before: number,
+  ): (Acceptance & { slot: number }) | undefined {
     const told = new Map(accepted.map((each) => [each.slot, each]));
     const isDecided = new Set(decided.map(({ slot }) => slot));
     const isTold = (slot: number, { ballot, command }: Acceptance): boolean => {

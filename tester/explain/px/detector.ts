@@ -145,8 +145,8 @@ export class Watch {
 
   private answer(event: EventOf<"answer">): void {
     const call = this.calls.get(event.call);
-    const reply = call && replyOf(event.reply);
     if (call === undefined) return;
+    const reply = replyOf(event.reply);
     const arrival = call.arrivals.shift() ?? event.n;
     if (reply === undefined) return void (call.request.kind !== "decide" && event.reply !== "null" && this.unread++);
     call.answers.push(reply);

@@ -1,10 +1,10 @@
 /** Guesses why a Multi-Paxos run failed or stalled. These are only hints: nothing here is proven. */
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
-import { isAboutProgress } from "../ranking";
+import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { points } from "../../protocols/px/points";
-import { leadersAtEnd, type RunView } from "../run-view";
+import { leadersAtEnd, RECENT_US, type RunView } from "../run-view";
 import { serviceHints } from "../service/hints";
 import { sentForeignSnapshot } from "../foreign-snapshot";
 import { lastLifeOf } from "../watch-explainer";
@@ -25,15 +25,8 @@ const LAWS: { readonly [law: string]: RuleName } = {
   traffic: "messages-in-measure",
 };
 
-/** The demands that require a command or an operation to complete. */
-const COMMAND_DEMANDS: readonly string[] = ["agreement", "operation", "longest-wait"];
-
-/** The time span at the end of a run that we examine for a stall. */
-const RECENT_US = 2_000_000;
 /** Dueling proposers are suspected when this many ballots occur within RECENT_US with no lasting leader. */
 const DUEL = 5;
-
-type Prepare = EventOf<"send">;
 
 export function suspicions(run: RunView, violation: Violation, watch: Watch): Finding<RuleName>[] {
   const { events } = run;
@@ -51,7 +44,9 @@ export function suspicions(run: RunView, violation: Violation, watch: Watch): Fi
   if (!isAboutProgress(violation) || watch.unread > 0) return [];
   const leader = lastLeader(events, watch, atUs);
   if (leader !== undefined) return stuckUnder(leader, events, watch, violation, hint);
-  const prepares = recentPrepares(events, watch, atUs);
+  const prepares = [...watch.calls.values()].flatMap(({ send, request }) =>
+    request.kind === "prepare" && send.atUs > atUs - RECENT_US ? send : [],
+  );
   if (prepares.length === 0) {
     const misled = followsOldBallots(events, watch, atUs);
     if (misled !== undefined) return hint("accept-at-the-promise-or-above", [misled.server], misled.what);
@@ -65,15 +60,6 @@ export function suspicions(run: RunView, violation: Violation, watch: Watch): Fi
     "duels-end",
     runners,
     `${names} have run for leader ${ballots.size} times in the last 2 s, and none of them is the leader now`,
-  );
-}
-
-function recentPrepares(events: readonly TraceEvent[], watch: Watch, untilUs: number): Prepare[] {
-  return events.filter(
-    (event): event is Prepare =>
-      event.kind === "send" &&
-      event.atUs > untilUs - RECENT_US &&
-      watch.calls.get(event.call)?.request.kind === "prepare",
   );
 }
 
@@ -102,11 +88,12 @@ function followsOldBallots(
 
 /** Returns the server that claims to be leader at the end. A server whose recent messages reached no one doesn't count. */
 function lastLeader(events: readonly TraceEvent[], watch: Watch, untilUs: number): EventOf<"state"> | undefined {
-  const leaders = leadersAtEnd(events);
   const heard = events.filter((event) => event.kind === "deliver" && event.atUs > untilUs - RECENT_US);
   const isHeard = ({ server }: EventOf<"state">): boolean =>
     heard.some((event) => event.kind === "deliver" && watch.calls.get(event.call)?.send.server === server);
-  return leaders.filter(isHeard).sort((a, b) => b.term - a.term)[0];
+  return leadersAtEnd(events)
+    .filter(isHeard)
+    .sort((a, b) => b.term - a.term)[0];
 }
 
 /** Explains a stall under a leader: its ballot was rejected, it skipped a slot, or it abandoned a proposal. */

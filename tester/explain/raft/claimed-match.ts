@@ -1,5 +1,5 @@
 /** Finds replies in which a follower confirms more entries than its leader sent it (Raft Figure 2, matchIndex). */
-import type { EventOf, NodeId } from "../../engine/trace/event";
+import type { EventOf } from "../../engine/trace/event";
 import { endOf } from "./message";
 import type { World } from "./world";
 
@@ -13,10 +13,7 @@ export interface Claim {
   sent: number;
 }
 
-/** Caches each run's claims. */
-const found = new WeakMap<World, Claim[]>();
-
-function claimsIn(world: World): Claim[] {
+export function claimsIn(world: World): Claim[] {
   const returned = new Map<number, number>();
   for (const event of world.events) if (event.kind === "return") returned.set(event.call, event.n);
   return world.events.flatMap((at) => {
@@ -26,22 +23,6 @@ function claimsIn(world: World): Claim[] {
     const [sent, { yes, upTo }] = [endOf(request), world.replyOf(at)];
     if (request === undefined || sent === undefined || upTo === undefined || upTo <= sent || yes === false) return [];
     return [{ at, heard, term: request.term, upTo, sent }];
-  });
-}
-
-/**
- * Returns the last reply, up to event `n`, in which the follower claimed to have `index` although the request ended before it.
- */
-export function claimOf(
-  world: World,
-  { leader, term, follower, index }: { leader: NodeId; term: number; follower: NodeId; index: number },
-  n = Infinity,
-): Claim | undefined {
-  const all = found.get(world) ?? claimsIn(world);
-  found.set(world, all);
-  return all.findLast(({ at, heard, upTo, sent, ...claim }) => {
-    const isTheirs = at.server === follower && at.to === leader && claim.term === term;
-    return isTheirs && heard <= n && upTo >= index && sent < index;
   });
 }
 

@@ -6,8 +6,7 @@ import type { Broken, Explanation } from "../diagnosis";
 import { brokenFrom } from "../finding";
 import { Findings, type Finding } from "./findings";
 import { hiddenIn } from "./unreadable-parts";
-import { Past } from "../causal-past";
-import { isAboutProgress, ranked } from "../ranking";
+import { COMMAND_DEMANDS, isAboutProgress, ranked } from "../ranking";
 import { messageWordsIn } from "./message-words";
 import { comparable, hasOwnIndices, OWN_INDICES } from "./own-indices";
 import { originsOf } from "./origins";
@@ -31,7 +30,7 @@ export function diagnose(events: readonly TraceEvent[], violation: Violation): E
   ];
   const isOfElections = mayBeElectionTiming(events, violation);
   const likely = isOfElections ? found : found.filter(({ rule }) => rule !== ELECTION_TIMING_RULE);
-  const broken = ranked(likely, new Past(world, violation));
+  const broken = ranked(likely, world, violation);
   // A stall may have several causes, so we report its facts even if one cause is certain.
   const isCause = broken.some(({ isHint }) => isHint !== true);
   const facts = isCause && !isAboutProgress(violation) ? [] : factsOf(world, violation, isRenumbered);
@@ -76,16 +75,13 @@ function matters(finding: Finding, { events }: World, violation: Violation): boo
   return hadEffect(finding, events);
 }
 
-/** The laws about a leader's work, as opposed to its election. */
-const SERVING_LAWS: readonly string[] = ["agreement", "operation", "longest-wait", "end"];
-
 /**
  * Whether different election timing could have prevented the violation. It can't prevent an error in the code, and it doesn't
  * explain commands that stalled under a stable leader.
  */
 function mayBeElectionTiming(events: readonly TraceEvent[], violation: Violation): boolean {
   const { law } = violation;
-  return law !== "submission" && !(SERVING_LAWS.includes(law) && isSteady(events, violation));
+  return law !== "submission" && !([...COMMAND_DEMANDS, "end"].includes(law) && isSteady(events, violation));
 }
 
 /** Whether there was a leader, and no server changed its term or role, during the last ELECTION_US before the violation. */

@@ -1,8 +1,8 @@
 /** The state of each server and each RPC, as far as the trace has revealed it. */
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { LogEnd, RaftReply, RaftRequest } from "./message";
-import { logEnd, type Saved } from "./saved-state";
-import type { ReportedLog } from "./reported-log";
+import { logEnd, NOTHING, type Saved } from "./saved-state";
+import { ReportedLog } from "./reported-log";
 import type { Trigger, Turn } from "../../engine/trace/turns";
 
 /** A server's term, role and saved state at one point in time. */
@@ -45,45 +45,64 @@ export interface Delivery {
   number: number;
 }
 
-/** The state of one server or clerk, as far as the trace has revealed it. */
-export interface Seen extends ServerSummary {
-  id: NodeId;
-  incarnation: number;
-  /** The event number of the server's last boot. */
-  bootAt: number;
-  isUp: boolean;
-  /** The saved state at the last boot, and whether anything was saved since. */
-  booted: Saved | undefined;
-  hasSaved: boolean;
-  /** The highest index applied in this incarnation. */
-  applied: number;
-  /** The number of requests received in this incarnation. */
-  heard: number;
+/** The part of a node's state that each boot resets. */
+class Volatile {
+  term: number;
+  isLeader = false;
+  /** Whether the node has saved anything since it booted. */
+  hasSaved = false;
+  /** The highest index applied. */
+  applied = 0;
+  /** The number of requests received. */
+  heard = 0;
   /** The requests that the server hasn't replied to, and that may have changed its log in memory. */
-  pending: Set<number>;
+  pending = new Set<number>();
   /** The last accepted command that hasn't appeared in a save yet, and the number of saves since it was accepted. */
-  taken: { index: number; saves: number } | undefined;
-  /** The lowest index after which an AppendEntries may have truncated the log in this incarnation. */
-  cutAfter: number;
+  taken: { index: number; saves: number } | undefined = undefined;
+  /** The lowest index after which an AppendEntries may have truncated the log. */
+  cutAfter = Infinity;
+  /** Whether the server has received a partly unreadable message. If so, its commit index is unknown. */
+  hasUnread = false;
+  /** The terms in which the server was a candidate. */
+  stood = new Set<number>();
+  /** The terms in which the server was leader. */
+  led = new Set<number>();
+
+  /** @param booted the saved state at boot, or undefined if it can't be read */
+  constructor(readonly booted: Saved | undefined) {
+    this.term = booted?.term ?? 0;
+  }
+}
+
+/** The state of one server or clerk, as far as the trace has revealed it. */
+export class Seen extends Volatile implements ServerSummary {
+  incarnation = 0;
+  /** The event number of the last boot. */
+  bootAt = 0;
+  isUp = false;
+  isKilled = false;
+  disk: Saved | undefined = NOTHING;
   /** The last save, and the snapshot on disk. */
   save?: EventOf<"save">;
   snapshot?: string;
-  /** Whether no server saves anything in this run, as in many programs before Lab 2C. The disks then don't show the logs. */
-  savesNothing: boolean;
-  /** Whether the tester has called `kill`. */
-  isKilled: boolean;
-  /** Whether the server received a partly unreadable message in this incarnation. If so, its commit index is unknown. */
-  hasUnread: boolean;
   /** The last term in which the server received an unreadable message as leader. That message may have been an acknowledgment. */
-  unreadAsLeader: number;
+  unreadAsLeader = -1;
   /** The last term in which the server received an unreadable message while not leader. That message may have been a vote. */
-  unreadCandidacy: number;
-  /** The server's log, as reported by its own messages. */
-  told: ReportedLog;
-  /** The terms in which the server was a candidate in this incarnation. */
-  stood: Set<number>;
-  /** The terms in which the server was leader in this incarnation. */
-  led: Set<number>;
+  unreadCandidacy = -1;
+  readonly told = new ReportedLog();
+
+  /** @param savesNothing whether no server saves anything in this run, as is common before Lab 2C. `disk` then proves nothing. */
+  constructor(
+    readonly id: NodeId,
+    readonly savesNothing: boolean,
+  ) {
+    super(NOTHING);
+  }
+
+  boot({ incarnation, n }: EventOf<"boot">): void {
+    if (incarnation > 1) this.told.forget();
+    Object.assign(this, new Volatile(this.disk), { incarnation, bootAt: n, isUp: true });
+  }
 }
 
 /**

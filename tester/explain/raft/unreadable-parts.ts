@@ -4,7 +4,7 @@ import type { World } from "./world";
 export function hiddenIn(world: World): string[] {
   const sentences: string[] = [];
   const calls = [...world.calls.values()].filter(({ send }) => send.server < world.servers);
-  if (calls.length > 0 && world.requests === 0) {
+  if (calls.length > 0 && calls.every(({ request }) => request === undefined)) {
     sentences.push(
       "The tester can't read the servers' messages, so it can't see votes and entries. It looks for the names in Figure 2 (term, candidateId, prevLogIndex …).",
     );

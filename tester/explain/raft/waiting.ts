@@ -6,6 +6,7 @@ import type { Waiting } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
 import { appliedBy, type Seen } from "./seen";
 import type { World } from "./world";
+import { isVoteCall } from "./detectors/elections/vote-calls";
 
 /**
  * Describes what each server was waiting for at the end of a stalled run, and since when. The time applies only to the text
@@ -81,12 +82,9 @@ function lastAppend(world: World, id: NodeId): { atUs: number; from: NodeId } | 
 
 /** Returns the server's last election in this incarnation. Earlier ones don't count, because a server restarts as a follower. */
 function lastVote(world: World, { id, incarnation }: Seen): { atUs: number; term: number } | undefined {
-  let last: { atUs: number; term: number } | undefined;
-  for (const { request, send, isProbe, incarnation: life } of world.calls.values()) {
-    const isOwn = send.server === id && life === incarnation && !isProbe;
-    if (isOwn && request?.kind === "vote") last = { atUs: send.atUs, term: request.term };
-  }
-  return last;
+  const own = [...world.calls.values()].filter((call) => call.send.server === id && call.incarnation === incarnation);
+  const last = own.findLast(isVoteCall);
+  return last && { atUs: last.send.atUs, term: last.request.term };
 }
 
 /** Lists the peers that haven't replied to the leader's last request. */

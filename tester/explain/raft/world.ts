@@ -4,9 +4,8 @@ import type { Majority } from "../../engine/trace/majority";
 import { endOf, mayCarryMore, type RaftReply, type RaftRequest } from "./message";
 import { readingsOf, type Readings } from "./reading/readings";
 import { lastIndex, NOTHING, termOfEntry, type Saved } from "./saved-state";
-import { ReportedLog } from "./reported-log";
 import { isTurn, type Trigger, type Turn } from "../../engine/trace/turns";
-import { isOfTurn, isSettled, type Seen, type SeenCall, type ServerSummary } from "./seen";
+import { isOfTurn, isSettled, Seen, type SeenCall, type ServerSummary } from "./seen";
 import { majorityIn } from "../../protocols/protocols";
 
 /** One turn of one server, as a detector sees it. */
@@ -44,8 +43,7 @@ export class World {
   hasGaps = false;
   /** Which of Figure 2's requests can be read in this run. */
   readonly sees = { vote: false, append: false };
-  /** The number of readable requests, and the numbers of readable and unreadable saves. */
-  requests = 0;
+  /** The numbers of readable and unreadable saves. */
   saves = { read: 0, unread: 0 };
 
   readonly events: readonly TraceEvent[];
@@ -106,19 +104,7 @@ export class World {
   }
 
   server(id: NodeId): Seen {
-    const seen = this.seen.get(id) ?? {
-      ...freshState(NOTHING),
-      id,
-      incarnation: 0,
-      bootAt: 0,
-      isUp: false,
-      disk: NOTHING,
-      isKilled: false,
-      unreadAsLeader: -1,
-      unreadCandidacy: -1,
-      savesNothing: this.readings.savesNothing,
-      told: new ReportedLog(),
-    };
+    const seen = this.seen.get(id) ?? new Seen(id, this.readings.savesNothing);
     this.seen.set(id, seen);
     return seen;
   }
@@ -138,7 +124,7 @@ export class World {
     // The detectors skip a killed server. If it keeps running, that violates one of the tester's laws rather than a rule of Raft.
     now.isKilled ||= trigger.kind === "kill";
     const detectors = now.isKilled ? [] : all;
-    if (trigger.kind === "boot") this.boot(now, trigger);
+    if (trigger.kind === "boot") now.boot(trigger);
     const call = this.callOf(trigger);
     const before = { term: now.term, isLeader: now.isLeader, disk: now.disk };
     this.takeRequest(trigger, call, now, before, false);
@@ -202,11 +188,6 @@ export class World {
     if (request?.kind === "append" || request?.kind === "heartbeat") noteLeadersMessage(request, send.call, now);
   }
 
-  private boot(now: Seen, { incarnation, n }: EventOf<"boot">): void {
-    if (incarnation > 1) now.told.forget();
-    Object.assign(now, freshState(now.disk), { incarnation, bootAt: n, isUp: true });
-  }
-
   private take(effect: TraceEvent, now: Seen, turn: Turn): void {
     const { trigger } = turn;
     switch (effect.kind) {
@@ -235,10 +216,9 @@ export class World {
   }
 
   private takeSend(effect: EventOf<"send">, now: Seen): void {
-    const request = this.readings.messages.requestOf(effect.call);
-    if (request !== undefined) this.requests++;
+    const request = this.requestOf(effect);
     if (request?.kind === "append") now.told.send(request, effect.n);
-    const isByLeader = this.readings.evidence.ledAt(effect.n);
+    const isByLeader = this.readings.evidence.at(effect.n).isLeader;
     this.calls.set(effect.call, { send: effect, request, isProbe: false, isByLeader, incarnation: now.incarnation });
   }
 
@@ -321,7 +301,7 @@ export class World {
     const read = { vote: { yes: 0, no: 0 }, append: { yes: 0, no: 0 } };
     for (const event of this.events) {
       if (event.kind !== "send" && event.kind !== "answer") continue;
-      const kind = this.readings.messages.requestOf(event.call)?.kind;
+      const kind = this.requestOf(event)?.kind;
       if (kind !== "vote" && kind !== "append") continue;
       this.sees[kind] = true;
       if (event.kind === "answer") read[kind][this.replyOf(event).yes === undefined ? "no" : "yes"]++;
@@ -330,24 +310,6 @@ export class World {
     this.hasGaps = this.readings.messages.hasGaps;
     this.hasSuccesses = read.append.no <= read.append.yes && !this.hasGaps;
   }
-}
-
-/** Returns the fields of a server that are reset at each boot. */
-function freshState(disk: Saved | undefined) {
-  return {
-    term: disk?.term ?? 0,
-    isLeader: false,
-    booted: disk,
-    hasSaved: false,
-    applied: 0,
-    stood: new Set<number>(),
-    led: new Set<number>(),
-    heard: 0,
-    pending: new Set<number>(),
-    taken: undefined,
-    cutAfter: Infinity,
-    hasUnread: false,
-  };
 }
 
 function noteLeadersMessage(request: RaftRequest & { kind: "append" | "heartbeat" }, call: number, now: Seen): void {

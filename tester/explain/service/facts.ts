@@ -7,6 +7,7 @@ import type { Violation } from "../../laws/violation";
 import type { Fact } from "../diagnosis";
 import { REFUSAL } from "./hints";
 import { textsIn, type Attempt, type Operation, type ServiceRun } from "./service-run";
+import { sumBy } from "../../base/sum";
 
 /** An RPC returns within 7 s, so a client that is silent for longer has stopped retrying. */
 const SILENCE_US = 8_000_000;
@@ -139,7 +140,7 @@ function timeSpent(run: ServiceRun): string | undefined {
   });
   if (spans.length === 0) return undefined;
   const [send, apply, answer] = [0, 1, 2].map((i) =>
-    (spans.reduce((sum, span) => sum + span[i], 0) / spans.length / 1_000).toFixed(1),
+    (sumBy(spans, (span) => span[i]) / spans.length / 1_000).toFixed(1),
   );
   return `On average, the clerk took ${send} ms to send the request that succeeded. The server took ${apply} ms to apply an entry, and ${answer} ms more to reply.`;
 }
@@ -160,7 +161,7 @@ function largestField(run: ServiceRun): string | undefined {
 
 /** Reports when the server with the largest saved state last took a snapshot. */
 function lastSnapshot(run: ServiceRun): string | undefined {
-  const saves = run.events.filter((event): event is EventOf<"save"> => event.kind === "save");
+  const saves = run.events.filter((event) => event.kind === "save");
   const [largest] = [...new Map(saves.map((save) => [save.server, save])).values()].sort(
     (a, b) => b.sizeBytes - a.sizeBytes,
   );

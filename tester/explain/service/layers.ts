@@ -16,7 +16,7 @@ const ABOUT_SERVICE = "Layer: this law is about the service";
 
 /** One group of replicas, with its own trace. */
 class Replicas {
-  private readonly events: TraceEvent[];
+  readonly events: TraceEvent[];
   private readonly places: number[];
 
   constructor(
@@ -28,11 +28,6 @@ class Replicas {
 
   has(servers: readonly NodeId[]): boolean {
     return servers.some((id) => this.view.group.servers.includes(id));
-  }
-
-  /** Whether the group has no leader at the end of the run. */
-  get isLeaderless(): boolean {
-    return leadersAtEnd(this.events).length === 0;
   }
 
   /** Returns the protocol's diagnosis, translated to the event numbers and server names of the whole run. */
@@ -99,7 +94,8 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
   if (broken.length > 0) return { ...plain, broken, layer: `${ABOUT_SERVICE}, but ${below} made a mistake first.` };
   const last = events[violation.n];
   const isLate = last?.kind === "unmet" && last.demand === "operation";
-  const leaderless = isLate && groups.find((group) => group.has(last.servers) && group.isLeaderless);
+  const leaderless =
+    isLate && groups.find((group) => group.has(last.servers) && leadersAtEnd(group.events).length === 0);
   if (!leaderless)
     return { ...plain, layer: `${layerWithoutFinding(last, below)}. The tester saw no mistake in ${below}.` };
   const layer = `${ABOUT_SERVICE}, but ${below} has no leader at the end.`;

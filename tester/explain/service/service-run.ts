@@ -6,6 +6,7 @@ import { groupsIn } from "../../engine/trace/groups";
 import { isTurn, type Turn } from "../../engine/trace/turns";
 import type { Violation } from "../../laws/violation";
 import type { RunView } from "../run-view";
+import { groupBy } from "../../base/group-by";
 
 /** One RPC of a client. If the network duplicated the request, this holds the first arrival and the first reply. */
 export interface Attempt {
@@ -36,14 +37,13 @@ export class ServiceRun {
   private readonly attempts = new Map<number, Attempt>();
   private readonly writes = new Map<string, Operation>();
   private readonly leaders = new Set<NodeId>();
-  private readonly own = new Map<NodeId, TraceEvent[]>();
+  private readonly own: ReadonlyMap<NodeId, TraceEvent[]>;
 
   constructor(readonly view: RunView) {
     this.events = view.events;
-    for (const event of view.events) {
-      if (!("server" in event)) continue;
-      if (!this.own.has(event.server)) this.own.set(event.server, []);
-      this.own.get(event.server)!.push(event);
+    const ofNodes = view.events.filter((event) => "server" in event);
+    this.own = groupBy(ofNodes, ({ server }) => server);
+    for (const event of ofNodes) {
       if (event.server < view.servers) this.seeServer(event);
       else this.seeClient(event);
     }
@@ -103,9 +103,7 @@ export class ServiceRun {
    */
   successorOf(leader: NodeId, n: number): NodeId | undefined {
     const group = groupsIn(this.events[0] as EventOf<"run">).find(({ servers }) => servers.includes(leader));
-    const elections = this.events.filter(
-      (event): event is EventOf<"state"> => event.kind === "state" && event.isLeader,
-    );
+    const elections = this.events.filter((event) => event.kind === "state").filter(({ isLeader }) => isLeader);
     const own = elections.findLast((event) => event.server === leader && event.n < n)!;
     const later = elections.filter(({ server, term }) => term > own.term && (group?.servers.includes(server) ?? true));
     const latest = later.sort((a, b) => a.term - b.term).at(-1)?.server;

@@ -26,8 +26,9 @@ const LAWS: { readonly [law: string]: RuleName } = {
 export function suspicions(run: RunView, violation: Violation): Finding<RuleName>[] {
   const { events, servers } = run;
   const { n, atUs, servers: who, what } = violation;
+  const sent = sentForeignSnapshot(run, violation);
+  if (sent !== undefined) return [{ ...sent, rule: "checkpoint-and-log-fit" }];
   const hint =
-    ofSnapshot(run, violation) ??
     ofLaw(violation) ??
     serviceHints(run, violation, RULES).at(0) ??
     new StallHints(events, servers, violation).hint() ??
@@ -72,9 +73,4 @@ function placeOf(command: string, events: readonly TraceEvent[]): number | undef
     if (event.kind === "started" && isAsked && event.isLeader) return event.index;
   }
   return undefined;
-}
-
-function ofSnapshot(run: RunView, violation: Violation): Hint | undefined {
-  const sent = sentForeignSnapshot(run, violation);
-  return sent && { ...sent, rule: "checkpoint-and-log-fit" };
 }

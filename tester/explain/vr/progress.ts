@@ -5,12 +5,8 @@ import { replyOf } from "../../protocols/vr/message";
 import type { Finding } from "../finding";
 import { lastLifeOf } from "../watch-explainer";
 import type { RuleName } from "./rule";
-
-/** A state that hasn't changed for this long counts as stuck. */
-const STUCK_US = 2_000_000;
-
-/** The demands that require a command or an operation to complete. */
-const OPERATION_DEMANDS: readonly string[] = ["agreement", "operation", "longest-wait"];
+import { COMMAND_DEMANDS } from "../ranking";
+import { RECENT_US } from "../run-view";
 
 type Hint = Omit<Finding<RuleName>, "isHint">;
 
@@ -41,7 +37,7 @@ export class StallHints {
     const named = this.lives.filter(({ id }) => servers.includes(id));
     if (law === "recovery") return named[0] && this.ofRecovery(named[0]);
     if (law === "leader") return this.ofViewChange(named);
-    if (!OPERATION_DEMANDS.includes(law)) return undefined;
+    if (!COMMAND_DEMANDS.includes(law)) return undefined;
     const heard = this.lives.filter((life) => named.includes(life) || this.isHeard(life));
     const primaries = heard.filter(({ state }) => state?.isLeader === true);
     const [primary] = primaries.sort((a, b) => b.state!.term - a.state!.term);
@@ -56,7 +52,7 @@ export class StallHints {
   }
 
   private isLongAgo({ atUs }: TraceEvent): boolean {
-    return this.violation.atUs - atUs > STUCK_US;
+    return this.violation.atUs - atUs > RECENT_US;
   }
 
   /** Whether the replica's messages were still reaching another replica at the end of the run. */

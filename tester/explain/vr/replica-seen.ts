@@ -3,53 +3,27 @@ import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { Message } from "../../protocols/vr/message";
 import type { DescribedLog } from "./view-change-logs";
 
-export class ReplicaSeen {
-  incarnation = 0;
-  bootedAt = 0;
-  /** The time at which the replica's last pause ended. It then handles all queued messages, one after another. */
-  resumedUs = -1;
+/** The part of a replica's state that each boot resets. */
+class Volatile {
   /** The view that `getState` reports, and whether the replica is its primary. */
   view = 0;
   isPrimary = false;
-  /** The highest view for which the replica sent StartViewChange or DoViewChange, with the incarnation and event number. */
-  asked = { view: 0, incarnation: 1, n: 0 };
   /** Whether the replica has received a message since `asked` that may have returned its status to normal. */
   mayBeNormal = true;
   /** A lower bound on the replica's op-number, from its own messages. Reset to 0 when a message may have replaced its log. */
   opNumber = 0;
-  /** An upper bound on the replica's op-number. */
-  opNumberAtMost = 0;
   /** The value of `opNumber` at the latest checkpoint. */
   checkpointed = -1;
-  /** The last operation that the replica executed. After a restart, this is unknown until it executes another. */
-  applied: number | undefined = 0;
   /** The last view in which the replica's status was certainly normal. */
   normalIn = 0;
-  /** The highest view in which the replica's status may have been normal, in any incarnation. */
-  normalAtMost = 0;
   /** The view that the replica is about to lead, if a view change message for that view has just arrived. Otherwise 0. */
   forming = 0;
-  /** The highest commit-number received in this incarnation. */
-  committed = 0;
-  /** The highest op-number executed in any incarnation. The replica may have saved that number. */
-  committedBefore = 0;
-  /**
-   * The latest view whose log the replica may have received in this incarnation, and the longest log in a StartView for its
-   * newest view.
-   */
+  /** The latest view whose log the replica may have received. */
   heard = -1;
-  longestStart = 0;
-  private startedView = -1;
-  /** The last view in which `getState` reported the replica as primary, in any incarnation. */
-  ledIn = -1;
-  /** Undefined until the replica sends Recovery in this incarnation, and false once enough replicas have replied. */
-  isRecovering: boolean | undefined;
+  /** Undefined until the replica sends Recovery, and false once enough replicas have replied. */
+  isRecovering: boolean | undefined = undefined;
   helpers: { from: NodeId; view: number; n: number }[] = [];
-  /** The views for which the replica received a message that the tester can't read. */
-  readonly unread = new Set<number>();
-  /** While `start` is running: its command, and the op-number of the Prepare that it sent. */
-  starting: { command: string; prepared?: number | undefined } | undefined;
-  /** The recipients of the replica's DoViewChange for each view, in this incarnation. */
+  /** The recipients of the replica's DoViewChange for each view. */
   readonly logSentTo = new Map<number, NodeId[]>();
   /** For each view: the senders of the view change messages received, and the logs that they sent. */
   readonly starters = new Map<number, Set<NodeId>>();
@@ -58,6 +32,34 @@ export class ReplicaSeen {
   readonly prepared = new Map<string, number>();
   /** The commands that the replica accepted as primary of `view`. */
   readonly started = new Set<string>();
+}
+
+export class ReplicaSeen extends Volatile {
+  incarnation = 0;
+  bootedAt = 0;
+  /** The time at which the replica's last pause ended. It then handles all queued messages, one after another. */
+  resumedUs = -1;
+  /** The highest view for which the replica sent StartViewChange or DoViewChange, with the incarnation and event number. */
+  asked = { view: 0, incarnation: 1, n: 0 };
+  /** An upper bound on the replica's op-number. */
+  opNumberAtMost = 0;
+  /** The last operation that the replica executed. After a restart, this is unknown until it executes another. */
+  applied: number | undefined = 0;
+  /** The highest view in which the replica's status may have been normal, in any incarnation. */
+  normalAtMost = 0;
+  /** The highest commit-number received in this incarnation. */
+  committed = 0;
+  /** The highest op-number executed in any incarnation. The replica may have saved that number. */
+  committedBefore = 0;
+  /** The longest log in any StartView for `startedView`, the newest view for which the replica received one. */
+  longestStart = 0;
+  private startedView = -1;
+  /** The last view in which `getState` reported the replica as primary, in any incarnation. */
+  ledIn = -1;
+  /** The views for which the replica received a message that the tester can't read. */
+  readonly unread = new Set<number>();
+  /** While `start` is running: its command, and the op-number of the Prepare that it sent. */
+  starting: { command: string; prepared?: number | undefined } | undefined;
 
   /** Notes a DoViewChange. If a replica sends two different logs for one view, its log is unknown. */
   hearLog(view: number, from: NodeId, log: DescribedLog | undefined): void {
@@ -95,21 +97,10 @@ export class ReplicaSeen {
   }
 
   boot({ incarnation, n }: EventOf<"boot">): void {
+    Object.assign(this, new Volatile());
     this.bootedAt = n;
     this.incarnation = incarnation;
-    this.view = 0;
-    this.isPrimary = false;
-    this.mayBeNormal = true;
-    this.opNumber = 0;
-    this.checkpointed = -1;
     this.applied = incarnation === 1 ? 0 : undefined;
-    this.normalIn = 0;
-    this.forming = 0;
     this.committed = this.committedBefore;
-    this.heard = -1;
-    this.isRecovering = undefined;
-    this.helpers = [];
-    const { logSentTo, starters, logs, prepared, started } = this;
-    for (const known of [logSentTo, starters, logs, prepared, started]) known.clear();
   }
 }

@@ -11,7 +11,7 @@ test.each<[string, DescribedLog[], number, number, DescribedLog | undefined]>([
   ["takes neither of two", [log(0, 3), log(1, 5)], 0, 2, log(0, 3)],
 ])("a new primary %s", (_, logs, normalAtMost, opNumber, expected) => {
   const found = passedOver(new Map(logs.map((each, from) => [from, each])), 1, normalAtMost, opNumber);
-  expect(found && log(found.lastNormalView, found.opNumber)).toEqual(expected);
+  expect(found).toEqual(expected);
 });
 
 test("of a log that can't be read nothing follows", () => {

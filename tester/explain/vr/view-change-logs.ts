@@ -27,8 +27,8 @@ export function passedOver(
   others: number,
   normalAtMost: number,
   opNumber: number,
-): (DescribedLog & { from: NodeId }) | undefined {
-  const ranked = [...logs].flatMap(([from, log]) => (log === undefined ? [] : { from, ...log })).sort(byRank);
+): DescribedLog | undefined {
+  const ranked = [...logs.values()].filter((log) => log !== undefined).sort(byRank);
   if (ranked.length < logs.size || ranked.length < others || others === 0) return undefined;
   const worst = ranked[ranked.length - others];
   const mayBeOwn = byRank({ ...worst, lastNormalView: normalAtMost, opNumber }, worst) <= 0;

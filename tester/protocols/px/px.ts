@@ -5,7 +5,6 @@ import { onlyStartedCommandsOr } from "../../laws/only-started-commands";
 import { showsPoints } from "../../laws/shows-its-point";
 import type { Protocol } from "../protocol";
 import { electedByAMajority } from "../raft/laws/elected-by-a-majority";
-import { differences } from "./differences";
 import { lawWords } from "./law-words";
 import { messageWords } from "./message-words";
 import { points } from "./points";
@@ -18,7 +17,12 @@ export const px: Protocol = {
   name: "px",
   title: "Multi-Paxos",
   replica,
-  differences,
+  differences: {
+    ownTerms:
+      "A ballot belongs to one server. Another server adopts it only by promising or accepting in that ballot, and a " +
+      "heartbeat alone needn't cause either (Paxos Made Simple §2.2).",
+    noOps: "A new leader fills slots that have no command with no-ops (Paxos Made Simple §3).",
+  },
   topics: { prepare: "vote", accept: "log", decide: "log" },
   laws: [electedByAMajority, onlyStartedCommandsOr(NO_OP), showsPoints(points)],
   lawWords,

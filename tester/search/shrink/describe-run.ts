@@ -2,6 +2,7 @@ import { counted } from "../../base/text/counted";
 import { nameOf, secondsOf, type TraceEvent } from "../../engine/trace/event";
 import type { Extent } from "../../run/extent";
 import { formatCall } from "../../engine/trace/operations";
+import { folded } from "../../explain/story";
 
 /** The maximum number of lines in the description of a shrunk run. */
 const LINES_MAX = 20;
@@ -13,19 +14,11 @@ export function extentInWords({ faults, commands, delivered }: Extent): string {
 
 /** Lists the faults and commands that remain in a run, one per line with its time. */
 export function remainingSteps(events: readonly TraceEvent[], servers: number): string[] {
-  const lines: string[] = [];
-  let last: { text: string; times: number } | undefined;
-  for (const event of events) {
+  const steps = events.flatMap((event) => {
     const text = actionText(event, servers);
-    if (text === undefined) continue;
-    if (last !== undefined && last.text === text) {
-      last.times++;
-      lines[lines.length - 1] = lines.at(-1)!.replace(/( \(\d+ times\))?$/, ` (${last.times} times)`);
-      continue;
-    }
-    last = { text, times: 1 };
-    lines.push(`${secondsOf(event.atUs)}  ${text}`);
-  }
+    return text === undefined ? [] : { n: event.n, atUs: event.atUs, text };
+  });
+  const lines = folded(steps).map(({ atUs, text }) => `${secondsOf(atUs)}  ${text}`);
   const more = lines.length - LINES_MAX;
   return more <= 0 ? lines : [...lines.slice(0, LINES_MAX), `and ${counted(more, "more line")}`];
 }
@@ -35,7 +28,6 @@ function actionText(event: TraceEvent, servers: number): string | undefined {
     case "fault":
       return event.text;
     case "crash":
-      return `crash ${nameOf(event.server, servers)}`;
     case "pause":
     case "resume":
     case "kill":

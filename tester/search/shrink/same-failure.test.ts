@@ -2,28 +2,20 @@ import { runEvent } from "../../engine/trace/run-event.fixture";
 import type { RunReply } from "../../run/child/child-messages";
 import { VIOLATION } from "../../run/result.fixture";
 import { Trace } from "../../engine/trace/trace";
-import type { Diagnosis } from "../../explain/diagnosis";
-import { sameFailureBy } from "./same-failure";
-
-/** A fake diagnosis that reports every vote as a broken rule. */
-const isSameFailure = sameFailureBy((events): Diagnosis => {
-  const vote = events.find(({ kind }) => kind === "answer");
-  const rule = { rule: "a-rule", words: "", source: "", servers: [], n: 0, atUs: 0, what: "" };
-  return { broken: vote === undefined ? [] : [rule], story: [], waiting: [], hidden: [], readAgain: "" };
-});
+import { failsAlike } from "./same-failure";
 
 const failing = (law: string, ...frames: string[]): RunReply => ({
   outcome: { verdict: "fail", violation: { ...VIOLATION, law, frames } } as unknown as RunReply["outcome"],
 });
 
 test("the same law, and the same place where there is one", () => {
-  expect(isSameFailure(failing("calm"), failing("calm"))).toBe(true);
-  expect(isSameFailure(failing("calm"), failing("leader"))).toBe(false);
-  expect(isSameFailure(failing("submission", "at a (raft.ts:1:1)"), failing("submission", "at b (raft.ts:2:1)"))).toBe(
+  expect(failsAlike(failing("calm"), failing("calm"))).toBe(true);
+  expect(failsAlike(failing("calm"), failing("leader"))).toBe(false);
+  expect(failsAlike(failing("submission", "at a (raft.ts:1:1)"), failing("submission", "at b (raft.ts:2:1)"))).toBe(
     false,
   );
   const passing = { outcome: { verdict: "pass" } } as unknown as RunReply;
-  expect(isSameFailure(failing("calm"), passing)).toBe(false);
+  expect(failsAlike(failing("calm"), passing)).toBe(false);
 });
 
 /** S2 votes for these candidates without saving its vote, and the run violates the given law. */
@@ -45,9 +37,9 @@ function votesFor(law: string, ...candidates: readonly number[]): RunReply {
 
 test("the same rule, where the first run shows which one was broken", () => {
   const [unsaved, none] = [votesFor("calm", 0, 1), votesFor("calm")];
-  expect(isSameFailure(unsaved, votesFor("calm", 1))).toBe(true);
-  expect(isSameFailure(unsaved, none)).toBe(false);
-  expect(isSameFailure(unsaved, votesFor("leader", 1))).toBe(false);
+  expect(failsAlike(unsaved, votesFor("calm", 1, 0))).toBe(true);
+  expect(failsAlike(unsaved, none)).toBe(false);
+  expect(failsAlike(unsaved, votesFor("leader", 1, 0))).toBe(false);
   // If the diagnosis finds no rule, only the law is compared.
-  expect(isSameFailure(none, unsaved)).toBe(true);
+  expect(failsAlike(none, unsaved)).toBe(true);
 });

@@ -4,8 +4,6 @@ import { GivenUp, KitFault } from "../../base/fault";
 import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import { useScope } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
-import type { Diagnosis } from "../../explain/diagnosis";
-import { sameFailureBy } from "./same-failure";
 import { Budget } from "../../run/search/budget";
 import type { SearchPlan } from "../../run/search/search";
 import { shrinkRun, type Shrunk } from "./shrinker";
@@ -13,9 +11,6 @@ import { shrinkRun, type Shrunk } from "./shrinker";
 const NAME: RunName = { lab: "2c", scenario: "a-story", seed: 7, edits: "" };
 const FAULTS = 40;
 const COMMANDS = 60;
-
-/** These runs have no traces. */
-const undiagnosed = (): Diagnosis => ({ broken: [], story: [], waiting: [], hidden: [], readAgain: "" });
 
 /** Simulates a run of 40 faults and 60 commands, which violates a law if all of `needed` remain. */
 function runOf(needed: readonly string[], edits: string, law = "a-law"): RunReply {
@@ -66,8 +61,7 @@ function searchIn(
   return { run: make, asked, ...over };
 }
 
-const shrink = async (name: RunName, plan: SearchPlan): Promise<Shrunk> =>
-  (await shrinkRun(name, plan, sameFailureBy(undiagnosed)))!;
+const shrink = async (name: RunName, plan: SearchPlan): Promise<Shrunk> => (await shrinkRun(name, plan))!;
 const leftOf = (best: Shrunk["best"]): string[] => printEdits(best!.extent.dispensable).split(",");
 
 test("what the failure needs is left, and nothing else, and the token says so", async () => {

@@ -3,12 +3,11 @@ import { allowsServers } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import { tokenOf } from "../../course/token";
 import { isAudit, isSameEdit, ofKind, parseEdits, type Edit } from "../../engine/trace/edit";
-import { diagnose } from "../../explain/explainers";
 import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import type { Extent } from "../../run/extent";
 import { search, type SearchPlan, type Strategy } from "../../run/search/search";
 import { editsWith, shortText } from "./edit-list";
-import { sameFailureBy } from "./same-failure";
+import { failsAlike } from "./same-failure";
 
 /** A failing run and its size. */
 interface Failing {
@@ -16,9 +15,6 @@ interface Failing {
   extent: Extent;
   reply: RunReply;
 }
-
-/** Whether a run fails like the first one: it violates the same law, and breaks the same diagnosis rule if that is known. */
-type SameFailure = (first: RunReply, other: RunReply) => boolean;
 
 /** The result of shrinking. */
 export interface Shrunk {
@@ -66,7 +62,7 @@ const REMOVED_IN_CHUNKS: typeof REMOVED_WHOLE = [["node"], REMOVED_WHOLE[0], ["c
 export async function shrinkRun(
   name: RunName,
   plan: SearchPlan,
-  isSameFailure: SameFailure = sameFailureBy(diagnose),
+  isSameFailure = failsAlike,
 ): Promise<Shrunk | undefined> {
   const shrinker = new Shrinker(name, isSameFailure);
   const ended = await search(shrinker.strategy(), { ...plan, excuses: () => shrinker.first !== undefined });
@@ -108,7 +104,7 @@ class Shrinker {
 
   constructor(
     private readonly name: RunName,
-    private readonly isSameFailure: SameFailure,
+    private readonly isSameFailure: typeof failsAlike,
   ) {}
 
   *strategy(): Strategy {

@@ -4,9 +4,8 @@ import type { Violation } from "../../../laws/violation";
 import type { Fact } from "../../diagnosis";
 import type { Seen, SeenCall } from "../seen";
 import type { World } from "../world";
+import { RECENT_US } from "../../run-view";
 
-/** The length of the final stretch of a run that most facts consider. */
-const TAIL_US = 2_000_000;
 export const LATELY = "in the last 2 s";
 /** The number of repetitions that rules out a coincidence. */
 export const REPEATS_MIN = 3;
@@ -23,8 +22,7 @@ export class Ending {
   ) {
     const { calls, seen, servers } = world;
     this.calls = [...calls.values()].filter(({ send }) => send.server < servers && send.to < servers);
-    const isPaused = (id: NodeId): boolean =>
-      this.eventsOf("pause", id).length > 0 && this.last(id, "pause", "resume", "boot")?.kind === "pause";
+    const isPaused = (id: NodeId): boolean => this.last(id, "pause", "resume", "boot")?.kind === "pause";
     this.up = [...seen.values()]
       .filter(({ id, isUp, isKilled }) => id < servers && isUp && !isKilled && !isPaused(id))
       .sort((a, b) => a.id - b.id);
@@ -35,7 +33,7 @@ export class Ending {
   }
 
   isLate({ atUs }: { atUs: number }): boolean {
-    return atUs > this.violation.atUs - TAIL_US;
+    return atUs > this.violation.atUs - RECENT_US;
   }
 
   /** Returns the events of one kind, for the server `id` or for all servers. */

@@ -14,10 +14,8 @@ type State = EventOf<"state">;
 
 export function lostLeaderFacts(end: Ending): Fact[] {
   const states = end.eventsOf("state");
-  for (const won of states
-    .filter(({ isLeader }) => isLeader)
-    .reverse()
-    .slice(0, REPEATS_MIN)) {
+  const elections = states.filter(({ isLeader }) => isLeader);
+  for (const won of elections.slice(-REPEATS_MIN).reverse()) {
     // Leadership ends when the leader's own state changes, or when another server enters a later term.
     const lost = states.find(({ n, server, term }) => n > won.n && (server === won.server || term > won.term));
     if (lost === undefined || isExplainedByFault(end, won, lost)) continue;
@@ -49,12 +47,9 @@ function steppedDown(end: Ending, won: State, lost: State, { trigger }: Turn): F
 }
 
 function occasionOf(end: Ending, trigger: Trigger, term: number | undefined): string {
-  if (!("from" in trigger))
-    return trigger.kind === "fire"
-      ? "when one of its timers fired"
-      : trigger.kind === "resume"
-        ? "after a pause"
-        : "without receiving a message";
+  if (trigger.kind === "fire") return "when one of its timers fired";
+  if (trigger.kind === "resume") return "after a pause";
+  if (!("from" in trigger)) return "without receiving a message";
   const part = trigger.kind === "deliver" ? "request" : "reply";
   return `on a ${part} from ${end.name(trigger.from)}${term === undefined ? "" : ` with term ${term}`}`;
 }

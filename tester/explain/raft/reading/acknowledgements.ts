@@ -9,9 +9,11 @@ import { isInteger, scalarsIn } from "./json";
 import { endOf, type RaftRequest } from "../message";
 import type { Messages } from "./messages";
 import { answeredBy, isNothing } from "./one-way";
+import { groupBy } from "../../../base/group-by";
 
 /** A message from a follower to its leader that may be an acknowledgment. */
 interface Candidate {
+  call: number;
   form: string;
   /** The message's integers, by JSON path. */
   numbers: ReadonlyMap<string, number>;
@@ -19,12 +21,6 @@ interface Candidate {
   ends: ReadonlyMap<string, number>;
   /** The leader's request with the highest last index. */
   last: { end: number; call: number };
-}
-
-/** The JSON path at which one form of message reports the last index received from the leader. */
-interface Reading {
-  form: string;
-  path: string;
 }
 
 /**
@@ -40,15 +36,17 @@ export function withAcknowledgements(
 ): readonly TraceEvent[] {
   const candidates = candidatesIn(events, servers, messages, evidence);
   if (candidates.size === 0) return events;
-  const readings = readingsOf(events, candidates);
+  const commits = commitsOn(events, candidates);
   const answered = new Map<number, number>();
-  for (const [call, { form, numbers, ends, last }] of candidates) {
-    const path = readings.find((reading) => reading.form === form)?.path;
+  for (const own of groupBy(candidates.values(), ({ form }) => form).values()) {
+    const path = indexPathOf(own, commits);
     if (path === undefined) continue;
-    // Some followers claim to have more entries than they were sent.
-    const isBeyond = (numbers.get(path) ?? 0) > last.end;
-    const request = isBeyond ? last.call : ends.get(path);
-    if (request !== undefined) answered.set(call, request);
+    for (const { call, numbers, ends, last } of own) {
+      // Some followers claim to have more entries than they were sent.
+      const isBeyond = (numbers.get(path) ?? 0) > last.end;
+      const request = isBeyond ? last.call : ends.get(path);
+      if (request !== undefined) answered.set(call, request);
+    }
   }
   return answered.size === 0 ? events : answeredBy(events, answered, (call) => messages.formOf(call)!);
 }
@@ -69,7 +67,7 @@ function candidatesIn(
     if (event.kind === "deliver") noteDelivery(sent, event, messages.requestOf(event.call), replied.has(event.call));
     if (event.kind !== "send" || event.server >= servers || messages.requestOf(event.call) !== undefined) continue;
     const own = sent.get(`${event.to} ${event.server}`);
-    if (own === undefined || own.ends.size === 0 || own.term !== evidence.termOfEvent(event.n)) continue;
+    if (own === undefined || own.ends.size === 0 || own.term !== evidence.at(event.n).term) continue;
     candidates.set(event.call, candidateOf(event, messages.formOf(event.call)!, own.ends));
   }
   return candidates;
@@ -96,30 +94,26 @@ function noteDelivery(
   if (own.term === request.term && !isReplied) own.ends.set(end, call);
 }
 
-function candidateOf({ args }: EventOf<"send">, form: string, ends: ReadonlyMap<number, number>): Candidate {
+function candidateOf({ call, args }: EventOf<"send">, form: string, ends: ReadonlyMap<number, number>): Candidate {
   const numbers = [...scalarsIn(parseJson(args))].filter((each): each is [string, number] => isInteger(each[1]));
   const fitting = numbers.flatMap(([path, value]) => {
-    const call = ends.get(value);
-    return call === undefined ? [] : [[path, call] as const];
+    const request = ends.get(value);
+    return request === undefined ? [] : [[path, request] as const];
   });
   const end = Math.max(...ends.keys());
-  return { form, numbers: new Map(numbers), ends: new Map(fitting), last: { end, call: ends.get(end)! } };
+  return { call, form, numbers: new Map(numbers), ends: new Map(fitting), last: { end, call: ends.get(end)! } };
 }
 
-function readingsOf(events: readonly TraceEvent[], candidates: ReadonlyMap<number, Candidate>): Reading[] {
-  const commits = commitsOn(events, candidates);
-  const forms = [...new Set([...candidates.values()].map(({ form }) => form))];
-  return forms.flatMap((form) => {
-    const own = [...candidates.values()].filter((each) => each.form === form);
-    const paths = [...new Set(own.flatMap(({ ends }) => [...ends.keys()]))];
-    const path = paths.find((each) => {
-      const fitting = own.filter(({ ends }) => ends.has(each));
-      const isSeveral = new Set(fitting.map(({ numbers }) => numbers.get(each))).size > 1;
-      return (
-        isSeveral && fitting.length >= MOST * own.length && areCommitted(commits, candidates, { form, path: each })
-      );
-    });
-    return path === undefined ? [] : [{ form, path }];
+/** Returns the JSON path at which these messages, all of one form, report the last index received from the leader. */
+function indexPathOf(own: readonly Candidate[], commits: ReadonlyMap<number, number>): string | undefined {
+  const committing = own.filter(({ call }) => commits.has(call));
+  return [...new Set(own.flatMap(({ ends }) => [...ends.keys()]))].find((path) => {
+    const fitting = own.filter(({ ends }) => ends.has(path));
+    const isSeveral = new Set(fitting.map(({ numbers }) => numbers.get(path))).size > 1;
+    // Leaders must commit on receiving such messages, and usually no further than the index in the message.
+    const explained = committing.filter(({ call, numbers }) => commits.get(call)! <= (numbers.get(path) ?? -1));
+    const isCommitted = explained.length > 0 && explained.length >= MOST * committing.length;
+    return isSeveral && fitting.length >= MOST * own.length && isCommitted;
   });
 }
 
@@ -135,15 +129,4 @@ function commitsOn(
     if (indices.length > 0) commits.set(item.trigger.call, Math.max(...indices));
   }
   return commits;
-}
-
-/** Whether leaders commit on receiving messages of this form, and usually commit no further than the index in the message. */
-function areCommitted(
-  commits: ReadonlyMap<number, number>,
-  candidates: ReadonlyMap<number, Candidate>,
-  { form, path }: Reading,
-): boolean {
-  const own = [...commits].filter(([call]) => candidates.get(call)!.form === form);
-  const explained = own.filter(([call, index]) => index <= (candidates.get(call)!.numbers.get(path) ?? -1));
-  return explained.length > 0 && explained.length >= MOST * own.length;
 }

@@ -30,6 +30,7 @@ function fieldsOf(item: unknown): [name: string, value: unknown][] {
 /** Infers the layout of entries from lists that may contain some. Returns undefined if no item has both a term and a command. */
 export function entryShapeOf(lists: readonly List[], evidence: Evidence): EntryShape | undefined {
   const items = lists.flatMap((list) => list.items.map(([, item]) => item));
+  if (items.length === 0) return { command: "command", term: "term" };
   const plain = provenBy(items, evidence, (value) => value);
   const proven = plain.length > 0 ? plain : provenBy(items, evidence, decoded);
   const names = new Set(items.flatMap((item) => fieldsOf(item).map(([name]) => name)));

@@ -10,6 +10,19 @@ export const MOST = 0.8;
 /** The minimum length of a recognizable command. Shorter values, such as `0`, appear in too many places to prove anything. */
 const COMMAND_LENGTH_MIN = 4;
 
+/** The state of a server in the turn in which it sent or saved something. */
+interface Context {
+  /** The term and the role at the end of the turn. */
+  term?: number | undefined;
+  isLeader: boolean;
+  /** Whether the term increased during the turn. */
+  hasRisen: boolean;
+  /** Whether the message goes to a server whose request is being handled, so that it may be the reply. */
+  isAnswering: boolean;
+  /** The highest applied index before the turn, and after it. */
+  applied: readonly number[];
+}
+
 /**
  * The facts that a run proves regardless of the program's data formats: the index and term of each command, and each server's
  * term. The readers use them to infer the layout of messages and saved states.
@@ -30,14 +43,7 @@ export class Evidence {
   readonly firstCommandAt: number;
   /** The first event in which each server made or had a snapshot. */
   private readonly snapshotAt = new Map<NodeId, number>();
-  private readonly termAfter = new Map<number, number>();
-  private readonly leaders = new Set<number>();
-  /** The events of all turns in which a server's term increased. */
-  private readonly risen = new Set<number>();
-  /** The messages that may be replies, because the sender was handling a request from the recipient at the time. */
-  private readonly answering = new Set<number>();
-  /** For each send event, the highest index that the sender had applied before and after that turn. */
-  private readonly applied = new Map<number, { before: number; after: number }>();
+  private readonly contexts = new Map<number, Context>();
 
   constructor(events: readonly TraceEvent[], turns: readonly Turn[]) {
     const commands = new Map<NodeId, string>();
@@ -82,7 +88,7 @@ export class Evidence {
     const states = new Map<NodeId, { term: number; isLeader: boolean }>();
     const applied = new Map<NodeId, number>();
     for (const { server, trigger, waited, effects } of turns) {
-      const before = states.get(server) ?? { term: 0, isLeader: false };
+      const before = states.get(server)?.term ?? 0;
       const told = effects.findLast((each): each is EventOf<"state"> => each.kind === "state");
       const after = told ?? states.get(server);
       if (told !== undefined) states.set(server, told);
@@ -91,15 +97,12 @@ export class Evidence {
       );
       const highest = trigger.kind === "boot" ? 0 : (applied.get(server) ?? 0);
       applied.set(server, Math.max(highest, ...indices));
+      const { term, isLeader = false } = after ?? {};
+      const context = { term, isLeader, hasRisen: (term ?? 0) > before, applied: [highest, applied.get(server)!] };
       for (const effect of effects) {
-        const { n, kind } = effect;
-        if (after !== undefined) this.termAfter.set(n, after.term);
-        if (after?.isLeader === true) this.leaders.add(n);
-        if (after !== undefined && after.term > before.term) this.risen.add(n);
-        if (kind !== "send") continue;
-        this.applied.set(n, { before: highest, after: applied.get(server)! });
-        const isAsked = [trigger, ...waited].some((each) => each.kind === "deliver" && each.from === effect.to);
-        if (isAsked) this.answering.add(n);
+        const to = effect.kind === "send" ? effect.to : undefined;
+        const isAnswering = [trigger, ...waited].some((each) => each.kind === "deliver" && each.from === to);
+        this.contexts.set(effect.n, { ...context, isAnswering });
       }
     }
   }
@@ -119,30 +122,9 @@ export class Evidence {
     return this.termsOfIndices.get(index)?.has(term as number);
   }
 
-  /** Returns the term of the server that caused event `n`, at the end of that turn. */
-  termOfEvent(n: number): number | undefined {
-    return this.termAfter.get(n);
-  }
-
-  /** Whether `value` is the highest index that the sender of event `n` had applied, either before or after that turn. */
-  isApplied(n: number, value: unknown): boolean {
-    const applied = this.applied.get(n);
-    return applied !== undefined && (applied.before === value || applied.after === value);
-  }
-
-  /** Whether event `n` sends a message to the server whose request is being handled, so that it may be the reply. */
-  isAnswering(n: number): boolean {
-    return this.answering.has(n);
-  }
-
-  /** Whether the server's term increased in the turn of event `n`. */
-  hasRisen(n: number): boolean {
-    return this.risen.has(n);
-  }
-
-  /** Whether the server that caused event `n` was leader at the end of that turn. */
-  ledAt(n: number): boolean {
-    return this.leaders.has(n);
+  /** Returns the context of a send, a reply or a save, given its event number. */
+  at(n: number): Context {
+    return this.contexts.get(n) ?? { isLeader: false, hasRisen: false, isAnswering: false, applied: [] };
   }
 
   /** Returns the log index of a command, or undefined if the value isn't a command or appears at several indices. */

@@ -16,6 +16,8 @@ export class Messages {
   private readonly requests = new Map<number, RaftRequest>();
   private readonly forms = new Map<number, string>();
   private readonly formsOfLeaders = new Set<string>();
+  /** The number to add to an index in a message to make it count from 1. */
+  private readonly shift: number;
   readonly ids: Ids;
   /** Whether only some requests of a form have readable entries. If so, we can't tell what followers have acknowledged. */
   hasGaps = false;
@@ -32,13 +34,13 @@ export class Messages {
     const byForm = groupBy(samples, ({ send, root }) => forms.formOf(send.method, root));
     for (const [form, own] of byForm) {
       for (const { send } of own) this.forms.set(send.call, form);
-      if (own.some(({ send }) => evidence.ledAt(send.n))) this.formsOfLeaders.add(form);
+      if (own.some(({ send }) => evidence.at(send.n).isLeader)) this.formsOfLeaders.add(form);
     }
     const readers = [...byForm].map(([form, own]) => [form, new RequestReader(form, own, evidence)] as const);
     for (const [form, reader] of readers) this.learn(form, reader.shape());
     const known = [...this.shapes.values()].map(({ term }) => nameAt(term))[0] ?? commonTermName(readers);
     for (const [form, reader] of readers) if (!this.shapes.has(form)) this.learn(form, reader.shape(known));
-    this.countFromOne(readers);
+    this.shift = this.countFromOne(readers);
     this.ids = new Ids(this.candidates(byForm));
     for (const { send, root } of samples) {
       const request = this.read(send, root);
@@ -51,10 +53,10 @@ export class Messages {
   }
 
   /**
-   * Sets the offset that makes indices count from 1. A program may count from 1, from 0, or after an initial non-command entry,
+   * Returns the offset that makes indices count from 1. A program may count from 1, from 0, or after an initial non-command entry,
    * and we assume that all its message forms count the same way.
    */
-  private countFromOne(readers: readonly (readonly [form: string, reader: RequestReader])[]): void {
+  private countFromOne(readers: readonly (readonly [form: string, reader: RequestReader])[]): number {
     const own = readers.flatMap(([form, reader]) => {
       const shape = this.shapes.get(form);
       return shape === undefined ? [] : [{ reader, shape }];
@@ -74,10 +76,8 @@ export class Messages {
     const shift = told < 0 && known.some(({ end }) => end! + told !== 0) ? 0 : told;
     // If candidates count differently from leaders, we can't tell whether that is a bug, so we don't read their log positions.
     for (const { shape, end } of known) if (shape.kind === "vote" && end! + shift !== 0) shape.index = undefined;
-    for (const { reader, shape } of own) {
-      shape.shift = shift;
-      shape.commitShift = reader.commitShift(shape.commit, shift);
-    }
+    for (const { reader, shape } of own) shape.commitShift = reader.commitShift(shape.commit, shift);
+    return shift;
   }
 
   private candidates(byForm: ReadonlyMap<string, readonly Sample[]>): [id: unknown, node: NodeId][] {
@@ -127,13 +127,13 @@ export class Messages {
         return { kind: "heartbeat", term, isLoaded: this.isLoaded(root), leaderCommit: this.commitIn(root, shape) };
       case "vote": {
         const asked = shape.candidate === undefined ? server : this.ids.nodeOf(valueAt(root, shape.candidate));
-        const log = index === undefined || indexTerm === undefined ? undefined : lastOf(index + shape.shift, indexTerm);
+        const log = index === undefined || indexTerm === undefined ? undefined : lastOf(index + this.shift, indexTerm);
         return { kind: "vote", term, candidate: asked ?? server, log };
       }
       case "install": {
         if (index === undefined || indexTerm === undefined) return undefined;
         const texts = [...scalarsIn(root).values()].filter((value) => typeof value === "string");
-        return { kind: "install", term, lastIncludedIndex: index + shape.shift, lastIncludedTerm: indexTerm, texts };
+        return { kind: "install", term, lastIncludedIndex: index + this.shift, lastIncludedTerm: indexTerm, texts };
       }
       case "append":
         return this.readAppend(root, shape, term);
@@ -152,14 +152,14 @@ export class Messages {
     return {
       kind: "append",
       term,
-      prevLogIndex: index + shape.shift,
+      prevLogIndex: index + this.shift,
       prevLogTerm: Math.max(0, indexTerm),
       entries: entries as SeenEntry[],
       leaderCommit: this.commitIn(root, shape),
     };
   }
 
-  private commitIn(root: unknown, { commit, commitShift }: Shape): number | null | undefined {
+  private commitIn(root: unknown, { commit, commitShift = 0 }: Shape): number | null | undefined {
     // Another kind of message must carry the commit index.
     if (commit === null) return this.tellsCommits ? null : undefined;
     const told = integerAt(root, commit);
@@ -191,22 +191,16 @@ function samplesOf(
 ): Sample[] {
   const disks = new Map<NodeId, Sample["disk"]>();
   return events.flatMap((event) => {
-    if (event.kind === "save")
-      disks.set(
-        event.server,
-        once(() => read(event.state)),
-      );
+    if (event.kind === "save") disks.set(event.server, lazily(read, event.state));
     if (event.kind !== "send" || event.server >= servers) return [];
-    return [{ send: event, root: parseJson(event.args), disk: disks.get(event.server) ?? nothing }];
+    return [{ send: event, root: parseJson(event.args), disk: disks.get(event.server) ?? (() => undefined) }];
   });
 }
 
-const nothing = (): undefined => undefined;
-
-/** Returns a function that computes the value on its first call and caches it. */
-function once<T>(work: () => T): () => T {
-  let done: { value: T } | undefined;
-  return () => (done ??= { value: work() }).value;
+/** Defers parsing a saved state until it is first needed, because most never are. */
+function lazily(read: (state: string) => Saved | undefined, state: string): Sample["disk"] {
+  let done: { value: Saved | undefined } | undefined;
+  return () => (done ??= { value: read(state) }).value;
 }
 
 function integerAt(root: unknown, path: string | undefined): number | undefined {

@@ -58,7 +58,7 @@ class Prover {
     if ((this.replies.get(call) ?? reply) !== reply) this.doubtful.add(call);
     this.replies.set(call, reply);
     const request = this.requestOf(call);
-    if (request?.kind === "vote" && (this.evidence.termOfEvent(n) ?? 0) > request.term) this.isYes.set(call, false);
+    if (request?.kind === "vote" && (this.evidence.at(n).term ?? 0) > request.term) this.isYes.set(call, false);
   }
 
   /** If a leader lowers prevLogIndex, its previous request was rejected. */

@@ -7,6 +7,7 @@ import { commonest, isInteger, scalarsIn } from "./json";
 import type { Messages } from "./messages";
 import { IS_NO, NAMES, pathBy } from "./request-reader";
 import { provenAnswersIn } from "./proven-answers";
+import { sumBy } from "../../../base/sum";
 
 /** Matches words that mean no. It is used only after another value of the same field is proven to mean yes. */
 const NO_WORD =
@@ -16,6 +17,9 @@ const VALUES_MAX = 8;
 
 const FLAGS: readonly unknown[] = [true, false, 1, 0];
 const isFlag = (json: string): boolean => FLAGS.some((flag) => JSON.stringify(flag) === json);
+
+/** The numbers, strings, booleans and nulls in a reply, by JSON path. */
+type Scalars = ReadonlyMap<string, unknown>;
 
 /** The number of times that a value appeared in a reply, and how often it certainly meant yes or no. */
 interface Count {
@@ -43,7 +47,7 @@ interface Shape {
 /** A reply to a readable request. */
 interface ReadReply {
   server: NodeId;
-  scalars: ReadonlyMap<string, unknown>;
+  scalars: Scalars;
   isYes: boolean | undefined;
   /** The term of the server that replied. */
   term: number | undefined;
@@ -56,7 +60,7 @@ interface ReadReply {
 /** Finds the verdict field by its usual names, or from the replies whose meaning is proven (proven-answers.ts). */
 export class Replies {
   private readonly shapes = new Map<string, Shape>();
-  private readonly texts = new Map<JsonText, ReadonlyMap<string, unknown>>();
+  private readonly texts = new Map<JsonText, Scalars>();
 
   constructor(
     events: readonly TraceEvent[],
@@ -72,7 +76,7 @@ export class Replies {
         server: event.server,
         scalars: this.scalarsOf(event.reply),
         isYes: verdicts.get(event.call),
-        term: evidence.termOfEvent(event.n),
+        term: evidence.at(event.n).term,
         end: endOf(requests.requestOf(event.call)),
         candidate: candidateOf(requests.requestOf(event.call)),
       };
@@ -98,31 +102,29 @@ export class Replies {
     const paths = [...scalars.keys()];
     const termPath = pathBy(paths, NAMES.term) ?? shape.term ?? (paths[0] === "0" ? "0" : undefined);
     const term = termPath === undefined ? undefined : scalars.get(termPath);
-    const upTo = upToOf(scalars, shape);
     const request = this.requests.requestOf(call);
     const isOfLaterTerm = isInteger(term) && request !== undefined && term > request.term;
     return {
       term: isInteger(term) && term >= 0 ? term : undefined,
       yes:
         verdictOf(scalars, isOfLaterTerm ? certain(shape) : shape) ??
-        this.voteIn(call, scalars, shape) ??
+        isVoteFor(candidateOf(request), scalars, shape) ??
         hasAll(scalars, shape, request),
-      upTo,
+      upTo: upToOf(scalars, shape),
     };
   }
 
-  /** Whether a reply names the candidate as the server that it voted for. Returns undefined if replies have no such field. */
-  private voteIn(call: number, scalars: ReadonlyMap<string, unknown>, { voted }: Shape): boolean | undefined {
-    const candidate = candidateOf(this.requests.requestOf(call));
-    if (voted === undefined || candidate === undefined) return undefined;
-    return scalars.get(voted.path) === candidate + voted.above;
-  }
-
-  private scalarsOf(reply: JsonText): ReadonlyMap<string, unknown> {
+  private scalarsOf(reply: JsonText): Scalars {
     let scalars = this.texts.get(reply);
     if (scalars === undefined) this.texts.set(reply, (scalars = scalarsIn(parseJson(reply))));
     return scalars;
   }
+}
+
+/** Whether a reply names the candidate as the server that it voted for. Returns undefined if replies have no such field. */
+function isVoteFor(candidate: NodeId | undefined, scalars: Scalars, { voted }: Shape): boolean | undefined {
+  if (voted === undefined || candidate === undefined) return undefined;
+  return scalars.get(voted.path) === candidate + voted.above;
 }
 
 function candidateOf(request: RaftRequest | undefined): NodeId | undefined {
@@ -157,17 +159,13 @@ function numbersIn(all: readonly ReadReply[]): ReadonlySet<string> {
   return found;
 }
 
-function upToOf(scalars: ReadonlyMap<string, unknown>, { upTo }: Shape): number | undefined {
+function upToOf(scalars: Scalars, { upTo }: Shape): number | undefined {
   const value = upTo && scalars.get(upTo.path);
   return upTo !== undefined && isInteger(value) ? value - upTo.above : undefined;
 }
 
 /** Infers the verdict from the reported index: the request's last index means yes, and null means no. */
-function hasAll(
-  scalars: ReadonlyMap<string, unknown>,
-  shape: Shape,
-  request: RaftRequest | undefined,
-): boolean | undefined {
+function hasAll(scalars: Scalars, shape: Shape, request: RaftRequest | undefined): boolean | undefined {
   if (shape.upTo !== undefined && scalars.get(shape.upTo.path) === null) return false;
   const upTo = upToOf(scalars, shape);
   return upTo !== undefined && upTo === endOf(request) ? true : undefined;
@@ -206,7 +204,7 @@ function certain(shape: Shape): Shape {
   return { ...shape, verdict: { path, values: new Map(left) } };
 }
 
-function verdictOf(scalars: ReadonlyMap<string, unknown>, { verdict, numbers }: Shape): boolean | undefined {
+function verdictOf(scalars: Scalars, { verdict, numbers }: Shape): boolean | undefined {
   const booleans = [...scalars.keys()].filter((path) => typeof scalars.get(path) === "boolean");
   const flags = booleans.filter((path) => !IS_NO.test(path));
   const named = pathBy(
@@ -287,9 +285,8 @@ function verdictAt(path: string, all: readonly ReadReply[]): Verdict | undefined
   for (const value of noes) values.set(value, false);
   const isProven = [...values.values()].includes(false);
   if (!isProven && ![...counts.keys()].every((value) => value.startsWith('"') || value === "true")) return undefined;
-  const sum = (of: (count: Count) => number): number => [...counts.values()].reduce((all, count) => all + of(count), 0);
-  const yesses = [...counts].reduce((all, [value, count]) => all + (values.get(value) === true ? count.all : 0), 0);
-  return { path, values, explained: sum(({ yes, no }) => Math.max(yes, no)), yesses };
+  const yesses = sumBy([...counts], ([value, count]) => (values.get(value) === true ? count.all : 0));
+  return { path, values, explained: sumBy([...counts.values()], ({ yes, no }) => Math.max(yes, no)), yesses };
 }
 
 /** Counts how often each value at a path was a yes or a no. Returns undefined if there are too many values. */

@@ -26,9 +26,8 @@ export interface Shape {
   entry?: EntryShape | undefined;
   /** Null if no remaining field could be the commit index. */
   commit?: string | null | undefined;
-  /** The number to add to an index in a message to make it count from 1. */
-  shift: number;
-  commitShift: number;
+  /** The number to add to the commit index to make it count from 1. */
+  commitShift?: number;
 }
 
 /** A request, its parsed JSON, and its sender's saved state at the time. */
@@ -130,7 +129,7 @@ export class RequestReader {
       this.samples.some(({ root }) => typeof valueAt(root, path) === "boolean" && !/pre|force|transfer/i.test(path)),
     );
     if (flags.some((path) => IS_NO.test(path) || pathBy([path], NAMES.yes) !== undefined)) return true;
-    return flags.length > 0 && this.shareOf(({ send }) => this.evidence.isAnswering(send.n)) >= 0.5;
+    return flags.length > 0 && this.shareOf(({ send }) => this.evidence.at(send.n).isAnswering) >= 0.5;
   }
 
   /**
@@ -173,7 +172,7 @@ export class RequestReader {
     const shares = this.integers.map((path) => ({
       path,
       share: this.shareOf(({ root, send: { n } }) => {
-        const term = this.evidence.termOfEvent(n);
+        const term = this.evidence.at(n).term;
         return term === undefined ? undefined : valueAt(root, path) === term;
       }),
     }));
@@ -213,13 +212,13 @@ export class RequestReader {
   }
 
   private isByLeaders(): boolean {
-    return this.shareOf(({ send: { n } }) => this.evidence.ledAt(n)) >= MOST;
+    return this.shareOf(({ send: { n } }) => this.evidence.at(n).isLeader) >= MOST;
   }
 
   /** Whether the sender has usually just increased its term, and isn't replying to a request. */
   private isByCandidates(): boolean {
     const { evidence } = this;
-    return this.shareOf(({ send: { n } }) => evidence.hasRisen(n) && !evidence.isAnswering(n)) >= MOST;
+    return this.shareOf(({ send: { n } }) => evidence.at(n).hasRisen && !evidence.at(n).isAnswering) >= MOST;
   }
 
   private vote(term: string): Shape | undefined {
@@ -234,7 +233,7 @@ export class RequestReader {
     const rest = others.filter((path) => path !== index && mayBeTerm(path));
     const indexTerm =
       pathBy(rest, NAMES.lastTerm) ?? namedLikeTerm(term, rest) ?? this.pathOnDisk(rest, (saved) => logEnd(saved).term);
-    return { kind: "vote", term, candidate: own, index, indexTerm, shift: 0, commitShift: 0 };
+    return { kind: "vote", term, candidate: own, index, indexTerm };
   }
 
   /** Returns the path whose number matches the value that `shown` reads from the sender's saved state. */
@@ -258,7 +257,7 @@ export class RequestReader {
       namedLikeTerm(term, others) ??
       this.termOfIndex(index, others);
     if (index === undefined || indexTerm === undefined) return undefined;
-    return { kind: "install", term, index, indexTerm, shift: 0, commitShift: 0 };
+    return { kind: "install", term, index, indexTerm };
   }
 
   /** Returns the path that holds the last index of the snapshot being sent or, failing that, of any snapshot. */
@@ -279,8 +278,7 @@ export class RequestReader {
     const entries = this.entriesPath(lists);
     if (entries === undefined) return lists.length === 0 ? this.withoutEntries(term) : undefined;
     const own = lists.filter(({ path }) => path === entries);
-    const isEmpty = own.every(({ items }) => items.length === 0);
-    const entry = isEmpty ? { command: "command", term: "term" } : entryShapeOf(own, this.evidence);
+    const entry = entryShapeOf(own, this.evidence);
     if (entry === undefined) return undefined;
     const others = this.integers.filter((path) => path !== term);
     const index = pathBy(others, NAMES.prevIndex) ?? this.pathBefore(others.filter(mayBeIndex), entries, entry);
@@ -289,17 +287,7 @@ export class RequestReader {
     const explained = [term, index, indexTerm];
     const commit = this.commitPath(others.filter((path) => !explained.includes(path)));
     const hasMore = this.withoutNames(this.scalars).some((path) => !explained.includes(path));
-    return {
-      kind: "append",
-      term,
-      index,
-      indexTerm,
-      entries,
-      entry,
-      shift: 0,
-      commitShift: 0,
-      commit: commit ?? (hasMore ? undefined : null),
-    };
+    return { kind: "append", term, index, indexTerm, entries, entry, commit: commit ?? (hasMore ? undefined : null) };
   }
 
   /** Recognizes a heartbeat that has a log position but never carries entries. */
@@ -308,7 +296,7 @@ export class RequestReader {
     const indexTerm = pathBy(this.integers, NAMES.prevTerm);
     if (index === undefined || indexTerm === undefined) return undefined;
     const commit = pathBy(this.integers, NAMES.commit);
-    return { kind: "append", term, index, indexTerm, commit, shift: 0, commitShift: 0 };
+    return { kind: "append", term, index, indexTerm, commit };
   }
 
   /** Finds the list of entries by its name, by the method's name, or by the commands in it. */
@@ -323,19 +311,18 @@ export class RequestReader {
 
   private commitPath(paths: readonly string[]): string | undefined {
     const named = pathBy(paths, NAMES.commit);
-    return named ?? this.provenPath(paths, (value, { send: { n } }) => this.evidence.isApplied(n, value));
+    return named ?? this.provenPath(paths, (value, { send: { n } }) => this.evidence.at(n).applied.includes(value));
   }
 
   /** Returns the path that holds the index just before the first entry, counting from 1 or from 0. */
   private pathBefore(paths: readonly string[], entries: string, entry: EntryShape): string | undefined {
-    const isBefore =
-      (shift: number) =>
-      (value: number, { root }: Sample): boolean | undefined => {
+    const pathWith = (shift: number): string | undefined =>
+      this.provenPath(paths, (value, { root }) => {
         const list = rowOf(root, entries);
         const first = list && shiftOf(list, entry, this.evidence);
         return first === undefined ? undefined : first - 1 === value + shift;
-      };
-    return this.provenPath(paths, isBefore(0)) ?? this.provenPath(paths, isBefore(1));
+      });
+    return pathWith(0) ?? pathWith(1);
   }
 
   /**
@@ -348,14 +335,13 @@ export class RequestReader {
       .filter((path) => path !== index && !this.isSender(path))
       .map((path) => {
         const likeness = 2 * Number(LIKE_TERM.test(nameAt(path))) + Number(above(path) === above(index));
-        return { path, likeness, share: this.shareOfTerms(index, path) };
+        const share = this.shareOf(({ root }) =>
+          this.evidence.hasTerm(valueAt(root, index) as number, valueAt(root, path)),
+        );
+        return { path, likeness, share };
       })
       .sort((a, b) => b.share - a.share || b.likeness - a.likeness);
     return shares.length > 0 && shares[0].share >= MOST ? shares[0].path : undefined;
-  }
-
-  private shareOfTerms(index: string, path: string): number {
-    return this.shareOf(({ root }) => this.evidence.hasTerm(valueAt(root, index) as number, valueAt(root, path)));
   }
 
   /** Recognizes a leader's message that has no log position. */
@@ -364,7 +350,7 @@ export class RequestReader {
     const others = this.withoutNames(this.integers).filter((path) => path !== term);
     // If the message has a second number, it may tell the follower more than just the commit index.
     const commit = others.length === 1 ? this.commitPath(others) : undefined;
-    return { kind: "heartbeat", term, commit, shift: 0, commitShift: 0 };
+    return { kind: "heartbeat", term, commit };
   }
 
   /** Drops the paths of server IDs and of the message's kind. */
@@ -378,10 +364,10 @@ export class RequestReader {
   /** Whether the run supports a layout: the term is usually the sender's, and a leader's request usually comes from a leader. */
   private isSupported({ term, kind }: Shape): boolean {
     const { evidence } = this;
-    if (kind === "vote") return this.shareOf(({ send }) => evidence.isAnswering(send.n)) < 0.5;
-    const known = this.samples.filter(({ send }) => evidence.termOfEvent(send.n) !== undefined);
-    const isOwn = known.filter(({ send, root }) => valueAt(root, term) === evidence.termOfEvent(send.n));
-    const byLeaders = known.filter(({ send }) => evidence.ledAt(send.n));
+    if (kind === "vote") return this.shareOf(({ send }) => evidence.at(send.n).isAnswering) < 0.5;
+    const known = this.samples.filter(({ send }) => evidence.at(send.n).term !== undefined);
+    const isOwn = known.filter(({ send, root }) => valueAt(root, term) === evidence.at(send.n).term);
+    const byLeaders = known.filter(({ send }) => evidence.at(send.n).isLeader);
     // A method named appendEntries is a leader's request, even if a buggy program sends it from followers.
     const isOfLeaders = 2 * byLeaders.length >= known.length || APPEND_ENTRIES.test(this.name);
     return isOfLeaders && 2 * isOwn.length >= known.length;
@@ -419,7 +405,7 @@ export class RequestReader {
     const values = this.samples.map(({ root, send: { n } }) => ({ value: valueAt(root, path) as number, n }));
     if (values.some(({ value }) => value < 0)) return shift;
     const appliedWith = (added: number): number =>
-      values.filter(({ value, n }) => value + added > 0 && this.evidence.isApplied(n, value + added)).length;
+      values.filter(({ value, n }) => value + added > 0 && this.evidence.at(n).applied.includes(value + added)).length;
     return appliedWith(shift) > appliedWith(0) ? shift : 0;
   }
 }

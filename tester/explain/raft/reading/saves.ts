@@ -65,7 +65,7 @@ function samplesOf(saves: readonly EventOf<"save">[], evidence: Evidence): Sampl
   return saves.flatMap(({ n, server, state }, i) => {
     if (i % every !== 0 && i < saves.length - 5) return [];
     const root = rootOf(state);
-    return typeof root === "object" && root !== null ? [{ server, n, root, term: evidence.termOfEvent(n) }] : [];
+    return typeof root === "object" && root !== null ? [{ server, n, root, term: evidence.at(n).term }] : [];
   });
 }
 
@@ -82,11 +82,8 @@ function termPathOf(samples: readonly Sample[]): string | undefined {
   // A vote for server 1 often looks like term 1, so choose the field that matches the term most often.
   const most = Math.max(MOST, ...paths.map(share));
   const fitting = [...likely, ...paths].filter((path) => share(path) >= most);
-  return fitting.find((path) => hasSeveral(samples, path)) ?? (new Set(fitting).size === 1 ? fitting[0] : undefined);
-}
-
-function hasSeveral(samples: readonly Sample[], path: string): boolean {
-  return new Set(samples.map(({ root }) => valueAt(root, path))).size > 1;
+  const varies = (path: string): boolean => new Set(samples.map(({ root }) => valueAt(root, path))).size > 1;
+  return fitting.find(varies) ?? (new Set(fitting).size === 1 ? fitting[0] : undefined);
 }
 
 /** Returns the path of the list with the most commands, or else of one that is named like a log. */
@@ -135,8 +132,7 @@ function entriesIn(samples: readonly Sample[], evidence: Evidence): Entries | un
   const path = logPathOf(samples, evidence);
   if (path === undefined) return undefined;
   const lists = samples.flatMap(({ root }) => listOf(root, path) ?? []);
-  const isEmpty = lists.every(({ items }) => items.length === 0);
-  const entry = isEmpty ? { command: "command", term: "term" } : entryShapeOf(lists, evidence);
+  const entry = entryShapeOf(lists, evidence);
   if (entry === undefined) return undefined;
   const placing = new IndexMapper(samples, path, entry, evidence);
   return { path, lists, entry, placing, add: placing.first() };

@@ -3,8 +3,6 @@
  * understands the solution can adapt it in a few lines.
  */
 import type { Law } from "../../../laws/law";
-import type { Differences } from "../../../engine/cluster/protocol-differences";
-import type { Voting } from "../../../engine/trace/majority";
 import type { Protocol } from "../../protocol";
 import { raft } from "../raft";
 
@@ -30,7 +28,7 @@ export interface Dialect extends Protocol {
  * The differences from standard Raft. The first law checks the changed rule, and its title is the start of the rule's
  * description.
  */
-interface Changed {
+interface Changed extends Partial<Pick<Dialect, "without" | "differences" | "voting" | "topics">> {
   name: string;
   laws: readonly [Law, ...Law[]];
   /** The rest of the rule's description for students. */
@@ -39,10 +37,6 @@ interface Changed {
   after: Pick<HandoutChange, "file" | "find">;
   /** Further edits to the handout. */
   handout?: readonly HandoutChange[];
-  without?: Dialect["without"];
-  differences?: Differences;
-  voting?: Voting;
-  topics?: Protocol["topics"];
 }
 
 export function dialect({ laws, explanation, after, handout = [], without = [], ...own }: Changed): Dialect {

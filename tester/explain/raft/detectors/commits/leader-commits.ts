@@ -3,7 +3,7 @@
  * a commit when the leader applies the entry.
  */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import { claimOf, isBelieved, type Claim } from "../../claimed-match";
+import { claimsIn, isBelieved, type Claim } from "../../claimed-match";
 import { endOf } from "../../message";
 import { lastIndex, termOfEntry } from "../../saved-state";
 import type { Seen } from "../../seen";
@@ -27,6 +27,7 @@ export class LeaderCommits extends Detector {
   readonly acknowledgements = new Acknowledgements();
   /** The event in which each server last became leader. */
   private readonly electedAt = new Map<NodeId, number>();
+  private claims: readonly Claim[] | undefined;
 
   protected override onState({ server, isLeader, n }: EventOf<"state">): void {
     if (isLeader) this.electedAt.set(server, n);
@@ -57,7 +58,7 @@ export class LeaderCommits extends Detector {
     const holders = confirmed.holders(now.id, term, apply.index).filter((id) => id !== now.id);
     const commits = `${this.name(now.id)}, leader of term ${term}, applies index ${apply.index}`;
     const early = { apply, term, holders, commits };
-    const claims = indices.length === 0 ? [] : claimsOn(early, world);
+    const claims = indices.length === 0 ? [] : this.claimsOn(early, world);
     const isClaimed =
       claims.length > 0 && world.majority.isMadeBy(new Set([now.id, ...holders, ...claims.map(({ at }) => at.server)]));
     if (isClaimed) this.reportClaim(early, claims, scene);
@@ -86,6 +87,15 @@ export class LeaderCommits extends Detector {
     if (newest === undefined || newest >= term - 1) return;
     const what = `${this.name(id)}, leader of term ${term}, applies index ${apply.index}, but the newest entry that a majority has confirmed is from term ${newest}`;
     this.report("own-term-commits", apply, [id], what, { index: apply.index, term });
+  }
+
+  /** Returns each follower's last reply that claims to have the applied index, although the request ended before it. */
+  private claimsOn({ apply: { server, index, n }, term }: EarlyCommit, world: World): Claim[] {
+    this.claims ??= claimsIn(world);
+    const heard = this.claims.filter((claim) => claim.at.to === server && claim.term === term && claim.heard <= n);
+    const covering = heard.filter(({ sent, upTo }) => sent < index && index <= upTo);
+    const followers = [...Array(world.servers).keys()].filter((id) => id !== server);
+    return followers.flatMap((id) => covering.findLast(({ at }) => at.server === id) ?? []);
   }
 
   private reportClaim({ apply, term, commits }: EarlyCommit, claims: readonly Claim[], { world, turn }: Scene): void {
@@ -125,10 +135,4 @@ export class LeaderCommits extends Detector {
     if (call!.reply?.yes === false) return `${reply} is a rejection`;
     return sent < index ? `${reply} is for entries up to index ${sent}` : "";
   }
-}
-
-/** Returns the replies in which followers claimed to have an index that was never sent to them. */
-function claimsOn({ apply: { server: leader, index, n }, term }: EarlyCommit, world: World): Claim[] {
-  const followers = [...Array(world.servers).keys()].filter((id) => id !== leader);
-  return followers.flatMap((follower) => claimOf(world, { leader, term, follower, index }, n) ?? []);
 }

@@ -75,7 +75,6 @@ export class OneVote extends Detector {
     const unsaved = { ...more, ranAt: [first.n], isMissed: true as const };
     const unread = { ...more, ranAt: [now.bootAt, answer.n] };
     const isSelf = first.candidate === id;
-    const isCleared = this.cleared.has(`${id} ${term}`);
     const voted = `${this.name(id)} ${isSelf ? "ran for election" : `voted for ${this.name(first.candidate)}`} in term ${term}`;
     if (first.incarnation === now.incarnation) {
       this.report(
@@ -100,7 +99,7 @@ export class OneVote extends Detector {
       // The server either didn't restore the vote or ignores it. The trace doesn't show which.
       const what = `${voted} and saved that vote, but votes for ${other} in the same term after its restart`;
       this.report("vote-survives-a-crash", answer, [id, candidate], what, unread);
-    } else if (isCleared) {
+    } else if (this.cleared.has(`${id} ${term}`)) {
       this.report(
         "vote-kept-in-its-term",
         answer,

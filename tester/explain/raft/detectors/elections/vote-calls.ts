@@ -5,7 +5,7 @@ import type { Delivery, SeenCall } from "../../seen";
 import type { Scene } from "../../world";
 
 export type VoteCall = SeenCall & { request: VoteRequest };
-export type DeliveredVoteCall = VoteCall & { delivery: Delivery };
+type DeliveredVoteCall = VoteCall & { delivery: Delivery };
 
 export function isVoteCall(call: SeenCall | undefined): call is VoteCall {
   return call?.request?.kind === "vote" && !call.isProbe;

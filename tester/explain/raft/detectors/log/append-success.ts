@@ -41,12 +41,7 @@ export class AppendSuccess extends AppendDetector {
   private reportLackingPrevious(success: Success, now: Seen): void {
     const { call, request, answer, had } = success;
     const { prevLogIndex: prev, prevLogTerm } = request;
-    const own = termOfEntry(had, prev);
-    const where =
-      own === undefined
-        ? `its saved log ends at index ${lastIndex(had)}`
-        : `its saved entry at that index has term ${own}`;
-    const did = `replies with success to ${this.name(call.send.server)} for entries after index ${prev} (term ${prevLogTerm}), but ${where}`;
+    const did = `replies with success to ${this.name(call.send.server)} for entries after index ${prev} (term ${prevLogTerm}), but ${savedInstead(had, prev)}`;
     // The entry may be in memory only: the server has applied that index, or it is still busy with another request.
     const mayBeUnsaved = now.applied >= prev || !isSettled(now, answer.call);
     if (mayBeUnsaved) this.lagging.add(now.id);
@@ -88,11 +83,7 @@ export class AppendSuccess extends AppendDetector {
   private reportMissing(success: Success, index: number, sent: number, { now, world, turn }: Scene): void {
     const { call, answer, had, has } = success;
     const own = termOfEntry(has, index);
-    const onDisk =
-      own === undefined
-        ? `its saved log ends at index ${lastIndex(has)}`
-        : `its saved entry at that index has term ${own}`;
-    const did = `replies with success to ${this.name(call.send.server)} for index ${index} (term ${sent}), but ${onDisk}`;
+    const did = `replies with success to ${this.name(call.send.server)} for index ${index} (term ${sent}), but ${savedInstead(has, index)}`;
     const isStored = isInMemory(world, now, answer.n, index, sent);
     const isLogSaved =
       firstIn(turn, "save") !== undefined && (had.term === has.term || lastIndex(had) !== lastIndex(has));
@@ -101,6 +92,12 @@ export class AppendSuccess extends AppendDetector {
     const isKept = own !== undefined && own === termOfEntry(had, index) && isStored === false;
     this.blame(isKept ? "conflicts-removed" : "entries-stored-as-sent", success, did, index);
   }
+}
+
+function savedInstead(log: Saved, index: number): string {
+  const term = termOfEntry(log, index);
+  if (term === undefined) return `its saved log ends at index ${lastIndex(log)}`;
+  return `its saved entry at that index has term ${term}`;
 }
 
 function lacksPrevious({ request: { prevLogIndex: prev, prevLogTerm }, had, has }: Success): boolean {

@@ -4,7 +4,7 @@
  */
 import type { EventOf } from "../../../../engine/trace/event";
 import { isOfTurn, type Seen } from "../../seen";
-import type { Scene, World } from "../../world";
+import type { Scene } from "../../world";
 import { AppendDetector, type AnsweredAppend } from "./append-detector";
 
 export class ReportedLogs extends AppendDetector {
@@ -12,14 +12,11 @@ export class ReportedLogs extends AppendDetector {
     if (now.disk !== undefined && !now.savesNothing) return;
     const call = world.calls.get(answer.call);
     if (call?.delivery === undefined || call.isProbe || !isOfTurn(turn, answer)) return;
-    if (call.request?.kind === "append") this.checkAppend({ call, request: call.request, answer }, now, world);
-  }
-
-  private checkAppend(append: AnsweredAppend, now: Seen, world: World): void {
-    const { call, request, answer } = append;
+    if (call.request?.kind !== "append") return;
+    const append = { call, request: call.request, answer };
     const { yes, term } = world.replyOf(answer);
-    if (yes === true && call.delivery!.before.term <= request.term) this.checkSuccess(append, now);
-    if (yes === false && term === request.term) this.checkRefusal(append, now);
+    if (yes === true && call.delivery.before.term <= call.request.term) this.checkSuccess(append, now);
+    if (yes === false && term === call.request.term) this.checkRefusal(append, now);
   }
 
   private checkSuccess(append: AnsweredAppend, { told }: Seen): void {

@@ -42,13 +42,10 @@ export class StartPromises extends Detector {
     if (trigger.kind !== "start" || started === undefined) return;
     if (!started.isLeader) return this.checkNotTaken(trigger, scene);
     // Two entries with the same command can't be told apart.
-    if (scene.world.timesStarted(trigger.command) === 1) this.notePromise(trigger.command, started);
-  }
-
-  private notePromise(command: JsonText, started: EventOf<"started">): void {
-    this.returned.set(command, started);
+    if (scene.world.timesStarted(trigger.command) !== 1) return;
+    this.returned.set(trigger.command, started);
     const own = this.promises.get(started.server) ?? new Map<JsonText, EventOf<"started">>();
-    this.promises.set(started.server, own.set(command, started));
+    this.promises.set(started.server, own.set(trigger.command, started));
   }
 
   private checkNotTaken(start: EventOf<"start">, { turn, now, before }: Scene): void {

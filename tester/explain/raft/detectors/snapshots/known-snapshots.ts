@@ -9,17 +9,13 @@ import { Detector } from "../detector";
 export class KnownSnapshots extends Detector {
   private readonly indices = new Map<string, number>();
   private isTailKept: boolean | undefined;
-  private readonly givenAt = new Map<NodeId, number>();
+  /** The event in which each server last received a snapshot, from its service or from a leader. */
+  readonly givenAt = new Map<NodeId, number>();
 
   override begin({ turn: { trigger }, call }: Scene): void {
     if (trigger.kind === "snapshot" || (trigger.kind === "deliver" && call?.request?.kind === "install"))
       this.givenAt.set(trigger.server, trigger.n);
     if (trigger.kind === "snapshot") this.indices.set(trigger.snapshot, trigger.index);
-  }
-
-  /** Returns the event in which a server last received a snapshot, from its service or from a leader. */
-  lastGivenTo(server: NodeId): number | undefined {
-    return this.givenAt.get(server);
   }
 
   /** Returns the last index that a snapshot covers, if a service has passed this snapshot to its Raft. */

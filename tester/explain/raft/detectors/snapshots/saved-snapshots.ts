@@ -22,7 +22,7 @@ export class SavedSnapshots extends SnapshotDetector {
     if (had === undefined || has === undefined) return;
     const [name, index] = [this.name(now.id), has.base];
     const covers = this.snapshots.indexOf(save.snapshot);
-    const ranAt = [this.snapshots.lastGivenTo(now.id) ?? save.n];
+    const ranAt = [this.snapshots.givenAt.get(now.id) ?? save.n];
     if (index > had.base && save.snapshot === undefined) {
       // A program may save in two steps: first the snapshot, and then the log without the entries that the snapshot covers.
       if ((this.snapshots.indexOf(now.snapshot) ?? 0) >= index) return;
