@@ -8,15 +8,15 @@ import type { Violation } from "../run/result";
 import { displayed, type Displayed } from "../base/text/displayed";
 import { nameOf, secondsOf } from "../engine/trace/event";
 
-/** The first rule that was broken, or is suspected to have been broken. */
+/** The first rule that was broken, or that may have been. */
 interface Origin {
-  /** Whether the run's events prove that the rule was broken. If not, the finding is only a hint. */
+  /** False if the events only suggest that the rule was broken, and don't prove it. */
   isCertain: boolean;
   /** The number and the time of the event that shows the mistake. */
   n: number;
   at: Shown;
   what: Shown;
-  /** Whether `what` differs from the violation's own message. */
+  /** Whether `what` adds anything to the violation's own message. */
   isNews: boolean;
 }
 
@@ -30,13 +30,13 @@ export interface Failure {
   /** The key for grouping failures: the text of the first broken rule if it is certain, or else the law's title. */
   cause: string;
   origin?: Origin | undefined;
-  /** A server that was constantly busy although no command arrived, with the source lines responsible. */
+  /** A server that flooded the run with timers or requests while it had no work, and the source lines responsible. */
   storm?: { what: Shown; frames: readonly Shown[] } | undefined;
   /** `Broken first: a server votes … (Raft §5.2)`, `Possibly broken: …` or `The tester found no earlier mistake.` */
   rule: Shown;
-  /** Facts counted in the trace, one sentence each. There is at most one if the cause is certain. */
+  /** Observations from the trace, one sentence each. There is at most one if the cause is certain. */
   facts: readonly Shown[];
-  /** The events that led to the failure. Empty if the diagnosis knows too little, in which case `before` is shown. */
+  /** The events under "What led to this". If this is empty, the report shows `before` instead. */
   story: readonly Displayed<StoryLine>[];
   /** The last events before the failure, one line each. */
   before: readonly Shown[];
@@ -47,7 +47,7 @@ export interface Failure {
   logs: readonly Shown[];
   /** The `Often: …` line. Empty if an event of the run already points to a rule. */
   often: Shown;
-  /** `Read: …` */
+  /** The `Read: …` line, which points to a passage of a handout. */
   readAgain: Shown;
 }
 
@@ -59,7 +59,7 @@ export interface Account {
   failure?: Failure;
 }
 
-/** Laws that need no hint: the student's stack trace says more than a rule could, and a dialect's law already names its rule. */
+/** The laws for which a guess would only distract: a stack trace says more, and a dialect's law already names its rule. */
 const OWN_ERRORS: ReadonlySet<string> = new Set([
   "submission",
   "endless-event",
@@ -68,7 +68,6 @@ const OWN_ERRORS: ReadonlySet<string> = new Set([
   ...dialects.map(({ changed }) => changed),
 ]);
 
-/** Builds the account of a run: the text that reports show. The diagnosis is optional. */
 export function accountOf(run: RunOutcome, diagnosis?: Diagnosis): Account {
   const { violation: found, stats } = run;
   if (found === undefined) return { run };
@@ -121,7 +120,7 @@ const FACTS_MAX = 3;
 
 type Explained = Pick<Failure, "rule" | "facts" | "story" | "waiting" | "hidden" | "readAgain">;
 
-/** Returns the fields of a failure that come from the diagnosis. `servers` is the number of servers in the run. */
+/** Returns the fields of a failure that come from the diagnosis. */
 function explained(
   { law }: Violation,
   origin: Origin | undefined,
@@ -165,16 +164,15 @@ function ruleOf({ isCertain }: Origin, { words, source }: Diagnosis["broken"][nu
   return line`${isCertain ? "Broken first" : "Possibly broken"}: ${withSource(shown(words), shown(source))}`;
 }
 
-/** Appends the source of a law or rule in parentheses, if it has one. */
 export function withSource(words: Shown, source: Shown): Shown {
   return source.length === 0 ? words : line`${words} (${source})`;
 }
 
 /** Formats when a law was broken and by which servers. `all` is the number of servers in the run. */
 function placeOf({ atUs, servers }: Violation, all: number): Shown {
-  // A killed run reports zero servers. Unless it was seen at some server, its time is unknown.
+  // A run that the watchdog killed reports zero servers. Its time is known only if the violation names a server.
   if (all === 0 && atUs === 0 && servers.length === 0) return line`at an unknown time`;
-  // Such a run's violation names no clerks, so treat every node as a server.
+  // The violation of a killed run names no clerks, so treat every node as a server.
   const names = [...new Set(servers)].map((id) => nameOf(id, all === 0 ? id + 1 : all));
   return names.length === 0 ? line`at ${secondsOf(atUs)}` : line`at ${secondsOf(atUs)}, ${listed(names)}`;
 }

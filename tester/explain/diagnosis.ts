@@ -9,14 +9,13 @@ export interface Rule {
   source: string;
 }
 
-/** Creates an entry for a protocol's table of rules. */
 export function rule(source: string, words: string): Rule {
   return { words, source };
 }
 
-/** A rule that a server broke, and the event that shows it. */
+/** A rule that a server broke, and the event that shows the mistake. */
 export interface Broken extends Rule {
-  /** The rule's name in its protocol. */
+  /** The rule's key in its protocol's table. */
   rule: string;
   servers: NodeId[];
   /** The event's number and virtual time. */
@@ -26,18 +25,17 @@ export interface Broken extends Rule {
   what: string;
   /** Set if this is a guess: it is consistent with how the run ended, but the trace doesn't prove it. */
   isHint?: true | undefined;
-  /** The events whose turns (runs of the server's code) support the finding, most relevant first. Defaults to event `n`. */
+  /** The events whose source lines the report shows, most relevant first. Defaults to event `n`. */
   ranAt?: number[] | undefined;
 }
 
-/** A statistic from the trace. It blames no rule, so it is true regardless of the bug. */
+/** An observation from the trace. It names no cause, so it is true whatever the bug is. */
 export interface Fact {
   kind: string;
   /** A whole sentence: `No server ever asked for a vote.` */
   text: string;
 }
 
-/** The description of one event that led to a failure. */
 export interface StoryLine {
   n: number;
   atUs: number;
@@ -55,11 +53,11 @@ export interface Waiting {
 export interface Explanation {
   /** The broken rules, with the most likely cause of the violation first. Empty if the trace shows none. */
   broken: Broken[];
-  /** Sorted with the most useful fact first. */
+  /** The most useful fact comes first. */
   facts?: Fact[] | undefined;
   /** At most twelve events that led to the violation, in order. */
   story: StoryLine[];
-  /** Set if the story is complete even though it is short. The report then doesn't replace it with the run's last events. */
+  /** Set if a short story is complete. Otherwise the report replaces a short story with the run's last events. */
   isStoryWhole?: true | undefined;
   /** One item for each server if the run failed to make progress. Otherwise empty. */
   waiting: Waiting[];
@@ -69,7 +67,6 @@ export interface Explanation {
   layer?: string | undefined;
 }
 
-/** An explanation, plus a pointer into the handouts. */
 export interface Diagnosis extends Explanation {
   /** The handout section to read, such as `labs/2a/README.md, "Hints", 7`, or `""` for none. */
   readAgain: string;

@@ -8,7 +8,6 @@ import { traceOf } from "./parsed-trace";
 import { readAgainFor } from "./read-again";
 import { explainRun } from "./service/explain-service";
 
-/** A run, and its trace as JSONL if it has one. */
 interface TracedRun {
   shown: RunOutcome;
   trace?: string | undefined;
@@ -30,7 +29,6 @@ export function explain({ shown: run, trace }: TracedRun): Account {
   return account;
 }
 
-/** Returns a copy of a result with its account added. */
 export function withAccount<Result extends Pick<ScenarioResult, "shown" | "trace">>(
   result: Result,
 ): Result & Pick<ExplainedResult, "account"> {
@@ -53,7 +51,7 @@ function diagnosisOf(run: RunOutcome, jsonl: string | undefined): Diagnosis | un
   return { ...explanation, readAgain: readAgainFor(explanation.broken[0]?.rule, protocolIn(events).name) };
 }
 
-/** Runs the diagnosis and catches its errors. It parses data that the submission wrote, and the verdict doesn't depend on it. */
+/** The diagnosis parses data that the submission wrote. If that throws, the failure must still be reported. */
 function diagnoseSafely(...[events, violation]: Parameters<typeof explainRun>): Explanation {
   try {
     return explainRun(events, violation);

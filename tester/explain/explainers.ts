@@ -25,7 +25,7 @@ const PLAIN: Explainer = {
   brokenRules: () => [],
 };
 
-/** Wraps an explainer to leave out the rules that don't apply in a dialect. */
+/** Wraps an explainer so that it leaves out the rules that a dialect doesn't have. */
 function inDialect(explainer: Explainer, { changed, without }: Dialect): Explainer {
   const isOwed = ({ rule }: Broken): boolean => !without.includes(rule);
   return {
@@ -45,7 +45,6 @@ function explainerOf(events: readonly TraceEvent[]): Explainer {
   return dialect === undefined ? explainer : inDialect(explainer, dialect);
 }
 
-/** Lists the rules that a run broke, using the explainer for the run's protocol. */
 export function brokenRules(events: readonly TraceEvent[]): Broken[] {
   const [run] = events;
   if (run?.kind !== "run" || groupsIn(run).length === 0) return explainerOf(events).brokenRules(events);
@@ -64,7 +63,6 @@ export function brokenInWhole(broken: Broken, view: GroupView, places: readonly 
   return { ...broken, servers, n: places[broken.n], what: view.renamed(broken.what), ...ranAt };
 }
 
-/** Explains a failed run, using the explainer for the run's protocol. */
 export function diagnose(events: readonly TraceEvent[], violation: Violation): Explanation {
   return explainerOf(events).diagnose(events, violation);
 }

@@ -1,10 +1,7 @@
-/** Collects the detectors' findings before they are ranked. */
 import { nameOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import type { Broken, Rule as RuleWords } from "./diagnosis";
 
-/**
- * A broken rule, identified by its name in the protocol's table. A hint proves nothing, since a correct program may trigger one.
- */
+/** A broken rule, identified by its key in the protocol's table. */
 export interface Finding<Rule extends string = string> extends Omit<Broken, "words" | "source"> {
   rule: Rule;
   /** The log index or term that the finding is about, for comparison with the violation's. */
@@ -18,7 +15,6 @@ export interface Finding<Rule extends string = string> extends Omit<Broken, "wor
   isMissed?: true;
 }
 
-/** Adds the rule's text and source to a finding. `rules` is the protocol's table. */
 export function brokenFrom<Rule extends string>(
   rules: Readonly<Record<Rule, RuleWords>>,
   { rule, servers, n, atUs, what, isHint, ranAt }: Finding<Rule>,
@@ -26,15 +22,13 @@ export function brokenFrom<Rule extends string>(
   return { rule, ...rules[rule], servers, n, atUs, what, ...(isHint && { isHint }), ...(ranAt && { ranAt }) };
 }
 
-/**
- * A server may break a rule many times, often harmlessly, so we keep only the first and last few findings per rule and server.
- */
+/** A server may break a rule many times, often harmlessly, so we keep only its first and last findings for each rule. */
 const FIRST_MAX = 25;
 const LAST_MAX = 25;
 
-/** The collection that detectors add their findings to. */
+/** Collects the detectors' findings before they are ranked. */
 export class Findings<Rule extends string = string> {
-  /** The findings, in trace order. */
+  /** In trace order. */
   private readonly kept = new Set<Finding<Rule>>();
   private readonly byRuleAndServer = new Map<string, Finding<Rule>[]>();
 
@@ -44,7 +38,6 @@ export class Findings<Rule extends string = string> {
     return [...this.kept];
   }
 
-  /** Returns a node's display name, such as S0 or C0. */
   name(node: NodeId): string {
     return nameOf(node, this.servers);
   }

@@ -1,11 +1,7 @@
-/**
- * Chooses the result that a student reads first. A lab part lists its tests in the order in which students build the features.
- */
+/** Chooses the failure that a student reads first. A lab part lists its tests in the order in which students build it. */
 import type { ExplainedResult } from "./explain";
 
-/**
- * The number of later tests to wait for when a failure's cause is uncertain. It is a count, so timing can't affect the choice.
- */
+/** How many later tests to wait for when a cause is uncertain. With a count, timing can't affect the choice. */
 const LOOK_AHEAD = 10;
 
 /**
@@ -21,7 +17,7 @@ export function firstToFix(results: readonly ExplainedResult[], isAll = true): E
   return later.find((each) => explains(each, first)) ?? (isAll || later.length === LOOK_AHEAD ? first : undefined);
 }
 
-/** Whether a failure's cause is unproven, but another failure could prove it by sharing its suspected rule or its safety law. */
+/** Whether a failure has no proven cause, but has a suspected rule or a safety law that a later failure could share. */
 function isInDoubt({ account, shown }: ExplainedResult): boolean {
   if (account?.failure === undefined) return false;
   const { violation, origin, facts, storm } = account.failure;

@@ -1,4 +1,3 @@
-/** Blames the sender when a server saves or delivers a bogus snapshot that it received from another server. */
 import { brief } from "../engine/trace/brief";
 import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trace/event";
 import { isTurn } from "../engine/trace/turns";
@@ -6,12 +5,10 @@ import type { Violation } from "../laws/violation";
 import type { Finding } from "./finding";
 import type { RunView } from "./run-view";
 
-/** A hint without its rule, because each protocol has its own name for that rule. */
+/** The hint has no rule, because each protocol has its own name for this one. */
 type SentText = Omit<Finding, "rule">;
 
-/**
- * Returns a hint about the message that carried the bogus snapshot, if its sender had saved a snapshot but sent something else.
- */
+/** Blames the sender when a server saves or delivers a received snapshot that isn't the one on the sender's disk. */
 export function sentForeignSnapshot(run: RunView, { law, n }: Violation): SentText | undefined {
   const last = run.events[n];
   const text = last?.kind === "save" || last?.kind === "applySnapshot" ? last.snapshot : undefined;

@@ -4,7 +4,7 @@ import type { Law } from "../laws/law";
 import { lawsOf, protocols } from "../protocols/protocols";
 import { fieldsFromPart } from "../course/lab-part";
 
-/** The fixed text of a law, which doesn't depend on the run. */
+/** The part of a law's text that doesn't depend on the run. */
 export type LawWords = Pick<Law, "title" | "source" | "often">;
 
 /** Requirements on the program itself, which no law can check in a trace. */
@@ -33,7 +33,7 @@ function lawOfLab(name: string, said?: LawWords): Law | undefined {
 
 /**
  * Returns the kit's own text for a law or a scenario's demand. The result never contains text that came from a run.
- * @param said the text that the run reported, used only to identify the protocol
+ * @param said the text that the run reported, used only to choose among laws with the same name
  */
 export function wordsOfLaw(name: string, said?: LawWords): LawWords & { often: string } {
   const ofKit = WORDS.get(name) ?? everyLaw.find((law) => law.name === name);

@@ -1,19 +1,16 @@
-/** Defines how a protocol's runs are drawn: which server state is shown, and how messages are labeled. */
 import { abridged } from "../base/text/abridged";
 import { methodName, type JsonText, type NodeId, type Part } from "../engine/trace/event";
 import type { Numbers } from "../engine/trace/numbers";
 import type { Known, Role, ServerState } from "./server-state";
 import type { Servers } from "./server-tracker";
 
-/** One named item of a server's state. */
 export interface Fact {
   name: string;
   text: Known<string>;
 }
 
-/** The parts of a message that its label depends on. */
 export interface Labelled {
-  /** The method of the RPC that the message belongs to, such as `Raft.requestVote`. */
+  /** The RPC's method, such as `Raft.requestVote`. */
   method: string;
   part: Part;
   json: JsonText;
@@ -29,34 +26,30 @@ export interface Progress {
 }
 
 export interface Picture<S extends ServerState = ServerState> {
-  /** The protocol's name. */
   protocol: string;
   /** The protocol's names for "term" and "index", if they differ from Raft's. */
   numbers?: Numbers;
   /** The protocol's words for "snapshot" and "committed", if they differ from Raft's. */
   logWords?: { snapshot: string; committed: string };
-  /** Creates a tracker of the servers' states, ready to receive a run's events. */
   servers(count: number): Servers<S>;
-  /** Returns a server's known state, in display order. `nameOf` returns a node's display name. */
+  /** Returns a server's known state, in display order. */
   factsOf(state: S, nameOf: (node: NodeId) => string): Fact[];
-  /** Returns a short label for a message. */
   labelOf(message: Labelled): string;
   gistOf?(message: Labelled): Gist | undefined;
   /** Returns a short note to show below a server's role, such as `voted for S1`. */
   noteOf?(state: S, nameOf: (node: NodeId) => string): string | undefined;
-  /** Returns the leader's view of how far another server in its group has caught up. */
+  /** Returns the leader's view of how far another server has caught up. */
   progressOf?(leader: S, server: number): Progress | undefined;
   /** Returns the last index of a log whose entries aren't known. */
   endOf?(state: S): number | undefined;
 }
 
-/** Returns a protocol's name for a role. */
+/** Returns a protocol's word for a role, such as "primary" for a leader. */
 export function roleWord(picture: Picture, role: Role): string {
   const facts = picture.factsOf({ ...picture.servers(0).blank, role: { value: role } }, String);
   return facts.find(({ name }) => name === "role")?.text.value ?? role;
 }
 
-/** Converts a known value to text, keeping the flag that says whether it was inferred. */
 export function inWords<T>({ value, isInferred }: Known<T>, say: (value: T) => string = String): Known<string> {
   return value === undefined ? {} : { value: say(value), ...(isInferred && { isInferred }) };
 }

@@ -11,7 +11,6 @@ import { picture as vr } from "./vr/picture";
 
 const pictures: readonly Picture[] = [raft, vr, px, plain];
 
-/** Returns the named protocol's picture, or the generic picture if it has none. */
 export function pictureOf(protocol: string): Picture {
   return pictures.find((each) => each.protocol === familyOf(protocol)) ?? plain;
 }

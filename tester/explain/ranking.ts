@@ -4,7 +4,6 @@ import type { Finding } from "./finding";
 import type { RunView } from "./run-view";
 import type { NodeId } from "../engine/trace/event";
 
-/** The maximum number of rules in a diagnosis. */
 const BROKEN_MAX = 6;
 
 /** The demands that require a command or an operation to complete. */

@@ -11,7 +11,6 @@ export interface RunView {
   readonly calls: ReadonlyMap<number, { send: EventOf<"send">; answer?: EventOf<"answer"> }>;
 }
 
-/** @param events a complete trace, starting with its `run` event */
 export function viewOf(events: readonly TraceEvent[]): RunView {
   const calls = new Map<number, { send: EventOf<"send">; answer?: EventOf<"answer"> }>();
   for (const event of events) {

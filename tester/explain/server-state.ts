@@ -1,7 +1,7 @@
 /** The protocol-independent state that a picture shows for one server at one point in time. */
 import type { JsonText } from "../engine/trace/event";
 
-/** A server's role. Each protocol maps its own roles to these three, which the timeline draws as a line, a ladder and a band. */
+/** Each protocol maps its own roles to these three. */
 export type Role = "follower" | "candidate" | "leader";
 
 /** A value that was observed or inferred. If `value` is absent, it is unknown. */
@@ -17,7 +17,6 @@ export interface Entry {
   index?: number | undefined;
 }
 
-/** The entries of a log, starting at some index. */
 export interface Log {
   /** The index of the first entry. Earlier entries are in a snapshot. */
   first: number;
@@ -26,7 +25,7 @@ export interface Log {
   entries: readonly Entry[];
 }
 
-/** One server at one point in time. For a server that is down, the fields hold its last state. */
+/** For a server that is down, the fields hold its last state. */
 export interface ServerState {
   isUp: boolean;
   isPaused: boolean;

@@ -17,7 +17,7 @@ export class Servers<S extends ServerState = ServerState> {
     this.states = Array.from({ length: servers }, () => blank);
   }
 
-  /** Processes the next event, followed by the servers' fields as inspected after that event. */
+  /** Processes the next event, and then the values that the servers' fields had after it. */
   take(event: TraceEvent, told: readonly Inspected[]): void {
     if (event.kind === "fault") this.fault(event);
     else if ("server" in event && event.server < this.servers) this.ofServer(event.server, event);
@@ -55,7 +55,7 @@ export class Servers<S extends ServerState = ServerState> {
     this.states[id] = { ...this.blank, isUp: true, isCut: this.states[id].isCut };
   }
 
-  /** Called with the inspected fields of a server that have changed. */
+  /** Called with those fields of a server's object that have changed. */
   protected tell(_id: NodeId, _told: { [name: string]: unknown }): void {}
 
   /** Updates the fields that all protocols share. */

@@ -5,7 +5,7 @@ import type { StoryLine } from "./diagnosis";
 import type { Finding } from "./finding";
 import type { RunView } from "./run-view";
 
-/** The maximum number of lines in a story, which is the list of events under "What led to this". */
+/** The maximum length of a story, which is the list of events under "What led to this". */
 const LINES_MAX = 12;
 /** The maximum number of messages to follow backward from an event. */
 const STEPS_MAX = 4;
@@ -107,7 +107,7 @@ class StoryBuilder {
     }
   }
 
-  /** Marks the faults of the network, of the given servers, and of every server whose reply is in the story. */
+  /** Marks the faults of the network, of the given servers, and of every server that has a reply in the story. */
   addFaults(violators: readonly number[], until: number): void {
     const told = [...this.marks.keys()].map((n) => this.run.events[n]);
     const servers = [...violators, ...told.flatMap((event) => (event.kind === "answer" ? [event.server] : []))];

@@ -10,13 +10,12 @@ import { isAboutProgress, ranked } from "./ranking";
 import { viewOf, type RunView } from "./run-view";
 import { storyOf } from "./story";
 
-/** Records each rule that a server certainly breaks. */
+/** Records each rule that a server provably breaks. */
 interface Watching<Name extends string> {
   readonly findings: Findings<Name>;
   see(event: TraceEvent): void;
 }
 
-/** The protocol-specific parts of the explainer. */
 interface Watched<Name extends string, Watch extends Watching<Name>> {
   rules: Readonly<Record<Name, Rule>>;
   words: MessageWords;
@@ -24,9 +23,9 @@ interface Watched<Name extends string, Watch extends Watching<Name>> {
   Watch: new (servers: number, others: number) => Watch;
   /** Returns guesses: rules that the run suggests were broken, but doesn't prove. */
   hints(run: RunView, violation: Violation, watch: Watch): Finding<Name>[];
-  /** Describes which of the program's messages the tester can't read. */
+  /** Returns a sentence for each kind of message that the tester can't read. */
   hidden(watch: Watch): string[];
-  /** Describes a server that isn't down at the end of a run. */
+  /** Describes the state of a running server at the end of a run. */
   standing(life: LastLife): string;
 }
 
@@ -66,7 +65,6 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
 
 /** A server's activity from its last boot to the end of the run. */
 interface LastLife {
-  /** The server's events, starting with the boot. */
   events: TraceEvent[];
   /** The last event that changed the server's term, role or up/down status. */
   change: EventOf<"boot" | "crash" | "state"> | undefined;

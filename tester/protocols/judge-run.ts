@@ -30,7 +30,7 @@ export function judgeRun(protocol: Protocol, ofLab: readonly Law[], run: EventOf
   const views = groupsIn(run).map((group) => new GroupView(run, group));
   const replicated = views.filter(({ group }) => group.isPlain === undefined);
   const groups = inGroups(replicated, (view) => judged([...ofReplicas, ...points], view.run));
-  // If there are no replicas, only the clerks' operations can show the test's behavior.
+  // Without replicas, only the clerks' operations can show the behavior that the test requires.
   const last = replicated.length > 0 ? groups : judged(points);
   return (event) => whole(event) ?? last(event);
 }
@@ -42,7 +42,7 @@ function inGroups(views: readonly GroupView[], judgeOf: (view: GroupView) => Jud
     return (event) => inWhole(own(view.local(event)), view);
   });
   const ofServer = new Map(views.flatMap(({ group }, i) => group.servers.map((id) => [id, judges[i]] as const)));
-  /** The groups that each clerk has called. The clerk's operation counts toward the behaviors that these groups must show. */
+  /** The groups that each clerk's current operation has called. The operation counts as work that each of them did. */
   const called = new Map<number, Set<Judge>>();
   const invokes = new Map<number, TraceEvent>();
   return (event) => {
@@ -61,7 +61,7 @@ function inGroups(views: readonly GroupView[], judgeOf: (view: GroupView) => Jud
   };
 }
 
-/** Only one group needs to show the test's behavior. Any other violation fails the run. */
+/** Only one group needs to show the behavior that the test requires. Any other violation fails the run. */
 function atTheEnd(breaches: readonly (Breach | undefined)[]): Breach | undefined {
   const other = breaches.find((breach) => breach !== undefined && breach.law !== showsItsPoint.name);
   return other ?? (breaches.includes(undefined) ? undefined : breaches[0]);

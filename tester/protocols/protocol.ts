@@ -1,4 +1,3 @@
-/** The tester's description of a protocol. The rest of the tester knows only the interface (api.ts). */
 import type { Law } from "../laws/law";
 import type { Differences } from "../engine/cluster/protocol-differences";
 import type { ProtocolInterface } from "../engine/realm/entries";
@@ -8,9 +7,7 @@ import type { Voting } from "../engine/trace/majority";
 /** Titles and sources for laws and demands, keyed by name. */
 export type WordsOfLaws = Readonly<Record<string, Partial<Pick<Law, "title" | "source">>>>;
 
-/**
- * A replication protocol. `name` appears in a trace's `run` event, and `replica` describes the class that a submission exports.
- */
+/** The tester's description of a replication protocol. The rest of the tester knows only the interface (api.ts). */
 export interface Protocol extends ProtocolInterface {
   /** The name for headings. The default is `name`. */
   title?: string;

@@ -1,4 +1,3 @@
-/** The list of protocols that the tester knows. */
 import { demands } from "../laws/demands";
 import { lawsWith } from "../laws/laws";
 import type { Law } from "../laws/law";
@@ -27,12 +26,10 @@ export function protocolOf(name: string): Protocol {
   return protocols.find((each) => each.name === name) ?? plain;
 }
 
-/** Returns the protocol that a run's first event names. */
 export function protocolIn([run]: readonly TraceEvent[]): Protocol {
   return protocolOf((run?.kind === "run" ? run.protocol : undefined) ?? raft.name);
 }
 
-/** Returns the definition of a majority for a run. */
 export function majorityIn(events: readonly TraceEvent[]): Majority {
   return new Majority((events[0] as EventOf<"run">).servers, protocolIn(events).voting);
 }
@@ -44,7 +41,7 @@ export function lawsOf({ laws, lawWords, words }: Protocol, ofLab: readonly Law[
   return all.map((law) => worded(law, lawWords, words?.numbers ?? RAFT_NUMBERS));
 }
 
-/** Rewords a law for a protocol. Demands are reworded per violation, because each is reported under its own name. */
+/** Rewords a law for a protocol. Unmet demands are reworded one by one, because each is reported under its own name. */
 function worded(law: Law, words: WordsOfLaws, numbers: Numbers): Law {
   const own = law === demands ? undefined : words[law.name];
   // Leave the other laws alone, because their messages may quote the submission.

@@ -14,7 +14,6 @@ import type { SearchPlan } from "../run/search/search";
 import { isStuck } from "../run/order/early-stop";
 import { withAccount, type ExplainedResult } from "../explain/explain";
 
-/** Receives progress notifications. */
 interface Listener {
   begins(): void;
   foundSmaller(token: string): void;
@@ -39,7 +38,7 @@ export function firstFailureComparer(
     // The budget must at least cover a rerun of the failure itself.
     if (shown.cpuMs > cpuMs) return undefined;
     listener.begins();
-    // Parse the token, so that the other runs use the same protocol.
+    // The token also names the protocol, which the other runs must use too.
     const compared = await compare(parseToken(shown.token)!, pool, cpuMs);
     if (compared.smaller !== undefined) listener.foundSmaller(compared.smaller.token);
     return { ...failed.find((each) => each.shown === shown)!, ...compared };

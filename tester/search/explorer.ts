@@ -13,7 +13,6 @@ import { batchesOf, search, type Strategy } from "../run/search/search";
 import { searchJournal } from "./journal";
 import { withPool, type PoolOptions } from "../run/child/with-pool";
 
-/** The number of random schedules in one batch. */
 const BATCH = 100;
 
 /** The search space: all schedules with a limited number of early deviations from the fault-free schedule. */
@@ -30,17 +29,12 @@ export interface Bounds {
   depth: number;
 }
 
-/** The progress of a search. */
 export interface Coverage {
   runs: number;
-  /**
-   * The number of schedules that weren't extended because they differ from an earlier one only in the order of independent
-   * events.
-   */
+  /** The number of schedules that weren't extended because they only reorder independent events of an earlier one. */
   alike: number;
   /** The runs that violated a law, in the order in which they were found. */
   found: RunOutcome[];
-  /** The number of runs without a verdict. */
   unknown: number;
 }
 
@@ -122,7 +116,7 @@ export class Explorer {
     yield* this.tryRandom();
   }
 
-  /** Runs random priority schedules, one for each random seed, to look beyond the bound. */
+  /** Runs schedules with random priorities, which can contain more deviations than the bound allows. */
   private *tryRandom(): Strategy {
     const { random, depth, within } = this.bounds;
     this.total += random;
@@ -169,7 +163,6 @@ export class Explorer {
   }
 }
 
-/** Formats edits as they appear in a token. */
 function textOf(edits: readonly Choice[]): string {
   return printEdits(edits.map(({ edit }) => edit));
 }

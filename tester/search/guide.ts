@@ -13,9 +13,7 @@ import { parseEdits, printEdits } from "../engine/trace/edit";
 
 /** One out of every `FRESH_RUN_EVERY` runs starts from scratch, with a new seed. */
 const FRESH_RUN_EVERY = 2;
-/**
- * The search samples this many discoveries, and continues from the rarest. Branches need a large sample, because most are common.
- */
+/** How many discoveries to sample before continuing from the rarest. Branches need many, because most are common. */
 const CANDIDATES = { met: 4, branches: 40, rules: 2 };
 type Kind = keyof typeof CANDIDATES;
 const KINDS = Object.keys(CANDIDATES) as Kind[];
@@ -74,13 +72,11 @@ export class Guide {
     for (const kind of KINDS) for (const each of known?.[kind] ?? []) this.add(kind, each);
   }
 
-  /** Returns the next run to execute. */
   next(): RunName {
     const place = this.dice.int(1, FRESH_RUN_EVERY) === 1 ? undefined : this.rarePlace();
     return place === undefined ? this.newRun() : branchedOff(place, this.draw());
   }
 
-  /** Records what a run from {@link next} has reached. */
   learn(
     run: RunName,
     situations: readonly Situation[],

@@ -1,4 +1,4 @@
-/** The generic picture for any protocol. It shows the state visible through the interface, and messages as raw JSON. */
+/** The picture for any protocol. It shows only what the interface reveals, and labels messages with their raw JSON. */
 import { inWords, plainLabel, type Picture } from "../picture";
 import { BLANK_STATE } from "../server-state";
 import { Servers } from "../server-tracker";

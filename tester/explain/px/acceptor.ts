@@ -2,16 +2,12 @@
 import type { JsonText, NodeId } from "../../engine/trace/event";
 import type { Promised, SlotCommand } from "../../protocols/px/message";
 
-/** The incarnation and the event in which a server revealed something. */
 interface Moment {
   incarnation: number;
   n: number;
 }
 
-/**
- * A command that a server accepted. A leader reveals its own acceptance only by deciding a command while one reply short of a
- * majority.
- */
+/** A command that a server accepted. A leader's own acceptance shows only when it needs that one for a majority. */
 export interface Acceptance extends Moment {
   ballot: number;
   command: JsonText;
@@ -24,7 +20,7 @@ export class Acceptor {
   /** The candidate that each ballot was promised to. */
   readonly promisedTo = new Map<number, NodeId>();
   readonly accepted = new Map<number, Acceptance>();
-  /** The highest ballot with which this server proposed a command for each slot. It may have accepted that proposal silently. */
+  /** The highest ballot with which this server proposed a command for each slot. It may have accepted its own proposal. */
   readonly proposed = new Map<number, number>();
 
   promises(ballot: number, { incarnation, n }: Moment): void {

@@ -21,7 +21,6 @@ export class Candidacy {
     if (!this.promises.some((each) => each.from === from)) this.promises.push({ from, told });
   }
 
-  /** The number of other servers that have promised this ballot. */
   get promisers(): number {
     return this.promises.length;
   }
@@ -41,9 +40,7 @@ export class Candidacy {
       : possible.map(({ command }) => command).reverse();
   }
 
-  /**
-   * Returns the command that the candidate itself accepted for a slot, if its ballot is higher than any that the promises report.
-   */
+  /** Returns what the candidate itself accepted for a slot, if that has a higher ballot than anything the promises report. */
   ownAt(slot: number): Acceptance | undefined {
     const own = this.own.accepted.get(slot);
     if (own === undefined || own.ballot >= this.ballot || this.isVague) return undefined;

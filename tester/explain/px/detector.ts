@@ -13,13 +13,10 @@ interface Call {
   request: PaxosRequest;
   /** The replies. A duplicated request has several, and the sender may have received any of them. */
   answers: Reply[];
-  /**
-   * The events at which the request arrived. A handler may reply later, so it is bound only by promises made before the arrival.
-   */
+  /** The events at which the request arrived. A handler may reply later, but only earlier promises bind it. */
   arrivals: number[];
 }
 
-/** The state of one server, as far as the run has revealed it. */
 interface Seen {
   incarnation: number;
   bootedAt: number;
@@ -213,7 +210,6 @@ export class Watch {
       candidacy.hear(event.from, promise, call.answers.length === 1);
   }
 
-  /** Records a reply to a proposal when it reaches the leader. */
   private accepted(
     { from }: EventOf<"return">,
     call: Call,

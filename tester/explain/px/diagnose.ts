@@ -1,4 +1,3 @@
-/** Explains a failed run of Multi-Paxos. */
 import { messageWords } from "../../protocols/px/message-words";
 import { watchExplainer } from "../watch-explainer";
 import { Watch } from "./detector";

@@ -1,4 +1,4 @@
-/** Guesses why a Multi-Paxos run failed or stalled. These are only hints: nothing here is proven. */
+/** Guesses why a Multi-Paxos run failed or stalled. */
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
 import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
@@ -25,7 +25,7 @@ const LAWS: { readonly [law: string]: RuleName } = {
   traffic: "messages-in-measure",
 };
 
-/** Dueling proposers are suspected when this many ballots occur within RECENT_US with no lasting leader. */
+/** We suspect dueling proposers if a run ends without a leader after this many ballots within RECENT_US. */
 const DUEL = 5;
 
 export function suspicions(run: RunView, violation: Violation, watch: Watch): Finding<RuleName>[] {

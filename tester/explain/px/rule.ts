@@ -1,4 +1,4 @@
-/** The Multi-Paxos rules that a program can break, keyed by the names that the diagnosis uses. */
+/** The Multi-Paxos rules that a program can break. */
 import { MODERATE, SIMPLE } from "../../protocols/px/law-words";
 import { rule, type Rule } from "../diagnosis";
 

@@ -18,7 +18,6 @@ import { serviceHints } from "../service/hints";
 import { waitingAt } from "./waiting";
 import { World } from "./world";
 
-/** Explains a failed run of Raft. */
 export function diagnose(events: readonly TraceEvent[], violation: Violation): Explanation {
   const { world, findings } = look(events);
   const isRenumbered = hasOwnIndices(world);
@@ -58,7 +57,6 @@ function afterKill({ events }: World, { law, n, atUs, servers, what }: Violation
   return [{ rule: "silent-when-killed", n, atUs, servers, what: what.replace(/\.$/, ""), ranAt: [n, kill.n] }];
 }
 
-/** The rule that governs when elections start. */
 const ELECTION_TIMING_RULE: RuleName = "timer-reset-by-the-right-things";
 /** A generous upper bound on the time that a healthy majority needs to elect a leader. */
 const ELECTION_US = 5_000_000;
@@ -90,7 +88,7 @@ function isSteady(events: readonly TraceEvent[], { atUs }: Violation): boolean {
   return !isChanging && leadersAtEnd(events).length > 0;
 }
 
-/** Whether a finding had an effect. Unsaved state has an effect only if the server crashes. */
+/** Whether a finding had an effect. Failing to save has one only if the server then crashes. */
 function hadEffect({ rule, servers, n, isMissed: isKnown }: Finding, events: readonly TraceEvent[]): boolean {
   return rule !== "saved-before-answered" || isKnown === true || isMissed(events, servers[0], n);
 }

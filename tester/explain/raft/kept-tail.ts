@@ -1,12 +1,10 @@
-/** Detects programs that keep some log entries even though a snapshot covers them. */
 import type { EventOf } from "../../engine/trace/event";
 import { lastIndex } from "./saved-state";
 import type { World } from "./world";
 
 /**
- * Whether the saved log starts before the end of the snapshot saved with it. A bug may cause this once, so it must hold for every
- * snapshot from the service. Snapshots from a leader are ignored.
- * @returns undefined if no snapshot in the run settles the question
+ * Whether the program keeps log entries that its snapshot covers. A bug may cause this once, so it must hold for every snapshot
+ * from the service. Snapshots from a leader are ignored. Returns undefined if no snapshot in the run settles the question.
  */
 export function keepsTail(world: World): boolean | undefined {
   let isSeen: true | undefined;

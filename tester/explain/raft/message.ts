@@ -18,7 +18,7 @@ export function isBehind(one: LogEnd, other: LogEnd): boolean {
   return one.term === other.term ? one.index < other.index : one.term < other.term;
 }
 
-/** A request between servers. Indices count from 1. */
+/** Indices count from 1. */
 export type RaftRequest =
   /** `log` is the end of the log that the candidate reports. Many Lab 2A programs don't send it. */
   | { kind: "vote"; term: number; candidate: NodeId; log?: LogEnd | undefined }
@@ -31,7 +31,7 @@ export type RaftRequest =
       /** Null if other messages carry the commit index. Undefined if this message's commit index can't be read. */
       leaderCommit: number | null | undefined;
     }
-  /** A leader's message with no log position. `isLoaded` means that it may carry entries or a snapshot that can't be read. */
+  /** A leader's message with no log position. `isLoaded` means that it may carry entries or a snapshot that we can't read. */
   | { kind: "heartbeat"; term: number; isLoaded: boolean; leaderCommit?: number | null | undefined }
   | { kind: "install"; term: number; lastIncludedIndex: number; lastIncludedTerm: number; texts: string[] };
 

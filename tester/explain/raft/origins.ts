@@ -1,4 +1,3 @@
-/** Selects the broken rules that can have led to a broken law. The same run may also break unrelated rules. */
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "./findings";
 import type { RuleName } from "./rule";
@@ -13,13 +12,9 @@ const TERM_RULES: readonly RuleName[] = [
   "snapshot-saved-with-its-state",
 ];
 
-/** Rules that keep a server from voting twice in a term. */
 const ONE_VOTE_RULES: readonly RuleName[] = ["one-vote-a-term", "vote-kept-in-its-term", "vote-survives-a-crash"];
 
-/**
- * Laws whose violation a double vote can't explain. A double vote is harmful only if it elects a second leader, which would have
- * ended the run earlier.
- */
+/** A double vote can't explain these laws. It does harm only by electing a second leader, which would have ended the run. */
 const AFTER_ELECTIONS = [
   "same-command-same-index",
   "committed-by-a-majority",
@@ -28,7 +23,6 @@ const AFTER_ELECTIONS = [
   "submission",
 ];
 
-/** Rules that decide who leads a term. */
 const LEADERSHIP_RULES: readonly RuleName[] = [
   ...TERM_RULES,
   ...ONE_VOTE_RULES,
@@ -48,8 +42,8 @@ const ORIGINS: { readonly [law: string]: readonly RuleName[] } = {
 };
 
 /**
- * Drops the findings that can't have led to the violation. For a law about elections, findings in the violation's term are
- * preferred, because the same mistake did no harm in other terms.
+ * Drops the findings that can't have led to the violation. For a law about elections, it prefers findings in the violation's
+ * term, because the same mistake did no harm in other terms.
  */
 export function originsOf(found: readonly Finding[], { events }: World, { law, n }: Violation): Finding[] {
   if (AFTER_ELECTIONS.includes(law))

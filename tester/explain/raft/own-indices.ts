@@ -29,7 +29,7 @@ const WITHOUT_INDICES: readonly RuleName[] = [
   "applied-once-in-order",
 ];
 
-/** Returns the findings that can be trusted. The readers rely on `getState` and `start`, so a bug in either one misleads them. */
+/** Returns the findings that can be trusted. reading/ relies on `getState` and `start`, so a bug in either one misleads it. */
 export function comparable(found: readonly Finding[], isRenumbered: boolean): Finding[] {
   const ofTerms = found.filter(({ rule }) => rule === "one-current-term");
   if (ofTerms.length > 0) return ofTerms;
@@ -73,10 +73,7 @@ function toldIndices({ events }: World): Map<string, Set<number>> {
 
 type Stretch = [before: number, entries: readonly SeenEntry[]];
 
-/**
- * Returns the entries that were sent or, if none were, each server's last saved log. Each list comes with the index that precedes
- * it.
- */
+/** Returns the entries that were sent or, if none were, each server's last saved log. */
 function logsIn(world: World): Stretch[] {
   const sent: Stretch[] = [];
   const saves = new Map<NodeId, EventOf<"save">>();

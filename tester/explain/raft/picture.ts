@@ -1,4 +1,3 @@
-/** Defines how a Raft run is drawn. It shows the state from Figure 2, and labels messages by their content. */
 import { methodName } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import { inWords, logWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";
@@ -45,7 +44,7 @@ function term(fields: Fields): string {
   return typeof fields.term === "number" ? ` t${fields.term}` : "";
 }
 
-/** Returns a label such as `requestVote t3` or `granted t3`. Falls back to the method if the fields differ from Figure 2's. */
+/** Returns a label such as `requestVote t3` or `granted t3`, or a generic one if the fields differ from Figure 2's. */
 function labelOf({ method, part, json }: Labelled): string {
   const name = methodName(method);
   const fields = paperFieldsOf(json);

@@ -1,9 +1,8 @@
-/** Reconstructs a server's log from its own messages, for programs whose saved state doesn't show the log. */
 import type { LogEnd, AppendRequest } from "./message";
 
 /**
- * The terms of the entries that a server has sent or confirmed since its first boot. The result of `start` isn't trusted for
- * this. The log becomes unknown after an unreadable message, or after two messages that disagree.
+ * A server's log, reconstructed from the entries that it has sent or confirmed, for programs whose saved state doesn't show it.
+ * We don't trust the result of `start` here. The log becomes unknown after an unreadable message, or after two that disagree.
  */
 export class ReportedLog {
   private readonly terms: number[] = [];
@@ -14,13 +13,9 @@ export class ReportedLog {
   witness: number | undefined;
   /** Entries from this index on may be gone: a correct follower may remove conflicting entries when it rejects a request. */
   private doubtFrom = Infinity;
-  /**
-   * Set if the server accepted a conflict-free message that stopped short of the end of its log. Such a message must not remove
-   * entries.
-   */
+  /** Set if the server accepted a message that had no conflict and ended before its log does. That must not remove entries. */
   short: { end: number } | undefined;
 
-  /** Marks the log as unknown from now on. */
   forget(): void {
     this.isKnown = false;
   }
@@ -31,9 +26,7 @@ export class ReportedLog {
     return index === 0 ? 0 : this.terms[index - 1];
   }
 
-  /**
-   * A lower bound on the log's end, or undefined if the log is unknown. A buggy program may truncate it after a short message.
-   */
+  /** A lower bound on the log's end, or undefined if unknown. A buggy program may have truncated the log at `short`. */
   get end(): LogEnd | undefined {
     const index = Math.min(this.terms.length, this.short?.end ?? Infinity, this.doubtFrom - 1);
     const term = this.reportedTermAt(index);

@@ -1,6 +1,4 @@
-/**
- * The Raft rules that a program can break, keyed by the names that the diagnosis uses. They come from Figure 2 and its sections.
- */
+/** The Raft rules that a program can break. They come from Figure 2 and the sections that it cites. */
 import { rule, type Rule } from "../diagnosis";
 
 export const RULES = {

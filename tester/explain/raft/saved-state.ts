@@ -13,7 +13,6 @@ export interface Saved {
   baseTerm: number;
 }
 
-/** The state of a server that has never saved anything. */
 export const NOTHING: Saved = { term: 0, votedFor: null, entries: [], base: 0, baseTerm: 0 };
 
 export function lastIndex({ base, entries }: Saved): number {

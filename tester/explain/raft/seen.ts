@@ -5,7 +5,6 @@ import { logEnd, NOTHING, type Saved } from "./saved-state";
 import { ReportedLog } from "./reported-log";
 import type { Trigger, Turn } from "../../engine/trace/turns";
 
-/** A server's term, role and saved state at one point in time. */
 export interface ServerSummary {
   /** The term that getState reported. */
   term: number;
@@ -14,7 +13,6 @@ export interface ServerSummary {
   disk: Saved | undefined;
 }
 
-/** An RPC and its outcome. */
 export interface SeenCall {
   send: EventOf<"send">;
   request: RaftRequest | undefined;
@@ -105,9 +103,7 @@ export class Seen extends Volatile implements ServerSummary {
   }
 }
 
-/**
- * Whether a server's saved log matches its log in memory: no command or request is waiting to be saved, ignoring the call `but`.
- */
+/** Whether a server's saved log matches its log in memory: no command or request, except the call `but`, awaits a save. */
 export function isSettled({ pending, taken, savesNothing }: Seen, but?: number): boolean {
   return (
     !savesNothing &&
@@ -123,7 +119,7 @@ export function ownEnd(server: Seen): (LogEnd & { how: "saved" | "sent or confir
   return isSettled(server) ? { ...logEnd(disk), how: "saved" } : undefined;
 }
 
-/** Returns the highest index that the service has received. After a restart, that includes what the snapshot covers. */
+/** Returns the highest index that the service has received, including what its snapshot covered at boot. */
 export function appliedBy({ applied, booted }: Seen): number {
   return Math.max(applied, booted?.base ?? 0);
 }
@@ -139,7 +135,7 @@ export function isOfTurn({ trigger, waited }: Turn, { call }: EventOf<"answer">)
   return [trigger, ...waited].some((each) => each.kind === "deliver" && each.call === call);
 }
 
-/** Whether the server replies before it receives another request. If so, it based the reply on the log that is on its disk. */
+/** Whether no other request arrived between a request and its reply. Then the reply is based on the log that is on disk. */
 export function isAnsweredAlone({ delivery }: SeenCall, { heard, incarnation }: Seen): boolean {
   return delivery !== undefined && delivery.incarnation === incarnation && delivery.number === heard;
 }

@@ -9,7 +9,6 @@ import { Servers } from "../server-tracker";
 import { paperFieldsOf, withPaperNames } from "./paper-names";
 import type { Fields } from "./reading/json";
 
-/** A Raft server's state, as in Figure 2. */
 export interface RaftState extends ServerState {
   /** Null if the server hasn't voted in this term. */
   votedFor: Known<NodeId | null>;
@@ -30,9 +29,8 @@ export interface SavedLog {
   later: Entry[];
 }
 
-/** Bookkeeping for one server, in addition to its displayed state. */
 interface Bookkeeping {
-  /** The latest inspected fields of the server's Raft object in this incarnation. */
+  /** The latest values of the fields of the server's Raft object, in this incarnation. */
   fields: Fields;
   entries: Entry[];
   /** Whether the log starts with a dummy entry, such as one for index 0. */
@@ -66,7 +64,6 @@ function entryOf(told: unknown): Entry {
   return { term: integer(term), command: JSON.stringify(command ?? rest), index: integer(index) };
 }
 
-/** Replays a Raft run event by event. */
 class RaftServers extends Servers<RaftState> {
   private readonly asides: Bookkeeping[];
   /** The servers' requests by call number, which we need to interpret the replies. */

@@ -9,8 +9,8 @@ import type { World } from "./world";
 import { isVoteCall } from "./detectors/elections/vote-calls";
 
 /**
- * Describes what each server was waiting for at the end of a stalled run, and since when. The time applies only to the text
- * before the first semicolon. The rest describes the end of the run.
+ * Describes what each server was waiting for at the end of a stalled run. In each line, `sinceUs` applies only to the text before
+ * the first semicolon.
  */
 export function waitingAt(world: World, violation: Violation): Waiting[] {
   if (

@@ -19,18 +19,15 @@ export interface Scene {
   call: SeenCall | undefined;
 }
 
-/** Receives a run turn by turn. */
 export interface Observer {
   begin?(scene: Scene): void;
   /** Called before the effect is applied to `scene.now`. */
   effect?(effect: TraceEvent, scene: Scene): void;
   /** Called after all of the turn's effects have been applied to `scene.now`. */
   end?(scene: Scene): void;
-  /** Called at the end of the trace. */
   close?(world: World): void;
 }
 
-/** The state of a run, reconstructed turn by turn from its trace. */
 export class World {
   readonly run: EventOf<"run">;
   readonly seen = new Map<NodeId, Seen>();
@@ -39,7 +36,7 @@ export class World {
   /** Whether the replies to RequestVote and to AppendEntries can be read. True if there are no such replies. */
   hasVotes = true;
   hasSuccesses = true;
-  /** Whether some entries can't be read, so that we can't tell what a successful reply confirms. */
+  /** Whether some entries can't be read, in which case we can't tell what a successful reply confirms. */
   hasGaps = false;
   /** Which of Figure 2's requests can be read in this run. */
   readonly sees = { vote: false, append: false };
@@ -66,7 +63,7 @@ export class World {
     this.learnShapes();
   }
 
-  /** Parses a saved state. Returns undefined if it can't be read. */
+  /** Returns undefined if the state can't be read. */
   read(state: string): Saved | undefined {
     if (this.newest?.state !== state) this.newest = { state, saved: this.savedStates.read(state) };
     return this.newest.saved;
@@ -77,12 +74,11 @@ export class World {
     return this.readings.messages.requestOf(call);
   }
 
-  /** Parses a reply. The parts that can't be read are undefined. */
+  /** The parts of the reply that can't be read are undefined. */
   replyOf(answer: Pick<EventOf<"answer">, "call" | "reply">): RaftReply {
     return this.readings.replies.read(answer);
   }
 
-  /** Counts how often the tester has called `start` with a command, in the whole run. */
   timesStarted(command: JsonText): number {
     return this.starts.get(command) ?? 0;
   }
@@ -96,9 +92,7 @@ export class World {
     return this.run.servers;
   }
 
-  /**
-   * Given the other servers' indices, returns the highest index that a majority has, counting the server itself. Defaults to 0.
-   */
+  /** Given the other servers' indices, returns the highest index that they and this server hold as a majority, or 0. */
   reachedWith(others: readonly number[]): number {
     return [...others].sort((a, b) => b - a)[this.majority.size - 2] ?? 0;
   }
@@ -244,9 +238,7 @@ export class World {
     if (effect.snapshot !== undefined) now.snapshot = effect.snapshot;
   }
 
-  /**
-   * Removes a request from `pending`. A success also removes the earlier requests that it covers, which may never get a reply.
-   */
+  /** Removes a request from `pending`. A success also removes earlier requests that it covers, which may never get a reply. */
   private settle(answer: EventOf<"answer">, { pending }: Seen): void {
     pending.delete(answer.call);
     const end = endOf(this.requestOf(answer));
@@ -259,7 +251,7 @@ export class World {
     }
   }
 
-  /** Updates the reported log. A reply sent in a later turn than its request proves nothing about the log. */
+  /** Updates the log that the server's messages report. A reply from a later turn than its request proves nothing. */
   private hearConfirmed(
     { request, delivery }: SeenCall,
     answer: EventOf<"answer">,
@@ -296,7 +288,6 @@ export class World {
     }
   }
 
-  /** Determines whether votes and successful appends can be read in this run. */
   private learnShapes(): void {
     const read = { vote: { yes: 0, no: 0 }, append: { yes: 0, no: 0 } };
     for (const event of this.events) {

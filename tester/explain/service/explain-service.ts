@@ -13,14 +13,13 @@ import { SERVICE_RULES } from "./hints";
 import { diagnoseLayers, hasLayers, isAboutReplicas } from "./layers";
 import { ServiceRun, type Attempt, type Operation } from "./service-run";
 
-/** The story includes at most this many of the last faults, and of a client's last attempts. */
+/** A story includes only the last few faults, and the last few attempts of a client. */
 const FAULTS_MAX = 3;
 const ATTEMPTS_MAX = 2;
 
 /** The demands that limit a size or a duration. No single event explains their failure. */
 const LIMIT_DEMANDS: readonly string[] = ["state-size", "snapshot-size", "no-snapshot", "operation-speed"];
 
-/** Explains a failed run, with or without a service on top. */
 export function explainRun(events: readonly TraceEvent[], violation: Violation): Explanation {
   const below = (hasLayers(events) ? diagnoseLayers : diagnose)(events, violation);
   if (!events.some(({ kind }) => kind === "invoke")) return below;
@@ -97,9 +96,7 @@ function atOnce(events: readonly TraceEvent[]): TraceEvent[][] {
   return groups;
 }
 
-/**
- * Describes the last faults and the last leader change since event `from`. If no fault is that recent, describes the last one.
- */
+/** Describes the last faults and the last leader change since event `from`. The run's last fault is always included. */
 function faultsSince({ events, view }: ServiceRun, from: number, { n }: Violation): StoryLine[] {
   const describer = new EventDescriber([], view.servers, protocolIn(events).words);
   const past = events.slice(0, n + 1);

@@ -1,4 +1,4 @@
-/** Collects statistics about the failed operation. A fact assigns no blame, so it is true regardless of the bug. */
+/** Collects observations about the failed operation. They name no cause, so they are true whatever the bug is. */
 import { counted } from "../../base/text/counted";
 import { brief } from "../../engine/trace/brief";
 import { secondsOf, type EventOf } from "../../engine/trace/event";
@@ -56,9 +56,7 @@ function noEntry(run: ServiceRun, operation: Operation): string | undefined {
   return `${run.name(answer.server)} applied no entry between receiving ${run.tell(operation)} and replying to it.`;
 }
 
-/**
- * Counts the retries of the last request that got no reply. A get that reached no leader is ignored, because it changed nothing.
- */
+/** Counts the retries of the last request that got no reply. A get that reached no leader had no effect, so it is ignored. */
 function retries(run: ServiceRun, { invoke, attempts }: Operation): string | undefined {
   const unheard = attempts.filter(({ isReturned }) => isReturned === undefined);
   const last = unheard.findLast(({ send, isAtLeader }) => isAtLeader || !/get$/i.test(send.method))?.send;
@@ -71,10 +69,7 @@ function retries(run: ServiceRun, { invoke, attempts }: Operation): string | und
   return `${run.name(invoke.server)} sent the same request ${times} times: ${fates.filter(Boolean).join(", and ")}.`;
 }
 
-/**
- * Reports a client that stopped sending. The text says "this test's" servers, because an RPC to a nonexistent server leaves no
- * event.
- */
+/** Reports a client that stopped sending. The text says "in this test", because an RPC to a missing server leaves no event. */
 function silence(run: ServiceRun, { invoke, ok }: Operation, { atUs }: Violation): string | undefined {
   const last = run.between(invoke.server, invoke.n).findLast(({ kind }) => kind === "send") ?? invoke;
   if (ok !== undefined || atUs - last.atUs < SILENCE_US) return undefined;
@@ -114,7 +109,7 @@ function serversAsked(run: ServiceRun, { invoke, attempts }: Operation): string 
   return `${got}. It applied ${entries} after the first of them, and ${lastAnswer(own)}.${replaced}`;
 }
 
-/** A client may query one follower on purpose, to see its state. So we mention leaders only if it tried several servers. */
+/** A test may make a client query a single follower. So we mention leaders only if the client tried several servers. */
 function followersAsked(run: ServiceRun, attempts: readonly Attempt[]): string {
   const asked = [...new Set(attempts.map(({ send }) => send.to))].sort((a, b) => a - b);
   if (asked.length > 1) return `${asked.map(run.name).join(", ")}. None reached a leader.`;

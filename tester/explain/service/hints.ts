@@ -30,7 +30,7 @@ const PATIENCE_US = 1_000_000;
 export const REFUSAL =
   /"(?:err(?:or)?.?)?(?:timed?.?out|(?:wrong|not|lost).?leader(?:ship)?|fail(?:ed|ure)?|retry|try.?again)"(?::true|(?!:))|"(?:ok|success)":false/i;
 
-/** Returns at most one hint, and only for a rule in the protocol's table. */
+/** Returns at most one guess, and only if the protocol's table has its rule. */
 export function serviceHints<Rule extends string>(
   view: RunView,
   violation: Violation,
@@ -117,7 +117,7 @@ class Guesses {
     return this.misread(write) ?? hint("answered-when-applied", answer, `${told} ${when}`);
   }
 
-  /** Whether a server replies to a write immediately and never saves or sends its value, although it does so for other writes. */
+  /** Whether a server replies to a write at once and never saves or sends its value, although it does so for other writes. */
   private bypassesLog(write: Operation, { arrival, answer }: Answered): boolean {
     const own = this.run.between(answer.server, 0);
     const written = own.flatMap((event) =>

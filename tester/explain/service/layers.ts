@@ -14,7 +14,7 @@ const REPLICA_DEMANDS: readonly string[] = ["leader", "same-term", "calm", "agre
 
 const ABOUT_SERVICE = "Layer: this law is about the service";
 
-/** One group of replicas, with its own trace. */
+/** One group of replicas, with the part of the trace that concerns it. */
 class Replicas {
   readonly events: TraceEvent[];
   private readonly places: number[];
@@ -61,7 +61,7 @@ export function isAboutReplicas(events: readonly TraceEvent[], { law }: Violatio
   return isLawOfReplicas(protocolIn(events), law) || REPLICA_DEMANDS.includes(law);
 }
 
-/** Whether {@link diagnoseLayers} explains this run. */
+/** Whether the report should say which layer is at fault. */
 export function hasLayers([run]: readonly TraceEvent[]): boolean {
   return run?.kind === "run" && (run.facts.tellsLayers === true || groupsIn(run).length > 0);
 }
@@ -84,8 +84,8 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
   const broken = brokenRules(events)
     .filter(({ n }) => n <= violation.n)
     .slice(0, 1);
-  // A program with its own message format usually has several bugs, and the laws that would expose a service bug can't read its
-  // messages.
+  // The laws that would expose a bug in the service can't read this program's messages. So we can't rule out such a bug, and
+  // don't put the blame on the replicas.
   if (broken.length > 0 && (events[0] as EventOf<"run">).facts.hasOwnMessages)
     return {
       ...plain,
@@ -103,8 +103,8 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
 }
 
 /**
- * Replicas can stall without breaking a rule, so a stall doesn't identify the layer. We check the event's demand, because a lab
- * may report it under a law of its own.
+ * Replicas can stall without breaking a rule, so a stall doesn't identify the layer. We look at the event's demand rather than at
+ * the law, because a lab may report a stall under a law of its own.
  */
 function layerWithoutFinding(last: TraceEvent | undefined, below: string): string {
   const isStall = last?.kind === "unmet" && isAboutProgress({ law: last.demand });

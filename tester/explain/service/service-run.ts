@@ -1,6 +1,4 @@
-/**
- * A run from the clients' point of view, for any protocol: their operations, the RPCs they sent, and the matching log entries.
- */
+/** A run from the clients' point of view: their operations, the RPCs they sent, and the matching log entries. */
 import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { groupsIn } from "../../engine/trace/groups";
 import { isTurn, type Turn } from "../../engine/trace/turns";
@@ -98,9 +96,7 @@ export class ServiceRun {
     );
   }
 
-  /**
-   * Given a server that was leader at event `n`, returns the leader of its group's latest term, if that is a different server.
-   */
+  /** Returns the server that has replaced the leader of event `n`, if any: the leader of the group's latest term. */
   successorOf(leader: NodeId, n: number): NodeId | undefined {
     const group = groupsIn(this.events[0] as EventOf<"run">).find(({ servers }) => servers.includes(leader));
     const elections = this.events.filter((event) => event.kind === "state").filter(({ isLeader }) => isLeader);
@@ -114,7 +110,7 @@ export class ServiceRun {
     return this.view.items.find((item): item is Turn => isTurn(item) && item.effects.includes(effect));
   }
 
-  /** Whether a server is leader at the end of the turn in which it replies. A turn records the server's state last. */
+  /** Whether a server is leader at the end of the turn in which it sends this reply. */
   leadsAfter(answer: EventOf<"answer">): boolean {
     const own = this.between(answer.server, 0, (this.turnOf(answer)?.effects.at(-1) ?? answer).n + 1);
     return own.findLast((event) => event.kind === "state")?.isLeader === true;

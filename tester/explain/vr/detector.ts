@@ -210,7 +210,6 @@ export class Watch {
     this.add("start-view-adopted", event, what);
   }
 
-  /** Checks a PrepareOK. */
   private answersOk(event: EventOf<"answer">, replica: ReplicaSeen, view: number, opNumber: number): void {
     this.hasAnswers = true;
     this.checkNotRecovering(event, replica, `sends PrepareOK in view ${view}`);

@@ -1,4 +1,4 @@
-/** Guesses the cause of a Viewstamped Replication failure when no broken rule was observed. These are only hints. */
+/** Guesses why a Viewstamped Replication run failed. */
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
 import { sentForeignSnapshot } from "../foreign-snapshot";

@@ -1,4 +1,3 @@
-/** Defines how a Viewstamped Replication run is drawn: status, view, op-number, commit-number and message names. */
 import { methodName } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import { inWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";
@@ -14,12 +13,11 @@ interface VrState extends ServerState {
 
 type Fields = { [name: string]: unknown };
 
-/** Returns the value of the first named field that holds a number. */
 function numberIn(fields: Fields, ...names: string[]): number | undefined {
   return names.map((name) => fields[name]).find((value): value is number => typeof value === "number");
 }
 
-/** Reads a log that has its own class. This works if the class has exactly one list, and either a base offset or no numbers. */
+/** Reads a log that has its own class. The class must have exactly one list, and either a base offset or no numbers. */
 function ownLogIn({ logSizes = {} }: Fields): { length?: number; base?: number | undefined } {
   const sizes = Object.entries(logSizes as Fields);
   const lists = sizes.flatMap(([, size]) => (Array.isArray(size) ? [size[0] as number] : []));

@@ -1,4 +1,4 @@
-/** Guesses why a Viewstamped Replication run stalled. Every hint cites evidence from the trace. */
+/** Guesses why a Viewstamped Replication run stalled. Every guess cites an event. */
 import { nameOf, secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import { replyOf } from "../../protocols/vr/message";
@@ -10,7 +10,6 @@ import { RECENT_US } from "../run-view";
 
 type Hint = Omit<Finding<RuleName>, "isHint">;
 
-/** A replica's activity since its last boot. */
 interface Life {
   id: NodeId;
   boot: EventOf<"boot">;

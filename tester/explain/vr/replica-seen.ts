@@ -90,7 +90,6 @@ export class ReplicaSeen extends Volatile {
     this.startedView = view;
   }
 
-  /** Records that the replica's status was normal in this view. */
   isNormalIn(view: number): void {
     this.normalIn = Math.max(view, this.normalIn);
     this.normalAtMost = Math.max(view, this.normalAtMost);

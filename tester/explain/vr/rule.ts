@@ -1,4 +1,4 @@
-/** The Viewstamped Replication rules that a program can break, keyed by the names that the diagnosis uses. */
+/** The Viewstamped Replication rules that a program can break. */
 import { rule, type Rule } from "../diagnosis";
 
 export const RULES = {

@@ -1,7 +1,6 @@
-/** Works out which log a new primary must choose, given the DoViewChange messages of its view. */
+/** Works out which log a new primary must choose, given the DoViewChange messages for its view. */
 import type { NodeId } from "../../engine/trace/event";
 
-/** A log as described in a DoViewChange message. */
 export interface DescribedLog {
   lastNormalView: number;
   opNumber: number;

@@ -3,13 +3,11 @@ import { canonicalOf } from "../../engine/trace/canonical";
 import type { EventOf, JsonText } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 
-/** A command that was proposed or accepted for a slot. */
 export interface SlotCommand {
   slot: number;
   command: JsonText;
 }
 
-/** The contents of an acceptor's promise. */
 export interface Promised {
   accepted: (SlotCommand & { ballot: number })[];
   decided: SlotCommand[];
@@ -36,7 +34,7 @@ function fieldsIn(value: unknown): Fields {
   return typeof value === "object" && value !== null ? (value as Fields) : {};
 }
 
-/** Parses each element with `read`. Returns undefined if any element is invalid. */
+/** Returns undefined if `read` rejects any element. */
 function listOf<T>(value: unknown, read: (fields: Fields) => T | undefined): T[] | undefined {
   if (!Array.isArray(value)) return undefined;
   const items = value.map((each) => read(fieldsIn(each)));

@@ -1,6 +1,4 @@
-/**
- * Multi-Paxos, as described by Lamport and by van Renesse and Altinbuken. This folder holds everything that affects its verdicts.
- */
+/** Multi-Paxos, as described by Lamport and by van Renesse and Altinbuken. This folder decides its verdicts. */
 import { onlyStartedCommandsOr } from "../../laws/only-started-commands";
 import { showsPoints } from "../../laws/shows-its-point";
 import type { Protocol } from "../protocol";

@@ -2,7 +2,7 @@ import { counted } from "../../base/text/counted";
 import type { Law } from "../../laws/law";
 import { nameOf, type NodeId } from "../../engine/trace/event";
 
-/** The epoch in which a replica entered a view. */
+/** A replica, and its logical time (see HappenedBefore) when it entered a view. */
 interface Joined {
   replica: NodeId;
   epoch: number;

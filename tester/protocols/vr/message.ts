@@ -30,7 +30,6 @@ export function messageOf(method: string, args: JsonText): Message | undefined {
   };
 }
 
-/** A reply other than `null`. */
 export interface Reply {
   view?: number | undefined;
   opNumber?: number | undefined;

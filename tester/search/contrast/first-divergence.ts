@@ -1,4 +1,4 @@
-/** Finds where a failing run diverges from a passing one: the first time a server acts differently in the same situation. */
+/** Finds where a failing run diverges from a passing one: the first time that a server acts differently in the same situation. */
 import type { Divergence } from "../../run/result";
 import { brief } from "../../engine/trace/brief";
 import { methodName, nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";

@@ -12,7 +12,6 @@ import { divergenceOf } from "./first-divergence";
 
 /** The number of faults to try removing, one per run. The latest faults are tried, because they are the most likely cause. */
 const FAULTS_MAX = 10;
-/** The number of neighboring seeds to try. */
 const SEEDS_MAX = 4;
 /** The number of concurrent runs. The first passing run in request order wins, regardless of which finishes first. */
 const CONCURRENT_RUNS = 2;
@@ -23,7 +22,7 @@ export async function contrastTo(name: RunName, plan: SearchPlan): Promise<Contr
   let found: RunReply | undefined;
   function* strategy(): Strategy {
     const [failed] = yield [{ ...name, trace: "always", extent: true }];
-    // Removing a fault would shift an audit's starting point, so a passing run would say nothing about that fault.
+    // Removing a fault would move the event at which an audit starts, so a passing run would say nothing about that fault.
     if (failed?.trace === undefined || failed.extent === undefined || parseEdits(name.edits).some(isAudit)) return;
     ({ events } = Trace.parse(failed.trace));
     const near = [withOneFaultLess(name, failed.extent, events), otherSeeds(name)];

@@ -27,7 +27,6 @@ export interface Finding {
   runs: number;
 }
 
-/** Why there is no answer. */
 export interface NoAnswer {
   answer?: undefined;
   why: "passed before" | "not judged" | "stopped";
@@ -35,7 +34,6 @@ export interface NoAnswer {
   run?: RunOutcome;
 }
 
-/** Runs the code from before and after the change. */
 export interface Programs {
   before(request: RunRequest): Promise<RunReply>;
   after(request: RunRequest): Promise<RunReply>;
@@ -58,7 +56,7 @@ export async function checkFix(
   const [failed, now] = [old.outcome, edited.outcome];
   if (failed.verdict !== "fail") return { why: "passed before", run: failed };
   if (!isJudged(now)) return { why: "not judged", run: now };
-  // If the original run passes now, `now` is a different audit of it.
+  // If the edits differ, the run itself passes now, and a different audit of it fails.
   const answer = now.edits === failed.edits ? "unchanged" : "masked";
   if (isSameViolation(failed, now)) return { answer, failed, now, shows: now, runs: 1 };
   const runs = [now];

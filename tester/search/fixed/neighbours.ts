@@ -6,7 +6,7 @@ import { editsWith, shortText } from "../shrink/edit-list";
 
 /** The maximum number of runs that remove one more step from the failed run. */
 const EDITED_MAX = 35;
-/** The total number of runs. Any that are left over run the unedited scenario on other seeds. */
+/** The total number of runs. The unedited scenario on other seeds makes up the rest. */
 const ALL = 100;
 /** The number of other seeds for the shrunk run. These runs are short. */
 const SHRUNK_SEEDS = 20;
@@ -43,7 +43,6 @@ function spread<T>(all: readonly T[], most: number): T[] {
   return Array.from({ length: most }, (_, i) => all[Math.floor((i * all.length) / most)]);
 }
 
-/** Interleaves the lists. */
 function mixed<T>(lists: readonly (readonly T[])[]): T[] {
   const longest = Math.max(...lists.map(({ length }) => length));
   return Array.from({ length: longest }, (_, i) => lists.flatMap((list) => list.slice(i, i + 1))).flat();

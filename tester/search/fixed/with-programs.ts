@@ -1,4 +1,4 @@
-/** Runs the code from before and after a change in child processes. */
+/** Connects the check of a fix to child processes that run the old and the new code. */
 import pLimit from "p-limit";
 import { GivenUp } from "../../base/fault";
 import { protocolOfLab, scenariosOf } from "../../course/registry";
@@ -11,7 +11,6 @@ import { checkFix, type Finding, type NoAnswer } from "./fix-check";
 
 export interface FixPlan {
   failed: RunName;
-  /** A shrunk version of the failed run. */
   smaller?: RunName | undefined;
   /** The seeds of the lab part's tests. */
   seeds: SeedChoice;
@@ -20,7 +19,6 @@ export interface FixPlan {
   progress?: (done: number, total: number) => void;
 }
 
-/** Checks whether a code change fixed a failed run. */
 export async function checkEdit(before: Program, after: Program, plan: FixPlan): Promise<Finding | NoAnswer> {
   const { failed, smaller, seeds, jobs, signal, progress = () => undefined } = plan;
   const turns = pLimit(jobs);

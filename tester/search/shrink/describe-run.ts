@@ -4,7 +4,6 @@ import type { Extent } from "../../run/extent";
 import { formatCall } from "../../engine/trace/operations";
 import { folded } from "../../explain/story";
 
-/** The maximum number of lines in the description of a shrunk run. */
 const LINES_MAX = 20;
 
 /** Describes a run's size: `3 faults and commands, 22 messages`. */

@@ -1,4 +1,3 @@
-/** Combines the edits of a run, and formats them compactly. */
 import { isAudit, ofKind, printEdits, type Edit, type EditOf } from "../../engine/trace/edit";
 import { rangesOf } from "../../engine/trace/ranges";
 

@@ -1,4 +1,3 @@
-/** The strategy that shrinks a failing run. */
 import { allowsServers } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import { tokenOf } from "../../course/token";
@@ -9,21 +8,17 @@ import { search, type SearchPlan, type Strategy } from "../../run/search/search"
 import { editsWith, shortText } from "./edit-list";
 import { failsAlike } from "./same-failure";
 
-/** A failing run and its size. */
 interface Failing {
   edits: readonly Edit[];
   extent: Extent;
   reply: RunReply;
 }
 
-/** The result of shrinking. */
 export interface Shrunk {
   /** The original run. It is undefined if the run violates no law, in which case there is nothing to shrink. */
   first: Failing | undefined;
   best: Failing | undefined;
-  /** The token of the smallest run. */
   token: string;
-  /** The number of runs executed. */
   runs: number;
   /** True if shrinking finished, meaning that no single step can be removed. */
   isComplete: boolean;
@@ -183,7 +178,6 @@ class Shrinker {
       yield* this.stretches(some, length);
   }
 
-  /** Tries to remove each chunk of this length in turn. */
   private *stretches(some: () => readonly Edit[], length: number): Strategy {
     for (let at = 0; at < some().length;) {
       const all = some();
@@ -192,7 +186,7 @@ class Shrinker {
       );
       const candidates = starts.map((start) => editsWith(this.best.edits, all.slice(start, start + length)));
       const found = yield* this.tryFirst(candidates);
-      // Continue at the same position, because a removal doesn't change the run before that chunk.
+      // Continue at the same position, because a removal doesn't change the part of the run before that chunk.
       at = found === undefined ? at + CONCURRENT_RUNS * length : starts[found];
     }
   }

@@ -1,12 +1,11 @@
-/** The base class of Raft's detectors. docs/internals/diagnosis.md shows how to add one. */
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
 import type { Findings } from "../findings";
 import type { Observer, Scene, World } from "../world";
 
 /**
- * Watches a run for violations of one rule, or of a few rules that need the same state. A detector overrides the hooks that it
- * needs. The `on…` hooks run before their effect is applied to `scene.now`.
+ * Watches a run for violations of one rule, or of a few rules that need the same state. The `on…` hooks run before their effect
+ * is applied to `scene.now`. docs/internals/diagnosis.md shows how to add a detector.
  */
 export abstract class Detector implements Observer {
   constructor(protected readonly findings: Findings) {}
@@ -30,18 +29,16 @@ export abstract class Detector implements Observer {
     else if (effect.kind === "applySnapshot") this.onApplySnapshot?.(effect, scene);
   }
 
-  /** Returns a node's display name, such as S0 or C0. */
   protected name(node: NodeId): string {
     return this.findings.name(node);
   }
 
-  /** Records a broken rule. The offending server must come first in the list of servers. */
+  /** The server at fault must come first in the list of servers. */
   protected report(...finding: Parameters<Findings["add"]>): void {
     this.findings.add(...finding);
   }
 }
 
-/** Returns the first effect of a kind in a turn. */
 export function firstIn<Kind extends TraceEvent["kind"]>({ effects }: Turn, kind: Kind): EventOf<Kind> | undefined {
   return effects.find((each): each is EventOf<Kind> => each.kind === kind);
 }

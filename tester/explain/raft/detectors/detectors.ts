@@ -1,4 +1,3 @@
-/** The list of Raft's detectors. */
 import type { Findings } from "../findings";
 import { AppliedEntries } from "./commits/applied-entries";
 import { LeaderCommits } from "./commits/leader-commits";

@@ -9,7 +9,7 @@ import type { Seen, SeenCall } from "../seen";
 import { REPEATS_MIN, fact, LATELY, ms, type Ending } from "./ending";
 import { timersSince } from "./timers";
 
-/** The number of identically timed elections that rules out a coincidence, even if a coarse ticker measures the timeouts. */
+/** This many identically timed elections can't be a coincidence, even if a coarse ticker measures the timeouts. */
 const ELECTIONS = 6;
 const TIMEOUT_MIN_US = 150_000;
 /** Timers fire up to a millisecond late. */
@@ -55,7 +55,7 @@ function timeoutsOf(end: Ending): number[] {
   });
 }
 
-/** Finds election timeouts that are far too short. A short timer that rarely starts an election is just a polling timer. */
+/** Finds election timeouts that are far too short. A short timer that rarely starts an election is only polling. */
 export function shortTimeouts(end: Ending): Fact[] {
   const timeouts = timeoutsOf(end);
   const longest = timeouts.reduce((most, each) => Math.max(most, each), 0);
@@ -64,7 +64,6 @@ export function shortTimeouts(end: Ending): Fact[] {
   return fact("short-timeouts", `All ${timeouts.length} elections began when a timer of at most ${ms(longest)} fired`);
 }
 
-/** Finds elections that all start after the same timeout. */
 function sameTimeouts(end: Ending, asked: readonly SeenCall[]): Fact[] {
   const timeouts = timeoutsOf(end);
   if (timeouts.length < ELECTIONS || new Set(timeouts).size > 1 || timeouts[0] < TIMEOUT_MIN_US)

@@ -1,4 +1,3 @@
-/** A view of the end of a failed run, shared by the functions that collect facts. */
 import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
 import type { Violation } from "../../../laws/violation";
 import type { Fact } from "../../diagnosis";
@@ -7,7 +6,7 @@ import type { World } from "../world";
 import { RECENT_US } from "../../run-view";
 
 export const LATELY = "in the last 2 s";
-/** The number of repetitions that rules out a coincidence. */
+/** Something that happens this many times isn't a coincidence. */
 export const REPEATS_MIN = 3;
 
 export class Ending {
@@ -36,7 +35,6 @@ export class Ending {
     return atUs > this.violation.atUs - RECENT_US;
   }
 
-  /** Returns the events of one kind, for the server `id` or for all servers. */
   eventsOf<Kind extends TraceEvent["kind"]>(kind: Kind, id?: NodeId): EventOf<Kind>[] {
     const { events, servers } = this.world;
     return events.filter(
@@ -45,7 +43,6 @@ export class Ending {
     );
   }
 
-  /** Returns a server's last event of one of these kinds. */
   last(id: NodeId, ...kinds: TraceEvent["kind"][]): TraceEvent | undefined {
     return this.world.events.findLast(
       (event) => kinds.includes(event.kind) && "server" in event && event.server === id,

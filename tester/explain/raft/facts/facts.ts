@@ -1,4 +1,4 @@
-/** Chooses which facts to collect for a broken law. A fact blames no rule, so it is true regardless of the bug. */
+/** Chooses which facts to collect for each law. */
 import { brief } from "../../../engine/trace/brief";
 import { secondsOf } from "../../../engine/trace/event";
 import { POINTS } from "../../../laws/points";
@@ -37,7 +37,7 @@ const COUNTERS: Readonly<Partial<Record<string, readonly Counter[]>>> = {
   "snapshots-cover-what-was-applied": [foreignSnapshot],
 };
 
-/** The facts that compare an index seen by the service with an index in the log. */
+/** The facts that compare an index that the service saw with an index in the log. */
 const INDEX_FACTS = [
   "not-committed",
   "not-offered",

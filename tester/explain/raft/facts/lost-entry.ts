@@ -1,4 +1,4 @@
-/** Counts the servers that had saved an entry when it was first applied, if another entry later replaced it (Raft §5.3, §5.6). */
+/** For an entry that was applied and later replaced, counts the servers that had saved it at the time (Raft §5.3, §5.6). */
 import type { NodeId } from "../../../engine/trace/event";
 import type { Fact } from "../../diagnosis";
 import { savedEntry, type Saved } from "../saved-state";

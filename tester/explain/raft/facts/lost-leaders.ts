@@ -7,7 +7,7 @@ import { termOfTrigger, type SeenCall } from "../seen";
 import { REPEATS_MIN, fact, ms, type Ending } from "./ending";
 import { pendingTimers } from "./timers";
 
-/** A leader may send at most ten heartbeats per second, so a silence shorter than this is normal. */
+/** The tests allow only ten heartbeats per second, so a shorter silence than this is normal. */
 const GAP_US = 150_000;
 
 type State = EventOf<"state">;
@@ -26,7 +26,6 @@ export function lostLeaderFacts(end: Ending): Fact[] {
   return [];
 }
 
-/** Whether a fault or a lost message explains the loss of leadership. */
 function isExplainedByFault({ world }: Ending, won: State, lost: State): boolean {
   const isOfBoth = (id: NodeId): boolean => id === lost.server || lost.server === won.server;
   return world.events.slice(won.n, lost.n).some((event) => {

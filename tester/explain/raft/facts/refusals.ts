@@ -7,7 +7,7 @@ import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 
 type Refused = SeenCall & { request: AppendRequest };
 
-/** @param link a follower, and the RPCs that it recently received from its leader */
+/** @param link a follower, and the RPCs that its leader recently sent it */
 export function refusals(end: Ending, link: { follower: Seen; lately: readonly SeenCall[] }): Fact[] {
   const { follower, lately } = link;
   const refused = lately.filter(

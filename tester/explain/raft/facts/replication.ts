@@ -163,9 +163,7 @@ function followerBehind(end: Ending, { follower, lately }: Link): Fact[] {
   );
 }
 
-/**
- * Returns the maximum, or NaN if any number can't be read. Comparisons with NaN are false, so no fact is reported in that case.
- */
+/** Returns the maximum, or NaN if any number is unreadable. Comparisons with NaN are false, so no fact is reported then. */
 function highest(calls: readonly SeenCall[], numberOf: (call: SeenCall) => number): number {
   return calls.reduce((most, call) => Math.max(most, numberOf(call)), 0);
 }

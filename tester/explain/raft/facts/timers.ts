@@ -1,4 +1,3 @@
-/** Counts a server's timers. */
 import { counted } from "../../../base/text/counted";
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Seen } from "../seen";
@@ -16,7 +15,6 @@ export function pendingTimers({ world }: Ending, id: NodeId, n = Infinity): Even
   return [...pending.values()];
 }
 
-/** Describes what happened to a server's timers after an event. */
 export function timersSince(end: Ending, { id }: Seen, { n }: TraceEvent): string {
   const [fired, cleared] = (["fire", "disarm"] as const).map(
     (kind) => end.eventsOf(kind, id).filter((each) => each.n > n).length,

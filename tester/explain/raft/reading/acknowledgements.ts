@@ -1,6 +1,4 @@
-/**
- * Some followers acknowledge entries later, in separate messages. This module treats such a message as the reply to the entries.
- */
+/** Some followers acknowledge entries later, in a separate message. This module treats that message as the reply. */
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
 import { isTurn, turnsOf } from "../../../engine/trace/turns";
@@ -17,7 +15,7 @@ interface Candidate {
   form: string;
   /** The message's integers, by JSON path. */
   numbers: ReadonlyMap<string, number>;
-  /** Maps a JSON path to a call number, if the number at that path equals the last index of that call's request. */
+  /** For each number that equals the last index of an unanswered request: its JSON path, and that request's call number. */
   ends: ReadonlyMap<string, number>;
   /** The leader's request with the highest last index. */
   last: { end: number; call: number };

@@ -79,7 +79,6 @@ function provenBy(items: readonly unknown[], evidence: Evidence, read: (value: u
   });
 }
 
-/** Parses a string that contains JSON. Returns undefined for any other value. */
 function decoded(value: unknown): unknown {
   return typeof value === "string" ? parseJson(value) : undefined;
 }
@@ -87,7 +86,7 @@ function decoded(value: unknown): unknown {
 /** Returns an entry's command, or undefined if it can't be read. */
 export function commandOf(item: unknown, { command, code }: EntryShape): unknown {
   const value = valueAt(item, command);
-  // The kit adds the "json:" prefix itself, when the program's language has no type for the command.
+  // The kit itself adds the "json:" prefix when the program's language has no type for the command.
   if (code === "unknown" || (typeof value === "string" && value.startsWith("json:"))) return undefined;
   return code === "text" ? decoded(value) : value;
 }
@@ -104,7 +103,7 @@ function startedIn(items: readonly unknown[], names: ReadonlySet<string>, eviden
   return found.length === 1 ? found[0] : undefined;
 }
 
-/** Parses an entry with the given layout. Returns undefined for any other item. */
+/** Returns undefined if the item isn't an entry with this layout. */
 export function entryOf(item: unknown, shape: EntryShape): SeenEntry | undefined {
   if (typeof item !== "object" || item === null) return undefined;
   const [own, value] = [valueAt(item, shape.term), commandOf(item, shape)];

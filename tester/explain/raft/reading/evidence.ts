@@ -2,9 +2,7 @@ import { canonical, canonicalOf } from "../../../engine/trace/canonical";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
 
-/**
- * The fraction of the evidence that an inferred layout must explain. A buggy program may occasionally contradict its own layout.
- */
+/** The fraction of the evidence that an inferred layout must explain. A buggy program may contradict its own layout. */
 export const MOST = 0.8;
 
 /** The minimum length of a recognizable command. Shorter values, such as `0`, appear in too many places to prove anything. */
@@ -33,9 +31,8 @@ export class Evidence {
   private readonly indices = new Map<string, Set<number>>();
   private readonly terms = new Map<string, number>();
   private readonly termsOfIndices = new Map<number, Set<number>>();
-  /** The last index of each snapshot that the tester or a server made. */
+  /** The last index of each snapshot. */
   readonly snapshots = new Set<number>();
-  /** The contents of all snapshots. */
   readonly snapshotTexts = new Set<string>();
   /** The last index of each snapshot that a service made, keyed by the snapshot's content. */
   readonly snapshotEnds = new Map<string, number>();
@@ -61,7 +58,6 @@ export class Evidence {
     this.learnTurns(turns);
   }
 
-  /** Whether any command appears in the run. */
   get hasCommands(): boolean {
     return this.firstCommandAt < Infinity;
   }
@@ -83,7 +79,6 @@ export class Evidence {
     this.termsOfIndices.set(index, (this.termsOfIndices.get(index) ?? new Set()).add(term));
   }
 
-  /** Records, for each effect, the state of its server at the end of the turn. */
   private learnTurns(turns: readonly Turn[]): void {
     const states = new Map<NodeId, { term: number; isLeader: boolean }>();
     const applied = new Map<NodeId, number>();
@@ -107,7 +102,6 @@ export class Evidence {
     }
   }
 
-  /** Whether a server had made or received a snapshot by event `n`. */
   hasSnapshot(server: NodeId, n: number): boolean {
     return n >= (this.snapshotAt.get(server) ?? Infinity);
   }
@@ -138,7 +132,7 @@ export class Evidence {
     return value !== undefined && this.started.has(canonicalOf(value));
   }
 
-  /** Whether any command was long enough to be recognized. */
+  /** Whether the run has any command that is long enough to recognize. */
   get knowsCommands(): boolean {
     return this.indices.size > 0;
   }

@@ -55,7 +55,6 @@ export function listsIn(value: unknown, path = "", depth = DEPTH): List[] {
   return Object.entries(value).flatMap(([name, member]) => listsIn(member, below(path, name), depth - 1));
 }
 
-/** The maximum length of an array that counts as a tuple. */
 const TUPLE_MAX = 8;
 
 /** Whether an array is a tuple, whose positions have different meanings, rather than a list of entries. */
@@ -72,12 +71,10 @@ export function scalarsIn(value: unknown, path = "", depth = DEPTH, found = new 
   return found;
 }
 
-/** Returns the paths of the scalars in any of these samples. */
 export function scalarPaths(samples: readonly { root: unknown }[]): string[] {
   return [...new Set(samples.flatMap(({ root }) => [...scalarsIn(root).keys()]))];
 }
 
-/** Returns the value at a dotted path. */
 export function valueAt(root: unknown, path: string): unknown {
   let value = root;
   for (const name of path === "" ? [] : path.split(".")) {
@@ -86,21 +83,19 @@ export function valueAt(root: unknown, path: string): unknown {
   return value;
 }
 
-/** Returns the list at a path, or undefined if there is none. */
 export function listOf(root: unknown, path: string): List | undefined {
   const value = valueAt(root, path);
   if (isObject(value) && Object.keys(value).length === 0) return { path, isKeyed: true, items: [] };
   return typeof value === "object" && value !== null ? listAt(path, value) : undefined;
 }
 
-/** Like {@link listOf}, but for messages, where `[1, entry]` is an entry with term 1 rather than a pair from a Map. */
+/** Like {@link listOf}, but for messages, where `[1, command]` is an entry with term 1 rather than a pair from a Map. */
 export function rowOf(root: unknown, path: string): List | undefined {
   const value = valueAt(root, path);
   if (!Array.isArray(value)) return listOf(root, path);
   return { path, isKeyed: false, items: value.map((item: unknown, position) => [position, item] as const) };
 }
 
-/** Returns the last name in a path. */
 export function nameAt(path: string): string {
   return path.slice(path.lastIndexOf(".") + 1);
 }

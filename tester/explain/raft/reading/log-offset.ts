@@ -9,14 +9,13 @@ export const EARLY = 20;
 
 /** Matches the most common names for the last index of a snapshot. */
 export const BASE = /^(last_?included_?index|snapshot_?(last_?)?index)$/i;
-/** The prefix of a path that refers to a field of the log's first item. */
+/** A path with this prefix refers to a field of the log's first item. */
 const IN_FIRST = "^";
 
 /** One save, used to infer the layout of saved states. */
 export interface Sample {
   server: NodeId;
   root: unknown;
-  /** The event's number. */
   n: number;
   /** The server's term after the turn. */
   term: number | undefined;
@@ -134,7 +133,7 @@ export class IndexMapper {
 
   /**
    * Whether the first compaction removes or adds a dummy first item. Compacting at the wrong index looks the same at first, but
-   * then the entries appended later don't line up with the earlier ones.
+   * then the entries that are appended later don't line up with the earlier ones.
    */
   private changesNumbering(path: string, add: number): boolean {
     if (add !== 0 && add !== 1) return false;
@@ -172,10 +171,7 @@ export class IndexMapper {
     return Object.keys(told[0].item).find((name) => told.every(({ index, item }) => item[name] === index));
   }
 
-  /**
-   * Tests whether the number at `path` tracks the log's start. It must explain two different offsets, since any constant explains
-   * one.
-   */
+  /** Tests whether the number at `path` tracks the log's start. It must fit two offsets, because any constant fits one. */
   private fitOf(path: string, proven: typeof this.known): { path: string; add: number; share: number } | undefined {
     const differences = proven.map(({ sample, list, shift }) => shift! - (numberAt(sample.root, list, path) ?? NaN));
     const best = commonest(differences);

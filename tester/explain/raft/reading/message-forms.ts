@@ -1,4 +1,4 @@
-/** Classifies messages by form (method and kind), for programs that send several kinds of message through one method. */
+/** Classifies messages by form: the method, plus the kind if one method carries several, as in `{ type: "vote", … }`. */
 import { groupBy } from "../../../base/group-by";
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import { isInteger, nameAt, scalarsIn, valueAt } from "./json";
@@ -11,12 +11,11 @@ const WORD = /^(?=.*\p{L})[^"{}[\]]{1,30}$/u;
 /** Matches the names of fields that give the message kind. There may be several: `{ callType: "request", procedure: "vote" }`. */
 export const KIND = /type|kind|method|procedure|action|rpc/i;
 
-/** Finds, for each method, the fields that give the message kind, as in `{ type: "vote", … }`. */
 export class Forms {
   private readonly paths = new Map<string, readonly string[]>();
 
   constructor(sends: readonly { send: EventOf<"send">; root: unknown }[], events: readonly TraceEvent[]) {
-    // A short snapshot can look like a word, but it isn't a kind.
+    // A short snapshot can look like a word, but it doesn't name a kind of message.
     const snapshots = new Set<unknown>(events.flatMap((event) => ("snapshot" in event ? (event.snapshot ?? []) : [])));
     for (const [method, own] of groupBy(sends, ({ send }) => send.method)) {
       const holdsSnapshot = (path: string): boolean => own.some(({ root }) => snapshots.has(valueAt(root, path)));
@@ -24,7 +23,6 @@ export class Forms {
     }
   }
 
-  /** Returns a message's form: its method, followed by its kind if the method has several. */
   formOf(method: string, root: unknown): string {
     const kinds = (this.paths.get(method) ?? []).map((path) => valueAt(root, path));
     return [method, ...kinds.filter((kind) => typeof kind === "string" || typeof kind === "number")].join(" ");

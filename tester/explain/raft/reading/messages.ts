@@ -22,7 +22,6 @@ export class Messages {
   /** Whether only some requests of a form have readable entries. If so, we can't tell what followers have acknowledged. */
   hasGaps = false;
 
-  /** @param read parses a saved state */
   constructor(
     events: readonly TraceEvent[],
     servers: number,
@@ -92,12 +91,11 @@ export class Messages {
     return this.requests.get(call);
   }
 
-  /** Returns a call's form: a name shared by all messages with the same method and kind. */
+  /** Returns a call's form: its method, plus its kind if the method carries several. */
   formOf(call: number): string | undefined {
     return this.forms.get(call);
   }
 
-  /** Whether any form of message carries the commit index. */
   private get tellsCommits(): boolean {
     return [...this.shapes.values()].some(({ commit }) => typeof commit === "string");
   }
@@ -160,14 +158,14 @@ export class Messages {
   }
 
   private commitIn(root: unknown, { commit, commitShift = 0 }: Shape): number | null | undefined {
-    // Another kind of message must carry the commit index.
+    // This form has no commit index. That is plausible only if another form has one.
     if (commit === null) return this.tellsCommits ? null : undefined;
     const told = integerAt(root, commit);
     return told === undefined ? undefined : Math.max(0, told + commitShift);
   }
 }
 
-/** Returns the term field's name that all request forms share. In a run with only one term, several fields may equal the term. */
+/** Returns the name of the term field that all forms share. In a run with a single term, several fields may equal the term. */
 function commonTermName(readers: readonly (readonly [form: string, reader: RequestReader])[]): string | undefined {
   const [first = [], ...others] = readers.map(([, reader]) => reader.termNames());
   const common = [...new Set(first)].filter((name) => others.every((names) => names.includes(name)));

@@ -7,7 +7,6 @@ import { isObject, scalarsIn, valueAt } from "./json";
 
 /** The fraction of replies that must be empty for a program to count as one-way. */
 const MOST = 0.9;
-/** A timer ID that no real timer uses. */
 const NO_TIMER = -1;
 
 /** Whether a reply comes from a handler that returns nothing. In the Go labs, that is an empty struct. */
@@ -106,7 +105,6 @@ function paired(
   return pairs;
 }
 
-/** The maximum and minimum number of pairs used to look for a request ID. */
 const ECHOES = { most: 200, least: 5 } as const;
 
 /** Finds a request ID: a value that is unique to each request, and that its reply repeats. */
@@ -144,7 +142,7 @@ function translated(
   const { n, atUs } = event;
   const request = answered.get(event.call);
   if (request === undefined && !empty.has(event.call)) return event;
-  // An empty reply carries no information, so replace both its send and its arrival with no-op events.
+  // An empty reply carries no information, so both its sending and its arrival become events without meaning.
   if (event.kind === "answer") return { n, atUs, kind: "log", server: event.server, level: "debug", text: "" };
   if (event.kind === "return" || event.kind === "noreply")
     return { n, atUs, kind: "fire", server: event.server, timer: NO_TIMER };
@@ -162,7 +160,6 @@ function translated(
   }
 }
 
-/** Returns a message's JSON with its method name added as a field. */
 function withMethod({ method, args }: EventOf<"send">): string {
   const root = parseJson(args);
   return isObject(root) ? JSON.stringify({ ...root, method: root.method ?? methodName(method) }) : args;

@@ -1,4 +1,4 @@
-/** Finds the replies that must have been a yes or a no, judging by what the servers did next. It assumes a correct program. */
+/** Finds the replies that must have been a yes or a no, judging by what the servers did next. This assumes a correct program. */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { isTrigger } from "../../../engine/trace/turns";
 import type { RaftRequest } from "../message";

@@ -13,7 +13,7 @@ import { together } from "./simultaneous-turns";
 export interface Readings {
   /** The trace, rewritten as if all servers used RPCs with replies. */
   events: readonly TraceEvent[];
-  /** Whether replies are sent as separate messages. If so, silence may be a rejection, and late replies still arrive. */
+  /** Whether replies are sent as separate messages. */
   isOneWay: boolean;
   items: readonly (Turn | TraceEvent)[];
   evidence: Evidence;

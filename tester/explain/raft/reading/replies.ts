@@ -9,7 +9,7 @@ import { IS_NO, NAMES, pathBy } from "./request-reader";
 import { provenAnswersIn } from "./proven-answers";
 import { sumBy } from "../../../base/sum";
 
-/** Matches words that mean no. It is used only after another value of the same field is proven to mean yes. */
+/** Matches words that mean no. We rely on it only after another value of the same field is proven to mean yes. */
 const NO_WORD =
   /^"(no|nope|false|nack|ko|.*(refus|reject|declin|den[iy]|fail|conflict|mismatch|stale|behind|old).*)"$/i;
 /** The maximum number of distinct values of a verdict. A field with more is an index or a term. */
@@ -33,10 +33,7 @@ interface Shape {
   term?: string | undefined;
   /** The path of the verdict, and whether each of its values (as JSON) means yes. */
   verdict?: { path: string; values: ReadonlyMap<string, boolean> } | undefined;
-  /**
-   * The paths of numbers that aren't flags, whatever their names: they have values other than 0 and 1, or were 0 in a positive
-   * reply.
-   */
+  /** The paths of numbers that can't be flags: they have values other than 0 and 1, or were 0 in a reply that meant yes. */
   numbers?: ReadonlySet<string> | undefined;
   /** The path of the ID that the server voted for, and that ID's offset from the node's number. */
   voted?: { path: string; above: number } | undefined;
@@ -44,7 +41,6 @@ interface Shape {
   upTo?: { path: string; above: number } | undefined;
 }
 
-/** A reply to a readable request. */
 interface ReadReply {
   server: NodeId;
   scalars: Scalars;
@@ -53,7 +49,6 @@ interface ReadReply {
   term: number | undefined;
   /** The last index of the request. */
   end: number | undefined;
-  /** The candidate, if the request is for a vote. */
   candidate: NodeId | undefined;
 }
 
@@ -194,7 +189,7 @@ function upToIn(all: readonly ReadReply[], shape: Shape): Shape["upTo"] {
 }
 
 /**
- * Drops the numbers that only seemed to mean yes. A backtracking hint has the same default value on success as when a server in a
+ * Ignores numbers that only seemed to mean yes. A backtracking hint has its default value on success, but also when a server in a
  * later term rejects the request.
  */
 function certain(shape: Shape): Shape {

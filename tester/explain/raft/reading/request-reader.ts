@@ -54,14 +54,13 @@ export const NAMES = {
 /** Matches the names of flags for which true means no. */
 export const IS_NO = /refus|reject|den[iy]|fail|conflict|stale/i;
 
-/** Matches other words for "term". Such a name alone proves nothing. */
+/** Matches other words for "term". Such a name is only a hint. */
 const LIKE_TERM = /term|epoch|era|round|generation|^gen$|ballot|view/i;
 
 const IS_VOTE = /vote|elect|ballot/i;
 const IS_SNAPSHOT = /snap|install/i;
 const IS_APPEND = /append|replicat|heart_?beat|entries/i;
 export const APPEND_ENTRIES = /(^|\.)appendEntries$/i;
-/** Matches the name of a pre-vote, which doesn't cast a real vote. */
 const IS_PRE_VOTE = /^pre|pre_?vote/i;
 
 /** In a short run, an index, its term and the commit index often have the same value, so only their names tell them apart. */
@@ -132,9 +131,7 @@ export class RequestReader {
     return flags.length > 0 && this.shareOf(({ send }) => this.evidence.at(send.n).isAnswering) >= 0.5;
   }
 
-  /**
-   * Returns the fraction of samples that pass a test, ignoring those for which it returns undefined. Returns 0 if none remain.
-   */
+  /** Returns the fraction of samples that pass a test, or 0 if there are none. A result of undefined skips the sample. */
   private shareOf(test: (sample: Sample) => boolean | undefined): number {
     const told = this.samples.flatMap((sample) => test(sample) ?? []);
     return told.length === 0 ? 0 : told.filter(Boolean).length / told.length;
@@ -410,7 +407,6 @@ export class RequestReader {
   }
 }
 
-/** Returns the path of the parent object. */
 function above(path: string): string {
   return path.slice(0, path.length - nameAt(path).length);
 }

@@ -1,7 +1,6 @@
 /** Parses a saved state that isn't JSON, but lines of words and JSON values, such as `3 1` followed by a line for each entry. */
 import { parseJson } from "../../../engine/trace/json-text";
 
-/** Matches a separator between two values. */
 const BETWEEN = /[\s,;|:=]/;
 const OPENS = /[[{]/;
 const CLOSES = /[\]}]/;

@@ -69,7 +69,6 @@ function samplesOf(saves: readonly EventOf<"save">[], evidence: Evidence): Sampl
   });
 }
 
-/** Returns the path of the server's current term. */
 function termPathOf(samples: readonly Sample[]): string | undefined {
   const paths = scalarPaths(samples);
   const share = (path: string): number => {
@@ -192,7 +191,7 @@ function dropsSentinel(samples: readonly Sample[], log: string, place: Place, { 
     const first = list === undefined || list.isKeyed ? 0 : shiftIn(root, list, place);
     return first > 0 ? [{ first, isEmpty: list!.items.length === 0 }] : [];
   });
-  // If snapshots end at both `first` and the index before it, only an empty list is conclusive.
+  // If one snapshot ends at `first` and another at `first - 1`, both layouts fit, unless the list is empty.
   const telling = cut.filter(({ first, isEmpty }) => isEmpty || !snapshots.has(first) || !snapshots.has(first - 1));
   const after = telling.filter(({ first }) => snapshots.has(first - 1));
   return after.length > 0 && after.length >= MOST * telling.length;
@@ -210,7 +209,6 @@ function isPossible(
   });
 }
 
-/** Whether the items' positions are consecutive and in order. */
 function isGapless({ items }: List): boolean {
   return items.every(([position], i) => position === items[0][0] + i);
 }
@@ -266,13 +264,13 @@ export class SavedStates {
   mayTellCommit(state: string, index: number): boolean {
     const { shape } = this;
     const known = [shape?.term, shape?.vote, shape?.log?.baseTerm, shape?.log?.place.path];
-    // The program may count from 0.
+    // `index - 1` suffices, because the program may count from 0.
     return [...scalarsIn(rootOf(state))].some(
       ([path, value]) => !known.includes(path) && isInteger(value) && value >= index - 1 && value > 0,
     );
   }
 
-  /** Parses a saved state. Returns undefined if it can't be read. */
+  /** Returns undefined if the state can't be read. */
   read(state: string): Saved | undefined {
     const { shape } = this;
     const root = shape && rootOf(state);
@@ -308,10 +306,7 @@ function logIn(root: unknown, { path, entry, place, hasSentinel, baseTerm }: Log
   return isInteger(termBefore) ? { entries, base, baseTerm: termBefore } : undefined;
 }
 
-/**
- * Returns the snapshot's term. If the dummy entry has term 0 and a separate field holds that term, the program may use only the
- * field.
- */
+/** Returns the snapshot's term. A program that keeps it in a separate field may leave the dummy entry's term at 0. */
 function termInUse(ofSentinel: number | undefined, ofField: unknown): unknown {
   return ofSentinel === undefined || (ofSentinel === 0 && isInteger(ofField)) ? ofField : ofSentinel;
 }

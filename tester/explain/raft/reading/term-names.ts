@@ -1,4 +1,3 @@
-/** Finds term fields using the program's own word for "term". */
 import { nameAt } from "./json";
 
 /**

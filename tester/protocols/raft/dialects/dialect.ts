@@ -24,10 +24,7 @@ export interface Dialect extends Protocol {
   handout: readonly HandoutChange[];
 }
 
-/**
- * The differences from standard Raft. The first law checks the changed rule, and its title is the start of the rule's
- * description.
- */
+/** The differences from standard Raft. The first law checks the changed rule, and its title begins the rule's text. */
 interface Changed extends Partial<Pick<Dialect, "without" | "differences" | "voting" | "topics">> {
   name: string;
   laws: readonly [Law, ...Law[]];
@@ -35,7 +32,6 @@ interface Changed extends Partial<Pick<Dialect, "without" | "differences" | "vot
   explanation: string;
   /** The handout's bullet after which the rule is inserted. */
   after: Pick<HandoutChange, "file" | "find">;
-  /** Further edits to the handout. */
   handout?: readonly HandoutChange[];
 }
 

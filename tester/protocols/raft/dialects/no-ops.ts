@@ -18,7 +18,7 @@ interface Latest {
 class FirstCommands {
   private readonly asked = new Map<NodeId, JsonText>();
   private readonly begun = new Set<number>();
-  /** Maps an index and command to its term. The term is undefined if the same pair was also accepted as a later command. */
+  /** Maps `index command` to the term whose first command that was, or to undefined if it also was a later command of a term. */
   private readonly taken = new Map<string, number | undefined>();
 
   ask({ server, command }: EventOf<"start">): void {
@@ -32,8 +32,7 @@ class FirstCommands {
     this.begun.add(term);
   }
 
-  /** Returns the term whose first command is the applied entry. Returns undefined if the entry isn't the first command of a
-   * term, or if several terms accepted the same command at its index. */
+  /** Returns the term whose first command is being applied, or undefined if this may be a later command of some term. */
   termOf({ index, command }: EventOf<"apply">): number | undefined {
     return this.taken.get(`${index} ${canonical(command)}`);
   }

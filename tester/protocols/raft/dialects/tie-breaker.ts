@@ -3,9 +3,7 @@ import type { Law } from "../../../laws/law";
 import { HALF } from "../../../engine/cluster/demands";
 import { dialect } from "./dialect";
 
-/**
- * Rewords the unmet demands that are specific to this dialect: the half that includes S0 must elect a leader and commit entries.
- */
+/** Reports under this law's name when the half of the cluster that includes S0 elects no leader or commits nothing. */
 const server0BreaksTies: Law = {
   name: "server-0-breaks-ties",
   title: "Server 0 breaks ties",
@@ -26,7 +24,7 @@ const server0BreaksTies: Law = {
 export const tieBreaker = dialect({
   name: "raft-tie-breaker",
   laws: [server0BreaksTies],
-  // That diagnosis rule counts acknowledgments without checking who sent them.
+  // The diagnosis checks this rule by counting acknowledgments, and doesn't know that S0's counts double.
   without: ["majority-commits"],
   voting: { votes: (server, servers) => (server === 0 && servers % 2 === 0 ? 2 : 1) },
   explanation:

@@ -1,7 +1,7 @@
 import { nameOf, secondsOf, type NodeId } from "../../../engine/trace/event";
 import type { Law } from "../../../laws/law";
 
-/** A server's leadership in one term. */
+/** When a server first led a term. */
 interface Reign {
   incarnation: number;
   atUs: number;

@@ -4,14 +4,12 @@ import type { Majority } from "../../../engine/trace/majority";
 import type { HappenedBefore } from "../../../laws/happened-before";
 import type { Finding, Law } from "../../../laws/law";
 
-/** A server's current term. */
 interface Standing {
   term: number;
-  /** The epoch in which the server entered that term. It couldn't have requested votes for the term any earlier. */
+  /** The server's logical time (see HappenedBefore) when it entered the term. It can't have requested votes any earlier. */
   epoch: number;
 }
 
-/** Records how a server entered a term. */
 interface TermArrival {
   server: NodeId;
   epoch: number;
@@ -43,7 +41,6 @@ class TermArrivals {
     if (arrival !== undefined) arrival.isSilent = false;
   }
 
-  /** Records that a server reports a term. */
   see(server: NodeId, { term, epoch }: Standing): void {
     const isHidden = this.restarted.delete(server);
     if (isHidden) this.forgetAfter(server, term);
@@ -63,7 +60,6 @@ class TermArrivals {
       for (const arrival of arrivals) if (term > savedTerm && arrival.server === server) arrival.isSilent = false;
   }
 
-  /** Whether the server could have voted in the term. */
   canVote(server: NodeId, term: number): boolean {
     return !this.byTerm.get(term)?.some((each) => each.server === server && each.isSilent);
   }
@@ -86,7 +82,7 @@ export const electedByAMajority: Law = {
   kinds: ["boot", "send", "state", "crash", "end"],
   fold: ({ servers }, before, majority) => {
     const standings = new Map<NodeId, Standing>();
-    /** The epochs of turns that a crash interrupted before they reported a term. */
+    /** The logical time of each server's turn that a crash interrupted before it reported a term. */
     const cut = new Map<NodeId, number>();
     const arrivals = new TermArrivals(before);
     /** The terms that had a leader, split by whether a majority had learned of the term or campaigned in it. */

@@ -10,9 +10,7 @@ const SAVED_WITHIN_US = 1_000_000;
 interface Shown {
   term: number;
   sinceUs: number;
-  /**
-   * The highest term that must survive a crash, because the server was still sending messages long after it entered that term.
-   */
+  /** The highest term that must survive a crash, because the server was still sending messages long after entering it. */
   lasting: number;
   /** The highest term before a crash. The server may lose it, unless it has sent it to another server. */
   lost: number;

@@ -72,7 +72,6 @@ export class ToldTerms {
   }
 }
 
-/** Returns each number in a JSON value, with its path. */
 function numbersIn(value: unknown, way: string): [string, number][] {
   if (typeof value === "number") return [[way, value]];
   if (typeof value !== "object" || value === null) return [];

@@ -1,6 +1,4 @@
-/**
- * Tracks how much of each leader's log its followers have acknowledged, which is the upper bound for matchIndex (Raft Figure 2).
- */
+/** Tracks how much of each leader's log its followers have acknowledged: the upper bound for matchIndex (Figure 2). */
 import type { NodeId } from "../../../../engine/trace/event";
 import { NOTHING, lastIndex } from "../../saved-state";
 import type { Seen, SeenCall } from "../../seen";
@@ -28,7 +26,6 @@ class Tally {
     return others.map(([, index]) => index).sort((a, b) => b - a);
   }
 
-  /** Returns the servers that have acknowledged an index. */
   holders(leader: NodeId, term: number, index: number): NodeId[] {
     return this.of(leader, term).flatMap(([server, upTo]) => (upTo >= index ? server : []));
   }
@@ -64,10 +61,7 @@ export class Acknowledgements {
   }
 }
 
-/**
- * Returns the index that a heartbeat reply confirms. If duplicates got different replies, assumes the follower's whole log is
- * confirmed.
- */
+/** Returns the index that a heartbeat reply confirms. If duplicates got different replies, it assumes the whole log. */
 function confirmedBy({ send, reply }: SeenCall, world: World): number {
   if (reply === undefined || reply.upTo !== undefined || reply.term !== undefined) return reply?.upTo ?? 0;
   return lastIndex(world.server(send.to).disk ?? NOTHING);

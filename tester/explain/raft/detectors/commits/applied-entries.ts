@@ -11,10 +11,7 @@ export class AppliedEntries extends Detector {
   private readonly knowledge = new Map<NodeId, CommitKnowledge>();
   /** The event in which each server last applied an entry or a snapshot. */
   private readonly appliedAt = new Map<NodeId, number>();
-  /**
-   * The last snapshot that each server received. For some languages, the trace doesn't show whether Raft delivers an old
-   * snapshot.
-   */
+  /** The last snapshot that each server received. In Go, the trace doesn't show whether Raft delivers an old snapshot. */
   private readonly installs = new Map<NodeId, { n: number; index: number }>();
 
   constructor(
@@ -92,10 +89,7 @@ export class AppliedEntries extends Detector {
     this.report("commit-to-the-last-new-entry", apply, [now.id], what, more);
   }
 
-  /**
-   * Reports an entry that was applied despite a log mismatch. If it is applied in a later turn than the request, there is no
-   * reply to cite.
-   */
+  /** Reports an entry that was applied despite a log mismatch. If that happens in a later turn, there is no reply to cite. */
   private reportMismatch(apply: EventOf<"apply">, lacking: { index: number; from: NodeId }, scene: Scene): void {
     const { now, turn, world } = scene;
     const from = this.name(lacking.from);

@@ -27,9 +27,7 @@ export class CommitKnowledge {
     this.commit = Math.max(this.commit, index);
   }
 
-  /**
-   * Records a request. `isMerged` means that it queued up during a pause, so the server's term and log at the time are unknown.
-   */
+  /** `isMerged` means that the request queued up during a pause, so the server's term and log at the time are unknown. */
   hear({ request, send }: SeenCall, now: Seen, isMerged: boolean): void {
     if (request === undefined || request.kind === "vote" || request.term < (isMerged ? 0 : now.term)) return;
     if (request.kind === "install") {

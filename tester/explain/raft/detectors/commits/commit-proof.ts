@@ -1,4 +1,3 @@
-/** Decides whether an entry was provably committed too early. */
 import type { NodeId } from "../../../../engine/trace/event";
 import type { Finding } from "../../findings";
 import { mayCarryMore } from "../../message";
@@ -6,8 +5,8 @@ import { lastIndex, termOfEntry } from "../../saved-state";
 import type { World } from "../../world";
 
 /**
- * If a majority may have stored the entry, the leader may have learned that from a message that we can't read. The finding is
- * then certain only if the same event breaks the law.
+ * Decides whether an early commit is proven. If a majority may have stored the entry, the leader may have learned that from a
+ * message that we can't read. The finding is then certain only if the same event also violates the law.
  */
 export function proofOf(world: World, leader: NodeId, index: number): Pick<Finding, "provenBy"> {
   const others = Array.from({ length: world.servers }, (_, id) => id).filter((id) => id !== leader);

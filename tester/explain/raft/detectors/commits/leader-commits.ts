@@ -15,11 +15,10 @@ import { proofOf } from "./commit-proof";
 /** An applied entry that too few servers have acknowledged. */
 interface EarlyCommit {
   apply: EventOf<"apply">;
-  /** The leader's term. */
   term: number;
   /** The other servers that have acknowledged the index. */
   holders: NodeId[];
-  /** The first words of the finding's message. */
+  /** The start of the finding's sentence. */
   commits: string;
 }
 

@@ -1,6 +1,4 @@
-/**
- * Checks that a server votes for one candidate per term, and keeps that vote for the whole term, even across a crash (Raft §5.2).
- */
+/** Checks that a server votes for one candidate per term, and keeps that vote even across a crash (Raft §5.2). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { VoteRequest } from "../../message";
 import type { Seen } from "../../seen";
@@ -22,7 +20,6 @@ export class OneVote extends Detector {
   /** The `server term` keys for which a save showed that the vote was gone. */
   private readonly cleared = new Set<string>();
 
-  /** Returns the first vote that a server cast in a term. */
   voteOf(server: NodeId, term: number): Vote | undefined {
     return this.votes.get(`${server} ${term}`);
   }

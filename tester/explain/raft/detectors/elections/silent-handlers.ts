@@ -5,7 +5,7 @@ import type { SeenCall } from "../../seen";
 import type { World } from "../../world";
 import { Detector } from "../detector";
 
-/** The number of unanswered requests that rules out a coincidence. */
+/** This many unanswered requests can't be a coincidence. */
 const REPEATS_MIN = 3;
 /** The longest that a handler may reasonably block. */
 const WAIT_MAX_US = 1_000_000;
@@ -36,7 +36,6 @@ export class SilentHandlers extends Detector {
   }
 }
 
-/** Returns a key for a message's sender, receiver and time. */
 function sentAs(from: NodeId, to: NodeId, atUs: number): string {
   return `${from} ${to} ${atUs}`;
 }

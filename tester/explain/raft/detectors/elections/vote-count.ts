@@ -56,7 +56,7 @@ export class VoteCount extends Detector {
     if (!isElected && !isExcused) this.reportTooFewVotes(state, voters.length, scene);
   }
 
-  /** Records the vote that completes a majority. */
+  /** Notes when a vote completes a majority. */
   override end({ now, turn, call, world }: Scene): void {
     if (turn.trigger.kind !== "return" || turn.isCut || call?.request?.kind !== "vote" || !world.hasVotes) return;
     const { term } = call.request;
@@ -110,7 +110,7 @@ export class VoteCount extends Detector {
   }
 }
 
-/** Whether getState later reports the server as leader. A server that is holding its lock can't report that immediately. */
+/** Whether getState later reports the server as leader. It can't do so at once if the server is holding its lock. */
 function leadsLater({ events }: World, { at, term }: Elected): boolean {
   return events.some(
     (each) => each.kind === "state" && each.server === at.server && each.isLeader && each.term === term,

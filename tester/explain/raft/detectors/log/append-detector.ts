@@ -1,11 +1,9 @@
-/** The base class of the detectors that compare AppendEntries with the follower's log. */
 import type { EventOf } from "../../../../engine/trace/event";
 import type { AppendRequest } from "../../message";
 import type { RuleName } from "../../rule";
 import type { SeenCall } from "../../seen";
 import { Detector } from "../detector";
 
-/** An AppendEntries and the follower's reply. */
 export interface AnsweredAppend {
   call: SeenCall;
   request: AppendRequest;

@@ -1,6 +1,4 @@
-/**
- * Checks that a follower replies with success only after saving the previous entry and the new entries, unaltered (Raft §5.3).
- */
+/** Checks that a follower reports success only if it has saved the previous entry and the new ones, unaltered (§5.3). */
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { SeenEntry } from "../../message";

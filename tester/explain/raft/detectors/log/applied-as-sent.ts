@@ -1,6 +1,4 @@
-/**
- * Checks that a follower applies the command that its leader sends for an index. Later leaders have all committed entries (§5.4).
- */
+/** Checks that a follower applies the command that its leader sends for that index. Every leader has all committed entries. */
 import { brief } from "../../../../engine/trace/brief";
 import { canonical } from "../../../../engine/trace/canonical";
 import type { EventOf } from "../../../../engine/trace/event";

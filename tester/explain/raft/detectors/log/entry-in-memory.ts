@@ -1,13 +1,12 @@
-/** Uses later events to determine whether a server had an entry in memory that wasn't on its disk. */
 import type { EventOf, TraceEvent } from "../../../../engine/trace/event";
 import { savedEntry } from "../../saved-state";
 import type { Seen } from "../../seen";
 import type { World } from "../../world";
 
 /**
- * Whether the server had the entry, judging by the next event in the same incarnation that depends on it: an apply or a save at
- * that index, or a reply to entries right after it. Returns undefined if there is no such event, or if another message may have
- * changed the entry first.
+ * Whether a server had an entry in memory that wasn't on its disk. The next event that depends on the entry decides: an apply or
+ * a save at that index, or a reply to entries right after it. Returns undefined if there is no such event before a crash, or if
+ * another message may have changed the entry first.
  */
 export function isInMemory(world: World, { id }: Seen, from: number, index: number, term: number): boolean | undefined {
   const sent = commandOf(world, index, term);

@@ -1,6 +1,4 @@
-/**
- * Checks that a rejected AppendEntries leaves the log unchanged, and that a successful one removes only conflicts (Raft §5.3).
- */
+/** Checks that a rejected AppendEntries changes nothing, and that a successful one removes only conflicts (Raft §5.3). */
 import type { Findings } from "../../findings";
 import { savedEntry, lastIndex, termOfEntry, type Saved } from "../../saved-state";
 import { isSettled } from "../../seen";

@@ -1,7 +1,4 @@
-/**
- * Checks the log rules (Raft §5.3) against the entries that a server has confirmed. This is for programs that save nothing, or
- * whose saved state can't be read.
- */
+/** Checks the log rules (Raft §5.3) against the entries that a server has confirmed, if no readable save shows its log. */
 import type { EventOf } from "../../../../engine/trace/event";
 import { isOfTurn, type Seen } from "../../seen";
 import type { Scene } from "../../world";

@@ -1,7 +1,4 @@
-/**
- * Checks that a leader sends entries from its own log. A leader only appends, so it still has everything it saved in its term
- * (§5.3).
- */
+/** Checks that a leader sends entries from its own log, which it never truncates during its term (Raft §5.3). */
 import { brief } from "../../../../engine/trace/brief";
 import { canonical } from "../../../../engine/trace/canonical";
 import type { EventOf, JsonText } from "../../../../engine/trace/event";
@@ -37,9 +34,7 @@ export class SentEntries extends Detector {
     }
   }
 
-  /**
-   * Describes the problem if a leader has sent the same command at another index, although it was passed to `start` only once.
-   */
+  /** Describes the problem if a leader sends a command at a second index, although the command was started only once. */
   private otherIndex(reign: string, { command }: SeenEntry, index: number, world: World): string | undefined {
     if (command === undefined || world.timesStarted(command) !== 1) return undefined;
     const first = this.sentAt.get(`${reign} ${command}`) ?? index;

@@ -1,6 +1,4 @@
-/**
- * Checks that a server saves its term, its vote and a leader's snapshot before it replies (Raft §5.6). For log entries, see log/.
- */
+/** Checks that a server saves its term, its vote and a leader's snapshot before it replies (Raft §5.6). */
 import type { EventOf } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
 import { lastIndex } from "../../saved-state";

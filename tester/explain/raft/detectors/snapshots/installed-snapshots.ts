@@ -1,7 +1,4 @@
-/**
- * Checks that a leader's snapshot replaces the entries it covers, and that later entries stay only if the log matches (Figure
- * 13).
- */
+/** Checks that a leader's snapshot replaces what it covers, and that later entries stay only if the log matches (Figure 13). */
 import type { EventOf } from "../../../../engine/trace/event";
 import { parseJson } from "../../../../engine/trace/json-text";
 import type { InstallRequest } from "../../message";

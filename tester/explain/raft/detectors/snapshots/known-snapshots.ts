@@ -1,11 +1,10 @@
-/** State shared by the snapshot detectors. */
 import type { NodeId } from "../../../../engine/trace/event";
 import type { Findings } from "../../findings";
 import { keepsTail } from "../../kept-tail";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
 
-/** Records the snapshots of a run. It reports no findings. */
+/** Records the snapshots of a run for the other snapshot detectors. It reports no findings. */
 export class KnownSnapshots extends Detector {
   private readonly indices = new Map<string, number>();
   private isTailKept: boolean | undefined;

@@ -31,7 +31,6 @@ export class LogCuts extends Detector {
   }
 }
 
-/** Returns the message for a server that discarded entries although its log matched the leader's snapshot. */
 export function discardedEntriesText(name: string, had: Saved, has: Saved): string {
   return `${name} installs a snapshot up to index ${has.base} and discards its entries from index ${lastIndex(has) + 1} to ${lastIndex(had)}, although its log matches the snapshot`;
 }
@@ -49,10 +48,7 @@ function isOwnSnapshot({ turn: { trigger, waited }, now, call }: Scene, had: Sav
   return request?.kind !== "install" && (request?.kind !== "append" || request.prevLogIndex >= lastIndex(had));
 }
 
-/**
- * Whether a matching snapshot was queued during a pause. Other queued messages can't have removed entries from that leader's
- * term.
- */
+/** Whether a matching snapshot arrived during a pause. The other queued messages can't have removed its leader's entries. */
 function isInstalledInPause({ turn, world }: Scene, had: Saved, has: Saved): boolean {
   return turn.waited.some((each) => {
     const request = each.kind === "deliver" ? world.requestOf(each) : undefined;

@@ -4,9 +4,7 @@ import type { Scene } from "../../world";
 import { SnapshotDetector } from "./known-snapshots";
 
 export class UnsavedSnapshots extends SnapshotDetector {
-  /**
-   * For each server, a save that omitted a snapshot it had just received. Another save at the same instant may still include it.
-   */
+  /** Each server's save that omitted a snapshot it had just received. Another save at the same instant may still include it. */
   private readonly unsaved = new Map<NodeId, { at: EventOf<"save">; index: number }>();
 
   protected override onSave(save: EventOf<"save">, { turn: { trigger }, now }: Scene): void {
@@ -22,9 +20,7 @@ export class UnsavedSnapshots extends SnapshotDetector {
     }
   }
 
-  /**
-   * A restarted server resumes at the start of its saved log. That is too early if the state doesn't record the snapshot's index.
-   */
+  /** A restarted server resumes at the start of its saved log, which is too early if the state lacks the snapshot's index. */
   protected override onApply(apply: EventOf<"apply">, { now, world }: Scene): void {
     const { index } = apply;
     const { booted, save } = now;

@@ -17,8 +17,7 @@ interface HigherTermReply {
 
 export class HigherTerm extends Detector {
   /**
-   * A `server candidate term` key for each request received. Leaders count too, because a server may record its leader as its
-   * vote.
+   * A key `server sender term` for each request received. Leaders count too, because a server may save its leader as its vote.
    */
   private readonly asked = new Set<string>();
   /** Replies to check at the leader's first turn after this instant, because it may handle simultaneous replies together. */
@@ -79,10 +78,7 @@ export class HigherTerm extends Detector {
   }
 }
 
-/**
- * Whether a server that votes for itself may be starting an election. That is ruled out if the term came from the current
- * message.
- */
+/** Whether a server that votes for itself may be starting an election. It isn't if it got the term from this message. */
 function mayBeCandidate(scene: Scene, term: number): boolean {
   const { turn, call, now } = scene;
   const isOwnRequest = turn.trigger.kind === "return" && call?.request?.term === term;

@@ -8,7 +8,7 @@ import { Detector } from "../detector";
 export const PATIENCE_US = 100_000;
 
 export class Leadership extends Detector {
-  /** The time of the last reply that a server received from a peer, keyed by `server other`. */
+  /** The time of the last reply that a server received from a peer, keyed by `server peer`. */
   private readonly answeredUs = new Map<string, number>();
   /** The turn in which each server last changed its term or role. */
   private readonly changedAt = new Map<NodeId, number>();
@@ -67,7 +67,6 @@ export class Leadership extends Detector {
   }
 }
 
-/** Whether the server requests a vote or a pre-vote in this turn. */
 export function asksForVotes({ turn, world }: Scene): boolean {
   return turn.effects.some((each) => each.kind === "send" && world.requestOf(each)?.kind === "vote");
 }

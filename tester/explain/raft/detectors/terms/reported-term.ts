@@ -30,7 +30,7 @@ export class ReportedTerm extends Detector {
 
   private checkLeader({ turn, now, world }: Scene): void {
     const send = firstIn(turn, "send");
-    // The readers treat a request with a later term as unreadable, so read the field directly.
+    // reading/ treats a request with a later term as unreadable, so we read the field directly.
     const { term } = send === undefined || send.to >= world.servers ? { term: 0 } : paperFieldsOf(send.args);
     if (typeof term === "number" && term > now.term)
       this.blame(send!, `sends a request with term ${term}, while getState says that it leads term ${now.term}`);
