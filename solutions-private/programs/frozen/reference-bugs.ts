@@ -6,7 +6,7 @@ export const frozen: readonly Mutant[] = [
     name: "refusals-counted-as-votes",
     lab: "2a",
     rule: "majority-elects",
-    sin: "Every reply to a RequestVote counts as a vote, refusals too.",
+    sin: "A candidate counts every reply to a RequestVote as a vote, even a refusal.",
     source: "Raft §5.2, Figure 2 (Candidates)",
     changes: [
       {
@@ -38,7 +38,7 @@ export const frozen: readonly Mutant[] = [
     name: "heartbeat-does-not-reset-the-timer",
     lab: "2a",
     rule: "heartbeats-keep-the-peace",
-    sin: "A follower's election timer runs on, whether it hears its leader or not.",
+    sin: "A follower doesn't reset its election timer when it hears from its leader.",
     source: "Raft §5.2, Figure 2 (Followers)",
     changes: [
       {
@@ -51,7 +51,7 @@ export const frozen: readonly Mutant[] = [
     name: "asks-with-the-term-it-runs-in",
     lab: "2b",
     rule: "request-vote-tells-the-own-log",
-    sin: "A candidate says that its last entry is of the term for which it runs.",
+    sin: "A candidate sends the term of its election as the term of its last entry.",
     source: "Raft §5.4.1, Figure 2 (RequestVote)",
     changes: [{ find: `      lastLogTerm: this.lastLogTerm(),`, replace: `      lastLogTerm: this.currentTerm,` }],
   },
@@ -59,7 +59,7 @@ export const frozen: readonly Mutant[] = [
     name: "previous-term-is-the-leaders-own",
     lab: "2b",
     rule: "append-tells-the-own-log",
-    sin: "AppendEntries says of the entry before its own that it is of the leader's term, unless there is none.",
+    sin: "A leader sends its current term as prevLogTerm, unless there is no previous entry.",
     source: "Raft §5.3, Figure 2 (AppendEntries)",
     changes: [
       {
@@ -88,7 +88,7 @@ export const frozen: readonly Mutant[] = [
     name: "leader-does-not-count-itself",
     lab: "2b",
     rule: "majority-commits",
-    sin: "A leader wants a majority of copies beside its own: it needs one follower more than there may be.",
+    sin: "A leader doesn't count its own copy toward a majority, so it needs one follower too many.",
     source: "Raft §5.3, Figure 2 (Leaders)",
     changes: [
       {
@@ -102,7 +102,7 @@ export const frozen: readonly Mutant[] = [
     name: "follower-keeps-what-it-is-asked-to-start",
     lab: "2b",
     rule: "start-keeps-its-word",
-    sin: "A follower that is asked to start a command says no, and appends it to its log.",
+    sin: "On a follower, start reports that the server isn't the leader, but appends the command to the log anyway.",
     source: "Raft §5.3, Figure 2 (Leaders)",
     changes: [
       {
@@ -147,7 +147,7 @@ export const frozen: readonly Mutant[] = [
     name: "restored-entries-take-the-current-term",
     lab: "2c",
     rule: "restored-as-saved",
-    sin: "After a restart all entries are of the term in which the server was.",
+    sin: "After a restart, a server gives all its entries the term that it was in.",
     source: "Raft §5.6, Figure 2 (log[])",
     changes: [
       {

@@ -5,7 +5,7 @@ export const applying: readonly Mutant[] = [
   {
     name: "two-appliers-at-once",
     lab: "2b",
-    sin: "Applying waits between reading lastApplied and moving it: two at once hand the same entry up twice.",
+    sin: "The code that applies entries waits between reading lastApplied and updating it, so two concurrent calls apply the same entry.",
     rule: "applied-once-in-order",
     source: "Raft §5.3, Figure 2 (Rules for All Servers)",
     changes: [
@@ -61,7 +61,7 @@ export const applying: readonly Mutant[] = [
   {
     name: "no-op-handed-up",
     lab: "2b",
-    sin: "A new leader adds an entry of its own, and the service gets it.",
+    sin: "A new leader appends an entry of its own, and delivers it to the service.",
     rule: "log-holds-commands-alone",
     source: "Raft §8; docs/students/interface.md#applych",
     changes: [
@@ -74,7 +74,7 @@ export const applying: readonly Mutant[] = [
   {
     name: "start-says-leader-as-candidate",
     lab: "2b",
-    sin: "start says that a candidate leads, and drops the command.",
+    sin: "On a candidate, start reports that the server is the leader, and drops the command.",
     rule: "start-keeps-its-word",
     source: "Raft §5.3; docs/students/interface.md#start-and-getstate",
     changes: [
@@ -104,7 +104,7 @@ export const applying: readonly Mutant[] = [
   {
     name: "start-gives-an-index-it-does-not-keep",
     lab: "2b",
-    sin: "start answers with the next index and appends a moment later: two calls get the same index.",
+    sin: "start returns the next index but appends the entry a moment later, so two calls get the same index.",
     rule: "start-keeps-its-word",
     source: "Raft §5.3; docs/students/interface.md#start-and-getstate",
     changes: [

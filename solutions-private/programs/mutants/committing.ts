@@ -19,7 +19,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "heartbeat-carries-no-commit",
     lab: "2b",
-    sin: "An empty AppendEntries doesn't tell the commit index: followers learn of the last commit with the next entry.",
+    sin: "An empty AppendEntries doesn't carry the commit index, so followers learn of a commit only with the next entry.",
     rule: "commit-told-to-followers",
     source: "Raft §5.3, Figure 2 (leaderCommit)",
     changes: [
@@ -63,7 +63,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "acks-counted-by-message",
     lab: "2b",
-    sin: "Successes are counted for each index without asking whose they are: one follower's two count twice.",
+    sin: "A leader counts successful replies instead of servers, so two replies from one follower count twice.",
     rule: "majority-commits",
     source: "Raft §5.3, Figure 2 (Rules for Leaders)",
     changes: [
@@ -88,7 +88,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "half-commits",
     lab: "2b",
-    sin: "Half of the servers commit an entry, which in an even cluster is no majority.",
+    sin: "Copies on half of the servers commit an entry, although half of an even-sized cluster isn't a majority.",
     rule: "majority-commits",
     source: "Raft §5.3",
     changes: [
@@ -114,7 +114,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "leader-commits-at-once",
     lab: "2b",
-    sin: "A leader commits an entry when it is started.",
+    sin: "A leader commits an entry as soon as start accepts it.",
     rule: "majority-commits",
     source: "Raft §5.3",
     changes: [
@@ -127,7 +127,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "commit-index-goes-back",
     lab: "2b",
-    sin: "An older leaderCommit takes commitIndex back, and entries are applied again from there.",
+    sin: "An older leaderCommit lowers commitIndex, and the entries after it are applied again.",
     rule: "commit-index-only-grows",
     source: "Raft §5.3, Figure 2 (commitIndex increases monotonically)",
     changes: [
@@ -241,7 +241,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "answer-counts-for-the-last-entry-only",
     lab: "2b",
-    sin: "An answer confirms only the last entry of its message. The ones before wait for answers of their own.",
+    sin: "A reply confirms only the last entry of its request, so the earlier entries wait for replies of their own.",
     rule: "majority-commits",
     source: "Raft §5.3, Figure 2 (Leaders)",
     report: "jgroups-extras/jgroups-raft#122",
@@ -328,7 +328,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "restarted-server-counts-as-another",
     lab: "2c",
-    sin: "Servers are known by a name that they draw at each start, and the leader counts copies by these names.",
+    sin: "A server picks a new random ID at each boot, and the leader counts copies by ID.",
     rule: "majority-commits",
     source: "Raft §5.3, Figure 2 (Leaders)",
     report: "jgroups-extras/jgroups-raft#24",

@@ -5,7 +5,7 @@ export const compactedLogs: readonly Mutant[] = [
   {
     name: "last-applied-not-moved-by-a-snapshot",
     lab: "2d",
-    sin: "A snapshot moves commitIndex and not lastApplied: entries that it covers are looked for in the log.",
+    sin: "A snapshot advances commitIndex but not lastApplied, so the server looks in the log for entries that the snapshot covers.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7, Figure 13",
     changes: [
@@ -18,7 +18,7 @@ export const compactedLogs: readonly Mutant[] = [
   {
     name: "conflict-cut-by-the-plain-index",
     lab: "2d",
-    sin: "Where an entry conflicts, the log is cut at its index, and not at its place after the snapshot: old entries stay.",
+    sin: "On a conflict, a follower truncates its log without subtracting the snapshot's offset, so old entries stay.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7",
     changes: [
@@ -31,7 +31,7 @@ export const compactedLogs: readonly Mutant[] = [
   {
     name: "conflict-looked-for-below-the-snapshot",
     lab: "2d",
-    sin: "The first entry of a conflicting term is looked for in the part of the log that a snapshot has replaced.",
+    sin: "A server searches for the first entry of a conflicting term in the part of the log that a snapshot has replaced.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7",
     changes: [{ find: `while (index > this.lastIncludedIndex + 1 && `, replace: `while (index > 1 && ` }],
@@ -56,7 +56,7 @@ export const compactedLogs: readonly Mutant[] = [
   {
     name: "term-of-the-last-entry-for-the-snapshot",
     lab: "2d",
-    sin: "A snapshot that is made takes the term of the log's last entry for that of the last entry it covers.",
+    sin: "A new snapshot records the term of the log's last entry instead of the term of the last entry that it covers.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7, Figure 12 (lastIncludedTerm)",
     changes: [
@@ -69,7 +69,7 @@ export const compactedLogs: readonly Mutant[] = [
   {
     name: "current-term-at-the-snapshot",
     lab: "2d",
-    sin: "The entry at lastIncludedIndex counts as one of the current term: a log that ends there looks newer than it is.",
+    sin: "The entry at lastIncludedIndex is given the current term, so a log that ends there looks newer than it is.",
     rule: "positions-count-the-snapshot",
     source: "Raft §5.4.1, §7",
     changes: [
@@ -82,7 +82,7 @@ export const compactedLogs: readonly Mutant[] = [
   {
     name: "last-included-term-not-saved",
     lab: "2d",
-    sin: "lastIncludedTerm isn't saved: after a restart the entry before the log is of term 0.",
+    sin: "lastIncludedTerm isn't saved, so after a restart the snapshot's last entry has term 0.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7",
     changes: [
@@ -92,7 +92,7 @@ export const compactedLogs: readonly Mutant[] = [
   {
     name: "index-moved-before-the-log-is-cut",
     lab: "2d",
-    sin: "lastIncludedIndex is moved first, and the log is then cut by the new offset.",
+    sin: "A server updates lastIncludedIndex first, and then uses the new offset to trim its log.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7; Students' Guide to Raft",
     changes: [
@@ -118,7 +118,7 @@ export const compactedLogs: readonly Mutant[] = [
   {
     name: "late-entries-below-the-snapshot",
     lab: "2d",
-    sin: "An AppendEntries that begins below the snapshot is stored at the wrong place, its covered entries included.",
+    sin: "A follower stores an AppendEntries that starts inside its snapshot at the wrong position, including the covered entries.",
     rule: "positions-count-the-snapshot",
     source: "Raft §5.3, §7",
     changes: [

@@ -38,7 +38,7 @@ export const countingVotes: readonly Mutant[] = [
   {
     name: "half-elects",
     lab: "2a",
-    sin: "Half of the servers elect a leader, which in an even cluster is no majority.",
+    sin: "Votes from half of the servers elect a leader, although half of an even-sized cluster isn't a majority.",
     rule: "majority-elects",
     source: "Raft §5.2",
     changes: [{ find: `return count > this.peers.length / 2;`, replace: `return count >= this.peers.length / 2;` }],
@@ -56,7 +56,7 @@ export const countingVotes: readonly Mutant[] = [
   {
     name: "majority-of-the-living",
     lab: "2a",
-    sin: "The majority is taken of the servers that answered, not of all.",
+    sin: "A candidate needs a majority of the servers that replied, rather than of all servers.",
     rule: "majority-elects",
     source: "Raft §5.2",
     changes: [

@@ -5,7 +5,7 @@ export const electionRestriction: readonly Mutant[] = [
   {
     name: "vote-without-up-to-date-check",
     lab: "2b",
-    sin: "A vote is given to a candidate with any log.",
+    sin: "A server grants its vote without comparing the candidate's log with its own.",
     rule: "vote-for-up-to-date-logs",
     source: "Raft §5.4.1",
     changes: [
@@ -40,7 +40,7 @@ export const electionRestriction: readonly Mutant[] = [
   {
     name: "up-to-date-by-either",
     lab: "2b",
-    sin: "A log counts as up-to-date when its last term is higher or it is as long, which needn't go together.",
+    sin: "A log counts as up to date if it has a higher last term or is at least as long, even if its last term is lower.",
     rule: "vote-for-up-to-date-logs",
     source: "Raft §5.4.1",
     changes: [
@@ -66,7 +66,7 @@ export const electionRestriction: readonly Mutant[] = [
   {
     name: "asks-with-its-commit-index",
     lab: "2b",
-    sin: "A candidate gives its commit index for the index of its last entry.",
+    sin: "A candidate sends its commit index instead of the index of its last entry.",
     rule: "request-vote-tells-the-own-log",
     source: "Raft §5.4.1, Figure 2 (RequestVote)",
     changes: [

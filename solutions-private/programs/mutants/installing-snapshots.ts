@@ -6,7 +6,7 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "stale-snapshot-rewinds",
     lab: "2d",
-    sin: "A snapshot that covers less than what has been applied is installed all the same.",
+    sin: "A server installs a snapshot that covers fewer entries than it has already applied.",
     rule: "old-snapshots-ignored",
     source: "Raft §7, Figure 13 (Receiver implementation)",
     changes: [
@@ -27,7 +27,7 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "entries-after-the-snapshot-thrown-away",
     lab: "2d",
-    sin: "A snapshot replaces the whole log, entries after it that were acknowledged included.",
+    sin: "A snapshot replaces the whole log, including later entries that the follower has acknowledged.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13 (6: retain log entries following it)",
     changes: [
@@ -58,7 +58,7 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "cut-one-entry-too-many",
     lab: "2d",
-    sin: "The first entry after the snapshot is cut off with those that it covers.",
+    sin: "A server discards the first entry after a snapshot together with the entries that the snapshot covers.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7",
     changes: [
@@ -71,7 +71,7 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "older-snapshot-cuts-again",
     lab: "2d",
-    sin: "A snapshot of an index that an earlier one covers cuts the log once more.",
+    sin: "A server trims its log again for a snapshot whose index an earlier snapshot already covers.",
     rule: "old-snapshots-ignored",
     source: "Raft §7; docs/students/interface.md#snapshots",
     changes: [
@@ -84,7 +84,7 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-after-the-state",
     lab: "2d",
-    sin: "A snapshot and the shortened log are saved one after the other, the log first.",
+    sin: "A server saves its shortened log first, and the snapshot in a separate save.",
     rule: "snapshot-saved-with-its-state",
     source: "Raft §7; docs/students/interface.md#persister",
     changes: [
@@ -97,7 +97,7 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "installed-snapshot-before-the-state",
     lab: "2d",
-    sin: "An installed snapshot is saved beside the old log first, and the new state after it.",
+    sin: "A server first saves an installed snapshot with its old log, and saves the new state only afterward.",
     rule: "snapshot-saved-with-its-state",
     source: "Raft §7; docs/students/interface.md#persister",
     changes: [
@@ -110,7 +110,7 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "installed-snapshot-not-saved",
     lab: "2d",
-    sin: "The state is saved after an InstallSnapshot, the snapshot isn't.",
+    sin: "After an InstallSnapshot, a server saves its state but not the snapshot.",
     rule: "snapshot-saved-with-its-state",
     source: "Raft §7, Figure 13 (5: save snapshot file)",
     changes: [
@@ -123,7 +123,7 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-in-flight-forgets-newer-entries",
     lab: "2d",
-    sin: "A snapshot that arrives after entries which it doesn't cover throws them away where its own last entry is already applied.",
+    sin: "A late snapshot whose last entry is already applied makes a follower discard the entries after it.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13 (Receiver implementation 6)",
     changes: [
@@ -140,7 +140,7 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "only-the-first-piece-can-be-needless",
     lab: "2d",
-    sin: "A server installs a snapshot although it has applied more since the first piece came.",
+    sin: "A server installs a snapshot although it has applied entries beyond it since the first chunk arrived.",
     rule: "old-snapshots-ignored",
     source: "Raft §7, Figure 13",
     changes: [

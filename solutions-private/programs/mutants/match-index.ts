@@ -18,7 +18,7 @@ export const matchIndex: readonly Mutant[] = [
   {
     name: "match-index-from-next-index",
     lab: "2b",
-    sin: "A success sets matchIndex to nextIndex−1, which has moved on since that message was sent.",
+    sin: "After a success, the leader sets matchIndex to nextIndex−1, although nextIndex has advanced since it sent the request.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3, Figure 2 (matchIndex)",
     changes: [
@@ -31,7 +31,7 @@ export const matchIndex: readonly Mutant[] = [
   {
     name: "match-index-from-the-log-end",
     lab: "2b",
-    sin: "A success sets matchIndex to the end that the leader's log has by the time of the reply.",
+    sin: "After a success, the leader sets matchIndex to the current end of its log instead of the end of the request.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3, Figure 2 (matchIndex)",
     changes: [
@@ -60,7 +60,7 @@ export const matchIndex: readonly Mutant[] = [
   {
     name: "match-index-from-the-newer-snapshot",
     lab: "2d",
-    sin: "A follower is credited with the snapshot that the leader has by the time of the reply, and not with the one that was sent.",
+    sin: "A leader credits a follower with its newest snapshot instead of the snapshot that it sent.",
     rule: "match-index-is-acknowledged",
     source: "Raft §7, Figure 13",
     changes: [

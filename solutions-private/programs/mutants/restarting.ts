@@ -69,7 +69,7 @@ export const restarting: readonly Mutant[] = [
   {
     name: "own-vote-not-read-back",
     lab: "2c",
-    sin: "A saved vote for itself is dropped on restart: the server is no candidate any more, and takes the vote for free.",
+    sin: "A restarted server drops a saved vote for itself because it is no longer a candidate, and so can vote again.",
     rule: "vote-survives-a-crash",
     source: "Raft §5.2, Figure 2 (State)",
     changes: [
@@ -189,7 +189,7 @@ export const restarting: readonly Mutant[] = [
   {
     name: "restart-applies-the-kept-tail-again",
     lab: "2d",
-    sin: "A server that restarts applies the entries again that its log has kept though the snapshot covers them.",
+    sin: "A restarted server reapplies entries that are still in its log, although its snapshot covers them.",
     rule: "restored-as-saved",
     source: "Raft §5.6, §7",
     report: "matrixorigin/matrixcube#488",

@@ -60,7 +60,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "term-of-a-candidate-not-saved",
     lab: "2c",
-    sin: "A server saves the term that it learns from a leader, but not that of a candidate which doesn't get its vote.",
+    sin: "A server saves a term that it learns from a leader, but not one from a candidate that it refuses to vote for.",
     rule: "saved-before-answered",
     source: "Raft §5.1, Figure 2 (State)",
     changes: [
@@ -103,7 +103,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "stored-entries-not-saved",
     lab: "2c",
-    sin: "A follower answers success for entries that it hasn't saved.",
+    sin: "A follower replies with success for entries that it hasn't saved.",
     rule: "saved-before-answered",
     source: "Raft §5.3, Figure 2 (State)",
     changes: [
@@ -116,7 +116,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "truncation-not-saved",
     lab: "2c",
-    sin: "A follower saves its log only when it has grown: one that was cut and filled up again keeps the old tail on disk.",
+    sin: "A follower saves its log only when it gets longer, so a log that was truncated and refilled keeps its old tail on disk.",
     rule: "saved-before-answered",
     source: "Raft §5.3, Figure 2 (Receiver implementation 3)",
     changes: [
@@ -132,7 +132,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "vote-answered-before-it-is-saved",
     lab: "2c",
-    sin: "A vote is answered first and saved a moment later.",
+    sin: "A server sends its vote first, and saves it a moment later.",
     rule: "saved-before-answered",
     source: "Raft Figure 2 (State: updated on stable storage before responding to RPCs)",
     changes: [
@@ -158,7 +158,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "saved-every-50-ms",
     lab: "2c",
-    sin: "Everything is saved by a ticker, and nothing waits for it.",
+    sin: "A timer saves the state periodically, and replies don't wait for it.",
     rule: "saved-before-answered",
     source: "Raft Figure 2 (State: updated on stable storage before responding to RPCs)",
     changes: [
@@ -218,7 +218,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "installed-snapshot-saved-a-moment-later",
     lab: "2d",
-    sin: "An InstallSnapshot is answered first and saved 5 ms later: what the leader counts on is lost with a crash.",
+    sin: "A follower replies to InstallSnapshot 5 ms before it saves the snapshot, so a crash loses what the leader relies on.",
     rule: "saved-before-answered",
     source: "Raft §7; Figure 2 (State: updated on stable storage before responding to RPCs)",
     changes: [
@@ -231,7 +231,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "vote-of-a-second-life-not-saved",
     lab: "2c",
-    sin: "A server that has been restarted saves no vote: it takes two crashes to show.",
+    sin: "After a restart, a server no longer saves its votes. It takes a second crash to expose this.",
     rule: "saved-before-answered",
     source: "Raft §5.6, Figure 2 (votedFor)",
     changes: [
@@ -249,7 +249,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "log-of-a-second-life-not-saved",
     lab: "2c",
-    sin: "A follower that has been restarted answers for entries that it doesn't save: it takes two crashes to show.",
+    sin: "After a restart, a follower confirms entries without saving them. It takes a second crash to expose this.",
     rule: "saved-before-answered",
     source: "Raft §5.6, Figure 2 (log[])",
     changes: [
@@ -396,7 +396,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "partly-known-message-not-saved",
     lab: "2c",
-    sin: "A follower that knows the first entries of a message adds the others, but doesn't save them.",
+    sin: "A follower that already has the first entries of a message appends the rest, but doesn't save them.",
     rule: "saved-before-answered",
     source: "Raft §5.6, Figure 2 (Persistent state)",
     report: "camunda/camunda#6784",
@@ -896,7 +896,7 @@ const afterAsking = unsaved
   .map((mutant) => ({
     ...mutant,
     name: `${mutant.name}-after-a-pre-vote`,
-    sin: `A server asks beforehand whether it could win. ${mutant.sin}`,
+    sin: `The servers use pre-vote. ${mutant.sin}`,
     changes: [...preVote, ...mutant.changes],
   }));
 

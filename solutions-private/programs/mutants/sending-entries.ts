@@ -5,7 +5,7 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "term-refusal-taken-for-mismatch",
     lab: "2b",
-    sin: "A refusal for the term is taken for a log mismatch: nextIndex walks down, to 0 and below.",
+    sin: "A leader treats a rejection of its term as a log mismatch, so nextIndex drops to 0 and below.",
     rule: "next-index-backs-up",
     source: "Raft §5.1, §5.3",
     changes: [
@@ -52,7 +52,7 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "sends-again-without-end",
     lab: "2b",
-    sin: "Every answer to an AppendEntries is followed by the next at once, whether there is news or not.",
+    sin: "A leader sends the next AppendEntries as soon as it gets a reply, even if it has nothing new to send.",
     rule: "sends-in-measure",
     source: "Raft §5.3; Students' Guide to Raft",
     changes: [
@@ -65,7 +65,7 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "retries-pile-up",
     lab: "2b",
-    sin: "Every call that is lost is tried again until it gets through, beside the heartbeats that come after it.",
+    sin: "A leader retries every lost RPC until it gets through, in addition to sending new heartbeats.",
     rule: "sends-in-measure",
     source: "Raft §5.3; Students' Guide to Raft",
     changes: [
@@ -78,7 +78,7 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "lost-answer-never-asked-again",
     lab: "2b",
-    sin: "When the answer to the last entries is lost, they aren't sent again, and a heartbeat's success says nothing of them.",
+    sin: "If the reply to the last entries is lost, the leader neither resends them nor learns from a heartbeat that they arrived.",
     rule: "next-index-backs-up",
     source: "Raft §5.3, §5.5",
     changes: [

@@ -6,7 +6,7 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "leader-sends-an-older-snapshot",
     lab: "2d",
-    sin: "A leader sends the snapshot that it had at its boot or made first, under the index of the newest.",
+    sin: "A leader sends its first snapshot, or the one that it booted with, but labels it with the index of its newest one.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     changes: [
@@ -23,7 +23,7 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "never-sends-a-snapshot",
     lab: "2d",
-    sin: "A leader that has dropped the entries which a follower needs sends it those that it still has.",
+    sin: "A leader that has discarded the entries that a follower needs sends its remaining entries instead of a snapshot.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7",
     changes: [
@@ -40,7 +40,7 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-only-to-who-has-nothing",
     lab: "2d",
-    sin: "A leader sends its snapshot where nextIndex is below lastIncludedIndex, and not where it is equal: that entry is gone too.",
+    sin: "A leader sends its snapshot if nextIndex is below lastIncludedIndex, but not if they are equal, although that entry is gone too.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7",
     changes: [
@@ -76,7 +76,7 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "pieces-of-a-snapshot-joined-twice",
     lab: "2d",
-    sin: "A piece of a snapshot that arrives again is added again.",
+    sin: "A follower appends a chunk of a snapshot again when a duplicate arrives.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     changes: [
@@ -87,7 +87,7 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "only-the-first-piece-is-known-by-name",
     lab: "2d",
-    sin: "A late piece of an older snapshot is added if its offset is the one that is due.",
+    sin: "A follower appends a late chunk of an older snapshot if it has the expected offset.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     changes: [...inPieces, { find: `if (this.pieces.name !== name)`, replace: `if (args.offset === 0)` }],

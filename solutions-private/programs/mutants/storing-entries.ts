@@ -6,7 +6,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "always-truncate",
     lab: "2b",
-    sin: "Everything after prevLogIndex is deleted before the entries are appended, without a conflict too.",
+    sin: "A follower deletes everything after prevLogIndex before it appends entries, even if nothing conflicts.",
     rule: "matching-entries-kept",
     source: "Raft §5.3, Figure 2 (AppendEntries 3)",
     changes: [
@@ -20,7 +20,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "heartbeat-truncates",
     lab: "2b",
-    sin: "Everything after prevLogIndex is deleted, by an empty AppendEntries too.",
+    sin: "A follower deletes everything after prevLogIndex, even for an empty AppendEntries.",
     rule: "matching-entries-kept",
     source: "Raft §5.3, Figure 2 (AppendEntries 3)",
     changes: [
@@ -33,7 +33,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "heartbeat-not-checked",
     lab: "2b",
-    sin: "An empty AppendEntries succeeds without a look at the previous entry.",
+    sin: "A follower accepts an empty AppendEntries without checking the entry at prevLogIndex.",
     rule: "previous-entry-checked",
     source: "Raft §5.3, Figure 2 (AppendEntries 2)",
     changes: [
@@ -50,7 +50,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "prev-term-not-checked",
     lab: "2b",
-    sin: "A previous entry of another term is taken for a match.",
+    sin: "A follower treats the entry at prevLogIndex as a match even if it has a different term.",
     rule: "previous-entry-checked",
     source: "Raft §5.3, Figure 2 (AppendEntries 2)",
     changes: [
@@ -63,7 +63,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "prev-index-past-the-end-accepted",
     lab: "2b",
-    sin: "Entries after a previous entry that the follower lacks are appended at its log's end.",
+    sin: "A follower that lacks the entry at prevLogIndex appends the new entries to the end of its log anyway.",
     rule: "previous-entry-checked",
     source: "Raft §5.3, Figure 2 (AppendEntries 2)",
     changes: [
@@ -93,7 +93,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "tail-kept-after-conflict",
     lab: "2b",
-    sin: "A conflicting entry is overwritten, and what follows the new entries stays.",
+    sin: "A follower overwrites a conflicting entry, but keeps its old entries after the new ones.",
     rule: "conflicts-removed",
     source: "Raft §5.3, Figure 2 (AppendEntries 3)",
     changes: [
@@ -106,7 +106,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "stale-append-refused-and-stored",
     lab: "2b",
-    sin: "An AppendEntries of an older term is refused, and its entries are stored all the same.",
+    sin: "A follower rejects an AppendEntries from an older term, but stores its entries anyway.",
     rule: "refusal-changes-nothing",
     source: "Raft §5.1, Figure 2 (AppendEntries 1)",
     changes: [
@@ -122,7 +122,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "refused-and-stored",
     lab: "2b",
-    sin: "An AppendEntries whose previous entry doesn't match is refused, and its entries are stored all the same.",
+    sin: "A follower rejects an AppendEntries that doesn't match at prevLogIndex, but stores its entries anyway.",
     rule: "refusal-changes-nothing",
     source: "Raft §5.3, Figure 2 (AppendEntries 2)",
     changes: [
@@ -137,7 +137,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "only-the-first-entry-compared",
     lab: "2b",
-    sin: "Entries are taken for stored when the first of them matches, though a conflict comes later in the same message.",
+    sin: "If the first entry of a message matches, a follower assumes that it has them all, even if a later one conflicts.",
     rule: "conflicts-removed",
     source: "Raft §5.3, Figure 2 (AppendEntries 3)",
     changes: [
@@ -155,7 +155,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "only-the-last-entry-compared",
     lab: "2b",
-    sin: "Entries are taken for stored when the log already reaches as far as they do.",
+    sin: "A follower assumes that it has a message's entries if its log is already long enough.",
     rule: "conflicts-removed",
     source: "Raft §5.3, Figure 2 (AppendEntries 3)",
     changes: [
@@ -223,7 +223,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "refusal-cuts-back-to-the-commit-index",
     lab: "2b",
-    sin: "A follower that refuses entries removes all of its own that it doesn't know as committed.",
+    sin: "A follower that rejects entries removes all of its own entries that it doesn't know to be committed.",
     rule: "refusal-changes-nothing",
     source: "Raft §5.3, Figure 2 (AppendEntries 2, 3)",
     report: "vesoft-inc/nebula#2483, vesoft-inc/nebula#5905",
@@ -301,7 +301,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "conflicts-removed-one-by-one",
     lab: "2c",
-    sin: "Entries that conflict are removed from the front, with a save after each: a crash in between moves the rest.",
+    sin: "A follower removes conflicting entries from the front and saves after each one, so a crash in between shifts the rest.",
     rule: "conflicts-removed",
     source: "Raft §5.3, §5.6, Figure 2 (AppendEntries 3)",
     report: "baidu/braft#119",
@@ -378,7 +378,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "last-entry-takes-the-term-of-the-leaders",
     lab: "2b",
-    sin: "A follower whose last entry has another term than the leader's at that index refuses, but notes the leader's term for it.",
+    sin: "A follower whose last entry conflicts with the leader's rejects the request, but gives that entry the leader's term for it.",
     rule: "refusal-changes-nothing",
     source: "Raft §5.3, Figure 2 (AppendEntries 2, 3)",
     report: "nats-io/nats-server#5957",

@@ -34,7 +34,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "higher-term-in-append-not-adopted",
     lab: "2a",
-    sin: "A follower heeds a leader of a higher term and stays in its own term.",
+    sin: "A follower obeys a leader with a higher term, but stays in its own term.",
     rule: "higher-term-adopted",
     source: "Raft §5.1, Figure 2 (Rules for All Servers)",
     changes: [
@@ -61,7 +61,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "older-term-in-reply-adopted",
     lab: "2a",
-    sin: "A candidate adopts any other term that a late reply carries, an older one too.",
+    sin: "A candidate adopts any different term in a late reply, even an older one.",
     rule: "terms-only-grow",
     source: "Raft §5.1",
     changes: [
@@ -87,7 +87,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "votes-in-a-past-term",
     lab: "2a",
-    sin: "A late RequestVote of a term that the server has left is granted in that term, whoever got its vote then.",
+    sin: "A server grants a late RequestVote for a term that it has left, regardless of how it voted in that term.",
     rule: "lower-term-refused",
     source: "Raft §5.1, Figure 2 (RequestVote 1)",
     changes: [
@@ -106,7 +106,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "stale-vote-replies-counted",
     lab: "2a",
-    sin: "Votes granted in an older term count, and make the server leader of the present one.",
+    sin: "A candidate counts votes from an older term, and they make it leader of the current term.",
     rule: "stale-replies-ignored",
     source: "Raft §5.2",
     changes: [
@@ -141,7 +141,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "stale-append-replies-acted-on",
     lab: "2b",
-    sin: "A leader acts on a reply to an AppendEntries that it sent in an earlier leadership.",
+    sin: "A leader acts on a reply to an AppendEntries that it sent when it led an earlier term.",
     rule: "stale-replies-ignored",
     source: "Raft §5.3, Figure 2 (matchIndex)",
     changes: [
@@ -154,7 +154,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "stale-append-accepted",
     lab: "2b",
-    sin: "An AppendEntries of an older term is handled as if it were the leader's.",
+    sin: "An AppendEntries from an older term is handled as if it came from the current leader.",
     rule: "lower-term-refused",
     source: "Raft §5.1, Figure 2 (AppendEntries 1)",
     changes: [
@@ -167,7 +167,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "leader-state-used-after-a-wait",
     lab: "2b",
-    sin: "A message is put together a moment after it was decided on, without asking whether the server still leads.",
+    sin: "A leader builds a message shortly after deciding to send it, without checking that it is still the leader.",
     rule: "leader-steps-down",
     source: "Raft §5.1, §5.3",
     changes: [
@@ -195,7 +195,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "reply-counts-for-the-leader-of-now",
     lab: "2b",
-    sin: "A success is credited to whoever leads now in the reply's term or a later one: the guard looks at the role alone after a second election won.",
+    sin: "A leader checks only its role when a successful reply arrives, so after it is re-elected it counts replies from its earlier term.",
     rule: "stale-replies-ignored",
     source: "Raft §5.3, Figure 2 (matchIndex)",
     changes: [
@@ -296,7 +296,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "pre-votes-within-one-term",
     lab: "2a",
-    sin: "Answers to pre-votes count only from servers of the same term, and nobody learns a term from them.",
+    sin: "Pre-vote replies count only if they come from the same term, and no server adopts a higher term from them.",
     rule: "higher-term-adopted",
     source: "Raft §5.1, Ongaro's thesis §9.6",
     report: "canonical/raft#279",
@@ -398,7 +398,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "heeds-only-whom-it-voted-for",
     lab: "2b",
-    sin: "A server that has voted in a term heeds no other leader in it than the one that it voted for.",
+    sin: "After a server has voted in a term, it ignores that term's leader unless it voted for that server.",
     rule: "candidate-yields",
     source: "Raft §5.2, Figure 2 (Candidates)",
     report: "sile/noraft#24",

@@ -45,7 +45,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "timeout-without-randomness",
     lab: "2a",
-    sin: "All servers have the same election timeout, again and again.",
+    sin: "All servers always use the same election timeout.",
     rule: "timeouts-differ",
     source: "Raft §5.2",
     changes: [
@@ -75,7 +75,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "candidate-stays-in-its-term",
     lab: "2a",
-    sin: "A candidate that times out asks again in the same term, in which all have voted.",
+    sin: "A candidate that times out retries in the same term, in which every server has already voted.",
     rule: "candidate-tries-again",
     source: "Raft §5.2",
     changes: [
@@ -109,7 +109,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "heartbeats-to-one-follower",
     lab: "2a",
-    sin: "The leader's periodic messages go to the first of the others only.",
+    sin: "The leader sends its periodic messages to only one of the other servers.",
     rule: "heartbeats-keep-the-peace",
     source: "Raft §5.2",
     changes: [
@@ -132,7 +132,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "restarted-never-campaigns",
     lab: "2c",
-    sin: "A server that finds a saved state sets no election timer and waits to be spoken to.",
+    sin: "A server that restarts with saved state sets no election timer, and waits for a message.",
     rule: "candidate-tries-again",
     source: "Raft §5.2",
     changes: [
@@ -145,7 +145,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "ticker-with-one-timeout",
     lab: "2a",
-    sin: "All servers look every 15 ms whether 300 ms have passed: no timeout is random.",
+    sin: "Every server checks every 15 ms whether 300 ms have passed, so no timeout is random.",
     rule: "timeouts-differ",
     source: "Raft §5.2",
     changes: [
@@ -230,7 +230,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "restarted-server-trusts-its-old-leader",
     lab: "2c",
-    sin: "A server that restarts believes that its leader is still there, until it hears from one, and has no timer.",
+    sin: "A restarted server assumes that it still has a leader, and sets no election timer until it hears from one.",
     rule: "candidate-tries-again",
     source: "Raft §5.2, Ongaro's thesis §9.6",
     report: "tarantool/tarantool#7515, tarantool/tarantool#12018",
@@ -276,7 +276,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "idle-cluster-sleeps",
     lab: "2a",
-    sin: "When all have the whole log and nothing is started for a second, heartbeats stop, and so do election timers.",
+    sin: "When every server has the whole log and no command arrives for a second, heartbeats and election timers stop.",
     rule: "candidate-tries-again",
     source: "Raft §5.2",
     report: "tikv/tikv#16429",

@@ -37,7 +37,7 @@ export const voting: readonly Mutant[] = [
   {
     name: "same-term-request-vote-clears-vote",
     lab: "2a",
-    sin: "A RequestVote of the current term is taken for one of a higher term, and clears the vote.",
+    sin: "A server treats a RequestVote for its current term as if it had a higher term, and clears its vote.",
     rule: "vote-kept-in-its-term",
     source: "Raft §5.1, §5.2",
     changes: [
@@ -97,7 +97,7 @@ export const voting: readonly Mutant[] = [
   {
     name: "term-and-vote-saved-apart",
     lab: "2c",
-    sin: "On the way to a new term the forgotten vote is saved first and the term after it: a crash in between lets the server vote again in the old one.",
+    sin: "A server saves its cleared vote before it saves the new term, so a crash in between lets it vote again in the old term.",
     rule: "vote-kept-in-its-term",
     source: "Raft §5.2, Figure 2 (State)",
     changes: [
@@ -135,7 +135,7 @@ export const voting: readonly Mutant[] = [
   {
     name: "vote-forgotten-with-an-installed-snapshot",
     lab: "2d",
-    sin: "A server that takes a leader's snapshot forgets its vote, in the same term.",
+    sin: "A server that installs a leader's snapshot forgets its vote, although it stays in the same term.",
     rule: "vote-kept-in-its-term",
     source: "Raft §5.2, §7",
     changes: [
@@ -148,7 +148,7 @@ export const voting: readonly Mutant[] = [
   {
     name: "pre-vote-clears-the-vote",
     lab: "2a",
-    sin: "A server that asks whether it could win forgets its vote of the current term, which it doesn't leave.",
+    sin: "A server that starts a pre-vote forgets its vote, although it stays in the same term.",
     rule: "vote-kept-in-its-term",
     source: "Raft §5.2",
     changes: [
