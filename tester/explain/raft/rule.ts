@@ -11,7 +11,7 @@ export const RULES = {
   ),
   "vote-for-up-to-date-logs": rule(
     "Raft §5.4.1, Figure 2 (RequestVote 2)",
-    "a server votes only for a candidate whose log is at least as up to date as the log it has saved or confirmed",
+    "a server votes only for a candidate whose log is at least as up to date as the log that the voter has saved or confirmed",
   ),
   "no-vote-unasked": rule(
     "Raft §5.2, Figure 2 (votedFor)",
@@ -37,7 +37,7 @@ export const RULES = {
   "terms-only-grow": rule("Raft §5.1, Figure 2 (currentTerm)", "a server's term never decreases"),
   "timer-reset-by-the-right-things": rule(
     "Raft §5.2, Figure 2 (Followers)",
-    "a message resets the election timer only if it is from the current leader or is a granted vote request",
+    "only two messages reset the election timer: one from the current leader, and a vote request that the server grants",
   ),
   "leader-steps-down": rule(
     "Raft §5.1, Figure 2 (All Servers)",
@@ -77,7 +77,7 @@ export const RULES = {
     "Raft §5.3, Figure 2 (AppendEntries 4)",
     "a follower stores and saves new entries as they were sent, before it replies with success",
   ),
-  "one-entry-a-command": rule("Raft §5.3", "a command that was started once appears in a log only once"),
+  "one-entry-a-command": rule("Raft §5.3", "a command that was passed to start once appears in a log only once"),
   "applied-as-sent": rule("Raft §5.3", "a follower applies the command that its leader sends for that index"),
   "commit-to-the-last-new-entry": rule(
     "Raft §5.3, Figure 2 (AppendEntries 5)",
@@ -109,7 +109,7 @@ export const RULES = {
   ),
   "log-holds-commands-alone": rule(
     "Raft §5.3",
-    "Raft applies only commands that clients started, never entries of its own",
+    "Raft applies only commands that were passed to start, never entries of its own",
   ),
 
   // Persistence
@@ -142,7 +142,7 @@ export const RULES = {
   "operation-executed-once": rule("Raft §8", "an operation is executed once, no matter how often its clerk retries"),
   "answered-when-applied": rule(
     "Raft §8",
-    "only the server that started an operation replies to it, and only after the operation is applied",
+    "a server replies to an operation only if it passed the operation to start, and only after it is applied",
   ),
   "reads-see-all-writes": rule("Raft §8", "a read sees every write that completed before the read began"),
   "operations-mean-what-they-say": rule(

@@ -38,7 +38,7 @@ const CAUSES: readonly (readonly [cause: string, law: string, title: string, sou
     "Raft §5.3",
   ],
   [
-    "a message resets the election timer only if it is from the current leader or is a granted vote request",
+    "only two messages reset the election timer: one from the current leader, and a vote request that the server grants",
     "demands",
     "A healthy majority elects a leader in time",
     "Raft §5.2",

@@ -17,7 +17,7 @@ export function trafficFacts(end: Ending): Fact[] {
   if (lately.length < REPEATS_MIN) return [];
   const { server, to } = lately[0].send;
   const refused = refusals(end, { follower: end.world.server(to), lately });
-  const sent = `${end.name(server)} sent ${end.name(to)} ${lately.length} requests ${LATELY}`;
+  const sent = `${end.name(server)} sent ${lately.length} requests to ${end.name(to)} ${LATELY}`;
   const [count, what] = kindsOf(lately).sort(([a], [b]) => b - a)[0];
   return [...fact("traffic", 2 * count < lately.length ? sent : `${sent}, and ${count} of them ${what}`), ...refused];
 }

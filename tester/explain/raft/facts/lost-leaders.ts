@@ -7,7 +7,7 @@ import { termOfTrigger, type SeenCall } from "../seen";
 import { REPEATS_MIN, fact, ms, type Ending } from "./ending";
 import { pendingTimers } from "./timers";
 
-/** The tests allow only ten heartbeats per second, so a shorter silence than this is normal. */
+/** Leaders typically send a heartbeat every 100 ms, so a shorter silence than this is normal. */
 const GAP_US = 150_000;
 
 type State = EventOf<"state">;
@@ -50,7 +50,7 @@ function occasionOf(end: Ending, trigger: Trigger, term: number | undefined): st
   if (trigger.kind === "resume") return "after a pause";
   if (!("from" in trigger)) return "without receiving a message";
   const part = trigger.kind === "deliver" ? "request" : "reply";
-  return `on a ${part} from ${end.name(trigger.from)}${term === undefined ? "" : ` with term ${term}`}`;
+  return `when it received a ${part} from ${end.name(trigger.from)}${term === undefined ? "" : ` with term ${term}`}`;
 }
 
 /** Describes a follower that entered a later term when one of its timers fired. */
@@ -63,8 +63,11 @@ function challenged(end: Ending, won: State, lost: State, { trigger }: Turn): Fa
   );
   const gapUs = lost.atUs - (sent.at(-1)?.send ?? won).atUs;
   if (gapUs >= GAP_US) {
-    const what = sent.length === 0 ? "nothing" : `${counted(sent.length, "message")} and then nothing`;
-    const text = `${leader}, sent ${follower} ${what} for ${ms(gapUs)}. Then ${follower} started an election`;
+    const what =
+      sent.length === 0
+        ? `nothing to ${follower}`
+        : `${counted(sent.length, "message")} to ${follower} and then nothing`;
+    const text = `${leader}, sent ${what} for ${ms(gapUs)}. Then ${follower} started an election`;
     return [...fact("no-heartbeat", text), ...openCall(end, won.server, lost)];
   }
   const heard = sent.findLast(({ delivery }) => delivery !== undefined && delivery.at.n < lost.n);

@@ -22,7 +22,7 @@ export function refusals(end: Ending, link: { follower: Seen; lately: readonly S
   const same = refused.filter((call) => call.request.prevLogIndex === prev).length;
   if (same < REPEATS_MIN)
     return fact("refusals", `${count}, while prevLogIndex went from ${refused[0].request.prevLogIndex} to ${prev}`);
-  const where = `${same === refused.length ? "all" : same} with prevLogIndex ${prev} (term ${prevLogTerm})`;
+  const where = `${same === refused.length ? "all" : `${same} of them`} with prevLogIndex ${prev} (term ${prevLogTerm})`;
   return fact("refusals", `${count}, ${where}${ownEntry(end, follower, request)}`);
 }
 

@@ -72,7 +72,7 @@ function sameSnapshot(end: Ending, { leader, follower, lately }: Link): Fact[] {
   const to = end.name(follower.id);
   return fact(
     "same-snapshot",
-    `${end.name(leader.id)} sent ${to} the snapshot up to index ${index} ${same.length} times ${LATELY}. ${to} has applied up to index ${appliedBy(follower)}`,
+    `${end.name(leader.id)} sent ${to} the same snapshot (up to index ${index}) ${same.length} times ${LATELY}. ${to} has applied up to index ${appliedBy(follower)}`,
   );
 }
 

@@ -13,7 +13,7 @@ const termsGrowByThree: Law = {
   name: "terms-grow-by-three",
   title: "Terms grow by three",
   source: "specific to this course",
-  often: "the code still adds 1 to a candidate's term, as in the paper.",
+  often: "your code still adds 1 to a candidate's term, as in the paper.",
   kinds: ["state", "crash"],
   fold: ({ servers }) => {
     let highest = 0;

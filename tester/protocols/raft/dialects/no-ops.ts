@@ -46,7 +46,7 @@ const termsBeginWithANoOp: Law = {
   name: "terms-begin-with-a-no-op",
   title: "A leader begins its term with a no-op",
   source: "specific to this course",
-  often: "the code still has a new leader wait for its first command, as in the paper.",
+  often: "your code still appends nothing when a server becomes leader.",
   kinds: ["boot", "start", "started", "apply", "applySnapshot"],
   fold: ({ servers }) => {
     const first = new FirstCommands();

@@ -8,7 +8,7 @@ const termsHaveOwners: Law = {
   name: "terms-have-owners",
   title: "A server leads only its own terms",
   source: "specific to this course",
-  often: "the code still adds 1 to a candidate's term, as in the paper.",
+  often: "your code still adds 1 to a candidate's term, as in the paper.",
   kinds: ["state"],
   fold: ({ servers }) => {
     return (event) => {

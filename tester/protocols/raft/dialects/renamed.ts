@@ -21,7 +21,7 @@ const messagesHaveTheirNames: Law = {
   name: "messages-have-their-names",
   title: "Messages use this course's names",
   source: "specific to this course",
-  often: "the code still uses the paper's names.",
+  often: "your code still uses the paper's names.",
   kinds: ["send", "answer"],
   fold: ({ servers }) => {
     const found = (server: NodeId, does: string, got: string, expected: string) => ({

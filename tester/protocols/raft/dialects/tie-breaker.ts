@@ -8,7 +8,7 @@ const server0BreaksTies: Law = {
   name: "server-0-breaks-ties",
   title: "Server 0 breaks ties",
   source: "specific to this course",
-  often: "the code still requires a strict majority, as in the paper.",
+  often: "your code still requires a strict majority, as in the paper.",
   kinds: ["unmet"],
   fold: () => (event) => {
     if (event.kind !== "unmet" || !event.expected.includes(HALF)) return undefined;

@@ -115,7 +115,7 @@ export class LeaderCommits extends Detector {
     const who =
       holders.length === 0
         ? "no follower has"
-        : `only ${names} of its ${world.servers - 1} followers ${holders.length === 1 ? "has" : "have"}`;
+        : `only ${holders.length} of its ${world.servers - 1} followers (${names}) ${holders.length === 1 ? "has" : "have"}`;
     const earlier = this.acknowledgements.confirmed.earlierHolders(server, term, index).filter((id) => id !== server);
     const isFromEarlierTerm = world.majority.isMadeBy(new Set([server, ...holders, ...earlier]));
     const more = isFromEarlierTerm ? ". Others confirmed it in an earlier term" : this.lastReply(apply, term, scene);

@@ -14,7 +14,7 @@ export class TimerResets extends Detector {
     const { term, kind } = call.request;
     const [name, from] = [this.name(now.id), this.name(call.send.server)];
     if (kind !== "vote" && term < before.term) {
-      const what = `${name}, in term ${before.term}, clears a timer and sets a new one on a message from ${from} with term ${term}`;
+      const what = `${name}, in term ${before.term}, clears a timer and sets a new one when it receives a message from ${from} with term ${term}`;
       this.report("timer-reset-by-the-right-things", trigger, [now.id], what, { term: before.term });
     }
     const answer = firstIn(turn, "answer");

@@ -59,7 +59,7 @@ export class SavedSnapshots extends SnapshotDetector {
     const from = command === undefined ? undefined : this.applied.get(`${now.id} ${command}`);
     if (from !== undefined && from <= has.base) {
       const index = has.base + 1 + at;
-      const what = `${this.name(now.id)} saves entry ${from} at index ${index}, although its snapshot up to index ${has.base} covers that entry`;
+      const what = `${this.name(now.id)} saves the command from index ${from} at index ${index}, although its snapshot up to index ${has.base} covers that entry`;
       this.report("positions-count-the-snapshot", save, [now.id], what, { index });
     }
     if (trigger.kind === "snapshot" && trigger.index <= has.base && lastIndex(has) < lastIndex(had)) {
