@@ -110,10 +110,9 @@ const INSTRUCTORS = [
   "dialects",
 ];
 
-/** Commands that run one submission. */
+/** The commands that run one submission. */
 const RUNNERS = ["test", "replay", "export", "link", "shrink", "fixed", "explore"];
 
-/** The exports of the instructors' bundle that this file uses. */
 interface Instructors {
   addInstructors(raftlab: Command): void;
   replayInQuickJS(token: string, options: SubmissionAsked): Promise<number>;
@@ -172,7 +171,7 @@ function see(page: string): string {
   return existsSync(join(kitRoot(), page)) ? ` (${page})` : "";
 }
 
-/** A placeholder option, which is replaced by the options in the environment. */
+/** A placeholder that `withVariables` replaces with the options set in the environment. */
 const VARIABLES = "--variables";
 const IMPL = "the submission: a folder, a copy of the handout, or a zip";
 
@@ -602,7 +601,7 @@ export function main(): void {
     .finally(end);
 }
 
-/** Runs the command in the course's build of the kit, if there is one. Help and `init` need no course. */
+/** Runs the command. In a course folder, it uses the kit that was built for that course. Help and `init` need no course. */
 function start(): void {
   const [first = "help", ...rest] = process.argv.slice(2);
   const isPlain =

@@ -9,7 +9,7 @@ useCourse(() => {
   const parts = require("../labs/labs") as typeof import("../labs/labs");
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- as above
   const kit = (): object => require("./kit") as object;
-  // Settings from an earlier version have no scope, continuations or safety cap.
+  // A settings file from an earlier version may have no scope, continuations or safety cap.
   const { continuations, grading, playground, raft, scope, tests } = { ...settings };
   const { safetyCap } = grading as Grading;
   return { parts, raft, scope, continuations, tests, safetyCap, gradeSeeds, playground, kit };

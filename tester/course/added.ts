@@ -6,7 +6,6 @@ import { isLaw } from "./lab-law";
 import type { LabPart } from "./lab-part";
 import { isScenario, type ScenarioDefinition } from "./scenario";
 
-/** The total points of a lab part. */
 export const LAB_POINTS = 100;
 
 /** The default exports of the files that a lab part's lab.ts doesn't list, by folder and file name. */

@@ -10,7 +10,6 @@ import { allowedMoves, serversByHand, type HandRules } from "./hand-rules";
 import type { LabPart } from "./lab-part";
 import { scenario, type ScenarioContext, type ScenarioDefinition } from "./scenario";
 
-/** The prefix of the commands that the user submits. */
 export const COMMAND_LABEL = "cmd";
 
 const SIZES = [1, 2, 3, 4, 5, 6, 7];

@@ -11,7 +11,6 @@ import {
   type Lab,
 } from "./registry";
 
-/** A scenario as the registry returns it. */
 export type Scenario = ReturnType<typeof scenariosOf>[number];
 
 /** @throws UsageError */
@@ -26,15 +25,12 @@ export function partsNamed(name: string): readonly Lab[] {
   return parts;
 }
 
-/**
- * Returns those of a command's default lab parts that this handout includes. If it includes none, returns the handout's last
- * part.
- */
+/** Returns the default lab parts that this handout includes, or the handout's last part if it includes none of them. */
 export function amongReleased(defaults: readonly Lab[]): readonly Lab[] {
   return defaults.some(isLab) ? defaults.filter(isLab) : defaultLabs().slice(-1);
 }
 
-/** Returns the scenario with this name. @throws UsageError */
+/** @throws UsageError */
 export function scenarioNamed(lab: string, name: string): Scenario {
   checkLab(lab);
   const found = findScenario(lab, name);
@@ -70,9 +66,7 @@ export function chooseScenarios(names: readonly string[]): Scenario[] {
     .filter((scenario) => chosen.has(scenario));
 }
 
-/**
- * Returns the scenarios whose name or title contains `part`, ignoring case. If none match, it tries the tests outside the scope.
- */
+/** Returns the scenarios whose name or title contains `part`, ignoring case. If none do, it tries the tests outside the scope. */
 export function filterScenarios(scenarios: readonly Scenario[], part: string): Scenario[] {
   const wanted = part.toLowerCase();
   const fits = ({ name, title }: Scenario): boolean =>

@@ -9,14 +9,10 @@ export interface Course {
   raft: RaftRules;
   /** The setting `scope`, which limits what the tests require. The default is `auto`. */
   scope?: Scope | undefined;
-  /**
-   * The setting `continuations`. The default is false, because older courses' handouts don't list the requirements that
-   * continuations check.
-   */
+  /** The setting `continuations`. It is off by default, because older handouts don't state what continuations require. */
   continuations?: boolean | undefined;
   /** Overrides of a test's points and seeds, keyed by `lab/test`. */
   tests: Readonly<Record<string, TestSettings>>;
-  /** The setting `grading.safetyCap`. */
   safetyCap?: Grading["safetyCap"];
   /** The measured number of seeds that each test needs in the grade tier, keyed by `lab/test`. */
   gradeSeeds: Readonly<Record<string, number>>;

@@ -2,7 +2,7 @@
 import { UsageError } from "../base/usage-error";
 import { didYouMean } from "../engine/realm/near-name";
 
-/** A validation rule for a field: a predicate, and a description for error messages. */
+/** `wanted` describes a valid value, for error messages. */
 export interface Rule {
   wanted: string;
   fits(value: unknown): boolean;
@@ -54,7 +54,6 @@ export function checkValue(owner: string, name: string, value: unknown, { wanted
   if (!fits(value)) throw new UsageError(`In ${owner}, ${name} must be ${wanted}, but is ${show(value)}.`);
 }
 
-/** Checks each field that has a rule. */
 export function checkFields(owner: string, given: unknown, rules: Readonly<Record<string, Rule>>): void {
   checkValue(owner, "the definition", given, OBJECT);
   for (const [name, rule] of Object.entries(rules)) {

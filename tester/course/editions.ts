@@ -3,9 +3,7 @@ import type { CourseEdition } from "../submission/language";
 import { labNames, labPart, scenariosOf } from "./registry";
 import { roleInterface } from "./roles";
 
-/**
- * Returns why a lab part can't be graded for this edition, or undefined if it can. TypeScript has no editions, so it always can.
- */
+/** Returns why a lab part can't be graded in this edition, if it can't. `edition` is undefined for TypeScript. */
 export function gapOfEdition(edition: CourseEdition | undefined, lab: string): string | undefined {
   return edition?.gapIn(lab, roleInterface(labPart(lab).role), scenariosOf(lab));
 }

@@ -4,7 +4,6 @@ import type { Move } from "../engine/trace/moves";
 
 const NAME = /^by-hand-([1-9]\d?)$/;
 
-/** Returns the name of the by-hand scenario with this many servers. */
 export function byHandName(servers: number): string {
   return `by-hand-${servers}`;
 }

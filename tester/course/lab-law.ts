@@ -117,7 +117,6 @@ function contextOf(servers: number, groups: readonly Group[]): LawContext {
   return { servers, nameOf: (node) => nameOf(node, servers), groups };
 }
 
-/** Whether a value that a course's file exports is a law. */
 export function isLaw(value: unknown): value is Law {
   return isObject(value) && typeof value.title === "string" && typeof value.fold === "function";
 }

@@ -125,10 +125,7 @@ export function lab(definition: LabDefinition): LabPart {
   return { ...definition, scenarios, laws, role, protocol, standsOn, gaps, targetCpuMs, teaches, walks };
 }
 
-/**
- * Checks that the lab part defines the operations that audits and walks may issue. An audit of groups only reads, so it needs
- * none.
- */
+/** Checks that the lab part says which operations audits and walks may issue. An audit of groups only reads, so it needs none. */
 function checkFollowUps(owner: string, { service, search, isAudited, searched, walks }: LabDefinition): void {
   if ((service === undefined ? search : service.walk) !== undefined) return;
   const field = isAudited && !service?.interface.hasGroups ? "isAudited" : walks ? "walks" : searched && "searched";
@@ -141,11 +138,9 @@ export function worth(points: number, story: ScenarioDefinition): ScenarioDefini
   return { ...story, points };
 }
 
-/** The context of a scenario in a course. */
 interface ScenarioPlacement {
   name?: string;
   scope?: LabScope;
-  /** The course's setting `continuations`. */
   continuations?: boolean | undefined;
 }
 

@@ -61,13 +61,12 @@ export function myScenario(title: string, settings: MySettings, body: ScenarioDe
 /** The student's tests that this process has loaded, keyed by `lab/name`. They are loaded only when a command names one. */
 const loaded = new Map<string, Scenario>();
 
-/** Registers a student's test, replacing any earlier version, and returns it. */
+/** Replaces any earlier version of the test. */
 export function addOwnTest(test: Scenario): Scenario {
   loaded.set(`${test.lab}/${test.name}`, test);
   return test;
 }
 
-/** Returns the student's test with this name, if it has been loaded. */
 export function ownTest(lab: string, name: string): Scenario | undefined {
   return loaded.get(`${lab}/${name}`);
 }

@@ -69,9 +69,7 @@ export function electiveLabs(): readonly Lab[] {
   return labNames().filter((lab) => labPart(lab).isElective);
 }
 
-/**
- * Returns the lab parts that a command runs by default. A handout may have only another protocol's parts, or only elective ones.
- */
+/** Returns the lab parts that a command runs by default. A handout may have only another protocol's parts, or only electives. */
 export function defaultLabs(): readonly Lab[] {
   const own = labsAbout(defaultProtocol());
   const [first = labNames()[0]] = labNames().filter((lab) => labPart(lab).isElective === undefined);
@@ -86,7 +84,6 @@ export function useScope(name: string | undefined): void {
   chosenScope = name;
 }
 
-/** Returns the name of the active scope. */
 export function currentScope(): string {
   return chosenScope ?? currentCourse().scope ?? "auto";
 }
@@ -107,7 +104,7 @@ export function inheritedFields(lab: string, name: string, part = labPart(lab)) 
   return { ...fieldsFromPart(part, placing), lab, name, labProtocol: protocolOfLab(lab) };
 }
 
-/** The tests of a lab part under one scope. Only the tests in the first list are worth points. */
+/** The tests of a lab part under one scope. Only those in `counted` are worth points. */
 interface Tests {
   counted: readonly Scenario[];
   beyond: readonly Scenario[];
@@ -115,10 +112,7 @@ interface Tests {
   foreign: readonly Scenario[];
 }
 
-/**
- * Sets a test's seed count for the grade tier, if one was measured. The quick tier's count is then capped at `grade - 1`, or at 2
- * if that is more.
- */
+/** Sets the grade tier's number of seeds, if one was measured. The quick tier gets fewer than that, but may always keep 2. */
 function withSeeds<Test extends SeedCounts>(test: Test, grade: number | undefined): Test {
   if (grade === undefined) return test;
   return { ...test, grade, quick: Math.min(test.quick ?? DEFAULT_SEEDS.quick, Math.max(2, grade - 1)) };
@@ -189,7 +183,7 @@ export function courseSafetyCap(): number | undefined {
   return safetyCap === "none" ? undefined : safetyCap;
 }
 
-/** Returns the points of a lab part's hidden tests: 100 minus the points of the handout's tests. */
+/** Returns the points of a lab part's hidden tests, which a handout doesn't include. */
 export function pointsElsewhere(lab: string): number {
   const own = scenariosOf(lab).reduce((sum, { points }) => sum + points, 0);
   return isLab(lab) ? Math.max(0, LAB_POINTS - own) : 0;

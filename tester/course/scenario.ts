@@ -57,14 +57,10 @@ export interface ScenarioDefinition extends ScenarioData {
 
 /** The actions that generated runs, such as audits and walks, may take in a lab part. */
 export interface Abilities {
-  /** Whether passing runs are audited. */
   isAudited: boolean;
   mayStart: boolean;
   mayCrash: boolean;
-  /**
-   * The number of chances that each audited run has to be picked for a continuation. It is 0 if the course disables
-   * continuations.
-   */
+  /** The number of chances that each audited run has to get a continuation, or 0 if the course disables them. */
   sequels: number;
   /** The budget of the test's walks on each seed, in events. It is 0 if the test has no walks. */
   walkEvents: number;
@@ -186,7 +182,6 @@ function checkGroups(title: string, { servers, groups }: ScenarioData): void {
   });
 }
 
-/** Whether a value that a course's file exports is a scenario. */
 export function isScenario(value: unknown): value is ScenarioDefinition {
   return isObject(value) && typeof value.title === "string" && typeof value.body === "function";
 }

@@ -1,11 +1,8 @@
-/**
- * A scope limits the tests to what a known course requires (docs/instructors/settings.md#scope). Each lab part defines its own.
- */
+/** A scope limits the tests to what a known course requires (docs/instructors/settings.md#scope). */
 import type { Scope } from "../settings";
 import { checkDefinition, checkNames, checkValue, COUNT, FLAG, isObject, NAME, optional, TITLE } from "./definition";
 import { isScenario, type ScenarioDefinition } from "./scenario";
 
-/** The values of the setting `scope`. */
 export const SCOPES = ["auto", "all", "go-labs"] as const satisfies Scope[];
 
 /** A lab part's overrides for one scope. A scope only selects runs, and never changes them. */

@@ -3,9 +3,7 @@
 /** The named tiers (docs/internals/determinism.md#verdicts): `quick` during development, and `grade` for grading. */
 export type Tier = "quick" | "grade";
 
-/**
- * The default number of seeds in each tier. The kit's own tests have measured numbers for the grade tier, in grade-seeds.json.
- */
+/** The default number of seeds in each tier. For the kit's own tests, grade-seeds.json overrides the grade tier's. */
 export const DEFAULT_SEEDS: Readonly<Record<Tier, number>> = { quick: 5, grade: 20 };
 
 /** The default number of quick seeds in an audited lab part. It is lower, because audits add runs. */
@@ -21,7 +19,6 @@ const MAX_COUNT = 1_000_000;
 export type SeedChoice =
   { kind: "tier"; tier: Tier } | { kind: "count"; count: number } | { kind: "range"; first: number; last: number };
 
-/** A scenario's own seed settings. */
 export interface SeedCounts {
   quick?: number;
   grade?: number;
@@ -29,7 +26,6 @@ export interface SeedCounts {
   seeds?: readonly number[];
 }
 
-/** Describes the formats that {@link parseSeeds} accepts, for error messages. */
 export const SEED_FORMS = `"quick", "grade", a number of seeds (50), or a range (1..1000)`;
 
 /** Parses `quick`, `grade`, `50` or `1..1000`. Returns undefined for anything else. */
@@ -47,7 +43,6 @@ function checkedRange(first: number, last: number): SeedChoice | undefined {
   return { kind: "range", first, last };
 }
 
-/** Parses a seed. Returns undefined if it is invalid. */
 export function parseSeed(text: string): number | undefined {
   if (!/^\d{1,16}$/.test(text)) return undefined;
   const seed = Number(text);

@@ -1,6 +1,4 @@
-/**
- * Generates the random walks of a search, which use every fault that the lab part's tests may use. No lab lists them as tests.
- */
+/** Generates the random walks of a search. They use every fault that the lab part's tests may use, and no lab lists them. */
 import type { Clerk } from "../engine/cluster/clerk";
 import type { Started } from "../engine/cluster/host";
 import type { Cluster } from "../engine/cluster/verbs";
@@ -13,10 +11,7 @@ import type { LabPart, SearchAbilities } from "./lab-part";
 import { scenario, type ScenarioContext, type ScenarioDefinition, type Walkable } from "./scenario";
 import type { Walk } from "./service";
 
-/**
- * The walks' names, which end in the number of servers. `walk-3` is repeated to make it more likely, because it finds the most
- * bugs per run.
- */
+/** The walks' names, which end in the number of servers. `walk-3` finds the most bugs per run, so it is the most likely. */
 export const WALKS: readonly string[] = ["walk-3", "walk-3", "walk-3", "walk-3", "walk-4", "walk-5"];
 
 /** The rate and size of occasional large commands, which are too big to share a message with other commands. */
@@ -34,7 +29,6 @@ const FOUND_WITHIN_MS = 600;
 /** The settings that a walk copies from a test. */
 type Snapshots = Pick<ClusterSetting, "snapshotEvery" | "snapshotBytes" | "maxRaftState">;
 
-/** Returns the walk with this name in a lab part, if there is one. */
 export function walkIn(part: LabPart, name: string): ScenarioDefinition | undefined {
   if (!WALKS.includes(name)) return undefined;
   const setting = (field: keyof Snapshots): number | undefined =>
@@ -104,10 +98,7 @@ async function withCommands(
   await walk(cluster, { ...route, features, work, offer, demand });
 }
 
-/**
- * Runs a walk with clerks. Half of the background clerks only read, so that a pending write never keeps them from reaching a
- * deposed leader.
- */
+/** Runs a walk with clerks. Half of them only read, so that pending writes can't keep all clerks away from a deposed leader. */
 async function withClients(
   { cluster, clients }: ScenarioContext,
   asked: Walk,

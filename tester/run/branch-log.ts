@@ -1,4 +1,4 @@
-/** Collects a program's branch coverage from all its realms. */
+/** Collects a program's branch coverage. */
 import type { Bootable, Mailbox } from "../engine/realm/mailbox";
 
 /** The virtual time in µs at which each branch first ran, or {@link NEVER}, indexed by branch number. */
@@ -6,10 +6,10 @@ export type BranchTimes = number[];
 
 export const NEVER = -1;
 
-/** Wraps a program to record its branches, without affecting its runs. */
+/** Wraps a program to record the branches that its realms execute, without affecting its runs. */
 export class BranchLog implements Bootable {
   readonly program: Bootable["program"];
-  /** The realms that have not been read yet. */
+  /** The realms whose branches haven't been collected yet. */
   private readonly realms = new Set<Mailbox>();
   private readonly firstUs: BranchTimes;
 
@@ -21,7 +21,7 @@ export class BranchLog implements Bootable {
   realm(): Mailbox {
     const realm = this.loaded.realm();
     this.realms.add(realm);
-    // A realm is read as soon as it ends, so that its memory is freed as in any other run.
+    // Collect a realm's branches as soon as it ends, so that its memory is freed as in any other run.
     realm.ended = () => {
       this.read(realm);
       realm.ended = undefined;

@@ -10,17 +10,16 @@ export interface Choice {
   edit: Edit;
 }
 
-/** The information about a run that a search needs. */
 export interface Choices {
   choices: Choice[];
   /** A fingerprint. Two runs with the same shape differ at most in the order of independent events. */
   shape: string;
 }
 
-/** Timers shorter than this aren't worth firing early. */
+/** A timer shorter than this isn't worth firing early. */
 const LONG_TIMER_US = 20_000;
 
-/** Returns the alternatives in the run's first `within` events. Crashes are included only if `mayCrash` is set. */
+/** Returns the choices in the run's first `within` events. */
 export function choicesIn(trace: Trace, within: number, mayCrash: boolean): Choices {
   const counts = new Map<string, number>();
   const next = (what: string, first: number): number => {

@@ -9,7 +9,7 @@ export interface Coverage extends Pick<Program, "role" | "protocol" | "hash"> {
   branches: Branch[];
   /** For each branch, the number of runs that reached it. */
   counts: number[];
-  /** The tests that were run, such as `2a/re-election`. */
+  /** The tests that ran, such as `2a/re-election`. */
   tests: string[];
 }
 
@@ -17,7 +17,6 @@ export function noCoverage({ role, protocol, hash, replica, branches = [] }: Pro
   return { role, protocol, hash, replicaFile: replica.file, branches, counts: branches.map(() => 0), tests: [] };
 }
 
-/** Adds one run of a test. */
 export function addRun({ counts, tests }: Coverage, test: string, times: BranchTimes): void {
   if (!tests.includes(test)) tests.push(test);
   for (const branch of counts.keys()) if ((times[branch] ?? NEVER) !== NEVER) counts[branch]++;

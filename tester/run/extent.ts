@@ -11,7 +11,6 @@ export interface Extent {
   commands: number;
   /** The number of requests and replies that arrived. */
   delivered: number;
-  /** The run's duration in virtual time. */
   lengthUs: number;
   /** Edits that each remove one element of the run, in order. */
   dispensable: readonly Edit[];
@@ -19,7 +18,6 @@ export interface Extent {
   halvable: readonly Edit[];
 }
 
-/** Measures a run from its events. If there was a violation, the events end there. */
 export function extentOf({ events }: Trace, edits: Edits): Extent {
   const { dispensable, halvable } = edits;
   const faults = ofKind(dispensable, "pardon").length;

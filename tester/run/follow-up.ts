@@ -8,10 +8,9 @@ import type { RunOptions } from "./playthrough";
 import { runOnce, type Run } from "./run";
 import { searchByWalks, walkEventsOf } from "./search/walks";
 
-/** The number of events at which to re-audit a run. An audit that now passes may simply have missed the critical event. */
+/** If a replayed audit passes, it is retried at this many events, because a code change may have moved the critical one. */
 const AUDITED_AGAIN = 6;
 
-/** The first follow-up run that didn't pass, if any, and the number of runs. */
 interface FurtherRuns {
   failed: Run | undefined;
   runs: number;
@@ -36,7 +35,7 @@ export async function followUp(loaded: Bootable, scenario: Scenario, passed: Run
   return { ...shown, outcome: { ...shown.outcome, followUps: audits.runs + walks.runs, cpuMs: spentMs } };
 }
 
-/** Audits the run with its existing audit edits removed. If those edits name continuations, plays the same ones again. */
+/** Audits the run, after removing any audit from its edits. If that audit named continuations, the same ones are played. */
 async function audit(loaded: Bootable, scenario: Scenario, passed: Run, options: RunOptions): Promise<FurtherRuns> {
   const { seed } = passed.outcome;
   const plain = passed.edited.all.filter((edit) => !isAudit(edit));

@@ -11,7 +11,7 @@ export interface KitHashes {
   kit: string;
   /** Two hashes per lab part. `open` has the same value in the students' handout, and `graded` also covers the hidden tests. */
   labs: Readonly<Record<string, { open: string; graded: string }>>;
-  /** Covers the scenarios that belong to no lab part, such as the one for `explore`. They don't affect grades. */
+  /** Covers the scenarios that no lab part lists, such as the one for `explore`. They don't affect grades. */
   stories: string;
   /** Covers the code that describes and draws failures during grading. It affects no verdict. Absent if the kit can't grade. */
   explanations?: string | undefined;
@@ -20,12 +20,10 @@ export interface KitHashes {
 /** The built files that a run needs. */
 export const RUN_FILES = ["child.js", "inside.js"] as const;
 
-/** Returns the path of a built file. */
 export function builtFilePath(name: OutputName): string {
   return join(kitRoot(), builtPath(name));
 }
 
-/** Returns the contents of a built file. */
 export function builtFile(name: OutputName): Buffer {
   return readFileSync(builtFilePath(name));
 }

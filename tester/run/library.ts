@@ -137,7 +137,6 @@ export async function gradeClass(submissions: string, options: ClassOptions): Pr
   return library().gradeClass(submissions, options);
 }
 
-/** The exports of the built library bundle. */
 export interface Library {
   run: typeof run;
   checkHistory: typeof checkHistory;

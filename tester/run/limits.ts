@@ -6,18 +6,16 @@
 
 /** The CPU limit per run. Each audit and each walk counts as a separate run. */
 export const RUN_CPU_LIMIT_MS = 5_000;
-/** The default limit on a child process's resident memory. */
 export const MEMORY_LIMIT_MB = 1_024;
 /** The time limit for comparing the first failure with other runs and shrinking it. `raftlab shrink` has its own budget. */
 export const SHRINK_WITHIN_S = 5;
-/** The fraction of the comparison time that may be spent finding a passing run. */
+/** The fraction of that time limit that may be spent on finding a similar run that passes. */
 export const CONTRAST_SHARE = 0.25;
-/** The maximum length in characters of a trace to compare. Parsing one must take only a small part of the time limit. */
+/** A trace with more characters than this isn't compared with others, because parsing it would take too long. */
 export const COMPARE_TRACE_MAX = 10_000_000;
 /** How often the parent checks a child's resource usage. */
 export const WATCH_INTERVAL_MS = 100;
 
-/** The memory limits of one child process. */
 export interface Limits {
   /** Resident memory. */
   memoryMb: number;

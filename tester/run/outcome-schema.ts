@@ -9,9 +9,8 @@ export { violationSchema } from "../laws/violation";
 /** `unknown` never counts as a pass. */
 export const verdictSchema = z.enum(["pass", "fail", "unknown", "not-started"]);
 
-/** The numbers in a test's classic `Passed` line, and a few more. */
+/** The numbers in a test's `Passed` line, and a few more. */
 export const statsSchema = z.object({
-  /** The run's duration in virtual time. */
   virtualUs: count,
   servers: count,
   /** The number of requests sent, including those to `peers[me]`. */
@@ -20,7 +19,6 @@ export const statsSchema = z.object({
   bytes: count,
   /** The highest index that any server applied. */
   commits: count,
-  /** The number of events in the trace. */
   events: count,
 });
 
@@ -44,7 +42,7 @@ export const outcomeSchema = z.object({
   stats: statsSchema,
   /** How often the scenario reached or missed each situation that it aims for. Older files lack this field. */
   marks: list(z.object({ name: text(MARK_CHARS_MAX), reached: count, missed: count }), MARKS_MAX).optional(),
-  /** For a failed run: a server that was very busy during a second with no commands, and the source lines responsible. */
+  /** For a failed run: a server that set many timers or sent many RPCs in a second without commands, and where it did so. */
   storm: z.object({ server: count, second: count, timers: count, calls: count, frames: texts }).optional(),
   /** The virtual time at which an audit took over from the scenario. */
   auditedAtUs: count.optional(),

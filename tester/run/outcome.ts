@@ -1,9 +1,8 @@
 /** The types of a run's outcome. outcome-schema.ts documents the fields. */
-// Import only types, so that the child process doesn't load the schema library.
+// Import only types, so that a child process doesn't load zod.
 import type * as z from "zod";
 import type { outcomeSchema, statsSchema, verdictSchema } from "./outcome-schema";
 
-/** `unknown` never counts as a pass. */
 export type Verdict = z.infer<typeof verdictSchema>;
 
 export type RunStats = z.infer<typeof statsSchema>;
@@ -11,5 +10,5 @@ export type RunStats = z.infer<typeof statsSchema>;
 /** A pure function of the submission, scenario, seed and edits, except for `cpuMs`. */
 export type RunOutcome = z.infer<typeof outcomeSchema>;
 
-/** The exit codes (docs/internals/determinism.md#verdicts). With several outcomes, the worst wins: 3 > 1 > 2 > 0. */
+/** The exit codes (docs/internals/determinism.md#verdicts). With several outcomes, the worst wins: 3, then 1, 2 and 0. */
 export const EXIT = { pass: 0, fail: 1, "not-started": 1, unknown: 2, testerError: 3 } as const;

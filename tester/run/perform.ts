@@ -11,7 +11,7 @@ import type { RunOptions } from "./playthrough";
 import { runOnce, type Run } from "./run";
 import { situationsIn } from "./situations";
 
-/** The position tracker of a monitored run. */
+/** Tracks the position of a monitored run. */
 type Watched = RunOptions["watch"] & { begin(): void };
 
 /**
@@ -38,7 +38,6 @@ export async function perform(
   return { ...answer, branches: log?.times(), states: isDrawn ? states : undefined };
 }
 
-/** Builds the reply to a request from the finished run. */
 function answerTo(request: RunRequest, { outcome, trace, edited }: Run): RunReply {
   const { trace: wish, choices: asked } = request;
   const isWanted = wish === "always" || (wish === "unless passed" && outcome.verdict !== "pass");

@@ -19,7 +19,7 @@ export async function play(
 ): Promise<void> {
   let failure: unknown;
   cluster.sim.at(RUN_LIMIT_MS * 1_000, () => {
-    // If edits have removed everything that the scenario is waiting for, this timeout is simply the next event.
+    // Edits may have removed whatever the scenario is waiting for. That isn't an error, so just end the run.
     if (cluster.edits.changesScenario) return end();
     // Each demand has a deadline, but a program that barely meets every deadline can take more than an hour in total.
     if (cluster.sleptMs < RUN_LIMIT_MS / 2)

@@ -32,7 +32,7 @@ interface Watch {
 /** Wraps a realm's mailbox to observe each event. It must not change anything. */
 export type MailboxWrapper = (realm: Mailbox, trace: Trace) => Mailbox;
 
-/** Optional hooks for a run. Only `without` affects the run itself. */
+/** Only `without` affects the run itself. */
 export interface RunOptions {
   watch?: Watch | undefined;
   /** A law or demand to disable, in order to measure what it catches. Such a run is never used for a verdict. */
@@ -95,7 +95,7 @@ export class Playthrough {
   private readonly scenario: Scenario;
   private readonly servers: number;
   private readonly judged: (event: TraceEvent) => Breach | undefined;
-  /** The realms that must release resources when the run ends. */
+  /** The realms whose resources must be released when the run ends. */
   private readonly borrowing: Mailbox[] = [];
   private isBroken = false;
   /** Set when the run has ended. A waiting scenario may continue briefly, but its events must not be recorded. */
@@ -124,7 +124,7 @@ export class Playthrough {
   async fromTheStart(): Promise<void> {
     const { scenario, edited } = this;
     const powerCut = edited.last("powerCut");
-    // This kind of audit takes over from the scenario while the servers keep running. A power cut may follow.
+    // These audits replace the rest of the scenario while the servers keep running. A power cut may follow them.
     const takeover = edited.last("isolation", "sequel");
     this.cluster = this.newCluster(edited, undefined);
     if (powerCut !== undefined) this.cues.push({ n: powerCut.n, act: () => this.cluster.sim.stop() });
@@ -143,7 +143,7 @@ export class Playthrough {
       trace.events.push(events[n]);
       this.judged(events[n]);
     }
-    // Edits that refer to faults, commands or messages by number apply only to the scenario. Keep only the edits that select
+    // Edits that refer to faults, commands or messages by number apply only to the scenario, so keep only those that select
     // nodes.
     const ofNodes = new Edits(ofKind(this.edited.all, "size", "node"));
     this.cluster = this.newCluster(ofNodes, remainsOf(trace.events, servers));

@@ -32,7 +32,6 @@ export function cappingRunOf({
   return run && { token: run.token, because: run.breaksSafety ? "safety" : "follow-up" };
 }
 
-/** The fields of a test that its lab part's score depends on. */
 interface Scored {
   points: number;
   earned: number;
@@ -64,7 +63,6 @@ const CAPPED_BECAUSE: Readonly<Record<CappingRun["because"], string>> = {
   "follow-up": "an audit or a run with random faults failed",
 };
 
-/** Returns a clause that explains why a lab part's score is capped. */
 export function whyCapped({ because }: Pick<CappingRun, "because">): string {
   return CAPPED_BECAUSE[because];
 }

@@ -15,16 +15,14 @@ export interface KitIdentity {
   /** The hex SHA-256 of everything that affects a verdict. */
   hash: string;
   nodeMajor: number;
-  /** The corresponding hash of each lab part, by name. */
+  /** The hash of each lab part, by name. */
   labs?: Record<string, string> | undefined;
 }
 
-/** The fields of a scenario that lists and reports show. */
 export interface ScenarioCard {
   lab: string;
   /** The scenario's name, which is its file name. */
   scenario: string;
-  /** For example, `initial election`. */
   title: string;
   /** The test's share of the lab part's 100 points. */
   points: number;
@@ -50,11 +48,10 @@ export interface Divergence {
 
 /** The most similar passing run, and where the failing run diverges from it. */
 export interface Contrast {
-  /** The passing run's token. */
   token: string;
   /** The fault that the passing run lacks, if that is the only difference: `disconnect S1`. */
   without?: string;
-  /** The point where a server behaves differently in the same situation. */
+  /** The first point at which a server behaves differently in the two runs, although its inputs were the same. */
   parting?: Divergence;
 }
 
@@ -76,11 +73,8 @@ export type Judged =
 export type ScenarioResult = ScenarioFacts & Judged;
 
 interface ScenarioFacts extends ScenarioCard, Compared {
-  /**
-   * All points or none. If only an audit or a walk failed, the test keeps its points, and the lab part's score is capped instead.
-   */
+  /** All points or none. If only an audit or a walk failed, the test keeps them, and the lab part's score is capped instead. */
   earned: number;
-  /** The test's first run that caps the lab part's score. */
   cappedBy?: CappingRun | undefined;
   seedsPlanned: number;
   /**
@@ -102,7 +96,6 @@ interface ScenarioFacts extends ScenarioCard, Compared {
   wallMs: number;
 }
 
-/** The results of all requested scenarios. */
 export interface SuiteResult {
   /** The submission's folder, as given by the caller. */
   impl: string;
@@ -115,7 +108,6 @@ export interface SuiteResult {
   coverage?: Coverage[];
   /** The number of scenarios skipped because of an earlier result (`endsAfter` in suite.ts). */
   leftOut?: number;
-  /** Whether the caller canceled the suite. */
   isInterrupted: boolean;
   /** An internal error in the kit, as a message or a stack trace. */
   fault?: string;

@@ -17,7 +17,7 @@ import { Playthrough, type RunOptions } from "./playthrough";
 import { storyOf, printedBefore } from "./story";
 import { verdictOfBreach } from "./verdict";
 
-/** A finished run. `edited` also lists further edits that could be applied to it. */
+/** A finished run. `edited` holds its edits, and those that could be applied next. */
 export interface Run {
   outcome: RunOutcome;
   trace: Trace;
@@ -84,7 +84,7 @@ function reworded(violation: Breach | undefined, { events }: Trace, language?: L
   return violation && language ? language.reword(violation, events) : violation;
 }
 
-/** Returns the run's storm (a burst of activity). In languages where polling is normal, only RPCs count. */
+/** Returns the run's storm (a flood of timers or RPCs), if any. In a language where polling is normal, only RPCs count. */
 function stormOf({ storm }: ClusterEngine, language?: Language): RunOutcome["storm"] {
   return language?.polls && (storm?.calls ?? 0) < STORM_PER_SECOND ? undefined : storm;
 }
@@ -99,7 +99,6 @@ export async function witness(...named: Parameters<typeof runOnce>): Promise<Run
   return { ...run, outcome: { ...run.outcome, verdict: "unknown", reason: NOT_REPEATED } };
 }
 
-/** Returns a run's verdict, and the details to show for a failure. */
 function endingOf(
   violation: Breach | undefined,
   trace: Trace,
@@ -122,9 +121,7 @@ function located(violation: Breach | undefined, { events }: Trace, cluster: Clus
   return { ...violation!, frames: cluster.busyFrames(event.server) };
 }
 
-/**
- * Returns the violation to report, or undefined if the run has no verdict. A bug hunt omits `often`, which could reveal the bug.
- */
+/** Returns the violation to report, if the run has a verdict. A bug hunt omits `often`, which could reveal the bug. */
 function shownViolation(violation: Breach | undefined, isHunt: true | undefined): Breach | undefined {
   if (violation === undefined || violation.unknown !== undefined) return undefined;
   return isHunt ? { ...violation, often: "" } : violation;

@@ -1,7 +1,6 @@
-/** The interface through which a suite executes runs: child processes in child/pool.ts, or workers in the playground. */
 import type { RunReply, RunRequest } from "./child/child-messages";
 
-/** Executes the runs of one program, with limited concurrency. */
+/** Executes the runs of one program, with limited concurrency: in child processes (child/pool.ts) or in a browser's workers. */
 export interface Runner {
   /**
    * Queues a run, and calls `begins` when it starts.

@@ -21,12 +21,9 @@ interface Server {
   applied: number;
 }
 
-/** Tracks the servers of one run. */
 class Situations {
   private readonly servers: Server[];
-  /**
-   * The name and send time of each message in flight, oldest first. The key is the call number, or its complement for a reply.
-   */
+  /** The messages in flight, oldest first. The key is the call number for a request, and its bitwise complement for a reply. */
   private readonly sent = new Map<number, { name: string; atUs: number }>();
 
   constructor(servers: number) {
@@ -98,10 +95,7 @@ function numberOf(words: string): number {
   return hash >>> 0;
 }
 
-/**
- * Returns a run's distinct situations.
- * @param faultsAtUs the start time of each random fault
- */
+/** Returns a run's distinct situations, given the start time of each random fault. */
 export function situationsIn({ events }: Trace, servers: NodeId, faultsAtUs: readonly number[]): Situation[] {
   const situations = new Situations(servers);
   const found = new Map<number, Situation>();

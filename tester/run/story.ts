@@ -11,7 +11,7 @@ const LOG_LINES = 40;
 /** Describes the last relevant events before a violation: changes of role and term, faults, new commands and applied entries. */
 export function storyOf(trace: Trace, violation: Violation, servers: number): string[] {
   const describer = new EventDescriber([], servers, protocolIn(trace.events).words);
-  /** Collected in reverse order, from the last event backward. */
+  /** The latest event comes first. */
   const bursts: TraceEvent[][] = [];
   for (let n = Math.min(violation.n, trace.events.length - 1); n >= 0; n--) {
     const event = trace.events[n];
@@ -56,7 +56,6 @@ function burstWords(first: TraceEvent, last: TraceEvent, servers: number): strin
   return `${nameOf(last.server, servers)} accepts commands at indices ${first.index} to ${last.index} in term ${last.term}`;
 }
 
-/** Returns the last lines that the servers printed. */
 export function printedBefore(trace: Trace, servers: number): string[] {
   const logs = trace.events.filter((event): event is EventOf<"log"> => event.kind === "log").slice(-LOG_LINES);
   return logs.map(({ atUs, server, text }) => {
@@ -65,7 +64,7 @@ export function printedBefore(trace: Trace, servers: number): string[] {
   });
 }
 
-/** Whether an event is relevant, either in general or because it involves a server named in the violation. */
+/** Whether an event is worth listing. Some kinds are listed only for the servers that the violation names. */
 function isRelevant(event: TraceEvent, { servers }: Violation): boolean {
   switch (event.kind) {
     case "send":

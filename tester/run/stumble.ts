@@ -10,8 +10,8 @@ export const COMES_TO_ITS_END = "the test runs to completion";
 const MESSAGE_CHARS_MAX = 200;
 
 /**
- * If a scenario throws after the program has deviated from the expected path, the run ends there, and the laws check the events
- * up to that point. This function records that in the trace and the marks.
+ * Excuses an exception from a scenario if the program caused it, by behaving in a way that the scenario didn't expect. The run
+ * then ends early, which this function records in the trace and the marks.
  * @returns false if there is no sign that the program caused the error, in which case the scenario has a bug
  */
 export function excuses(cluster: ClusterEngine, error: unknown): boolean {

@@ -25,11 +25,7 @@ export class WarmProcesses {
   }
 }
 
-/**
- * Runs scenarios on seeds, and notifies the listener as results arrive.
- *
- * Never rejects: an internal error is returned in the result's `fault`.
- */
+/** Like {@link runSuiteWith}, with child processes as the runners. */
 export function runSuite(
   options: SuiteOptions,
   listener: SuiteListener = {},

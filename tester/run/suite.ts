@@ -32,7 +32,6 @@ export type Comparer = (
   cpuMs: number,
 ) => Promise<ScenarioResult | undefined>;
 
-/** The options of a suite. */
 export interface SuiteOptions {
   /** The submission's folder. */
   impl: string;
@@ -40,7 +39,7 @@ export interface SuiteOptions {
   protocol?: string;
   scenarios: readonly Planned[];
   seeds: SeedChoice;
-  /** The first seed of a tier. */
+  /** The first seed, unless `seeds` is a range. */
   base: number;
   /** Returns a scenario's seeds in execution order. Overrides `seeds` and `base`. */
   seedsOf?: (scenario: Planned) => readonly number[];
@@ -48,9 +47,8 @@ export interface SuiteOptions {
   edits?: string;
   /** Runs to execute first, in this order. The listener is notified of the first one that fails. */
   early?: readonly EarlyRun[];
-  /** The number of parallel child processes. */
   jobs: number;
-  /** Continue a scenario after a seed fails. */
+  /** Whether to run a scenario's remaining seeds after one fails. */
   keepGoing: boolean;
   /**
    * Whether a test keeps its points after a failed audit or walk, so that its other seeds still run. Defaults to true for a
@@ -59,25 +57,24 @@ export interface SuiteOptions {
   sparesTests?: boolean;
   /** Called with each result. Returning true stops the suite and skips the remaining scenarios. */
   endsAfter?: ((result: ScenarioResult) => boolean) | undefined;
-  /** Also keep the traces of passing runs. */
+  /** Whether to keep the traces of passing runs too. */
   traceAlways?: boolean | undefined;
-  /** Record the situations that each run reaches, for thoroughness.ts. */
+  /** Whether to record the situations that each run reaches, for thoroughness.ts. */
   notesSituations?: boolean;
-  /** Record branch coverage. */
+  /** Whether to record branch coverage. */
   notesBranches?: true;
-  /** A program that has already passed {@link gate} for the scenarios' only role. It isn't compiled or checked again. */
+  /** A program that {@link gate} has already compiled and checked. All scenarios must then have its role. */
   gated?: Program;
   /** An existing runner for {@link gated}. The suite closes it only when it cancels runs. */
   runner?: Runner;
   /** Called once for each lab part with failures, after its last scenario. */
   compare?: Comparer | undefined;
-  /** Rerun the shown run to record the servers' fields and the executed lines: only for failures, or for all verdicts. */
+  /** Which results get the servers' fields and the executed lines. Recording them may take a second run. */
   inspects?: "failed" | "all" | undefined;
   /** Extra environment variables for a program in another language. */
   environment?: Readonly<Record<string, string>> | undefined;
-  /** The sandbox and limits of child processes. Defaults to no sandbox. It doesn't affect a run's trace. */
+  /** The sandbox and limits of child processes. The default is no sandbox. */
   confinement?: Confinement;
-  /** Cancels the suite. */
   signal?: AbortSignal;
 }
 
@@ -104,7 +101,7 @@ export interface SuiteListener {
   progress?(done: number, total: number): void;
 }
 
-/** One run that has been taken from its tally. */
+/** A run that is about to start. */
 interface Step {
   tally: Tally;
   position: number;
@@ -118,10 +115,10 @@ class RoleSuite {
   private runner: Runner | undefined;
   private program: Program | undefined;
   private readonly early: EarlyStep[];
-  /** Set once an early run shows that the suite will stop early, so more early runs would be wasted. */
+  /** Set once an early run's result will stop the suite, so that further early runs would be wasted. */
   private isEarlyCut = false;
   private done = 0;
-  /** Caches inspections by token, so that an early failure isn't rerun for its test's result. */
+  /** The servers' states by token. An early failure is reported twice, and shouldn't be rerun twice. */
   private readonly inspections = new Map<string, Inspected[] | undefined>();
   readonly results: ScenarioResult[] = [];
   hash: string | undefined;
@@ -234,7 +231,7 @@ class RoleSuite {
     }
   }
 
-  /** Returns the CPU budget for comparing runs. In languages with slow runs, it is a fraction of the lab part's own CPU time. */
+  /** Returns the CPU budget for comparing runs. In a language with slow runs, it is a fraction of the lab part's own CPU time. */
   private comparingCpuMs(lab: string): number {
     const share = languageOf(this.program!)?.comparingShare;
     if (share === undefined) return Infinity;
@@ -347,9 +344,7 @@ class RoleSuite {
   }
 }
 
-/**
- * Picks the best error messages: ours for forbidden imports and missing files, and tsc's for syntax errors, or else esbuild's.
- */
+/** Picks the clearest errors: ours for forbidden imports and missing files, tsc's for syntax errors, and otherwise esbuild's. */
 async function preferTscErrors(problems: Problem[], typecheck: Typecheck | undefined): Promise<Problem[]> {
   const isOurs = ({ line, text }: Problem) => line === undefined || /^(imports|uses) /.test(text);
   const ours = problems.filter(isOurs);
@@ -359,7 +354,6 @@ async function preferTscErrors(problems: Problem[], typecheck: Typecheck | undef
   return better.length > 0 ? better : problems;
 }
 
-/** The result of {@link gate}: the program, or the problems that prevent testing it. */
 export type Gated = { program: Program } | { problems: Problem[] };
 
 /**

@@ -28,7 +28,7 @@ export function thoroughnessOfTests(
   return runs.length === 0 ? undefined : thoroughnessOf(runs.length, [...meetings.values()]);
 }
 
-/** Formats a fraction as a percentage: `0.25 %` for 0.0025. */
+/** Formats 0.0025 as `0.25 %`. */
 export function unseenText(unseen: number): string {
   return `${(100 * unseen).toFixed(unseen < 0.01 ? 2 : 1)} %`;
 }

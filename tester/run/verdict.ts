@@ -9,9 +9,7 @@ export function verdictOfBreach(breach: Breach | undefined): Verdict {
   return breach.todo === undefined ? "fail" : "not-started";
 }
 
-/**
- * Verdicts from worst to best. A law violation is more informative than unwritten code, which is more informative than `unknown`.
- */
+/** The verdicts from worst to best. A broken law says more than unwritten code, which says more than `unknown`. */
 const WORST_FIRST: readonly Verdict[] = ["fail", "not-started", "unknown", "pass"];
 
 /** Returns the worst verdict. An empty list proves nothing, so it gives `unknown`. */
@@ -34,7 +32,6 @@ export function verdictOf({ problems, scenarios, isInterrupted, leftOut }: Suite
   return worstVerdict(isInterrupted || leftOut ? [...verdicts, "unknown"] : verdicts);
 }
 
-/** Returns a suite's exit code. With several outcomes, the worst wins: 3 > 1 > 2 > 0. */
 export function exitCodeOf(suite: SuiteResult): number {
   return suite.fault !== undefined ? EXIT.testerError : EXIT[verdictOf(suite)];
 }

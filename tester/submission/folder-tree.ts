@@ -28,9 +28,7 @@ const SUBMISSION_ERRORS: ReadonlySet<string> = new Set([
   "EFBIG",
   "ETXTBSY",
 ]);
-/**
- * The character that replaces invalid UTF-8 in a file name. Such a file can't be opened under the name that the listing returned.
- */
+/** The character that replaces invalid UTF-8 in a listed file name. Opening a file under such a name fails with ENOENT. */
 const UNREADABLE_NAME = "\ufffd";
 
 /** Whether an error from reading a submission is the machine's fault. */
@@ -40,7 +38,6 @@ export function isMachineError(error: unknown): boolean {
   return code !== "ENOENT" || !String((error as NodeJS.ErrnoException).path).includes(UNREADABLE_NAME);
 }
 
-/** A tree backed by a folder on disk. */
 export class FolderTree implements Tree {
   readonly strays = [];
 

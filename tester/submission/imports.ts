@@ -7,7 +7,6 @@ export type Lookup = (path: string) => readonly string[];
 /** The purpose of a lookup. The compiler needs code, while the type check prefers a `.d.ts` file to the JavaScript next to it. */
 export type Wanted = "code" | "types";
 
-/** The extensions of files that can be imported. */
 export const IMPORTABLE = /\.(m?[jt]s|json)$/i;
 
 /** The extensions that an import may omit, in the order in which they are tried. */
@@ -47,20 +46,14 @@ function candidatesFor(path: string, wanted: Wanted): string[] {
   return [...asWritten, ...withEndings(path), ...withEndings(`${path}/index`)];
 }
 
-/** The result of resolving an import. */
 export interface Meant {
-  /**
-   * The matching files. There is usually one, but there are several if they differ only in case and none matches the import
-   * exactly.
-   */
+  /** The matching files. There are several only if they differ just in case, and none matches the import exactly. */
   files: readonly string[];
   /** Whether the import and the file name differ in case. */
   isInOtherCase: boolean;
 }
 
-/**
- * Finds the file for a path from {@link ownPath}. Prefers an exact match, and otherwise ignores case, as Windows and macOS do.
- */
+/** Finds the file for a path from {@link ownPath}. Without an exact match it ignores case, as Windows and macOS do. */
 export function meantBy(path: string, wanted: Wanted, lookup: Lookup): Meant {
   const found = candidatesFor(path.normalize("NFC"), wanted).map((name) => ({ name, files: lookup(name) }));
   const exact = found.find(({ name, files }) => files.includes(name));
@@ -99,8 +92,5 @@ export function withExactImports({ name, text }: { name: string; text: string },
   });
 }
 
-/**
- * The error for an import of `raftlab/kit`, which an editor may have added automatically. The compiler and the type check share
- * it.
- */
+/** The error for an import of `raftlab/kit`, which an editor may have added automatically. */
 export const IMPORTS_THE_KIT = `imports "raftlab/kit", which is for tests; a submission may import only "raftlab" and its own files`;

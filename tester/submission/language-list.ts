@@ -4,5 +4,5 @@ import type { GoService } from "./go/service-table";
 
 export const LANGUAGE_LIST = [go];
 
-/** For each language, the packages, constructors and RPC names that a lab's service has in that language. */
+/** A lab's description of its service in each of these languages: the packages, constructors and RPC names. */
 export type ServiceTables = { readonly go?: GoService };

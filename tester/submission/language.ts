@@ -1,7 +1,4 @@
-/**
- * The interface for a language other than TypeScript. Each language implements it in its own folder, and language-list.ts lists
- * them.
- */
+/** The interface for a language other than TypeScript. language-list.ts lists the implementations. */
 import type { ProtocolInterface, RoleInterface } from "../engine/realm/entries";
 import type { Bootable } from "../engine/realm/mailbox";
 import type { Branch, Program } from "../engine/realm/program";
@@ -23,13 +20,12 @@ interface Finding {
   take(tree: Tree, folder: Path): Taken | undefined;
   /** Returns the folder of the whole submission, if the given folder is only its main package. */
   folderAround(folder: string): string | undefined;
-  /** Whether a note about the files tells the student nothing new. */
+  /** Whether a note about the selected files states only the obvious. */
   isRoutine(note: string): boolean;
   /** Reads the file or folder of `--replica`. Returns undefined if it isn't in this language. @throws UsageError */
   loanAt(path: string): Loan | undefined;
 }
 
-/** Describes the program to build for a lab part. */
 export interface BuildRequest {
   role: RoleInterface;
   protocol: ProtocolInterface;
@@ -110,23 +106,15 @@ export interface CourseEdition {
   numbering: number;
   /** A message that lists the course's unsupported labs. */
   untaken: string;
-  /**
-   * Returns why a lab part with this role and these tests can't be graded in this edition, or undefined if it can. Needs no
-   * build.
-   */
+  /** Returns why a lab part with this role and these tests can't be graded in this edition, if it can't. It needs no build. */
   gapIn(lab: string, role: RoleInterface, tests: readonly { snapshotEvery?: number | undefined }[]): string | undefined;
 }
 
 export interface Language<Id extends string = string> extends Finding, Building, Running, Inspecting {
-  /**
-   * The key for this language's data in a program and for its version in grades. It is also the name of its option and its bundle
-   * folder.
-   */
+  /** The language's key in programs and grades, and the name of its command-line option and of its folder in a bundle. */
   id: Id;
   name: string;
-  /**
-   * The course that students who use this language usually take. Their commands use its scope, unless the settings specify one.
-   */
+  /** The course that students of this language usually take. Their commands use its scope, unless the settings name one. */
   course: { scope: Scope; title: string };
   editionOf(files: readonly SubmittedFile[]): CourseEdition;
 }

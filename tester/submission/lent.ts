@@ -11,9 +11,7 @@ const MARK = "/* raftlab: lent by the course */ ";
 /** Matches the list of public members after the marker. Copies from older gradings have no list. */
 const MEMBERS = /^\/\* public: ([\w$(), ]*) \*\//;
 
-/**
- * The course's file, with the public members of its class: `start()` is a method, `me` a field, and `static X` a static field.
- */
+/** The course's file, and its class's public members: `start()` is a method, `me` a field, and `static X` a static field. */
 export interface LentFile extends SubmittedFile {
   members: readonly string[];
 }

@@ -6,7 +6,6 @@ import { itemsOf, Refusal, type Item, type Path, type Tree } from "./tree";
 /** The maximum number of folders that a submission may import from. */
 const FOLDERS_MAX = 100;
 
-/** A file, folder or link in a submission. */
 export interface Listed extends Item {
   /** The path relative to the submission, with forward slashes. Accents and the extension's case are normalized. */
   name: string;
@@ -37,9 +36,7 @@ export class Listing {
     return [...this.known.values()].flat().filter((item) => !this.opened.has(item));
   }
 
-  /**
-   * Returns the items with this name, ignoring case. Never searches node_modules, since packages aren't the student's own files.
-   */
+  /** Returns the items with this name, ignoring case. It skips node_modules, since packages aren't the student's own files. */
   named(name: string): readonly Listed[] {
     const steps = folded(name).split("/");
     for (let depth = 1; depth < steps.length; depth++) {

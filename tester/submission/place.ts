@@ -13,10 +13,7 @@ function folderNamed(items: readonly Item[], wanted: string): string | undefined
   return (found.find(({ name }) => name === wanted) ?? found.at(0))?.name;
 }
 
-/**
- * Finds the starter folder in a copy of the handout. The starter for another protocol is in a subfolder named after that
- * protocol.
- */
+/** Finds the starter folder in a copy of the handout. Another protocol's starter is in a subfolder of that name. */
 function starterOf(
   tree: Tree,
   { folder, notes }: Place,
@@ -41,9 +38,7 @@ function starterOf(
   return { folder: starter, notes: [...notes, note, ...warnings] };
 }
 
-/**
- * Returns the only item that may contain code, if there is exactly one. Reports, READMEs and the student's own tests don't count.
- */
+/** Returns the item that may contain code, if there is exactly one. Reports, READMEs and the student's tests don't count. */
 function onlyCodeIn(items: readonly Item[]): Item | undefined {
   const isHidden = (name: string): boolean =>
     name.startsWith(".") || ["node_modules", OWN_FOLDER].includes(name) || isSystemFile(name);
@@ -56,9 +51,7 @@ function onlyCodeIn(items: readonly Item[]): Item | undefined {
   return others.length === 0 ? only : undefined;
 }
 
-/**
- * Returns the zip at the top of a tree that has no other code. Course platforms produce such a tree when a student submits a zip.
- */
+/** Returns the zip at the top of a tree that has no other code. Course platforms wrap a submitted zip like that. */
 export function onlyZipIn(tree: Tree): string | undefined {
   const only = onlyCodeIn(itemsOf(tree, []));
   return only?.kind === "file" && isZip(only.name) ? only.name : undefined;

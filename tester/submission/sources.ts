@@ -30,10 +30,7 @@ export class Sources {
     return this.files.find((file) => folded(file.name) === folded(name));
   }
 
-  /**
-   * Returns the name of the file that an import refers to.
-   * @param path a result of `ownPath`
-   */
+  /** Returns the name of the file that an import refers to, given the import's `ownPath`. */
   imported(path: string, wanted: Wanted): string | undefined {
     return meantBy(path, wanted, this.lookup).files.at(0);
   }

@@ -19,7 +19,6 @@ const ENTRY_FILES: readonly string[] = ["raft.ts", "replica.ts", "server.ts", "c
 /** The maximum number of files that an error message lists. */
 const NAMED_MAX = 3;
 
-/** Whether the labs load a file with this name, ignoring case. */
 export function isEntryFile(name: string): boolean {
   return ENTRY_FILES.includes(folded(name));
 }
@@ -48,7 +47,6 @@ function whyNot({ name, kind }: Listed): string | undefined {
   return kind === "other" ? "not a file" : whyNotName(name);
 }
 
-/** Returns why an importable file was ignored. */
 function whyUnused(name: string): string {
   if (name.endsWith(".json")) return NOT_TYPESCRIPT;
   if (isTestFile(name)) return `a test: it runs only in ${OWN_FOLDER}/`;

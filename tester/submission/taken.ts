@@ -1,9 +1,7 @@
 /** The types and size limits for the selected files of a submission, in any language. */
 import type { Path } from "./tree";
 
-/** The maximum total size of a submission's files. */
 export const TOTAL_BYTES_MAX = 1_048_576;
-/** The maximum number of files in a submission. */
 export const FILES_MAX = 50;
 
 /** The location of a submission's source files. */
@@ -13,11 +11,9 @@ export interface Place {
   notes: string[];
 }
 
-/** One file of a submission. */
 export interface SubmittedFile {
   /** The path relative to the submission, with forward slashes: `raft.ts`, `util/log.ts`. */
   name: string;
-  /** The contents, decoded by `sourceText`. */
   text: string;
 }
 

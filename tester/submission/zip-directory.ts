@@ -38,7 +38,6 @@ const LIST_BYTES_MAX = 16 * 1_048_576;
 
 /** The placeholder in a 32-bit field whose real value is in the zip64 extra field. */
 const IN_ZIP64 = 0xffffffff;
-/** The id of the zip64 extra field. */
 const ZIP64_FIELD = 0x0001;
 
 /** The ids of the host systems that store Unix file modes: Unix and macOS. */
@@ -56,7 +55,6 @@ function broken(what: string): Refusal {
   return new Refusal(`The zip file can't be read: ${what}. Create a new zip.`);
 }
 
-/** Returns a DataView of these bytes. */
 export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 }
@@ -155,10 +153,7 @@ function wideNumbersIn(extra: DataView): number[] {
   return [];
 }
 
-/**
- * Decodes a name. Many tools write UTF-8 without flagging it. Other names are in code page 437, whose common letters are
- * supported.
- */
+/** Decodes a name as UTF-8, which many tools write without flagging it, or else as the common letters of code page 437. */
 function nameOf(bytes: Uint8Array): string {
   try {
     return UTF8.decode(bytes);

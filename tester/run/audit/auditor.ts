@@ -1,7 +1,4 @@
-/**
- * Audits passing runs: continues a run from a few of its events with extra faults, and returns the first result that doesn't
- * pass.
- */
+/** Audits a passing run: continues it from a few of its events with extra faults, until one such run fails. */
 import type { Scenario } from "../../course/scenario";
 import type { Bootable } from "../../engine/realm/mailbox";
 import { Randomness, type Stream } from "../../engine/sim/random";
@@ -16,16 +13,13 @@ import { witness, type Run } from "../run";
 import { auditsOf, type AuditOptions } from "./choose";
 import { auditsOfGroups } from "./group-audit";
 
-/**
- * The fraction of crash-free runs that are audited at a random, unsuspicious event. A run with a crash always gets this audit, as
- * a power cut.
- */
+/** The fraction of crash-free runs that are audited at a random event. Every run with a crash gets a power cut at one. */
 const SAMPLED_RUNS_PPM = 500_000;
 
 /** Auditing a run with groups replays the whole run, so fewer of those runs are audited. */
 const SAMPLED_RUNS_OF_GROUPS_PPM = 250_000;
 
-/** The fraction of runs that get a sequel (a random continuation), by kind of run. */
+/** The fraction of runs that get a sequel (an audit that plays random continuations), by kind of run. */
 const SEQUELS_PPM = {
   small: 500_000,
   large: 900_000,
@@ -34,9 +28,8 @@ const SEQUELS_PPM = {
   groupsWithSnapshots: 500_000,
 };
 
-/** Performs the audits for one seed of one test. They are a pure function of the submission, the test and the seed. */
+/** The audits of one seed of one test. They are a pure function of the submission, the test and the seed. */
 export class Auditor {
-  /** The number of audits performed so far. */
   count = 0;
   private readonly dice: Stream;
 
@@ -72,8 +65,8 @@ export class Auditor {
   }
 
   /**
-   * Applies a sequel's continuations to another run. Edits have shifted the original starting event, so this tries `sample`
-   * random starting events.
+   * Repeats a sequel's continuations on a run whose edits have changed. The original starting event has moved, so this tries
+   * `sample` random ones.
    */
   async continueLike(
     { draw, names }: Sequel,
@@ -115,7 +108,7 @@ export class Auditor {
     return auditsOf(events, { powerFails, sample, after: 0 }, dice);
   }
 
-  /** Decides where audits may cut the power. A program without persistence must still pass the tests that have no crashes. */
+  /** Decides where audits may cut the power. In a test without crashes, a program that saves nothing must still pass. */
   private powerFails(events: readonly TraceEvent[]): AuditOptions["powerFails"] {
     const { abilities, groups } = this.scenario;
     // A group's audit crashes that group's servers itself, while the other groups keep running.
@@ -143,7 +136,8 @@ export class Auditor {
     if (played.violation !== undefined)
       return witness(loaded, scenario, seed, printEdits(editsUpTo(Infinity)), options);
     if (audit.kind === "powerCut" || powerFails === "nowhere") return undefined;
-    // A leader that counts an unsaved acknowledgment applies an entry that too few servers have saved, so try a power cut next.
+    // If a leader counted an acknowledgment that wasn't saved, too few disks now hold a committed entry. A power cut exposes
+    // that.
     const later = auditsOf(played.trace.events, { powerFails, sample: 0, after: audit.n }, this.dice);
     const powerCut = later.find(({ kind }) => kind === "powerCut");
     return powerCut && this.make(powerCut, played.trace.events, editsUpTo(powerCut.n), powerFails);

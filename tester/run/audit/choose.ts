@@ -8,13 +8,12 @@ import { majorityIn } from "../../protocols/protocols";
 /** The maximum number of audits per run for each kind of suspicious event. */
 const AUDITS_PER_SIGN = 2;
 
-/** Constraints on the audits to choose. */
 export interface AuditOptions {
   /** Where an audit may cut the power. Elsewhere it only disconnects servers. */
   powerFails: "anywhere" | "when few servers have saved an entry" | "nowhere";
-  /** The number of unsuspicious events to audit. */
+  /** The number of events to audit. Random ones are added if too few are suspicious. */
   sample: number;
-  /** Only events after this event number are considered. */
+  /** Only events with a higher number are audited. */
   after: number;
 }
 
@@ -43,10 +42,7 @@ function isPowerCut({ kind }: Moment, { powerFails }: AuditOptions): boolean {
   return powerFails === "anywhere" || kind === "applied an entry that few servers had saved";
 }
 
-/**
- * Picks a random moment. Early ones are favored because they are faster to audit: the laws and the servers' logs are replayed up
- * to that point.
- */
+/** Picks a random moment. It favors early ones, because an audit has to replay the run up to its moment. */
 function ordinary(moments: readonly Moment[], dice: Stream): Moment {
   const [a, b] = [dice.pick(moments), dice.pick(moments)];
   return a.n < b.n ? a : b;
@@ -58,6 +54,6 @@ function membersOf({ kind, wanted, unwanted }: Moment, servers: number, size: nu
   const first = isOrdered ? wanted : all.filter((id) => wanted.includes(id));
   const members = [...new Set([...first, ...all.filter((id) => id !== unwanted), ...all])];
   const majority = members.slice(0, size);
-  // A server whose state has just changed may show a bug either as a candidate or as a voter, so vary the order.
+  // A server whose state has just changed may show a bug as a candidate or as a voter, so vary which member campaigns first.
   return kind === "new term" || kind === "snapshot" ? dice.shuffle(majority) : majority;
 }

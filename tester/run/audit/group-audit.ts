@@ -16,7 +16,7 @@ import { Majority } from "../../engine/trace/majority";
 import { argumentsOf, isWrite } from "../../engine/trace/operations";
 import { protocolIn } from "../../protocols/protocols";
 
-/** A read may need an election in a group that has just restarted. */
+/** The time to wait for a read, which may need an election in a group that has just restarted. */
 const READ_MS = 1_500;
 
 /** The number of most recently written keys that the clerk reads. */
@@ -47,7 +47,7 @@ export function auditsOfGroups(events: readonly TraceEvent[], count: number, dic
 }
 
 /**
- * Takes over from the scenario. Pending operations continue.
+ * Plays the audit in place of the rest of the scenario. Pending client operations keep running.
  * @param past the run's events so far
  */
 export async function auditGroup(

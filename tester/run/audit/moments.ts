@@ -1,13 +1,14 @@
 /**
- * Finds the events in a passing run where a server made a promise, and signs that it may not keep that promise.
+ * Finds the events of a passing run that are worth auditing: those where a server commits to something (it applies an entry,
+ * votes or replies), and those that suggest that it may not honor that commitment.
  *
  * This module knows nothing about a program's fields. It searches for a command's text in saves and messages, and for `true` in
- * replies. A sign only selects where to audit, so a wrong guess costs time but never affects the score.
+ * replies. That only selects where to audit, so a wrong guess costs time but never affects the score.
  */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import { majorityIn } from "../../protocols/protocols";
 
-/** The kinds of promise that every correct program makes. */
+/** The ordinary events at which a server commits to something. */
 type Promised = "applied" | "first applied in a term" | "elected" | "new term" | "snapshot" | "answered";
 
 /** Suspicious behaviors that few correct programs show. */
@@ -18,7 +19,7 @@ export const SIGNS = [
 ] as const;
 type Sign = (typeof SIGNS)[number];
 
-/** An event that is worth auditing. */
+/** An event that is worth auditing, and the majority to keep running after it. */
 export interface Moment {
   n: number;
   kind: Promised | Sign;
@@ -28,10 +29,10 @@ export interface Moment {
   unwanted?: NodeId | undefined;
 }
 
-/** The number of upcoming commands that an acknowledgment is checked against. */
+/** An acknowledged request is searched for this many of the next commands to be committed. */
 const LOOKED_AHEAD = 3;
 
-/** A new command is usually within this many characters of the end of a save. */
+/** A new command is usually within this many characters of the end of a save, so that part is searched first. */
 const TAIL_CHARS = 2_048;
 
 /** A server's state, as far as the trace shows it. */
@@ -49,8 +50,7 @@ interface Seen {
 }
 
 /**
- * Returns a run's moments (events worth auditing) in order. Stops at the first `kill`, because nothing is required of a killed
- * server.
+ * Returns a run's moments in order. Stops at the first `kill`, because nothing is required of a killed server.
  * @param mustSave whether the servers are required to persist their logs
  */
 export function momentsIn(events: readonly TraceEvent[], mustSave: boolean): Moment[] {
@@ -75,7 +75,7 @@ class MomentReader {
   /** The highest index that any server has applied so far, and that server's term at the time. */
   private highest = 0;
   private highestTerm = -1;
-  /** Whether a save has been seen to contain a command. */
+  /** Whether any save so far has contained a command as plain text. */
   private isReadable = false;
 
   constructor(

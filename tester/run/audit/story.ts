@@ -18,10 +18,10 @@ import { argumentsOf, isWrite } from "../../engine/trace/operations";
 /** The time that the first member gets to start an election. It allows for election timeouts of up to two seconds. */
 const HEAD_START_MS = 2_200;
 
-/** The time for the first member's requests to arrive. */
+/** The time for the first member's vote requests to arrive. */
 const ARRIVAL_MS = 3;
 
-/** How long to let a majority run when progress can't be required of it. */
+/** How long to let the servers run when too few of them still have their logs to require progress. */
 const UNASKED_MS = 1_000;
 
 /** The maximum number of unapplied entries to expect in a log. */
@@ -30,7 +30,6 @@ export const UNAPPLIED_MAX = 20;
 /** The maximum number of most recently written keys that the clerk reads. */
 const KEYS_READ = 2;
 
-/** One audit of one cluster. */
 export class AuditStory {
   private readonly demands: Demands;
   private readonly clients: Clients;
@@ -129,7 +128,7 @@ export class AuditStory {
     if (!keys.includes(args[0])) await this.ask(walk.read);
   }
 
-  /** Returns the first arguments of the latest writes. A service's one-argument read accepts the same values. */
+  /** Returns the keys of the latest writes, assuming that a write's first argument is its key. */
   private lastKeys(): Json[] {
     const keys = new Set<Json>();
     for (let n = this.past.length - 1; n >= 0 && keys.size < KEYS_READ; n--) {
@@ -141,8 +140,8 @@ export class AuditStory {
   }
 
   /**
-   * Runs an operation with extra time. The usual deadline grows with the number of entries that running servers have applied,
-   * which is 0 after a power cut.
+   * Runs an operation with extra time. The usual deadline allows for the entries that running servers have applied, but after a
+   * power cut that count is 0.
    */
   private async ask([op, ...args]: Walk["read"]): Promise<void> {
     const { cluster, clients } = this;

@@ -1,9 +1,7 @@
 import { writeSync } from "node:fs";
 import { POSITION_FD, type PositionReport } from "./child-messages";
 
-/**
- * Reports the server and the time to the parent before each event. After an endless loop, the last report identifies the server.
- */
+/** Reports the server and the time before each event, so that the parent knows which server is stuck in an endless loop. */
 export class Announcer {
   atUs = 0;
   private current = -1;
@@ -16,7 +14,6 @@ export class Announcer {
     this.report();
   }
 
-  /** Marks the start of a run. */
   begin(): void {
     this.atUs = 0;
     this.server = -1;

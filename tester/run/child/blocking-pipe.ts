@@ -7,7 +7,7 @@ import { StringDecoder } from "node:string_decoder";
 
 const CHUNK_BYTES = 65_536;
 
-/** Yields the lines read from a pipe until the other end closes. */
+/** Yields the lines of a pipe until the other end closes. */
 export function* linesOf(fd: number): Generator<string> {
   const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
   const decoder = new StringDecoder("utf8");
@@ -20,7 +20,6 @@ export function* linesOf(fd: number): Generator<string> {
   }
 }
 
-/** Writes a line, and blocks until all of it is written. */
 export function writeLine(fd: number, line: string): void {
   const bytes = Buffer.from(`${line}\n`);
   for (let written = 0; written < bytes.length;) written += writeSync(fd, bytes, written);

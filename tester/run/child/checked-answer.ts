@@ -23,7 +23,7 @@ import { tokenOf } from "../../course/token";
 /** Thrown for a message that an intact child process would never send. */
 export class InvalidMessage extends Error {}
 
-/** The candidate edits that a run reports for a search. */
+/** An edit that a search or the shrinker could apply to a run. */
 const edit = z.discriminatedUnion("kind", [
   z.object({ kind: z.enum(["fault", "command", "wait", "node"]), range: z.tuple([count]) }),
   z.object({ kind: z.literal("shorten"), wait: count, ms: count }),
@@ -130,7 +130,7 @@ function parsedTrace(jsonl: string): Trace {
   }
 }
 
-/** Parses and validates a child's reply to `request`. @throws InvalidMessage */
+/** Parses a child's reply to `request`. @throws InvalidMessage */
 export function messageFrom(line: string, request: RunRequest): FromChild | FollowUpBegins {
   const { data, error } = message.safeParse(parsed(line));
   if (error !== undefined) {
@@ -158,7 +158,7 @@ function areEdits(edits: string): boolean {
   }
 }
 
-/** Parses a monitored child's position report. Returns undefined if it is invalid. */
+/** Returns undefined if the report is invalid. */
 export function positionReportFrom(line: string): PositionReport | undefined {
   try {
     return location.safeParse(parsed(line)).data;

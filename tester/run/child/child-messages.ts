@@ -11,20 +11,17 @@ import type { RunName } from "../../course/run-name";
 /** When the reply should include the run's trace as JSONL. */
 type TracePolicy = "never" | "unless passed" | "always";
 
-/** A request for one run. */
 export interface RunRequest extends RunName {
   trace: TracePolicy;
   /** The maximum length of the trace, in characters. A longer trace is omitted. */
   traceMax?: number;
-  /** Requests the alternative choices in the run's first `within` events. */
+  /** Requests the points in the run's first `within` events at which it could have gone differently. */
   choices?: { within: number; mayCrash: boolean };
-  /** Requests the run's size. */
+  /** Requests the run's size, for the shrinker. */
   extent?: true;
-  /** Requests the situations that the cluster reached. */
+  /** Requests the situations (summarized cluster states) that the run reached. */
   situations?: true;
-  /**
-   * Requests follow-up runs if this one passes (follow-up.ts). The reply may then describe the same seed with different edits.
-   */
+  /** Requests audits and walks if this run passes. If one of them fails, the reply describes that run instead. */
   followsUp?: true | undefined;
   /** Requests the branch coverage of the run and its follow-ups. */
   branches?: true | undefined;
@@ -34,7 +31,6 @@ export interface RunRequest extends RunName {
   inspects?: true;
 }
 
-/** The reply for a finished run. */
 export interface RunReply {
   outcome: RunOutcome;
   trace?: string | undefined;
@@ -47,13 +43,10 @@ export interface RunReply {
   states?: Inspected[] | undefined;
 }
 
-/**
- * A message from the parent to a child. `load` is sent first, and again whenever the program changes. `run` starts a run; a child
- * executes one run at a time.
- */
+/** A message from the parent to a child. `load` comes first, and again whenever the program changes. */
 export type ToChild =
   | { kind: "load"; program: Program }
-  /** `own` carries a student's own scenario, which isn't built into the child. `scope` is the parent's scope. */
+  /** `own` carries a student's own scenario, which isn't built into the child. `scope` is the parent's setting of that name. */
   | { kind: "run"; request: RunRequest; scope?: string; own?: OwnScript | undefined };
 
 /** A child's reply to its parent, one per `run`. */
@@ -82,7 +75,7 @@ export const MESSAGE_MAX_BYTES = 256 * 1_048_576;
  */
 export type Mode = "plain" | "watched" | "announced";
 
-/** A position report. A child that repeats a run writes these to {@link POSITION_FD}, one line of JSON each. */
+/** The position of a monitored run. The child writes these to {@link POSITION_FD}, one line of JSON each. */
 export interface PositionReport {
   /** The running server, or −1 before the first event. `atUs` is the virtual time of its event. */
   server: number;
@@ -93,7 +86,5 @@ export interface PositionReport {
   goesOn?: true | undefined;
 }
 
-/** The pipe for a monitored child's position reports. */
 export const POSITION_FD = 4;
-/** The maximum size of a position report. */
 export const POSITION_MAX_BYTES = 65_536;

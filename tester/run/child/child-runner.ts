@@ -23,16 +23,14 @@ export interface FollowUp {
   number: number;
 }
 
-/** How a request ended in a child. */
 export type Ending = RunEnding & { followUp?: FollowUp | undefined };
 
 type RunEnding =
   | { kind: "reply"; reply: RunReply }
   /** The run exceeded a limit, and the child has exited. `cpuMs` is the last CPU time measured. */
   | { kind: "cpu" | "memory"; location: PositionReport | undefined; cpuMs: number }
-  /** V8 couldn't load the submission's script. `text` is V8's error. */
+  /** V8 couldn't load the submission's script. */
   | { kind: "unloadable"; text: string }
-  /** An internal error in the kit. */
   | { kind: "fault"; text: string }
   /** The child crashed or sent an invalid message. Either the submission or the machine may be at fault. */
   | { kind: "died"; how: string }
@@ -56,12 +54,11 @@ const FOLLOW_UPS_MAX = 10_000;
 
 type Reason = "cpu" | "memory" | "stopped" | "distrusted" | "still";
 
-/** Where and how a child is started. */
 export interface ChildRunnerOptions {
   /** The folder of a built kit. Defaults to this kit. */
   kit?: string;
   confinement?: Confinement;
-  /** The CPU time limit per run. */
+  /** The CPU time limit of each run. */
   cpuLimitMs?: number;
 }
 
@@ -110,7 +107,6 @@ export class ChildRunner {
     if (program !== undefined) this.load(program);
   }
 
-  /** Loads the program for subsequent runs. */
   load(program: Program): void {
     if (program !== this.program) this.send({ kind: "load", program });
     this.program = program;
@@ -152,7 +148,6 @@ export class ChildRunner {
     this.resetMeter();
   }
 
-  /** Kills the child immediately. */
   stop(): void {
     this.end("stopped");
   }
@@ -224,8 +219,8 @@ export class ChildRunner {
   }
 
   /**
-   * Returns the child's last position report if the child is stuck in that event. Otherwise no server is blamed, because the
-   * event at which a slow run stops depends on the machine, and the source of excess memory use is unknown.
+   * Returns the child's last position report if the child is stuck in that event. Otherwise it blames no server: where a slow run
+   * is stopped depends on the machine, and any server may have used the memory.
    */
   private announced(): PositionReport {
     const isStuck = this.verdict === "cpu" && this.positionChangedAtMs < this.allowedMs * STUCK_SHARE;
@@ -238,7 +233,7 @@ export class ChildRunner {
     settle?.({ ...ending, ...(this.followUp && { followUp: this.followUp }) });
   }
 
-  /** The watchdog. Usage before its first check (at most one interval) isn't counted. */
+  /** The watchdog. It doesn't count the CPU time before its first check, which is at most one interval. */
   private checkLimits(): void {
     if (this.settle === undefined) return;
     const usage = this.meter.look(this.group.worker);

@@ -8,10 +8,7 @@ export interface Place {
   column: number;
 }
 
-/**
- * The maximum number of frames to keep (the innermost ones), and the maximum length of a name. Either could otherwise run into
- * the thousands.
- */
+/** The limits on the number of frames (the innermost are kept) and on a name's length. Either could run into the thousands. */
 const FRAMES_MAX = 12;
 const NAME_MAX = 200;
 

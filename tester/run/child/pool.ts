@@ -1,6 +1,4 @@
-/**
- * The runner for Node. It manages a pool of child processes, and decides the outcome of runs that exceed a limit or get no reply.
- */
+/** A pool of child processes. It also decides the outcome of a run that exceeds a limit or gets no reply. */
 import pLimit from "p-limit";
 import type { Program } from "../../engine/realm/program";
 import { kitRoot } from "../../base/kit-root";
@@ -15,10 +13,9 @@ import { ChildRunner, type Ending } from "./child-runner";
 import type { SpareChildren } from "./spare-children";
 import type { Runner } from "../runner";
 
-/** A run exceeded a limit, and its child has exited. */
 type OverLimit = Extract<Ending, { kind: "cpu" | "memory" }>;
 
-/** A run got no reply. */
+/** A run that got no reply. */
 type Failed = Extract<Ending, { kind: "fault" | "died" | "killed" }>;
 
 function isFailed(ending: Ending): ending is Failed {
@@ -38,7 +35,7 @@ function runOf(request: RunRequest, { followUp }: Ending): RunRequest {
   return withoutFollowUps({ ...request, edits: followUp?.edits ?? request.edits });
 }
 
-/** Marks the reply as belonging to a follow-up run if the request ended during one. */
+/** If the request ended during a follow-up run, records that run's number in the outcome. */
 function endedIn({ followUp }: Ending, reply: RunReply): RunReply {
   return followUp === undefined ? reply : { ...reply, outcome: { ...reply.outcome, followUps: followUp.number } };
 }
@@ -58,7 +55,6 @@ export class Pool implements Runner {
     private readonly program: Program,
     jobs: number | pLimit.Limit,
     private readonly confinement: Confinement = UNCONFINED,
-    /** The folder of a built kit. */
     private readonly kit: string = kitRoot(),
     /** Holds idle children that should outlive this pool. */
     private readonly spare?: SpareChildren,
@@ -79,19 +75,17 @@ export class Pool implements Runner {
     });
   }
 
-  /** Whether the pool has stopped accepting runs. */
   get isClosed(): boolean {
     return this.hasClosed;
   }
 
-  /** Kills the idle children that use more than `residentMb`. Later runs get new ones. */
+  /** Kills the idle children that use more than `residentMb` of memory. */
   dismissAbove(residentMb: number): void {
     const large = this.idle.filter(({ keptMb }) => keptMb > residentMb);
     this.idle = this.idle.filter((runner) => !large.includes(runner));
     for (const runner of large) this.stopChild(runner);
   }
 
-  /** Kills all children and cancels the runs in progress. */
   close(): void {
     this.hasClosed = true;
     for (const runner of this.all) runner.stop();
@@ -149,8 +143,9 @@ export class Pool implements Runner {
   }
 
   /**
-   * Executes a run in a fresh, monitored child. Used if the run has exceeded a limit (`before`), or if the previous run exceeded
-   * one twice. `failed` is an earlier attempt that got no reply; a second such attempt isn't retried.
+   * Executes a run in a fresh, monitored child.
+   * @param before the attempt that exceeded a limit, if there was one
+   * @param failed an earlier attempt that got no reply, in which case a second such attempt isn't retried
    */
   private async alone(request: RunRequest, before?: OverLimit, failed?: Failed): Promise<RunReply> {
     const { sandbox, limits } = this.confinement;
@@ -171,7 +166,7 @@ export class Pool implements Runner {
     return { outcome: unknownOutcome(before.kind, reply.outcome, language) };
   }
 
-  /** Retries a run that got no reply, once. */
+  /** Retries a run that got no reply. There is only one retry. */
   private async retry(request: RunRequest, before: Failed): Promise<RunReply> {
     const ending = await this.once(request, "plain");
     if (isOverLimit(ending)) return this.repeatAlone(request, ending, before);

@@ -1,4 +1,4 @@
-/** Idle child processes. They start before the submission is compiled and outlive a pool, so they stay warm. */
+/** Idle child processes. They start before the submission is compiled and outlive a pool, so runs don't wait for them. */
 import type { Program } from "../../engine/realm/program";
 import type { Confinement } from "../sandbox/sandbox";
 import { ChildRunner } from "./child-runner";
@@ -17,7 +17,7 @@ export class SpareChildren {
       this.idle.unshift(new ChildRunner(undefined, "plain", { confinement: this.confinement }));
   }
 
-  /** Returns the most recently used child with this program loaded, or undefined if none is idle. */
+  /** Returns the most recently used idle child, if any, and loads the program into it. */
   take(program: Program): ChildRunner | undefined {
     let child = this.idle.pop();
     while (child?.isFit === false) child = this.idle.pop();

@@ -22,7 +22,6 @@ export class Watch {
     this.fields[SERVER] = server;
   }
 
-  /** The virtual time of the current event. */
   get atUs(): number {
     return this.fields[AT_US];
   }
@@ -35,7 +34,6 @@ export class Watch {
     return this.fields[CPU_BEFORE_MS];
   }
 
-  /** Marks the start of a run. */
   begin(): void {
     this.server = -1;
     this.atUs = 0;

@@ -26,7 +26,6 @@ const SAMPLE_AT_HEAP = 0.7;
 const SAMPLES_WANTED = 20;
 const SAMPLES_MAX = 60;
 const SAMPLE_INTERVAL_MS = 5;
-/** The script name under which realms run a submission. */
 const SCRIPT = "submission.js";
 
 const { memory, heapMb } = workerData as { memory: SharedArrayBuffer; heapMb: number };
@@ -71,5 +70,5 @@ async function sampleStacks(): Promise<void> {
   thread.disconnect();
 }
 
-// Don't unref this interval: it is all that keeps the thread alive. The thread itself is unref'd.
+// This interval keeps the thread alive, so don't unref it. child.ts unrefs the thread instead, so that the process can exit.
 setInterval(tick, INTERVAL_MS);

@@ -14,7 +14,7 @@ const LONG = 40;
 export async function caughtUp(stage: Stage): Promise<void> {
   const { cluster, dice } = stage;
   const { absent, leader, wasBusy } = await absence(stage);
-  // The next leader knows nothing about the absent server.
+  // A newly elected leader doesn't know how far behind the absent server is.
   if (dice.chance(wasBusy ? 900_000 : 500_000))
     await stage.commit(await successor(stage, leader, absent), dice.int(0, 1));
   await stage.endFaults();
@@ -24,7 +24,7 @@ export async function caughtUp(stage: Stage): Promise<void> {
   if (last !== absent) await stage.electFirst(stage.majorityWith([absent], last));
 }
 
-/** Lets only the returning server hear from a leader, and only briefly. */
+/** Reconnects the absent server to a leader, but too briefly for it to catch up. */
 export async function halfCaughtUp(stage: Stage): Promise<void> {
   const { cluster, dice } = stage;
   const { absent, leader, wasBusy } = await absence(stage);
@@ -56,9 +56,7 @@ async function absence(stage: Stage): Promise<{ absent: NodeId; leader: NodeId; 
   return { absent, leader, wasBusy };
 }
 
-/**
- * Gives the leader many commands. Usually the last replies are lost, so the leader doesn't know which followers have the entries.
- */
+/** Gives the leader many commands. Usually the last replies are lost, so it doesn't know which followers have them. */
 async function burst(stage: Stage, leader: NodeId): Promise<void> {
   const { cluster, dice, workload } = stage;
   await cluster.sleep(2 * ROUND_TRIP_MS);
@@ -73,7 +71,7 @@ async function burst(stage: Stage, leader: NodeId): Promise<void> {
   sent.close();
 }
 
-/** Drops only the replies to entries. A leader that sends entries in small batches needs the other replies to continue. */
+/** Drops only the replies to requests that carry entries. A leader that sends small batches needs the others to continue. */
 async function loseReplies({ cluster }: Stage, leader: NodeId, sent: Capture): Promise<void> {
   cluster.heal();
   const replies = cluster.hold({

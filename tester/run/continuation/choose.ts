@@ -13,8 +13,7 @@ const IN_A_ROW_MAX = 3;
 /**
  * Returns a random sequel for a run, or undefined if the run can't be continued.
  * @param names the continuations to use instead of random ones
- * @param waitsForService whether a replica blocks until its service accepts an entry, so that a slow service matters even without
- * snapshots
+ * @param waitsForService see `Language.waitsForService`
  */
 export function sequelOf(
   events: readonly TraceEvent[],
@@ -55,7 +54,7 @@ function firstCandidates(scenario: Scenario, servers: number, waitsForService: b
   return CONTINUATION_NAMES.flatMap((name) => Array<ContinuationName>(weights[name] ?? 0).fill(name));
 }
 
-/** The weights for a service. Earlier lab parts have already tested its replicas. */
+/** The weights for a lab part with a service. Earlier lab parts have already tested the replica below it. */
 const OF_A_SERVICE: Weights = {
   "old-messages": 1,
   "second-reign": 8,
@@ -66,10 +65,7 @@ const OF_A_SERVICE: Weights = {
 
 const WITH_SNAPSHOTS: Weights = { "caught-up": 16, "slow-service": 14 };
 
-/**
- * The weights for a lab part without a service. More servers allow more distinct majorities. Two rival candidates each need a
- * majority that excludes the leader.
- */
+/** The weights for a lab part without a service. Some continuations need the many distinct majorities of a large cluster. */
 function ofReplicas(servers: number, hasLog: boolean, waitsForService: boolean): Weights {
   return {
     "old-messages": 7,
@@ -101,8 +97,8 @@ function placeInCluster(events: readonly TraceEvent[], dice: Stream, first: Cont
 }
 
 /**
- * Picks the starting event and the group. A continuation can't simulate a controller, so it starts at an existing operation,
- * preferably one from a non-clerk client. It targets the first group that the operation calls.
+ * Picks the starting event and the group. A continuation can't issue a shard controller's operations itself, so it starts during
+ * an existing operation, preferably a controller's. It targets the first group that the operation calls.
  */
 function placeInGroup(events: readonly TraceEvent[], dice: Stream): Place | undefined {
   const groups = replicatedGroups(groupsIn(events[0] as EventOf<"run">));

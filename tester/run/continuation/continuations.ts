@@ -23,7 +23,7 @@ interface Continuation {
   title: string;
   /** Describes the continuation, completing a sentence that starts with "The tester". */
   summary: string;
-  /** Plays the continuation. It may start in any state, and may leave faults in place. */
+  /** It may start in any state, and may leave faults in place. */
   play: (stage: Stage) => Promise<void>;
   /** The continuations that may follow, each repeated according to its weight. A run's last continuation requires progress. */
   next: readonly ContinuationName[];
@@ -101,7 +101,7 @@ export function replicatedGroups(groups: readonly Group[]): Group[] {
 /** In a smaller cluster, every majority includes all servers. */
 export const SERVERS_MIN = 3;
 
-/** Takes over from the scenario, and plays the continuations in order. */
+/** Plays a sequel's continuations in order, in place of the rest of the scenario. */
 export async function playSequel(cluster: ClusterEngine, { draw, names }: Sequel, past: Past): Promise<void> {
   const groups = cluster.groups && replicatedGroups(cluster.groups);
   const servers = groups === undefined ? cluster.servers : (groups[draw % groups.length]?.servers ?? []);
@@ -117,15 +117,15 @@ export async function playSequel(cluster: ClusterEngine, { draw, names }: Sequel
 }
 
 /**
- * Crashes disconnected controllers. Continuations restore all links, but a lab may guarantee that such a controller never comes
- * back.
+ * Crashes the shard controllers that are cut off. A continuation restores all links, but a lab may promise students that such a
+ * controller never comes back.
  */
 function endCutOffClients(cluster: ClusterEngine, { events }: Past): void {
   for (const { server: client } of new Operations(events).open("other clients"))
     if (!cluster.servers.some((id) => cluster.network.links.isOpen(client, id))) cluster.crash(client);
 }
 
-/** Drops the continuations that haven't started within these events. The run is identical up to that point. */
+/** Returns the sequel without the continuations that haven't started within these events. */
 export function begunIn(events: readonly TraceEvent[], sequel: Sequel): Sequel {
   const steps = new Set(sequel.names.map(stepOf));
   const begun = events.filter((event) => event.kind === "step" && steps.has(event.text));

@@ -28,7 +28,7 @@ export async function lateAnswers(stage: Stage): Promise<void> {
   await cluster.sleep(ROUND_TRIP_MS);
 }
 
-/** Holds the replies to the first requests that a server sends during or after `begin`. */
+/** Holds the replies to the first requests that `asker` sends during or after `begin`. */
 async function heldAnswers({ cluster, servers }: Stage, asker: NodeId, begin: () => Promise<void>): Promise<Hold> {
   const late = cluster.hold({ from: servers, to: asker, part: "answer" });
   await begin();
@@ -46,7 +46,7 @@ async function campaigns(stage: Stage, id: NodeId, leader: NodeId): Promise<void
   await stage.triggerElection(members);
 }
 
-/** Lets the others continue without the server, which then reconnects. */
+/** Cuts the server off while the others commit more entries. */
 async function returns(stage: Stage, id: NodeId, leader: NodeId): Promise<void> {
   const rest = stage.except(id);
   if (id === leader) await stage.commit(id, stage.dice.int(0, 2));

@@ -1,7 +1,4 @@
-/**
- * Checks that a vote lasts for its whole term. Two candidates run in one term, and the loser's requests arrive long after the
- * winner's.
- */
+/** Checks that a vote lasts for its whole term: two candidates run in one term, and the loser's requests arrive late. */
 import type { Hold } from "../../engine/cluster/verbs";
 import { ELECTION_MS, HEARTBEAT_MS } from "../../engine/faults/walk-moves";
 import type { NodeId } from "../../engine/trace/event";

@@ -1,6 +1,4 @@
-/**
- * Checks recovery from a long outage. One server and the clerks get no replies for up to two minutes. Then a majority comes back.
- */
+/** Checks recovery from a long outage: one server and the clerks get no replies for up to two minutes. */
 import { LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Stage } from "./stage";
@@ -14,7 +12,7 @@ const OUTAGE_MS = 120_000;
  */
 const EVENTS_MAX = 2_500;
 
-/** This many timer events count as one, since they are cheap and a polling program has many. */
+/** This many timer events count as one event, because they are cheap and a program that polls has many. */
 const TIMER_EVENTS = 10;
 
 export async function longOutage(stage: Stage): Promise<void> {

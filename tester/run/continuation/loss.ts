@@ -1,7 +1,4 @@
-/**
- * Checks that a cluster keeps its promises after losing a minority of its servers. Only a bare majority continues, without the
- * leader.
- */
+/** Checks that nothing committed is lost when only a bare majority, without the leader, keeps running. */
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import type { Audit } from "../../engine/trace/edit";
 import { auditGroup } from "../audit/group-audit";
@@ -9,7 +6,7 @@ import { AuditStory } from "../audit/story";
 import { silence } from "./silence";
 import { DRAW_MAX, type Past, type Stage } from "./stage";
 
-/** Plays the `loss` continuation with a given surviving majority, as the token edits `a` and `i` require. */
+/** Plays an audit whose surviving majority is given, as in the token edits `a` (power cut) and `i` (isolation). */
 export function playLoss(
   cluster: ClusterEngine,
   audit: Audit,
@@ -22,7 +19,7 @@ export function playLoss(
 /** Plays the `loss` continuation, in which the servers that have applied the fewest entries survive. */
 export async function loss(stage: Stage): Promise<void> {
   const { cluster, dice } = stage;
-  // The leader may be paused.
+  // Include a leader that is paused.
   const leaders = stage.servers.filter((id) => cluster.server(id).isLeader);
   const [leader] = leaders.sort((a, b) => cluster.server(b).term - cluster.server(a).term);
   const members = dice.shuffle(stage.majorityWith(stage.laggardsFirst(stage.servers), leader));

@@ -10,10 +10,7 @@ const REPEATED_MAX = 48;
 /** Two requests are of the same kind if their prefixes of this length differ only in digits. */
 const KIND_CHARS = 32;
 
-/**
- * Lets a bare majority commit, then redelivers the servers' old requests. The leader is usually paused so that it can't repair
- * any damage.
- */
+/** Lets a bare majority commit, then redelivers old requests. The leader is usually paused so that it can't repair any damage. */
 export async function oldMessages(stage: Stage): Promise<void> {
   const { cluster, dice, servers } = stage;
   await stage.endFaults();
@@ -65,7 +62,7 @@ export async function oldRequests(stage: Stage): Promise<void> {
 }
 
 /**
- * Redelivers the last request of each kind, plus a random one. The newest usually goes first, because otherwise it could undo the
+ * Redelivers the last request of each kind, and a random one. The newest usually goes first, since it could otherwise undo the
  * damage from an older one.
  */
 async function repeat({ cluster, dice }: Stage, requests: readonly Message[]): Promise<void> {

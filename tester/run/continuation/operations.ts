@@ -1,6 +1,4 @@
-/**
- * Tracks all client operations in a growing trace. The scenario's own clerk handles stop working once a continuation takes over.
- */
+/** Tracks client operations by reading the trace, because the scenario's clerk objects stop working once an audit takes over. */
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 
 export class Operations {

@@ -16,7 +16,7 @@ export async function silence(stage: Stage): Promise<void> {
 }
 
 /**
- * Requires every server to apply what the leader has applied. Nothing more is required, because a new leader may not know what is
+ * Requires every server to apply what the leader has applied. It can't require more, because a new leader may not know what is
  * committed until it gets a command (Raft §5.4.2).
  */
 export async function demandCatchingUp(stage: Stage): Promise<void> {
@@ -29,7 +29,7 @@ export async function demandCatchingUp(stage: Stage): Promise<void> {
     if (id === undefined) return;
     const leader = cluster.server(id);
     const { term } = leader;
-    // A leader that has only loaded a snapshot isn't required to treat it as committed.
+    // If the leader has applied nothing beyond the snapshot that it restarted from, it may not know that anything is committed.
     const index = leader.applied > leader.restored ? leader.applied : 0;
     const isDeposed = (): boolean => !leader.isLeader || leader.term !== term || cluster.claimant(members) !== id;
     const isOver = (): boolean => isDeposed() || members.every((member) => mayHave(stage, member, index));

@@ -4,9 +4,7 @@ import type { NodeId } from "../../engine/trace/event";
 import { stretch } from "./caught-up";
 import type { Stage } from "./stage";
 
-/**
- * The service's delay. A threaded replica may hold its lock the whole time, and 2 s counts as a deadlock. A pause can add 500 ms.
- */
+/** How long the service stalls. A threaded replica may hold its lock that long, plus a 500 ms pause, and 2 s is a deadlock. */
 const SLOW_MS = 1_400;
 
 export async function slowService(stage: Stage): Promise<void> {

@@ -8,7 +8,7 @@ import type { Stream } from "../../engine/sim/random";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { workloadOf, type Workload } from "./workload";
 
-/** The run being continued. */
+/** The run that is being continued. */
 export interface Past {
   scenario: Scenario;
   /** The run's trace, which keeps growing. */
@@ -17,7 +17,7 @@ export interface Past {
   requests: () => readonly Message[];
 }
 
-/** The upper bound for the random numbers in tokens and audit seeds. They start at 1. */
+/** The largest `draw`, which is the seed of an audit's random choices. The smallest is 1. */
 export const DRAW_MAX = 999;
 
 /** How long a step waits for an election. A timeout doesn't fail the run. */
@@ -39,7 +39,7 @@ export class Stage {
     this.workload = workloadOf(cluster, servers, past);
   }
 
-  /** Crashes are allowed only if the scenario had one, so that a program without persistence still passes the other tests. */
+  /** Whether the scenario has crashed a server. If not, a continuation mustn't either, because the program may save nothing. */
   get mayCrash(): boolean {
     return this.past.events.some(({ kind }) => kind === "crash");
   }
@@ -65,10 +65,7 @@ export class Stage {
     this.cluster.partition(...sides, ...this.except(...sides.flat()).map((id) => [id]));
   }
 
-  /**
-   * Restores all links, and resumes or restarts all servers. An unreplicated server stays down, since it isn't required to save
-   * anything.
-   */
+  /** Restores all links, and resumes or restarts all servers. An unreplicated server stays down, since it has saved nothing. */
   async endFaults(): Promise<void> {
     const { cluster } = this;
     cluster.heal();
@@ -78,9 +75,7 @@ export class Stage {
     if (down.length > 0) await cluster.restart(...down);
   }
 
-  /**
-   * Waits until a member is leader and no member has a higher term, and returns that leader. On timeout, returns any member.
-   */
+  /** Waits until one of the members is leader and none has a higher term. Returns that leader, or any member on timeout. */
   async leaderOf(members: readonly NodeId[] = this.servers): Promise<NodeId> {
     const { cluster } = this;
     const isCurrent = (id: NodeId | undefined): boolean =>
@@ -114,10 +109,7 @@ export class Stage {
     return campaign(this.cluster, candidate, voters);
   }
 
-  /**
-   * Waits for a leader's next message to a paused server, then resumes the server, so that the message arrives before its timers
-   * fire.
-   */
+  /** Resumes a paused server once the leader has sent it a message, so that the message arrives before its timers fire. */
   async wakeBy(id: NodeId, leader: NodeId): Promise<void> {
     const { cluster } = this;
     const sent = cluster.capture({ from: leader, to: id });

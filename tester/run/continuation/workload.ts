@@ -1,7 +1,4 @@
-/**
- * Gives the servers work during a continuation, and checks that it completes. The work is commands, or a service's clerk
- * operations.
- */
+/** Gives the servers work during a continuation: commands, or the operations of a service's clerks. */
 import type { Json } from "../../api";
 import type { Scenario } from "../../course/scenario";
 import type { Walk } from "../../course/service";
@@ -24,7 +21,7 @@ export interface Workload {
   offer(server: NodeId, count: number): Promise<boolean>;
   /** Lets this leader commit up to `count` commands, stopping early if `isEnough` returns true. No result is required. */
   fill(leader: NodeId, count: number, isEnough: () => boolean): Promise<void>;
-  /** Lets a clerk read the most recently written keys while the service's other clients wait. No result is required. */
+  /** Lets a clerk read the most recently written keys, while holding the other clients' messages. No result is required. */
   readRecentKeys(): Promise<void>;
   /** Sends a clerk's read to this server, without requiring a result. */
   readAt(server: NodeId): Promise<void>;
@@ -46,10 +43,7 @@ const CLERKS_MAX = 3;
 /** How long to wait for an operation that isn't required to finish. */
 const OPERATION_MS = 1_500;
 
-/**
- * The maximum number of deadline resets for a non-clerk client. If the client numbers its retries, each retry looks like
- * progress.
- */
+/** The maximum number of times that a controller's new request extends its deadline. Numbered retries would extend it forever. */
 const STEPS_MAX = 100;
 
 export function workloadOf(
@@ -68,7 +62,7 @@ export function mustProgress(cluster: ClusterEngine, servers: readonly NodeId[])
   return able.length >= cluster.majorityOf(servers).size ? members : undefined;
 }
 
-/** Returns the progress checks for these servers, which are the whole cluster or one group. */
+/** Returns the demands (progress checks) for these servers, which are the whole cluster or one group. */
 export function demandsOn(cluster: ClusterEngine, servers: readonly NodeId[]): GroupDemands {
   const group = cluster.groups?.find((each) => each.servers.includes(servers[0]));
   return group === undefined ? new Demands(cluster) : new Groups(cluster).demands(group.name);
@@ -149,7 +143,7 @@ class ClerkWorkload implements Workload {
     for (let i = 0, variety = 0; i < count && !isEnough(); i++) {
       const { applied } = server;
       if (!(await this.attempt(this.work(variety)))) return;
-      // That key may belong to another group.
+      // The leader applied nothing, so the key may belong to another group. Try a different key.
       if (server.applied === applied) variety++;
     }
   }
@@ -207,15 +201,12 @@ class ClerkWorkload implements Workload {
     return this.operations.open("clerks").filter(({ op, server }) => plain.includes(op) && this.cluster.isUp(server));
   }
 
-  /**
-   * Returns the pending operations that a clerk may have to wait for, such as a controller moving the clerk's key to another
-   * group.
-   */
+  /** Returns the pending operations that a clerk may have to wait for, such as a controller's move of a shard. */
   private others(): EventOf<"invoke">[] {
     return this.cluster.groups === undefined ? [] : this.operations.open("other clients");
   }
 
-  /** Returns the deadline for a reply, or undefined if none is required. An operation may need any group. */
+  /** Returns the deadline for a reply, or undefined if none is required. Every group must be healthy, since any may be needed. */
   private owedWithinMs(): number | undefined {
     const { cluster } = this;
     if (!this.owesAnswers) return undefined;
@@ -239,7 +230,7 @@ class ClerkWorkload implements Workload {
     if (this.walk !== undefined) return this.walk.write(this.cluster.command(COMMAND_LABEL));
     const { keys } = this;
     if (keys.length === 0) return undefined;
-    // A service without a progress guarantee may support only the keys that its tests use.
+    // A service that doesn't set `outlastsFaults` may support only the keys that its tests use.
     return [this.read!, this.owesAnswers ? (keys[variety] ?? `audit ${variety}`) : keys[variety % keys.length]];
   }
 

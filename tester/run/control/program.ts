@@ -50,7 +50,6 @@ export class Raft {
 }
 `;
 
-/** The control program's files, by name. */
 export const CONTROL_FILES: Readonly<Record<string, string>> = { "raft.ts": SERVER, "counter.ts": COUNTER };
 
 /** The protocol that the control program is compiled for, regardless of the course's dialect. */

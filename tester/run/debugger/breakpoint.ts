@@ -34,7 +34,6 @@ export class Stop {
     awaitDebugger();
   }
 
-  /** Makes the debugger pause at the submission's next line. */
   arm(): void {
     const scripts = new Set<string>();
     this.session.connect();
@@ -49,7 +48,6 @@ export class Stop {
     for (const scriptId of scripts) this.setAll(scriptId);
   }
 
-  /** Removes the breakpoints at the end of the event. */
   disarm(): void {
     this.clear();
     this.session.disconnect();

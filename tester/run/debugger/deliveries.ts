@@ -17,7 +17,7 @@ export interface Delivery {
   from: number;
 }
 
-/** Maps the kind of a trace event to the name of the mailbox input that it records. */
+/** Maps the kind of a trace event to the kind of input that the node's mailbox receives. */
 const WORDS: Readonly<Record<Trigger["kind"], EventIn[0] | undefined>> = {
   // Inputs that were queued during a pause are delivered as their original kinds.
   resume: undefined,
@@ -75,7 +75,6 @@ function bootedLast({ events }: Trace): NodeId {
 export class Deliveries {
   readonly all: Delivery[] = [];
   private readonly waiting: Waiting[] = [];
-  /** The number of trace events read so far. */
   private seen = 0;
 
   readonly around: MailboxWrapper = (realm, trace) =>
@@ -118,7 +117,6 @@ function isDoneIn(event: TraceEvent, deliveries: Delivery | undefined): boolean 
   return wordOf(event) === undefined && "server" in event && event.server === deliveries?.node;
 }
 
-/** Callbacks for when a node starts and finishes handling an event. */
 export interface Stopping {
   arm(): void;
   disarm(): void;

@@ -72,7 +72,7 @@ export async function runInProcess(
   return { ...suite, submissionHash: compiled.program.hash, scenarios: [result], wallMs };
 }
 
-/** Does a first run to record the deliveries. That script has no source map, so the editor's breakpoints don't apply. */
+/** Runs once to record the deliveries. That run's script has no source map, so the editor's breakpoints don't fire in it. */
 async function stopAt(
   choose: ChooseDelivery,
   program: Program,

@@ -39,7 +39,7 @@ export async function compileIn(
   return compiledOf(await new GateStep<Compiled>("The compilation", commandFor, word, sandbox, options).said);
 }
 
-/** Builds a submission in another language. Returns undefined for TypeScript. */
+/** Returns undefined for a TypeScript submission. */
 export async function buildInOtherLanguage(
   sandbox: Sandbox,
   dir: string,

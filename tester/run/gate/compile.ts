@@ -13,7 +13,6 @@ export function interfaceOf(protocol = defaultProtocol()): ProtocolInterface {
   return { name, replica };
 }
 
-/** Calls submission/compiler/compile.ts with the interfaces of the named role and protocol. */
 export function compile(origin: Origin, role: Role, protocol?: string, isDebugged = false): Promise<Compiled> {
   return compileFor(origin, roleInterface(role), interfaceOf(protocol), isDebugged);
 }

@@ -1,4 +1,3 @@
-/** Identifies a program by its compiled code, whereas `Program.hash` identifies its sources. */
 import { sha256 } from "../../base/platform/sha256";
 import type { Program } from "../../engine/realm/program";
 import { languageOf } from "../../submission/languages";

@@ -21,7 +21,6 @@ export type Ended =
   | { kind: "cpu" | "memory" | "output" | "stopped" }
   | { kind: "died" | "killed"; how: string };
 
-/** A reason for us to kill the process. */
 type Reason = "cpu" | "memory" | "output" | "stopped" | "still";
 
 /** Retries run one at a time, since a step that was slow under load may be fast alone. */
@@ -37,7 +36,6 @@ export class Attempt {
   private readonly standstill = new Standstill();
   /** Why we killed the process, if we did. */
   verdict: Reason | undefined;
-  /** The tail of the process's standard error. */
   errors = "";
   cpuMs = 0;
   readonly ended: Promise<ProcessEnd>;
@@ -111,7 +109,6 @@ export class GateChild {
     this.ended = this.run(command, sandbox);
   }
 
-  /** Kills the process and discards its result. */
   stop(): void {
     this.isStopped = true;
     this.attempt?.end("stopped");

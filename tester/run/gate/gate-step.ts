@@ -12,11 +12,10 @@ import { answerUnderSeal, checkSeal } from "./seal";
 export interface StepOptions {
   /** The protocol that the submission must implement. Defaults to the course's protocol. */
   protocol?: string | undefined;
-  /** The hash of the folder's files, if the kit staged them itself. A result from different files is rejected. */
+  /** The hash of the folder's files, if the grader copied them there. The step fails if they have changed. */
   seal?: string;
-  /** Cancels the step. */
   signal?: AbortSignal | undefined;
-  /** The step's CPU limit. Defaults to {@link GATE_CPU_LIMIT_MS}. */
+  /** Defaults to {@link GATE_CPU_LIMIT_MS}. */
   cpuLimitMs?: number;
   /** Extra environment variables for a program in another language. */
   environment?: Readonly<Record<string, string>> | undefined;
@@ -35,7 +34,6 @@ export function isOutOfTime({ file, text }: Problem): boolean {
   return file === undefined && text.endsWith(TOO_LONG);
 }
 
-/** Returns the problem text for a step that exceeded a limit. */
 export function excessOf(what: string, kind: "cpu" | "memory" | "output"): string {
   if (kind === "cpu") return `${what} ${TOO_LONG}`;
   return `${what} took too much memory: more than ${GATE_MEMORY_MB} MB, twice.`;
@@ -74,7 +72,6 @@ export class GateStep<T extends object> {
     this.said.catch(() => undefined);
   }
 
-  /** Cancels the step and discards its result. */
   stop(): void {
     this.isStopped = true;
     this.child.stop();

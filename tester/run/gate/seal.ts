@@ -1,7 +1,4 @@
-/**
- * Checks a submission's files against their seal, a hash computed when they were staged. A mismatch is reported as a machine
- * fault.
- */
+/** Checks a submission's files against their seal, the hash that was computed when the grader copied them. */
 import { breachOf, type Unsealed } from "../../submission/compiler/seal";
 import { MachineFault } from "../../base/fault";
 

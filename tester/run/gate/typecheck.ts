@@ -1,3 +1,4 @@
+/** Type-checks a submission in a separate process, in parallel with the runs. Tests, `submit-check` and grading all use it. */
 import { UsageError } from "../../base/usage-error";
 import type { Role } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
@@ -13,15 +14,13 @@ import { KitFault } from "../../base/fault";
 import { languageIn } from "../../submission/sources";
 import type { WarmChecker } from "./warm-checker";
 
-/** Options of a type check. */
 export interface TypecheckOptions extends StepOptions {
-  /** A long-lived checker process to reuse. */
+  /** A checker process that stays alive between checks. */
   checker?: WarmChecker | undefined;
 }
 
 const NOTHING_FOUND: StepResult<Checked> = { answer: { diagnostics: [], contract: [], warnings: [] } };
 
-/** Type-checks a submission in a separate process, in parallel with the runs. Tests, `submit-check` and grading all use it. */
 export class Typecheck {
   private readonly said: Promise<StepResult<Checked>>;
   private step: GateStep<Checked> | undefined;
@@ -48,7 +47,6 @@ export class Typecheck {
     return said !== undefined && "answer" in said && "warnings" in said.answer ? said.answer.warnings : [];
   }
 
-  /** Cancels the check and discards its result. */
   stop(): void {
     this.isStopped = true;
     this.step?.stop();
@@ -57,7 +55,7 @@ export class Typecheck {
   private async check(): Promise<StepResult<Checked>> {
     const { sandbox, options } = this;
     const [role, protocol, folder] = [roleInterface(this.role), interfaceOf(options.protocol), folderAt(this.dir)];
-    // Graded or untrusted code bypasses the cache, since a cached result may have been computed while the machine was broken.
+    // Don't use the cache when grading or in a sandbox: a cached result may date from a time when the machine was broken.
     const isOwn = sandbox.kind === "none" && options.seal === undefined;
     const answer = isOwn && options.checker ? await options.checker.check({ role, protocol, folder }) : undefined;
     if (answer !== undefined) return { answer };

@@ -13,7 +13,7 @@ const ANSWER_MAX_BYTES = 4 * 1_048_576;
 
 type Answered = (checked: Checked | undefined) => void;
 
-/** A checker process, and the callbacks for its pending replies in order. */
+/** A checker process, and the callbacks of its unanswered requests, oldest first. */
 interface Session {
   group: ProcessGroup;
   waiting: Answered[];
@@ -23,7 +23,7 @@ interface Session {
 export class WarmChecker {
   private session: Session | undefined;
 
-  /** Resolves to undefined if the process doesn't reply. That doesn't mean that the code has errors. */
+  /** Resolves to undefined if the process doesn't reply, which says nothing about the code. */
   check(request: CheckRequest): Promise<Checked | undefined> {
     const session = (this.session ??= this.start());
     const timer = setTimeout(() => this.end(session), PATIENCE_MS);

@@ -11,7 +11,6 @@ import { STOOD_STILL } from "../sandbox/standstill";
 import { Attempt, GATE_CPU_LIMIT_MS } from "./gate-child";
 import { excessOf, type StepOptions } from "./gate-step";
 
-/** The number of characters to keep of a tool's output. */
 const PRINTED_MAX = 16_384;
 
 /** Kernel limits on file size, data size and threads. They are a backstop, since the watchdog normally fires first. */

@@ -2,7 +2,6 @@
 import type { RunReply } from "../child/child-messages";
 import type { Tally } from "./tally";
 
-/** One of a test's planned runs. */
 export interface EarlyRun {
   lab: string;
   name: string;

@@ -3,7 +3,7 @@ import { budgets } from "../../laws/budgets";
 import { ENDLESS_EVENT } from "../../laws/endless-event";
 import type { ScenarioResult } from "../result";
 
-/** The laws that a runaway program violates: an endless loop, or far more timers and messages than any program needs. */
+/** The laws that a runaway program violates: it loops forever, or uses far more timers and messages than any program needs. */
 const OUT_OF_CONTROL: readonly (string | undefined)[] = [ENDLESS_EVENT, budgets.name];
 
 /** Whether the test hit a runaway program. If so, the other tests would probably be slow and fail too. */
@@ -11,9 +11,7 @@ export function isStuck({ shown }: Pick<ScenarioResult, "shown">): boolean {
   return shown?.storm !== undefined || OUT_OF_CONTROL.includes(shown?.violation?.law);
 }
 
-/**
- * Returns a suite's `endsAfter`: stop after any failure with `first`, never with `all`, and otherwise after a runaway program.
- */
+/** Returns a suite's `endsAfter`: `--first` stops at any failure, `--all` never stops, and the default stops at a runaway. */
 export function endOf(asked: {
   first?: boolean | undefined;
   all?: boolean | undefined;

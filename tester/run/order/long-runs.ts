@@ -1,12 +1,8 @@
-/**
- * Schedules long runs early. A run followed by a search takes a long time, and if it started last, the other children would sit
- * idle.
- */
+/** Starts the tests with walks early. They take longest, so the other child processes would sit idle if they started last. */
 import { findScenario } from "../../course/registry";
 import { walkEventsOf } from "../search/walks";
 import type { Tally } from "./tally";
 
-/** Whether the test has walks. A suite knows only its tests' names, so this looks up the scenario. */
 function searches({ scenario: { lab, name } }: Tally): boolean {
   return walkEventsOf(findScenario(lab, name) ?? {}) > 0;
 }

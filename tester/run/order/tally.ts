@@ -26,9 +26,9 @@ export class Tally {
   private out = 0;
   /** The positions that were handed out early. */
   private readonly takenEarly = new Set<number>();
-  /** The last position that counts: that of the lowest seed that stops the scenario, or else the final position. */
+  /** The position of the last seed that counts: the first seed whose failure stops the test, or else the final one. */
   private last: number;
-  /** The current choice of run to report. Only this run's trace is kept. */
+  /** The best run to report so far. Only this run's trace is kept. */
   private shown: { position: number; reply: RunReply } | undefined;
   /** Tracks wall time: the number of active runs, the start of the current busy period, and the total of earlier periods. */
   private running = 0;
@@ -51,7 +51,7 @@ export class Tally {
     return this.last + 1;
   }
 
-  /** Returns a seed's position, or -1 if it isn't planned. */
+  /** Returns -1 if the seed isn't planned. */
   positionOf(seed: number): number {
     return this.seeds.indexOf(seed);
   }
@@ -82,7 +82,6 @@ export class Tally {
     if (this.out === 0 && this.next > this.last) this.end();
   }
 
-  /** Marks the tally as finished. */
   end(): void {
     this.settle();
   }
@@ -108,7 +107,7 @@ export class Tally {
     return worstVerdict([run.verdict, before.verdict]) === run.verdict;
   }
 
-  /** Returns a provisional result based on one run. */
+  /** Returns a provisional result from a single run. */
   resultOf({ outcome, trace, states }: RunReply): ScenarioResult {
     const run = { ...judged([outcome], 1), shown: outcome, trace, states };
     return {

@@ -2,7 +2,7 @@
 import type { ScenarioContext } from "../../course/scenario";
 import type { Cluster } from "../../engine/cluster/verbs";
 
-/** The number of leading arguments of each method that must be servers. Link methods also accept clerks, so they are separate. */
+/** For each method, the number of leading arguments that must be servers. The methods in LINKS also accept clerks. */
 const SERVERS: Readonly<Record<string, number>> = {
   crash: 1,
   crashWithin: 1,

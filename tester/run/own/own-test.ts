@@ -61,9 +61,7 @@ export function loadOwnTest(lab: string, name: string, script: OwnScript, notice
   }
 }
 
-/**
- * Executes a student's scenario in a child process. A law violation takes precedence over any later exception in the scenario.
- */
+/** Executes a student's scenario in a child process. A broken law takes precedence over a later exception in the scenario. */
 export async function performOwn(
   script: OwnScript,
   request: RunRequest,

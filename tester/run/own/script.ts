@@ -13,9 +13,7 @@ import { didYouMean } from "../../engine/realm/near-name";
 /** The script's name in stack traces. */
 const SCRIPT = "own-scenario";
 
-/** The callbacks that the caller provides to a scenario's script. */
 export interface Surroundings {
-  /** Returns the virtual time. */
   nowUs(): number;
   /** Replaces `console.log`. */
   print(...values: unknown[]): void;
@@ -30,7 +28,7 @@ export const STANDS_STILL =
 const JEST_FILE = "The file name of a jest test must end in .test.ts.";
 
 function refusing(what: string, instead: string): () => never {
-  // Not an arrow function, so that `new Date()` throws this message too.
+  // This isn't an arrow function, so that `new Date()` throws the same error.
   return function () {
     throw new Error(`A run with ${what} can't be replayed. Use ${instead}.`);
   };
@@ -77,7 +75,7 @@ function dropped(value: unknown): void {
   throw new Error("Put await before this call, or void if the scenario should continue without waiting.");
 }
 
-/** Returns the hook that runs after each batch of steps. It throws if virtual time hasn't advanced since the last batch. */
+/** Returns the hook that long loops call periodically. It throws if virtual time hasn't advanced since the last call. */
 function loopWatch(surroundings: Surroundings): () => void {
   let lastUs: number | undefined;
   return () => {

@@ -3,10 +3,8 @@ import { esbuildProgram } from "../../base/platform/system";
 
 /** Describes one of the kit's tools that handles student code, and the resources that it needs. */
 export interface ChildCommand {
-  /** The built file to run. */
   script: OutputName;
   args: readonly string[];
-  /** The kit's folder. */
   kit: string;
   /** The paths that the tool reads, relative to the kit. Folders end in `/`. */
   reads: readonly string[];
@@ -14,7 +12,6 @@ export interface ChildCommand {
   folder?: string | undefined;
   /** An executable in the kit that the tool starts, and the environment variable that holds its path. */
   starts?: { path: string; variable: string };
-  /** V8's heap limit. */
   heapMb: number;
   /** Tunes V8 for many short runs, with as few threads as possible, since there is already one child per core. */
   isForRuns?: boolean;
@@ -58,7 +55,6 @@ export function liveCommand(kit: string, args: readonly string[], limits: { heap
 export const GATE_MEMORY_MB = 1_536;
 const GATE_HEAP_MB = 1_024;
 
-/** Returns the command that type-checks a submission. */
 export function typecheckCommand(kit: string, args: readonly string[], folder: string | undefined): ChildCommand {
   const declarations = [
     "api.ts",
@@ -86,7 +82,6 @@ export function typecheckCommand(kit: string, args: readonly string[], folder: s
 /** Enough for Node's threads and esbuild's, which are one per core plus a few. */
 const COMPILE_THREADS = 160;
 
-/** Returns the command that compiles a submission. */
 export function compileCommand(kit: string, args: readonly string[], folder: string): ChildCommand {
   // Pass esbuild the path of its binary, because the permission model of Node 22 and later blocks its search.
   const starts = { path: `node_modules/${esbuildProgram()}`, variable: "ESBUILD_BINARY_PATH" };

@@ -8,7 +8,7 @@ import { UsageError } from "../../base/usage-error";
 const MEMORY_MIN_MB = 256;
 const MEMORY_MAX_MB = 65_536;
 
-/** The parsed `--sandbox` and `--memory`. `notice` reports what `auto` chose, and any guarantees that this Node lacks. */
+/** `notice` says which sandbox `auto` chose, and which guarantees this Node can't give. */
 export interface Confined {
   confinement: Confinement;
   notice?: string | undefined;

@@ -26,7 +26,7 @@ function readOrAsk(file: string): Abilities {
     const kept = JSON.parse(readFileSync(file, "utf8")) as Kept;
     if (kept.key === key) return { ...kept, options: new Set(kept.options) };
   } catch {
-    // There is no usable cache yet.
+    // The cache is missing or unreadable.
   }
   const asked = abilities();
   try {

@@ -10,7 +10,6 @@ import { lifeline } from "./lifeline";
 import { abilities, engineOptions, permissionOption } from "./node-abilities";
 import type { Sandbox, Tools } from "./sandbox";
 
-/** The arguments for `spawn`. */
 export interface Launch {
   command: string;
   args: string[];
@@ -28,9 +27,8 @@ const INNER_NODE = "/node";
 const NOBODY = 65_534;
 
 /**
- * Returns the locations of a path in the kit, starting with the one that Node resolves and ending with its real path. A package
- * may be installed in a parent folder of the kit, and esbuild's binary next to esbuild. A strict child sees them all in the kit's
- * node_modules.
+ * Returns where a path of the kit really is: first as Node resolves it, and last with links resolved. A package may be installed
+ * in a folder above the kit, and esbuild's binary next to esbuild. The strict sandbox mounts them all in the kit's node_modules.
  */
 function placesOf(kit: string, path: string): string[] {
   const [, name, rest] = /^node_modules\/((?:@[^/]+\/)?[^/]+)(\/.*)$/.exec(path) ?? [];
@@ -140,7 +138,6 @@ function bubblewrapArguments(command: ChildCommand, variables: NodeJS.ProcessEnv
   ];
 }
 
-/** Returns the arguments that start the command in the sandbox. */
 export function launchOf(command: ChildCommand, sandbox: Sandbox): Launch {
   const { kit, folder } = command;
   const env = environment(command, kit);

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { system } from "../../base/platform/system";
 import { commandIn } from "./command-in";
 
-/** A generous timeout for a command that does nothing. */
+/** A generous timeout for probing setpriv. */
 const PROBE_LIMIT_MS = 10_000;
 
 let found: readonly string[] | undefined;

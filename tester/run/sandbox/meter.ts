@@ -21,7 +21,7 @@ function gaugeOfThisSystem(): Gauge {
 
 /**
  * Sums the differences between samples, so that earlier usage doesn't count. If the system reports nothing, each sample counts as
- * a full interval of CPU time. No samples are taken while a laptop sleeps.
+ * a full interval of CPU time. Counting samples ignores the time that a laptop is asleep.
  */
 export class Meter {
   private looks = 0;
@@ -30,10 +30,7 @@ export class Meter {
 
   constructor(private readonly gauge: Gauge = gaugeOfThisSystem()) {}
 
-  /**
-   * Takes a sample; call it once per {@link WATCH_INTERVAL_MS}. Returns the CPU time since the first sample, and the current
-   * memory.
-   */
+  /** Call this once per {@link WATCH_INTERVAL_MS}. Returns the CPU time since the first call, and the current memory. */
   look(pid: number | undefined): Usage {
     const now = pid === undefined ? undefined : this.gauge(pid, ++this.looks);
     // The total drops when a subprocess exits, so ignore negative differences.

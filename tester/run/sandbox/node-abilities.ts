@@ -44,10 +44,10 @@ const COMPILED_AHEAD = ["--no-lazy", "--no-flush-bytecode"];
 /** The simulator never generates code from strings, so forbid it. Code that escapes a realm then can't do it either. */
 const NO_CODE_FROM_TEXT = "--disallow-code-generation-from-strings";
 
-/** The second option is the name used up to Node 22.12. */
+/** The second name is the one used up to Node 22.12. */
 const PERMISSION_MODEL = ["--permission", "--experimental-permission"];
 
-/** Options that take a number of MB. The probe passes a small value. */
+/** These options take a number of MB. */
 const HEAP_LIMIT = "--max-old-space-size";
 const HEAP_AT_FIRST = "--initial-old-space-size";
 
@@ -63,7 +63,6 @@ const TRIED = [
   `${HEAP_AT_FIRST}=16`,
 ];
 
-/** The features that a Node executable supports. */
 export interface Abilities {
   /** The names of the options that it accepts. */
   options: ReadonlySet<string>;
@@ -76,7 +75,6 @@ export interface Abilities {
 /** Runs Node with these options and this script. */
 export type Probe = (options: readonly string[], script: string) => { stdout: string; stderr: string };
 
-/** A generous timeout for starting Node. */
 const PROBE_LIMIT_MS = 60_000;
 
 const SCRIPT = `let writers = false;
@@ -117,7 +115,6 @@ export function abilitiesOf(probe: Probe, wanted: readonly string[] = [...TRIED,
 
 let found: Abilities | undefined;
 
-/** Returns the capabilities of the current Node. */
 export function abilities(): Abilities {
   found ??= abilitiesOf(probeThisNode);
   return found;

@@ -49,7 +49,6 @@ export class ProcessGroup {
     return this.child.pid !== undefined;
   }
 
-  /** Returns the pipe with this file descriptor. */
   pipe<T extends Readable | Duplex>(fd: number): T {
     return this.child.stdio[fd] as unknown as T;
   }
@@ -62,7 +61,6 @@ export class ProcessGroup {
     return this.inner;
   }
 
-  /** Kills the whole group immediately. */
   kill(): void {
     const { pid } = this.child;
     if (pid === undefined) return;

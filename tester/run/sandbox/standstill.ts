@@ -3,13 +3,9 @@ import { WATCH_INTERVAL_MS } from "../limits";
 /** A process that has work but uses no CPU time for this long is considered hung. */
 const STILL_S = 60;
 
-/** The reason reported for killing a hung process. */
 export const STOOD_STILL = `it did nothing for ${STILL_S} s`;
 
-/**
- * Distinguishes a hung process from a slow one. It counts samples rather than seconds, so the time that a laptop spends asleep
- * counts as one sample.
- */
+/** Tells a hung process from a slow one. It counts samples instead of seconds, so that a laptop's sleep doesn't count. */
 export class Standstill {
   private cpuMs = -1;
   private looks = 0;

@@ -1,8 +1,7 @@
-/** Reads a process's resource usage from the operating system. */
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 
-/** A process's resource usage so far. */
+/** A process's resource usage so far, as the operating system reports it. */
 export interface Usage {
   /** User and system time. */
   cpuMs: number;
@@ -13,7 +12,6 @@ export interface Usage {
 /** Linux reports CPU time in hundredths of a second, regardless of the kernel's tick rate. */
 const TICK_MS = 10;
 const PAGE_MB = 4_096 / 1_048_576;
-/** A generous timeout for ps. */
 const PS_LIMIT_MS = 2_000;
 
 /** Reads a process's usage from /proc. Returns undefined if it has exited or there is no /proc. */
@@ -57,7 +55,6 @@ function sumOf(all: readonly Usage[]): Usage | undefined {
   return { cpuMs: sum("cpuMs"), residentMb: sum("residentMb") };
 }
 
-/** Returns a process's running direct children. */
 export function childrenOf(pid: number): number[] {
   try {
     return readFileSync(`/proc/${pid}/task/${pid}/children`, "latin1").split(" ").filter(Boolean).map(Number);

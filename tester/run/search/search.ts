@@ -57,7 +57,6 @@ export async function search<Request, Reply>(
   return { runs, isComplete: batch.done === true && !isGivenUp };
 }
 
-/** Splits runs into batches of a fixed size. */
 export function* batchesOf<Request>(requests: readonly Request[], size: number): Generator<Request[]> {
   for (let i = 0; i < requests.length; i += size) yield requests.slice(i, i + size);
 }

@@ -1,9 +1,9 @@
-/** Applies the token edit `g`, which replaces a test's script with a short walk (random faults) that uses the test's settings. */
+/** Applies the token edit `g`, which replaces a test's steps with a short walk (random faults) that keeps the test's settings. */
 import type { Scenario } from "../../course/scenario";
 import { walkOf } from "../../course/walks";
 import type { EditOf } from "../../engine/trace/edit";
 
-/** A walk is short, so that a failure is easy to read and fast to audit. */
+/** The number of episodes (faults) in such a walk. It is small, so that a failure is easy to read and fast to audit. */
 export const EPISODES = 3;
 
 /** Returns the test as a walk. It is unchanged if there is no edit, or if the lab part allows no walks. */

@@ -15,18 +15,14 @@ import { Budget } from "./budget";
 import { search, type Strategy } from "./search";
 import { EPISODES } from "./walked-test";
 
-/** Cluster sizes to pick from. Three servers find the most bugs for their cost, but pure election bugs need more. */
+/** The cluster sizes to pick from. Three servers find the most bugs per event, but some election bugs need more servers. */
 const SIZES = { withCommands: [3, 3, 3, 3, 3, 4, 5, 5], without: [3, 4, 5, 5] };
 
-/**
- * The budget cost of each kind of event; the default is 1. Timers and logs are free, so that a program that polls or prints
- * doesn't get fewer walks.
- */
+/** An event costs 1 unless it is listed here. Timers and logs are free, so that polling or printing doesn't mean fewer walks. */
 const COSTS: Readonly<Partial<Record<TraceEvent["kind"], number>>> = { boot: 60, arm: 0, disarm: 0, fire: 0, log: 0 };
 
 const DRAW_MAX = 999_999;
 
-/** Returns the event budget for a test's walks on each seed, or 0 if it has none. */
 export function walkEventsOf({ abilities }: Pick<Scenario, "abilities">): number {
   return abilities?.walkEvents ?? 0;
 }

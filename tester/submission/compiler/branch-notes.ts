@@ -9,10 +9,7 @@ import type { Branch } from "../../engine/realm/program";
 import type { Positions } from "../../engine/realm/source-map";
 import { childrenOf, type Insertion } from "./insertions";
 
-/**
- * The maximum number of recorded branches. QuickJS allows only 65,535 variables per function. A typical Raft has about 200
- * branches.
- */
+/** The maximum number of recorded branches. QuickJS allows 65,535 variables per function, and a typical Raft needs about 200. */
 const BRANCHES_MAX = 10_000;
 
 const LEAVES = /^(Return|Throw|Break|Continue)Statement$/;
@@ -80,7 +77,7 @@ export class BranchNotes {
   /** Indexed by branch number. An outer branch comes before the branches inside it. */
   readonly branches: Branch[] = [];
   readonly insertions: Insertion[] = [];
-  /** The number of statements seen so far in the current function that may leave a block or await. */
+  /** The number of `return`, `throw`, `break`, `continue`, `await` and `yield` nodes seen so far in the current function. */
   private exits = 0;
   /** The ancestors of the current node. */
   private readonly path: AnyNode[] = [];
@@ -162,7 +159,7 @@ export class BranchNotes {
   }
 
   /**
-   * Records that the code after a statement runs, unless the enclosing branch already implies that.
+   * Adds a branch for the code after a statement, unless that code runs whenever the enclosing branch does.
    * @returns the branch that contains that code
    */
   private addRest(statement: AnyNode, within: number | undefined, hasExit: boolean, isLast: boolean) {
@@ -173,7 +170,7 @@ export class BranchNotes {
     const isNeeded = hasWaited || ((hasExit || isTried) && !isLast && !LEAVES.test(statement.type));
     const number = isNeeded ? this.add("rest", statement, statement, within) : undefined;
     if (number === undefined) return within;
-    // A statement that awaits finishes in the same event as the code after it.
+    // The line of an `await` runs again when it resumes, so it belongs to this branch too.
     if (hasWaited) this.branches[number].moreLines = [this.branches[number].line];
     this.put(statement.end, `${this.noteOf(number)};`, block);
     return number;

@@ -59,9 +59,7 @@ function scriptOf(
   return { script: before + text + after, map, branches };
 }
 
-/**
- * Like {@link scriptOf}, but without step counts and branch recording, so that a debugger stops only in the student's own code.
- */
+/** Like {@link scriptOf}, but without instrumentation, so that a debugger stops only in the student's own code. */
 function uncountedScriptOf(modules: string, map: string, replica: ReplicaClass, service?: ServiceInterface): Script {
   const before = `"use strict";globalThis[Symbol.for("raftlab.load")](() => {`;
   const after = `return submission;},${JSON.stringify(replica)},Object,${JSON.stringify(service)});`;
@@ -138,7 +136,7 @@ const CLEARER_MESSAGES: Readonly<Record<string, string>> = {
 /** esbuild has no id for this problem, and its message blames its own output format. */
 const TOP_LEVEL_AWAIT = "uses await outside of a function: move it into an async function";
 
-/** Converts an esbuild error to a problem. The errors from our import check arrive this way too. */
+/** The errors from our import check arrive this way too. */
 function problemOf({ id, text, location }: Message): Problem {
   const rewritten = CLEARER_MESSAGES[id] ?? (text.startsWith("Top-level await") ? TOP_LEVEL_AWAIT : text);
   if (location === null) return { text: rewritten };
@@ -163,7 +161,6 @@ function insteadOf(file: string, sources: Sources): string {
   return `: its ${other} is for labs that use a different protocol`;
 }
 
-/** The message for code that overflows the parser's stack. */
 export const NESTED_TOO_DEEPLY = "The code is nested too deeply to be compiled.";
 
 /** Whether an error is a stack overflow. Matches Node's message, and also acorn's, which appears since Node 24. */
@@ -193,9 +190,7 @@ const SETTINGS = {
   tsconfigRaw: { compilerOptions: { target: "es2022", useDefineForClassFields: true } },
 } as const;
 
-/**
- * Compiles a submission without writing any files. Returns the submission's errors as problems. An exception is a bug in the kit.
- */
+/** Compiles a submission without writing any files. Its errors are returned as problems, so an exception is a bug in the kit. */
 export async function compile(
   origin: Origin,
   role: RoleInterface,

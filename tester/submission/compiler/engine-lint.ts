@@ -1,6 +1,4 @@
-/**
- * Warns where a submission relies on behavior that JavaScript leaves to the engine, because runs may then differ between engines.
- */
+/** Warns about code whose behavior JavaScript leaves to the engine, because its runs may differ between engines. */
 import * as ts from "typescript";
 import type { Problem } from "./problem";
 
@@ -44,7 +42,7 @@ function aboutPower(node: ts.Node): string | undefined {
   return isPower && !isWholeNumber(node.left) ? "** isn't exact" : undefined;
 }
 
-/** `2 ** tries` is the usual backoff, and all engines give the same result for it. */
+/** A power of a whole number, such as the usual backoff `2 ** tries`, is the same in all engines. */
 function isWholeNumber(node: ts.Node): boolean {
   return ts.isNumericLiteral(node) && Number.isInteger(Number(node.text));
 }

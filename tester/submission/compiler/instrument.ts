@@ -8,7 +8,6 @@ import { stepCounts } from "./step-count";
 
 interface Instrumented {
   text: string;
-  /** The source map of `text`. */
   map: string;
   /** The name of the step counter. It is the prefix of all other inserted names, and appears nowhere in the submission. */
   name: string;

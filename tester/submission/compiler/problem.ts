@@ -7,11 +7,9 @@ export type Compiled = { ok: true; program: Program } | { ok: false; problems: P
 export interface Problem {
   /** The path relative to the submission's folder. */
   file?: string | undefined;
-  /** The 1-based line number. */
+  /** Lines and columns start at 1. */
   line?: number | undefined;
-  /** The 1-based column number. */
   column?: number | undefined;
-  /** A one-sentence description. */
   text: string;
 }
 

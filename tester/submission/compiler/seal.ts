@@ -6,7 +6,6 @@ import { join, sep } from "node:path";
 /** The size limit for a sealed file. It is far larger than a whole submission, so the kit can't have written a larger file. */
 const BYTES_MAX = 16 * 1_048_576;
 
-/** A file covered by a seal. */
 export interface SealedFile {
   /** The path relative to the sealed folder, with forward slashes. */
   name: string;
@@ -52,7 +51,7 @@ function* filesIn(folder: string): Iterable<SealedFile> {
   }
 }
 
-/** A child process's reply when the seal is broken, with the reason. */
+/** A child process's reply when the files have changed. It says how. */
 export interface Unsealed {
   unsealed: string;
 }

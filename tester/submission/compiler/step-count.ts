@@ -21,7 +21,6 @@ function isFunction(node: Node): node is WithBody {
   return /Function/.test(node.type) && (node as WithBody).body.type === "BlockStatement";
 }
 
-/** Inserts step counting into a script. */
 class StepCounter {
   readonly insertions: Insertion[] = [];
   /** The number of loops and functions visited so far. An outer one is numbered before those inside it. */
@@ -69,10 +68,7 @@ class StepCounter {
   }
 }
 
-/**
- * Returns the insertions that make a script count its steps in `name`. Past the limit, the script calls the function `name` +
- * `Over`.
- */
+/** Returns the insertions that count steps in the variable `name`. Past the limit, the script calls `${name}Over`. */
 export function stepCounts(tree: Node, script: string, name: string): Insertion[] {
   const counter = new StepCounter(script, name);
   counter.visit(tree);

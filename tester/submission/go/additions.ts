@@ -1,13 +1,9 @@
-/**
- * Extracts what a student added to one of the course's tester files, such as a logger in config.go, and drops the tester itself.
- */
+/** Extracts what a student added to one of the Go course's tester files, such as a logger in config.go, and drops the rest. */
 import { courseNamesIn, isCourseName } from "./course-names";
 import { declarationsIn, statementsIn } from "./declarations";
 import { aliasOf, importsOf, packageOf, tokensOf, type Token } from "./tokens";
 
-/**
- * Returns the words that may refer to package-level names. A word after a dot is a field, a method or a name in another package.
- */
+/** Returns the tokens that may be package-level names. One after a dot is a field, a method or a name in another package. */
 function namesUsedIn(tokens: readonly Token[]): string[] {
   return tokens.filter((_, i) => tokens[i - 1]?.text !== ".").map(({ text }) => text);
 }

@@ -41,9 +41,7 @@ function commentsBeforeCode(source: string): string[] {
   return [...source.matchAll(/\s*(\/\/.*|\/\*[^]*?\*\/)/gy)].map(([, comment]) => comment);
 }
 
-/**
- * Returns the `// +build` lines. They count only in the leading comments, and only if a blank line separates them from the code.
- */
+/** Returns the `// +build` lines. They count only in the leading comments, and only if a blank line follows them. */
 function oldConstraintsIn(source: string): string[] {
   const lines = source.split("\n").map((line) => line.trim());
   const code = lines.findIndex((line) => line !== "" && !line.startsWith("//"));
@@ -68,9 +66,7 @@ function holds(constraint: string, minor: number): boolean {
   return valueOf(clause);
 }
 
-/**
- * The parser's state within one pair of parentheses: `any` covers the terms before the last `||`, and `all` the factors after it.
- */
+/** The parser's state inside one pair of parentheses: `any` is the value before the last `||`, and `all` the value after it. */
 interface Clause {
   any: boolean;
   all: boolean;

@@ -9,9 +9,7 @@ const CHANNEL = /(?:^|, )(\S+) (?:, \S+ )*chan (?:< - )?(?:\S+ \. )?ApplyMsg\b/;
 /** Make's channel is its fourth parameter, whatever its type is called. */
 const FOURTH = /^(?:[^,]+, ){3}(\S+)/;
 
-/**
- * Rewrites each exported function that accepts such a channel and returns a Raft, so that it first passes the channel to the kit.
- */
+/** Rewrites each exported function that takes such a channel and returns a Raft, so that it first gives the kit the channel. */
 export function watchedChannels(tokens: readonly Token[]): Change[] {
   return declarationsIn(tokens).flatMap(({ name, token }) => {
     const at = tokens.indexOf(token);

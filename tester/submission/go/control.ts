@@ -38,5 +38,4 @@ func (rf *Raft) Start(interface{}) (int, int, bool) { return 0, 0, false }
 func (rf *Raft) GetState() (int, bool)              { return 0, false }
 `;
 
-/** The control program's files, by name. */
 export const GO_CONTROL_FILES: Readonly<Record<string, string>> = { "raft/raft.go": SERVER };

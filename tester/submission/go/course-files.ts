@@ -8,7 +8,7 @@ import { tokensOf } from "./tokens";
 /** The suffix of every file name that the kit adds. */
 export const ADDED = "raftlab.go";
 
-/** A course package, and the names that the submission declares in it. */
+/** One of the course's packages, and the names that the submission declares in it. */
 export interface CoursePackage {
   folder: string;
   name: string;

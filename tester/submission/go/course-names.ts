@@ -3,9 +3,7 @@
 const PERSISTER = `Persister MakePersister Persister.Copy Persister.Checkpoint Persister.Save Persister.SaveRaftState
   Persister.SaveStateAndSnapshot Persister.ReadRaftState Persister.ReadSnapshot Persister.RaftStateSize Persister.SnapshotSize`;
 
-/**
- * The kit also declares the `provided` names. The `missing` names belong to the course's tester, and a server doesn't need them.
- */
+/** The kit declares the `provided` names too. The `missing` ones belong to the course's tester, and no server needs them. */
 const NAMES: Readonly<Record<string, { provided: string; missing: string }>> = {
   raft: {
     provided: `${PERSISTER} Persister.mu Persister.raftstate Persister.snapshot clone randstring makeSeed ncpu_once
@@ -83,9 +81,7 @@ export function courseNamesIn(pkg: string): { provided: string[]; missing: strin
   return { provided: provided.match(/\S+/g) ?? [], missing: missing.match(/\S+/g) ?? [] };
 }
 
-/**
- * Whether the course declares this name in this package. If a build fails because the name is missing, that is the kit's fault.
- */
+/** Whether the course declares this name in this package. If so, a build that can't find it is the kit's fault. */
 export function isCourseName(pkg: string, name: string): boolean {
   const { provided, missing } = courseNamesIn(pkg);
   return provided.includes(name) || missing.includes(name);

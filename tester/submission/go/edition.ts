@@ -9,7 +9,7 @@ import type { GoService } from "./service-table";
 /** An edition of the course, named after the first year that used its packages. */
 export type Edition = 2020 | 2021 | 2025;
 
-/** The build target: Raft alone, the key/value service of the editions up to 2024, or a service that a lab defines. */
+/** What to build: Raft alone, the key/value service of the editions up to 2024, or a service whose Go packages a lab lists. */
 export type GoTarget = "raft" | "kv" | GoService;
 
 export const YEARS: Readonly<Record<Edition, string>> = { 2020: "2020", 2021: "2021 to 2024", 2025: "2025 and 2026" };
@@ -36,7 +36,6 @@ export function editionOf(files: readonly SubmittedFile[]): Edition {
   return has(/"\.\.\/labrpc"/) || (raft.length > 0 && !has(/\bSnapshotValid\b/)) ? 2020 : 2021;
 }
 
-/** The message that lists the unsupported labs of the editions up to 2024. */
 export const OLDER_LABS =
   "raftlab doesn't support MapReduce, the single key/value server of 2024, or the shard labs before 2025.";
 

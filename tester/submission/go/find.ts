@@ -23,7 +23,6 @@ const NAMES_MAX = 50_000;
 /** Matches the names of folders that hold drafts or backups. */
 const DRAFT = /(^|[^a-z])(back-?ups?|bak|old|copy|drafts?|archived?|orig|original|skeleton|te?mp|unused)([^a-z]|$)/i;
 
-/** The location of a Go submission. */
 export interface GoPlace {
   /** The folder of the module, or the folder that contains the packages. */
   root: Path;
@@ -95,9 +94,7 @@ function textOf(tree: Tree, file: Path): string {
   }
 }
 
-/**
- * Scores a candidate folder, most important criterion first. The final tiebreaker prefers more code, as a sign of more progress.
- */
+/** Scores a candidate folder, most important criterion first. The last one prefers more code, as a sign of more progress. */
 function meritsOf(folders: Folders, top: Path, raft: Path): number[] {
   const sources = folders.items(raft).filter(({ name, kind }) => kind === "file" && isSourceName(name));
   const main = textOf(folders.tree, [...raft, RAFT_FILE]);
@@ -128,10 +125,7 @@ export function findGo(tree: Tree, top: Path): GoPlace | undefined {
   return { root: rootOf(folders, top, raft), raft, others: found.filter((folder) => folder !== raft) };
 }
 
-/**
- * Locates a submission that has only services. The course's first lab doesn't use Raft, and an instructor may supply one for the
- * others.
- */
+/** Locates a submission that has services but no Raft. The course's first lab needs none, and an instructor may supply one. */
 function withoutRaft(folders: Folders, top: Path, all: readonly Path[]): GoPlace | undefined {
   const packages = all.slice(1).filter((folder) => folders.items(folder).some(({ name }) => isSourceName(name)));
   const newer = packages.find((folder) => SERVICE_FOLDERS.includes(folder.at(-1)!));
@@ -162,7 +156,6 @@ export function isOnlyChoice(note: string): boolean {
   return note.startsWith(TAKES) && !note.includes(BUT_NOT);
 }
 
-/** Returns the folder of the Go module within a submission. */
 export function placeOfGo(tree: Tree): Place | undefined {
   const go = findGo(tree, []);
   return go && { folder: go.root, notes: go.lacksRaft ? [] : [choiceOf(go)] };

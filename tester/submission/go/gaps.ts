@@ -22,19 +22,14 @@ export function lacksSnapshots(raft: readonly SubmittedFile[]): boolean {
   return !has(/"6\.5840\/|\/tester1"/) && !(has(/\)\s*Snapshot\s*\(/) && has(/\bSnapshotValid\b/));
 }
 
-/**
- * An optional extension that the course suggests: the shard tester starts a replicated store in place of the single-server one.
- */
+/** An optional exercise in the Go course: students change the shard tester to keep the configuration in a replicated store. */
 const EXTENDED = {
   tester: "shardkv1/test.go",
   line: /^.*\bMakeConfig\(.*\bkvraft.*$/m,
   witness: "shardkv1/extended.txt",
 };
 
-/**
- * If `path` is the shard tester and uses the extension, returns a marker file with the line that shows it. The tester itself is
- * dropped.
- */
+/** If `path` is a shard tester with that change, returns a marker file that records it, since the tester itself is dropped. */
 export function extensionIn(path: string, source: string): SubmittedFile | undefined {
   if (!path.endsWith(EXTENDED.tester)) return undefined;
   const line = EXTENDED.line.exec(source.replace(/\/\*[^]*?\*\/|\/\/.*/g, ""))?.[0];

@@ -42,7 +42,7 @@ export const go: Language<"go"> = {
   // Events are slower in Go, and a program that polls has ten times as many events.
   cpuFactor: 12,
   eventWeight: 5,
-  // Audits and the search start from this one seed.
+  // One seed is enough, because its audits and walks add many runs.
   quickSeeds: 1,
   comparingShare: 0.25,
   // Explaining a trace needs many times its size in memory.

@@ -63,10 +63,7 @@ function movedTo(folder: string, { name, text }: SubmittedFile): SubmittedFile {
   return { name: `${folder}/${posix.basename(name)}`, text };
 }
 
-/**
- * Substitutes the course's Raft. The edition is detected from the services, since the student's Raft may be missing or
- * unreadable.
- */
+/** Substitutes the course's Raft. The services determine the edition, since the student's Raft may be missing or unreadable. */
 function withRaft(
   files: readonly SubmittedFile[],
   raft: readonly SubmittedFile[],

@@ -56,7 +56,6 @@ export function loopsIn(tokens: readonly Token[], looking: ReadonlySet<string>):
 }
 
 interface Head {
-  /** The position of the brace that opens the body. */
   brace: number;
   isRange: boolean;
   /** The tokens of the loop header, split at its semicolons. */

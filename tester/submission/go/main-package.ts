@@ -32,7 +32,7 @@ function classFile(name: string, each: GoClass, declares: Declares): SubmittedFi
 /** Whether the submission's package in a folder declares a name. */
 type Declares = (folder: string, name: string) => boolean;
 
-/** Returns the files of package main for a lab's service, given its Go packages and names. */
+/** Returns the files of package main, which create the service's servers and clients with the submission's constructors. */
 export function serviceFiles({ classes, receiver, methods, fields }: GoService, declares: Declares): SubmittedFile[] {
   const constructors = Object.keys(classes).map((name) => `{Class: "${name}", Function: new${name}}`);
   const init = `labrpc.Names.Receiver = ${JSON.stringify(receiver)}

@@ -53,7 +53,6 @@ export const API_FOLDER = "raftapi";
 export type Imported =
   { kind: "own"; folder: string } | { kind: "stand-in"; name: string } | { kind: "standard" | "outside" };
 
-/** Returns the module name, given the text of go.mod. */
 export function moduleIn(goMod: string | undefined): string | undefined {
   return /^\s*module\s+"?([^\s"]+)/m.exec(goMod ?? "")?.[1];
 }
@@ -71,10 +70,7 @@ export function importedBy(path: string, from: string, module: string | undefine
   return [...RAFT_FOLDERS, API_FOLDER].includes(name) ? { kind: "own", folder: name } : { kind: "standard" };
 }
 
-/**
- * Whether a file in the student's package is the course's tester, or a persister that the kit can't connect to its simulated
- * disk.
- */
+/** Whether a file in a student's package is the course's tester, or a persister that can't be connected to the simulated disk. */
 export function isCourseFile(name: string, source: string): boolean {
   if (name === PERSISTER_FILE) return /\btype Persister struct\b/.test(source) && !hasCourseFields(source);
   if (name === "config.go" || name === "test.go") return /"testing"/.test(source);

@@ -17,10 +17,7 @@ export const PERSISTER_GLUE = `func RaftlabPersister() *Persister {
 func raftlabSaved(state *[]byte, setsSnapshot bool) { raftlabRealm.Saved(state, setsSnapshot) }
 func raftlabSize(bytes []byte) int { return raftlabRealm.SizeOf(bytes) }`;
 
-/**
- * Services compare this size with maxraftstate. SnapshotSize stays a plain length, because programs allocate buffers of that
- * size.
- */
+/** Services compare this size with maxraftstate. SnapshotSize isn't adjusted, because programs use it to allocate buffers. */
 const STATE_SIZE = "Persister.RaftStateSize";
 
 /** Whether a file declares a Persister with the same fields for its data as the course's. */
@@ -31,10 +28,7 @@ export function hasCourseFields(source: string): boolean {
   return ["raftstate", "snapshot"].every((name) => fields.some(({ text }) => text === name));
 }
 
-/**
- * Rewrites a persister so that each method that sets a field ends with a save, and the state's size is measured as gob would
- * encode it.
- */
+/** Rewrites a persister: each method that sets a field ends with a save, and the state's size is that of its gob encoding. */
 export function persisterChanges(tokens: readonly Token[]): Change[] {
   return declarationsIn(tokens).flatMap(({ name, receiver, body = [] }) => {
     if (!name.startsWith("Persister.") || body.length === 0) return [];

@@ -40,7 +40,6 @@ export interface GoPackage {
 export interface GoPlan {
   /** Each package comes after those that it imports. The last is the kit's package main. */
   packages: GoPackage[];
-  /** The standard library packages that the build imports. */
   standard: string[];
   /** The minor language version in go.mod, if there is one. It determines the semantics of loop variables and timers. */
   language: number | undefined;
@@ -68,12 +67,9 @@ const RULE = "a submission may import only Go's standard library, the course's p
 /** Forbidden directives, which could reach into the runtime or the host. */
 const REFUSED = /^\s*(\/\/go:(?:linkname|wasmimport|wasmexport|cgo_\w+))\b/;
 
-/** The maximum length of a loop's recorded first line. */
 const LOOP_MAX = 100;
 
-/**
- * Pins the language version of the course's Raft, so that a student's go.mod can't change its behavior. Preserves line numbers.
- */
+/** Pins the Go version of the course's Raft, so that a student's go.mod can't change its behavior. It keeps the line numbers. */
 const LENT_HEAD = `//go:build go1.${MINOR_MIN}\n//line :1:1\n`;
 
 const COUNTERS = { computes: "raftlabCompute", polls: "raftlabPoll" } as const;

@@ -1,7 +1,4 @@
-/**
- * Shares gob registrations. In the original course, servers and clerks see each other's registered types. Here they don't share
- * memory.
- */
+/** Shares the types registered with gob. In the Go course, servers and clerks share a process, but here they don't. */
 import { closerOf } from "./declarations";
 import { importsOf, type Token } from "./tokens";
 

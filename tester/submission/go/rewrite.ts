@@ -41,9 +41,7 @@ export function goroutinesIn(tokens: readonly Token[], names: ReadonlySet<string
   });
 }
 
-/**
- * Finds the brace after a parameter list. A goroutine's results are discarded, so it rarely returns more than a bool or an error.
- */
+/** Finds the brace that opens a body. It handles only no result, a bool or an error, since goroutines rarely return more. */
 function bodyAfter(tokens: readonly Token[], parametersEnd: number): Token[] {
   const [first, second] = tokens.slice(parametersEnd + 1, parametersEnd + 3);
   if (first?.text === "{") return [first];

@@ -1,11 +1,6 @@
-/**
- * The table that a lab uses to describe its service in Go. The kit itself knows about the course's tester, but not about any lab.
- */
+/** Describes a lab's service in Go: its packages, constructors and RPC names. Each lab supplies its own table. */
 
-/**
- * A class implemented by one of the submission's packages. It is created by the first of `constructors` that the package
- * declares.
- */
+/** A class that the submission implements. It is created by the first of `constructors` that its package declares. */
 interface Constructed {
   /** The package's folder, relative to the parent of Raft's folder. */
   package: string;

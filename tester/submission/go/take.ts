@@ -123,9 +123,7 @@ class GoFileSelector {
       for (const imported of foldersFor(path.text.slice(1, -1), folder, this.goMod)) this.takePackage(imported);
   }
 
-  /**
-   * Adds the embedded files in the subfolder `inner`. The package is stored at `found`, and its files are named under `folder`.
-   */
+  /** Adds the embedded files in the subfolder `inner` of the package at `found`, and names them relative to `folder`. */
   private takeEmbedded(found: Path, inner: Path, folder: string, patterns: readonly string[]): void {
     for (const { name, kind } of this.items([...found, ...inner])) {
       const path = [...inner, name].join("/");
@@ -150,10 +148,7 @@ class GoFileSelector {
       throw new Refusal(`The submission's .go files exceed the limit of ${TOTAL_BYTES_MAX / 1_024} KiB in total.`);
   }
 
-  /**
-   * Reads a source file. If it is unreadable and Raft needs it, the submission is rejected. A file that only Lab 3 needs doesn't
-   * block Lab 2.
-   */
+  /** Reads a source file. An unreadable file rejects the submission only if Raft needs it, so that Lab 3 can't block Lab 2. */
   private read(path: Path, kind: Item["kind"]): string | undefined {
     try {
       if (kind === "link") throw new Unreadable("a link, and links are not followed");

@@ -2,9 +2,9 @@
 
 export interface Token {
   text: string;
-  /** The token's offset in the file. */
+  /** The offset in the file. */
   at: number;
-  /** The 1-based line number. */
+  /** Starts at 1. */
   line: number;
 }
 

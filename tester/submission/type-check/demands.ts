@@ -2,14 +2,14 @@
 import { clientsOf, serversOf, type ReplicaClass, type RoleInterface } from "../../engine/realm/entries";
 import { REPLICA_METHODS } from "../../engine/trace/replica-methods";
 
-/** A required class, with its file and the name of its type in required-classes.ts or {@link interfacesSource}. */
+/** A required class. `type` names its type in required-classes.ts or in {@link interfacesSource}. */
 export interface RequiredClass {
   file: string;
   className: string;
   type: string;
 }
 
-/** A required class, together with the name of its constructor's type. */
+/** `newType` names the type of the constructor. */
 export interface RequiredExport extends RequiredClass {
   newType: string;
 }

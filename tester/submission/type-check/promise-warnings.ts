@@ -1,11 +1,7 @@
-/**
- * Finds promises that most likely lack an `await`. Flags only uses that can't work, since correct programs often send without
- * waiting.
- */
+/** Finds promises that lack an `await`. It flags only uses that can't work, since correct code often sends without waiting. */
 import * as ts from "typescript";
 import type { RoleInterface } from "../../engine/realm/entries";
 
-/** A warning, and the node that it refers to. */
 export interface PromiseWarning {
   at: ts.Node;
   text: string;
@@ -58,10 +54,7 @@ class PromiseFinder {
     if (pause !== undefined && isPause(pause)) this.add(expression, NO_PAUSE);
   }
 
-  /**
-   * Returns the expression that the called function returns or awaits, such as `new Promise(…)`, if that is all the function
-   * does.
-   */
+  /** If the called function only returns or awaits one expression, such as `new Promise(…)`, returns that expression. */
   private pauseBehind(call: ts.CallExpression): ts.Node | undefined {
     const declaration = this.checker.getResolvedSignature(call)?.declaration;
     if (declaration === undefined || !("body" in declaration) || declaration.body === undefined) return undefined;

@@ -7,7 +7,6 @@ import type { ApplyCh, Connect, Peer, Persister } from "../../api";
 /** A server without a replica has no required members. It needs only the handlers that its clients call. */
 export type PlainServer = object;
 
-/** The constructor signatures of the required classes. */
 export type NewReplica = new (peers: readonly Peer[], me: number, persister: Persister, applyCh: ApplyCh) => unknown;
 export type NewServer = new (
   servers: readonly Peer[],

@@ -10,7 +10,6 @@ import { promiseWarnings } from "./promise-warnings";
 import { INTERFACES_FILE, hostFor, OWN_FOLDER } from "./type-host";
 import { forStudents, lacks } from "./type-words";
 
-/** The result of {@link findTypeErrors}. */
 export interface TypeErrors {
   /** The errors that tsc reports. */
   diagnostics: Problem[];
@@ -177,10 +176,7 @@ function problemOf({ file, start, messageText, code }: ts.Diagnostic): Problem {
   return file === undefined || start === undefined ? { text } : { ...placeOf(file, start), text };
 }
 
-/**
- * The error code for an unused `@ts-expect-error`. We ignore it because it is harmless, and because it would start failing a
- * program as soon as the kit supports what that line uses.
- */
+/** The error for an unused `@ts-expect-error`. We ignore it, so that supporting a new feature can't break old programs. */
 const NEEDLESS_EXPECTATION = 2578;
 
 /** Names that TypeScript's ES5 library declares but a realm lacks. */
@@ -204,7 +200,6 @@ function absentNames(program: ts.Program, source: ts.SourceFile): Problem[] {
   return problems;
 }
 
-/** The message for a directive that would change the declarations that a submission is checked against. */
 const REFERENCE_RULE = "a submission can't load additional type declarations: remove the line";
 /** The maximum number of characters of that directive that the message quotes. */
 const LINE_MAX = 100;

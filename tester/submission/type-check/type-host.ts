@@ -12,10 +12,7 @@ import { parseOnce } from "./parsed-once";
 /** The virtual folder in which the compiler sees the submission's files. */
 export const OWN_FOLDER = "/raftlab-submission/";
 
-/**
- * Doc comments make up most of the standard library's declarations. This pattern strips them much faster than the compiler skips
- * them.
- */
+/** Doc comments make up most of the standard library's declarations. Stripping them is much faster than parsing them. */
 const DOC_COMMENT = /\/\*\*[^]*?\*\//g;
 
 /** Resolves links, and uses forward slashes, as TypeScript does even on Windows. */
@@ -70,9 +67,7 @@ export function hostFor(
   return parseOnce(host, (path) => path.startsWith(languages));
 }
 
-/**
- * Resolves a submission's imports in the same way as compile.ts. TypeScript itself resolves `raftlab` and the kit's own imports.
- */
+/** Resolves a submission's imports as compile.ts does. TypeScript itself resolves `raftlab` and the kit's own imports. */
 export function resolverFor(
   host: ts.ModuleResolutionHost,
   options: ts.CompilerOptions,

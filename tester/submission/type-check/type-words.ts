@@ -76,9 +76,7 @@ const CLAUSES: readonly [clause: RegExp, instead: string][] = [
 const SETTING =
   /(?<![\w"])--[a-z]|' is set to |\b[Cc]ompiler option|' (option|flag)\b|option '|\btsconfig\b|`npm |\btargeting\b|target library/;
 
-/**
- * Removes the advice about settings from a tsc message. If the main sentence is about a setting, reports the code as unsupported.
- */
+/** Removes tsc's advice about settings. If the first sentence is about a setting, says that the code is unsupported instead. */
 function withoutSettings(words: string): string {
   const plain = CLAUSES.reduce((text, [clause, instead]) => text.replace(clause, instead), words);
   const sentences = plain.split(/(?<=[.?])(?=\s)/);

@@ -14,7 +14,6 @@ import { checkUncached, typecheck, type TypeErrors } from "./typecheck";
 /** The result of the type check, or the error with which the compiler crashed on the submission. */
 export type Checked = TypeErrors | { broken: string };
 
-/** A request to type-check one submission. */
 export interface CheckRequest {
   role: RoleInterface;
   protocol: ProtocolInterface;

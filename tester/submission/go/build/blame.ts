@@ -11,7 +11,6 @@ import type { SubmittedFile } from "../../taken";
 /** One compiler error. `file` may be a file that the kit added. */
 export type CompileError = Problem;
 
-/** Information about a failed build. */
 export interface FailedBuild {
   files: readonly SubmittedFile[];
   /** Whether Go's package syscall has this name on Linux. */
@@ -72,7 +71,7 @@ function lackingName({ file, line, text }: CompileError, { files, isOnLinux }: F
   const source = files.find(({ name }) => name === file)?.text;
   const { pkg, name } = (source === undefined ? undefined : missingIn(text, source)) ?? {};
   if (pkg === undefined || name === undefined) return undefined;
-  // In this case the build uses the student's own persister, just as their laptop does.
+  // The build used the student's own persister, so the name is missing on their laptop too.
   if (name.startsWith("Persister.") && files.some((each) => hasCourseFields(each.text))) return undefined;
   const missing = `lacks ${pkg}.${name}, which ${file}:${line} uses`;
   if (pkg === "uuid") return `${missing} and the real module may provide`;
@@ -80,10 +79,7 @@ function lackingName({ file, line, text }: CompileError, { files, isOnLinux }: F
   return pkg === "syscall" && isOnLinux(name) ? `${missing} and Linux provides` : undefined;
 }
 
-/**
- * Formats the errors for the student. Errors in the student's files take priority, because they often cause more in the kit's
- * files.
- */
+/** Formats the errors for the student. Errors in the kit's files are shown only if the student's own files have none. */
 export function problemsAmong(errors: readonly CompileError[]): Problem[] {
   const own = errors.filter((error) => error.file !== undefined && !isAdded(error));
   return (own.length > 0 ? own : errors).map((error) => {

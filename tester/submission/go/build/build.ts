@@ -29,13 +29,9 @@ import { compiledPackages, GO_INSIDE, isOnLinux, isStandard, TARGET, toolchain, 
 /** A module needs no source map, because Go's runtime tracks line numbers itself. */
 const NO_MAP = '{"version":3,"sources":[],"names":[],"mappings":""}';
 
-/**
- * Two minor versions of Go. From the first on, a timer's channel never holds a stale value. The second removes the setting for
- * the old behavior.
- */
+/** Since Go 1.23, a timer's channel never holds a stale value. Go 1.27 removes the setting that restores the old behavior. */
 const [FRESH_TIMERS, ONLY_FRESH_TIMERS] = [23, 27];
 
-/** The tools and the folder that one build uses. */
 interface Site {
   go: Toolchain;
   /** The only folder that the tools write to. */
@@ -117,8 +113,8 @@ function identityOf(plan: GoPlan): { files: string[]; hash: string } {
 }
 
 /**
- * Returns the module, or the problems in the first package that fails to compile. `plain` plans a build without the kit's
- * rewrites.
+ * Returns the module, or the problems of the first package that fails to compile.
+ * @param plain plans a build without the kit's rewrites, which shows whether they caused the errors
  */
 async function built(plan: GoPlan, plain: () => GoPlan, packages: string, site: Site): Promise<Buffer | Problem[]> {
   const end = await compileAll(plan, packages, site);
@@ -149,9 +145,7 @@ function archiveOf({ scratch }: Site, position: number): string {
   return join(scratch, `${position}.a`);
 }
 
-/**
- * Compiles the packages in order, and stops at the first that fails. Paths in its output are relative to the submission's folder.
- */
+/** Compiles the packages in order, up to the first that fails. Paths in its output are relative to the submission's folder. */
 async function compileAll(plan: GoPlan, compiled: string, site: Site): Promise<ToolEnd> {
   const { scratch, go } = site;
   const sources = join(scratch, "src");
@@ -180,7 +174,7 @@ function embedsOf({ files, embedded = [] }: GoPackage, sources: string): string 
   });
 }
 
-/** @throws KitGap if the linker rejects code that compiled */
+/** @throws MachineFault if the linker rejects code that compiled */
 async function linked({ language = Infinity, packages }: GoPlan, site: Site): Promise<Buffer | Problem[]> {
   const [list, module] = ["packages", "module.wasm"].map((name) => join(site.scratch, name));
   const hasOldTimers = language < FRESH_TIMERS && site.go.minor < ONLY_FRESH_TIMERS;
@@ -190,7 +184,7 @@ async function linked({ language = Infinity, packages }: GoPlan, site: Site): Pr
   const end = await runTool(site, "link", [...options, archiveOf(site, packages.length - 1)]);
   if (end.kind === "done") return readFileSync(module);
   if (end.kind === "excess") return [{ text: end.problem }];
-  // A full disk also fails here, so another attempt may help.
+  // The cause may be a full disk, so another attempt may help.
   const [reason] = end.printed.trim().split("\n");
   throw new MachineFault(
     `The Go linker failed (${reason}), so there is no grade yet. If it fails again, tell your instructor.`,

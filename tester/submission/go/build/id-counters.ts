@@ -17,7 +17,7 @@ export function announcedCounters(tokens: readonly Token[], globals: ReadonlySet
   if (!tokens.some(({ text }, i) => CONSTRUCTOR.test(text) && tokens[i - 1]?.text === "func")) return "";
   const code = tokens.map(({ text }) => (/^["`]/.test(text) ? '""' : text)).join(" ");
   const counted = [...code.matchAll(INCREMENT)].map(([, plain, atomic]) => plain ?? atomic);
-  // A local variable may have the name of a global function, type or constant.
+  // Skip names that are also declared locally: the global of that name may be a function, a type or a constant.
   const isVariable = (name: string): boolean =>
     globals.has(name) && !code.includes(` ${name} : =`) && !code.includes(` ${name} :=`);
   const names = [...new Set(counted)].filter(isVariable);

@@ -1,6 +1,4 @@
-/**
- * Finds the installed Go toolchain. The `go` command builds only the standard library and the kit's packages, never a submission.
- */
+/** Finds the installed Go toolchain. The `go` command builds only the standard library and the kit's packages. */
 import { execFile } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, realpathSync } from "node:fs";
 import { join } from "node:path";
@@ -10,15 +8,11 @@ import { kitRoot, projectRoot } from "../../../base/kit-root";
 import { BUILT } from "../../../base/outputs";
 import { MINOR_MIN } from "../constraints";
 
-/**
- * The kit's own Go module, relative to the kit. It has the stand-ins for the course's packages and the code that runs a
- * submission.
- */
+/** The kit's own Go module, relative to the kit. It replaces the course's packages, and runs a submission. */
 export const GO_INSIDE = "tester/engine/realm/go/inside";
 
 const ADVICE = `install Go 1.${MINOR_MIN} or later from https://go.dev/dl/ and add it to your PATH`;
 
-/** The target platform for the compiler and the linker. */
 export const TARGET = { GOOS: "wasip1", GOARCH: "wasm" } as const;
 
 /** Overrides the user's environment, so that no setting changes the build and nothing is ever downloaded. */
