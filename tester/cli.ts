@@ -13,21 +13,13 @@ import { kitRoot } from "./base/kit-root";
 import { kitVersion } from "./run/kit-identity";
 import { SHRINK_WITHIN_S } from "./run/limits";
 import { BUDGET } from "./laws/linearizability/budget";
-import type { CheckHistoryOptions } from "./cli/student/check-history";
-import type { ExploreOptions } from "./cli/student/explore";
-import type { ExportOptions } from "./cli/student/failure/export";
-import type { FixedOptions } from "./cli/student/failure/fixed";
-import type { LinkOptions } from "./cli/student/failure/link";
 import type { LoadAsked } from "./cli/live/commands";
 import type { LiveAsked } from "./cli/live/options";
 import type { HostAsked } from "./cli/live/host";
 import type { LiveTestAsked } from "./cli/live/compare";
 import type { TortureAsked } from "./cli/live/torture";
 import type { SubmissionAsked } from "./cli/submission";
-import type { ReplayOptions } from "./cli/student/failure/replay";
 import type { SearchOptions } from "./cli/student/search";
-import type { ShrinkOptions } from "./cli/student/failure/shrink";
-import type { SubmitCheckOptions } from "./cli/student/submit-check";
 import type { TestOptions } from "./cli/student/test";
 import { end, explain, watchOutput } from "./cli/ending";
 import { collect, jobsOf, MEMORY, SANDBOX } from "./cli/shared-options";
@@ -175,6 +167,13 @@ function see(page: string): string {
 const VARIABLES = "--variables";
 const IMPL = "the submission: a folder, a copy of the handout, or a zip";
 
+/** Returns an action that loads a command's function, passes it the arguments and options, and exits with its result. */
+function exitsWith<Args extends unknown[]>(command: () => (...args: Args) => number | Promise<number>) {
+  return async (...args: Args): Promise<void> => {
+    process.exitCode = await command()(...args);
+  };
+}
+
 function addTestCommand(raftlab: Command): void {
   raftlab
     .command("test")
@@ -217,9 +216,7 @@ function addProgressCommand(raftlab: Command): void {
     .description("show your points in all lab parts, from your latest runs")
     .option("--impl <dir>", "folder of the submission", DEFAULT_IMPL)
     .option("--protocol <name>", "show only the lab parts of this protocol and the services built on it")
-    .action(async (options: { impl: string; protocol?: string }) => {
-      process.exitCode = await load.progress().progress(options);
-    });
+    .action(exitsWith(() => load.progress().progress));
 }
 
 /** Adds a command that takes the token of one run. */
@@ -254,9 +251,7 @@ function addReplayCommand(raftlab: Command): void {
       "run in this process and pause the debugger at an event: give its number, a time such as 1.204s, or the word violation",
     )
     .addHelpText("after", EXIT_CODES)
-    .action(async (token: string, options: ReplayOptions) => {
-      process.exitCode = await load.replay().replay(token, options);
-    });
+    .action(exitsWith(() => load.replay().replay));
 }
 
 function addExportCommand(raftlab: Command): void {
@@ -275,9 +270,7 @@ function addExportCommand(raftlab: Command): void {
     .option("--from <seconds>", "start the animation at this virtual time, and play every event instead of a summary")
     .option("--until <seconds>", "end the animation at this virtual time, and play every event instead of a summary")
     .addHelpText("after", EXPORT_EXIT_CODES)
-    .action(async (token: string, options: ExportOptions) => {
-      process.exitCode = await load.export().exportRun(token, options);
-    });
+    .action(exitsWith(() => load.export().exportRun));
 }
 
 function addShrinkCommand(raftlab: Command): void {
@@ -286,26 +279,20 @@ function addShrinkCommand(raftlab: Command): void {
     .option(...jobsOf("runs"))
     .option("--json <file>", `write the result to a file${see("docs/reference/json.md")}`)
     .addHelpText("after", EXIT_CODES)
-    .action(async (token: string, options: ShrinkOptions) => {
-      process.exitCode = await load.shrink().shrink(token, options);
-    });
+    .action(exitsWith(() => load.shrink().shrink));
 }
 
 function addHintCommand(raftlab: Command): void {
   aboutRun(raftlab, "hint", "give the next hint about the cause of a failure")
     .addHelpText("after", HINT_NOTES)
-    .action(async (token: string, options: SubmissionAsked) => {
-      process.exitCode = await load.hint().hint(token, options);
-    });
+    .action(exitsWith(() => load.hint().hint));
 }
 
 function addLinkCommand(raftlab: Command): void {
   aboutRun(raftlab, "link", "print a link that opens your code and a run in a browser")
     .option("--site <address>", "URL of the playground (default: your course's)")
     .addHelpText("after", LINK_NOTES)
-    .action((token: string, options: LinkOptions) => {
-      process.exitCode = load.link().link(token, options);
-    });
+    .action(exitsWith(() => load.link().link));
 }
 
 function addFixedCommand(raftlab: Command): void {
@@ -313,9 +300,7 @@ function addFixedCommand(raftlab: Command): void {
     .option(...jobsOf("runs"))
     .option("--json <file>", `write the result to a file${see("docs/reference/json.md")}`)
     .addHelpText("after", FIXED_EXIT_CODES)
-    .action(async (token: string, options: FixedOptions) => {
-      process.exitCode = await load.fixed().fixed(token, options);
-    });
+    .action(exitsWith(() => load.fixed().fixed));
 }
 
 function addSearchCommands(raftlab: Command): void {
@@ -350,9 +335,7 @@ function addSearchCommands(raftlab: Command): void {
     .option("--fresh", "start over instead of continuing an earlier search")
     .option("--json <file>", "write the search's results to a file")
     .addHelpText("after", EXIT_CODES)
-    .action(async (lab: string, options: ExploreOptions) => {
-      process.exitCode = await load.explore().explore(lab, options);
-    });
+    .action(exitsWith(() => load.explore().explore));
 }
 
 const LIVE_NOTES = `
@@ -494,9 +477,7 @@ function addCheckHistoryCommand(raftlab: Command): void {
     .option("--html <file>", "write the history as a self-contained web page")
     .option("--json <file>", `write the verdict to a file${see("docs/reference/check-history.md")}`)
     .addHelpText("after", HISTORY_EXIT_CODES)
-    .action((file: string, options: CheckHistoryOptions) => {
-      process.exitCode = load.checkHistory().checkHistory(file, options);
-    });
+    .action(exitsWith(() => load.checkHistory().checkHistory));
 }
 
 function addSubmitCheckCommand(raftlab: Command): void {
@@ -511,9 +492,7 @@ function addSubmitCheckCommand(raftlab: Command): void {
       "after",
       "\nExit codes: 0 all of these lab parts can be graded; 1 some can't, or bad\nusage; 3 an error in raftlab or the machine.",
     )
-    .action(async (names: string[], options: SubmitCheckOptions) => {
-      process.exitCode = await load.submitCheck().submitCheck(names, options);
-    });
+    .action(exitsWith(() => load.submitCheck().submitCheck));
 }
 
 function addDoctorCommand(raftlab: Command): void {
@@ -524,9 +503,7 @@ function addDoctorCommand(raftlab: Command): void {
       "after",
       "\nExit codes: 0 the self-test passes in every sandbox; 2 interrupted; 3 it fails\nin at least one.",
     )
-    .action(async () => {
-      process.exitCode = await load.doctor().doctor();
-    });
+    .action(exitsWith(() => load.doctor().doctor));
 }
 
 /** Adds the students' commands, grouped and ordered as in the help. */

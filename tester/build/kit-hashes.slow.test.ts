@@ -78,7 +78,7 @@ test("another version of the type checker changes the hashes of all lab parts", 
 test("the words of a hint change only the hash of the explanations", async () => {
   edit("tester/explain/raft/rule.ts", "term never decreases", "term only grows");
   expect(await changed()).toEqual(["explanations"]);
-  edit("tester/run/child/runaway.ts", /often:\s*"/, 'often: "perhaps ');
+  edit("tester/run/child/runaway.ts", /often = "/, 'often = "perhaps ');
   expect(await changed()).toEqual(["explanations"]);
 });
 

@@ -93,7 +93,7 @@ const NOT_REPEATED =
   "An audit or a run with random faults did not pass, but passed when it was repeated from its token.";
 
 /** Reruns a failed audit or walk from its token, and returns the rerun. If the rerun passes, the verdict is `unknown`. */
-export async function witness(...named: Parameters<typeof runOnce>): Promise<Run> {
+export async function confirmFailure(...named: Parameters<typeof runOnce>): Promise<Run> {
   const run = await runOnce(...named);
   if (run.outcome.verdict !== "pass") return run;
   return { ...run, outcome: { ...run.outcome, verdict: "unknown", reason: NOT_REPEATED } };

@@ -9,7 +9,7 @@ import { languageOf } from "../../submission/languages";
 import { sequelOf } from "../continuation/choose";
 import { begunIn } from "../continuation/continuations";
 import { Playthrough, type RunOptions } from "../playthrough";
-import { witness, type Run } from "../run";
+import { confirmFailure, type Run } from "../run";
 import { auditsOf, type AuditOptions } from "./choose";
 import { auditsOfGroups } from "./group-audit";
 
@@ -134,7 +134,7 @@ export class Auditor {
       audit.kind === "sequel" ? begunIn(played.trace.events.slice(0, n + 1), audit) : audit,
     ];
     if (played.violation !== undefined)
-      return witness(loaded, scenario, seed, printEdits(editsUpTo(Infinity)), options);
+      return confirmFailure(loaded, scenario, seed, printEdits(editsUpTo(Infinity)), options);
     if (audit.kind === "powerCut" || powerFails === "nowhere") return undefined;
     // If a leader counted an acknowledgment that wasn't saved, too few disks now hold a committed entry. A power cut exposes
     // that.

@@ -1,4 +1,5 @@
 /** Chooses where to audit a passing run: at each kind of suspicious event, and at a sample of the other events. */
+import { groupBy } from "../../base/group-by";
 import type { Stream } from "../../engine/sim/random";
 import type { Audit } from "../../engine/trace/edit";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
@@ -21,10 +22,8 @@ export interface AuditOptions {
 export function auditsOf(events: readonly TraceEvent[], options: AuditOptions, dice: Stream): Audit[] {
   const { servers } = events[0] as EventOf<"run">;
   const { size } = majorityIn(events);
-  const byKind = new Map<Moment["kind"], Moment[]>();
-  for (const moment of momentsIn(events, options.powerFails === "anywhere"))
-    if (moment.n > options.after)
-      (byKind.get(moment.kind) ?? byKind.set(moment.kind, []).get(moment.kind)!).push(moment);
+  const moments = momentsIn(events, options.powerFails === "anywhere").filter(({ n }) => n > options.after);
+  const byKind = groupBy(moments, ({ kind }) => kind);
   const suspicious = SIGNS.flatMap((sign) => dice.sample(byKind.get(sign) ?? [], AUDITS_PER_SIGN));
   const kinds = [...byKind.values()];
   const count = kinds.length === 0 ? 0 : Math.max(0, options.sample - suspicious.length);

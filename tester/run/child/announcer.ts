@@ -11,16 +11,11 @@ export class Announcer {
   }
   set server(server: number) {
     this.current = server;
-    this.report();
+    writeSync(POSITION_FD, `${JSON.stringify({ server, atUs: this.atUs } satisfies PositionReport)}\n`);
   }
 
   begin(): void {
     this.atUs = 0;
     this.server = -1;
-  }
-
-  private report(): void {
-    const location: PositionReport = { server: this.current, atUs: this.atUs };
-    writeSync(POSITION_FD, `${JSON.stringify(location)}\n`);
   }
 }

@@ -6,6 +6,7 @@
  */
 import * as z from "zod";
 import { sha256 } from "../../base/platform/sha256";
+import { parsedJson } from "../../base/text/json";
 import { count, list, text, texts } from "../../engine/trace/bounded";
 import { parseEdits } from "../../engine/trace/edit";
 import type { Inspected } from "../../engine/trace/inspected";
@@ -132,7 +133,9 @@ function parsedTrace(jsonl: string): Trace {
 
 /** Parses a child's reply to `request`. @throws InvalidMessage */
 export function messageFrom(line: string, request: RunRequest): FromChild | FollowUpBegins {
-  const { data, error } = message.safeParse(parsed(line));
+  const json = parsedJson(line);
+  if (json === undefined) throw new InvalidMessage("a message isn't valid JSON");
+  const { data, error } = message.safeParse(json);
   if (error !== undefined) {
     const [{ path, message: complaint }] = error.issues;
     throw new InvalidMessage(`${["message", ...path].join(".")}: ${complaint}`);
@@ -160,18 +163,5 @@ function areEdits(edits: string): boolean {
 
 /** Returns undefined if the report is invalid. */
 export function positionReportFrom(line: string): PositionReport | undefined {
-  try {
-    return location.safeParse(parsed(line)).data;
-  } catch (error) {
-    if (error instanceof InvalidMessage) return undefined;
-    throw error;
-  }
-}
-
-function parsed(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    throw new InvalidMessage("a message isn't valid JSON");
-  }
+  return location.safeParse(parsedJson(line)).data;
 }

@@ -46,7 +46,7 @@ export class Pool implements Runner {
   private readonly positions: Positions;
   private idle: ChildRunner[] = [];
   private readonly all = new Set<ChildRunner>();
-  private hasClosed = false;
+  isClosed = false;
   /** Whether the last run exceeded a limit even in a fresh child. If so, the next one probably will too. */
   private lastWasOverLimit = false;
 
@@ -69,14 +69,10 @@ export class Pool implements Runner {
 
   run(request: RunRequest, begins?: () => void): Promise<RunReply> {
     return this.limit(async () => {
-      if (this.hasClosed) throw new GivenUp();
+      if (this.isClosed) throw new GivenUp();
       begins?.();
       return this.judge({ ...request, protocol: this.program.protocol });
     });
-  }
-
-  get isClosed(): boolean {
-    return this.hasClosed;
   }
 
   /** Kills the idle children that use more than `residentMb` of memory. */
@@ -87,7 +83,7 @@ export class Pool implements Runner {
   }
 
   close(): void {
-    this.hasClosed = true;
+    this.isClosed = true;
     for (const runner of this.all) runner.stop();
     this.all.clear();
   }
@@ -178,7 +174,7 @@ export class Pool implements Runner {
     for (const each of failed) if (each.kind === "fault") throw new KitFault(each.text);
     const [before, last] = failed.map((each) => (each as Exclude<Failed, { kind: "fault" }>).how);
     const isOwn = failed.every(({ kind }) => kind === "died") && (await this.works());
-    if (this.hasClosed) throw new GivenUp();
+    if (this.isClosed) throw new GivenUp();
     if (isOwn) return endedIn(failed[1], { outcome: crashedOutcome(runOf(request, failed[1]), last) });
     throw new KitFault(`a child process exited twice without replying (${before})`);
   }
@@ -192,7 +188,7 @@ export class Pool implements Runner {
   }
 
   private startChild(mode: Mode, program = this.program): ChildRunner {
-    if (this.hasClosed) throw new GivenUp();
+    if (this.isClosed) throw new GivenUp();
     const runner = new ChildRunner(program, mode, { kit: this.kit, confinement: this.confinement });
     this.all.add(runner);
     return runner;

@@ -111,23 +111,17 @@ export function unknownOutcome(excess: Excess, again: RunOutcome, language?: Lan
   return { ...again, verdict: "unknown", reason };
 }
 
+/** Returns the outcome of a run that failed because the JavaScript engine couldn't handle the submission. */
+function engineFailure(request: RunRequest, title: string, what: string, often: string): RunOutcome {
+  const nowhere = { source: "", n: 0, atUs: 0, servers: [] };
+  const violation = { law: "submission", title, ...nowhere, what, expected: "", got: "", often, frames: [] };
+  return { ...unfinished(request, "fail"), violation };
+}
+
 /** Returns the outcome for a script that compiled but that V8 can't load. `text` is V8's error. */
 export function unloadableOutcome(request: RunRequest, text: string): RunOutcome {
-  const outcome = unfinished(request, "fail");
-  outcome.violation = {
-    law: "submission",
-    title: "Your code must load",
-    source: "",
-    n: 0,
-    atUs: 0,
-    servers: [],
-    what: `The JavaScript engine can't load the submission: ${text}.`,
-    expected: "",
-    got: "",
-    often: "code that is nested too deeply.",
-    frames: [],
-  };
-  return outcome;
+  const what = `The JavaScript engine can't load the submission: ${text}.`;
+  return engineFailure(request, "Your code must load", what, "code that is nested too deeply.");
 }
 
 /** The number of characters to show of a crash description. The rest is engine detail. */
@@ -138,20 +132,8 @@ const HOW_MAX = 60;
  * exit status. Anything after a colon was printed by the process and can't be trusted.
  */
 export function crashedOutcome(request: RunRequest, how: string): RunOutcome {
-  const outcome = unfinished(request, "fail");
   const said = how.split(/[:\n]/, 1)[0].slice(0, HOW_MAX);
-  outcome.violation = {
-    law: "submission",
-    title: "Your code must not crash the JavaScript engine",
-    source: "",
-    n: 0,
-    atUs: 0,
-    servers: [],
-    what: `The process running the submission crashed twice on this run (${said}).`,
-    expected: "",
-    got: "",
-    often: "values so large or nested so deeply that the JavaScript engine itself gives up.",
-    frames: [],
-  };
-  return outcome;
+  const what = `The process running the submission crashed twice on this run (${said}).`;
+  const often = "values so large or nested so deeply that the JavaScript engine itself gives up.";
+  return engineFailure(request, "Your code must not crash the JavaScript engine", what, often);
 }

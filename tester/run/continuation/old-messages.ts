@@ -1,4 +1,5 @@
 /** Checks that old messages are harmless. Old requests are delivered again after their receivers have moved on. */
+import { groupBy } from "../../base/group-by";
 import { ROUND_TRIP_MS } from "../../engine/faults/walk-moves";
 import type { Message } from "../../engine/net/message";
 import type { NodeId } from "../../engine/trace/event";
@@ -66,12 +67,9 @@ export async function oldRequests(stage: Stage): Promise<void> {
  * damage from an older one.
  */
 async function repeat({ cluster, dice }: Stage, requests: readonly Message[]): Promise<void> {
-  const kinds = new Map<string, Message[]>();
-  for (const request of requests) {
-    const { from, to, method, text } = request;
-    const kind = `${from} ${to} ${method} ${from < cluster.size ? text.slice(0, KIND_CHARS).replace(/\d+/g, "") : text}`;
-    (kinds.get(kind) ?? kinds.set(kind, []).get(kind)!).push(request);
-  }
+  const kindOf = ({ from, to, method, text }: Message): string =>
+    `${from} ${to} ${method} ${from < cluster.size ? text.slice(0, KIND_CHARS).replace(/\d+/g, "") : text}`;
+  const kinds = groupBy(requests, kindOf);
   const typical = new Set([...kinds.values()].flatMap((alike) => [alike.at(-1)!, dice.pick(alike)]));
   const chosen = dice.sample([...typical], REPEATED_MAX);
   if (dice.chance(750_000)) chosen.sort((a, b) => b.call - a.call);

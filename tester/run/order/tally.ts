@@ -17,7 +17,8 @@ export interface Planned extends SeedCounts {
 /** Hands out seeds and collects their outcomes. The result doesn't depend on the order in which runs finish. */
 export class Tally {
   readonly ended: Promise<void>;
-  private readonly settle: () => void;
+  /** Resolves `ended`. */
+  end!: () => void;
   /** Indexed by the seed's position. */
   private readonly outcomes: RunOutcome[] = [];
   private readonly situations: number[][] = [];
@@ -41,9 +42,7 @@ export class Tally {
     private readonly options: { keepGoing: boolean; sparesTests?: boolean; notesSituations?: boolean },
   ) {
     this.last = this.seeds.length - 1;
-    let settle!: () => void;
-    this.ended = new Promise((resolve) => (settle = resolve));
-    this.settle = settle;
+    this.ended = new Promise((resolve) => (this.end = resolve));
   }
 
   /** The number of runs needed, based on the results so far. */
@@ -80,10 +79,6 @@ export class Tally {
     this.out--;
     if (reply !== undefined) this.add(position, reply);
     if (this.out === 0 && this.next > this.last) this.end();
-  }
-
-  end(): void {
-    this.settle();
   }
 
   private add(position: number, reply: RunReply): void {

@@ -1,5 +1,6 @@
 import { BUILT, builtPath, type OutputName } from "../../base/outputs";
 import { esbuildProgram } from "../../base/platform/system";
+import { DECLARATIONS } from "../../submission/type-check/declarations";
 
 /** Describes one of the kit's tools that handles student code, and the resources that it needs. */
 export interface ChildCommand {
@@ -56,17 +57,7 @@ export const GATE_MEMORY_MB = 1_536;
 const GATE_HEAP_MB = 1_024;
 
 export function typecheckCommand(kit: string, args: readonly string[], folder: string | undefined): ChildCommand {
-  const declarations = [
-    "api.ts",
-    "realm/globals.d.ts",
-    "submission/type-check/required-classes.ts",
-    "submission/type-check/lib.ts",
-  ];
-  const reads = [
-    builtPath("typecheck-child.js"),
-    "node_modules/typescript/",
-    ...declarations.map((at) => `tester/${at}`),
-  ];
+  const reads = [builtPath("typecheck-child.js"), "node_modules/typescript/", ...DECLARATIONS];
   return {
     script: "typecheck-child.js",
     args,

@@ -10,7 +10,7 @@ import type { TraceEvent } from "../../engine/trace/event";
 import { languageOf } from "../../submission/languages";
 import { Auditor } from "../audit/auditor";
 import { Playthrough, type RunOptions } from "../playthrough";
-import { witness, type Run } from "../run";
+import { confirmFailure, type Run } from "../run";
 import { Budget } from "./budget";
 import { search, type Strategy } from "./search";
 import { EPISODES } from "./walked-test";
@@ -49,7 +49,7 @@ export async function searchByWalks(
     await walk.fromTheStart();
     const { events } = walk.trace;
     const audits = auditor.count;
-    if (walk.violation !== undefined) failed = await witness(loaded, test, seed, printEdits([edit]), options);
+    if (walk.violation !== undefined) failed = await confirmFailure(loaded, test, seed, printEdits([edit]), options);
     else if (test.abilities?.isAudited) failed = await auditor.audit(events, [edit]);
     const cost = events.reduce((sum, { kind }) => sum + (COSTS[kind] ?? 1), 0) * weight;
     // An audit costs about half a walk.

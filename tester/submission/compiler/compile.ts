@@ -1,5 +1,4 @@
 /** Compiles a submission's folder into one script that a realm (a server's isolated context) can run. */
-import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { build, type BuildFailure, type Message, type OnLoadArgs, type OnResolveArgs, type Plugin } from "esbuild";
@@ -21,6 +20,7 @@ import {
   type RoleInterface,
   type ServiceInterface,
 } from "../../engine/realm/entries";
+import { sha256 } from "../../base/platform/sha256";
 import { kitRoot } from "../../base/kit-root";
 import type { Compiled, Problem } from "./problem";
 import type { Program } from "../../engine/realm/program";
@@ -120,11 +120,8 @@ function allowList(sources: Sources, entry: string, files: Map<string, string>, 
 }
 
 function hashOf(files: Map<string, string>): string {
-  const hash = createHash("sha256");
-  for (const [name, contents] of [...files].sort(([a], [b]) => (a < b ? -1 : 1))) {
-    hash.update(`${name}\0${Buffer.byteLength(contents)}\0`).update(contents);
-  }
-  return hash.digest("hex");
+  const sorted = [...files].sort(([a], [b]) => (a < b ? -1 : 1));
+  return sha256(sorted.flatMap(([name, contents]) => [`${name}\0${Buffer.byteLength(contents)}\0`, contents]));
 }
 
 /** Clearer replacements for esbuild's messages, keyed by esbuild's message id. */

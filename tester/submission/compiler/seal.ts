@@ -65,25 +65,9 @@ export async function underSeal<T>(
   const breach = (): string | undefined => (seal === undefined ? undefined : breachOf(folder, seal));
   const before = breach();
   if (before !== undefined) return { unsealed: before };
-  const done = await Promise.resolve()
-    .then(work)
-    .then(
-      (value) => ({ value }),
-      (error: unknown) => ({ error }),
-    );
+  const [done] = await Promise.allSettled([Promise.resolve().then(work)]);
   const after = breach();
   if (after !== undefined) return { unsealed: after };
-  if ("error" in done) throw done.error;
+  if (done.status === "rejected") throw done.reason;
   return done.value;
-}
-
-/** The command-line argument that means "no seal". */
-const NO_SEAL = "unsealed";
-
-export function wordOfSeal(seal: string | undefined): string {
-  return seal ?? NO_SEAL;
-}
-
-export function sealFromWord(word: string): string | undefined {
-  return word === NO_SEAL ? undefined : word;
 }

@@ -2,9 +2,8 @@
 import { posix } from "node:path";
 import type { CourseEdition } from "../language";
 import type { SubmittedFile } from "../taken";
-import { gapWithoutSnapshots } from "./build/lab-gaps";
 import { editionOf, OLDER_LABS, raftFolderIn, targetOf, YEARS } from "./edition";
-import { lacksSnapshots } from "./gaps";
+import { gapWithoutSnapshots, lacksSnapshots } from "./gaps";
 
 /** Detects the 2024 edition. Its code is identical to that of 2023 except for comments such as "Your code here (3A)". */
 function callsRaftLab3(raft: readonly SubmittedFile[]): boolean {

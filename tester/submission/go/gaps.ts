@@ -1,5 +1,6 @@
 /** Detects gaps: things that a student's course or laptop has but the kit lacks. A gap results in no grade, never in a zero. */
 import { posix } from "node:path";
+import type { GoProgram } from "../../engine/realm/go/program";
 import type { SubmittedFile } from "../taken";
 import type { GoService } from "./service-table";
 import { aliasOf, importsOf, packageOf, tokensOf } from "./tokens";
@@ -20,6 +21,19 @@ export function isCoursePackage(folder: string): boolean {
 export function lacksSnapshots(raft: readonly SubmittedFile[]): boolean {
   const has = (pattern: RegExp): boolean => raft.some(({ text }) => pattern.test(text));
   return !has(/"6\.5840\/|\/tester1"/) && !(has(/\)\s*Snapshot\s*\(/) && has(/\bSnapshotValid\b/));
+}
+
+type Tests = readonly { snapshotEvery?: number | undefined }[];
+
+/** Returns why this lab part can't be graded, or undefined if it can. */
+export function gapInLab({ go, role }: GoProgram, lab: string, tests: Tests): string | undefined {
+  return go.lacksSnapshots && role === "raft" ? gapWithoutSnapshots(lab, tests) : undefined;
+}
+
+/** Like {@link gapInLab}, for a Raft that has no Snapshot method. */
+export function gapWithoutSnapshots(lab: string, tests: Tests): string | undefined {
+  if (tests.every(({ snapshotEvery }) => snapshotEvery === undefined)) return undefined;
+  return gapSentence(`can't test Lab ${lab.toUpperCase()} with the 2020 edition, whose Raft has no Snapshot`);
 }
 
 /** An optional exercise in the Go course: students change the shard tester to keep the configuration in a replicated store. */

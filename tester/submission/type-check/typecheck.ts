@@ -1,8 +1,9 @@
 /** Type-checks a submission, and caches the result until the submission changes. */
-import { createHash } from "node:crypto";
-import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT, builtPath } from "../../base/outputs";
+import { sha256 } from "../../base/platform/sha256";
+import { writeWholeFile } from "../../base/whole-file";
 import { Sources } from "../sources";
 import { entriesOf, type ReplicaClass, type RoleInterface } from "../../engine/realm/entries";
 import { kitRoot, projectRoot } from "../../base/kit-root";
@@ -18,7 +19,7 @@ function keyOf({ files, notes, problem }: Sources, role: RoleInterface, replica:
   // Include the checker's code in the key, because another version of the kit may give a different result.
   const checker = readFileSync(join(kit, builtPath("typecheck-child.js")), "utf8");
   const all = [checker, version, role, replica, declarations, files, notes, problem];
-  return createHash("sha256").update(JSON.stringify(all)).digest("hex");
+  return sha256([JSON.stringify(all)]);
 }
 
 function kept(path: string): TypeErrors | undefined {
@@ -29,24 +30,11 @@ function kept(path: string): TypeErrors | undefined {
   }
 }
 
-/** Caches a result atomically, because other processes may be reading it. If the write fails, the check runs again next time. */
-function keep(folder: string, path: string, found: TypeErrors): void {
-  const unfinished = `${path}.${process.pid}`;
+function keep(path: string, found: TypeErrors): void {
   try {
-    mkdirSync(folder, { recursive: true });
-    writeFileSync(unfinished, JSON.stringify(found));
-    renameSync(unfinished, path);
+    writeWholeFile(path, JSON.stringify(found));
   } catch {
-    discard(unfinished);
-  }
-}
-
-/** Removes a partial file, such as one left by a full disk. */
-function discard(path: string): void {
-  try {
-    rmSync(path, { force: true });
-  } catch {
-    // On a read-only disk, the file was never created.
+    // The check runs again next time.
   }
 }
 
@@ -54,12 +42,11 @@ function discard(path: string): void {
 export function typecheck(dir: string, role: RoleInterface, replica: ReplicaClass): TypeErrors {
   const sources = new Sources(dir, replica.file, entriesOf(role, replica));
   const kit = kitRoot();
-  const store = join(projectRoot(), BUILT, "typecheck");
-  const path = join(store, `${keyOf(sources, role, replica, kit)}.json`);
+  const path = join(projectRoot(), BUILT, "typecheck", `${keyOf(sources, role, replica, kit)}.json`);
   const before = kept(path);
   if (before !== undefined) return before;
   const found = checkUncached(sources, role, replica);
-  keep(store, path, found);
+  keep(path, found);
   return found;
 }
 

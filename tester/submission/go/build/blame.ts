@@ -8,9 +8,6 @@ import type { Problem } from "../../compiler/problem";
 import { isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
 
-/** One compiler error. `file` may be a file that the kit added. */
-export type CompileError = Problem;
-
 export interface FailedBuild {
   files: readonly SubmittedFile[];
   /** Whether Go's package syscall has this name on Linux. */
@@ -18,7 +15,7 @@ export interface FailedBuild {
 }
 
 /** Parses the compiler's output, whose paths are relative to the submission's folder. */
-export function errorsIn(printed: string): CompileError[] {
+export function errorsIn(printed: string): Problem[] {
   return printed
     .trim()
     .split(/\r?\n(?!\t)/)
@@ -31,12 +28,13 @@ export function errorsIn(printed: string): CompileError[] {
     });
 }
 
-function isAdded({ file }: CompileError): boolean {
+/** Whether the error is in a file that the kit added. */
+function isAdded({ file }: Problem): boolean {
   return file?.endsWith(ADDED) ?? false;
 }
 
 /** Returns the message for the first error that is the kit's fault, if any. */
-export function gapAmong(errors: readonly CompileError[], build: FailedBuild): string | undefined {
+export function gapAmong(errors: readonly Problem[], build: FailedBuild): string | undefined {
   const misfit = errors.map((error) => misfitOf(error, build)).find((each) => each !== undefined);
   if (misfit !== undefined)
     return `The course's Raft doesn't build with this code (${misfit}), so there is no grade. Tell your instructor.`;
@@ -48,7 +46,7 @@ export function gapAmong(errors: readonly CompileError[], build: FailedBuild): s
  * Describes a mismatch between the course's Raft and the submission. The compiler's message may quote that Raft, so only a name
  * is reported.
  */
-function misfitOf({ file, line, text }: CompileError, { files }: FailedBuild): string | undefined {
+function misfitOf({ file, line, text }: Problem, { files }: FailedBuild): string | undefined {
   const source = files.find(({ name }) => name === file)?.text;
   if (source === undefined || !files.some((each) => isLent(each.text))) return undefined;
   const missing = missingIn(text, source);
@@ -57,7 +55,7 @@ function misfitOf({ file, line, text }: CompileError, { files }: FailedBuild): s
   return name === undefined ? `an error at ${file}:${line}` : `${file}:${line} needs ${name}, which is missing`;
 }
 
-function gapOf(error: CompileError, build: FailedBuild): string | undefined {
+function gapOf(error: Problem, build: FailedBuild): string | undefined {
   const { text } = error;
   const unbuilt = /^could not import (\S+)/.exec(text)?.[1];
   if (unbuilt !== undefined) return `can't build the package ${unbuilt} here`;
@@ -67,7 +65,7 @@ function gapOf(error: CompileError, build: FailedBuild): string | undefined {
   return lackingName(error, build);
 }
 
-function lackingName({ file, line, text }: CompileError, { files, isOnLinux }: FailedBuild): string | undefined {
+function lackingName({ file, line, text }: Problem, { files, isOnLinux }: FailedBuild): string | undefined {
   const source = files.find(({ name }) => name === file)?.text;
   const { pkg, name } = (source === undefined ? undefined : missingIn(text, source)) ?? {};
   if (pkg === undefined || name === undefined) return undefined;
@@ -80,7 +78,7 @@ function lackingName({ file, line, text }: CompileError, { files, isOnLinux }: F
 }
 
 /** Formats the errors for the student. Errors in the kit's files are shown only if the student's own files have none. */
-export function problemsAmong(errors: readonly CompileError[]): Problem[] {
+export function problemsAmong(errors: readonly Problem[]): Problem[] {
   const own = errors.filter((error) => error.file !== undefined && !isAdded(error));
   return (own.length > 0 ? own : errors).map((error) => {
     const text = error.text.replace(/"?\b(submission|raftlab)\/(\w+\/)*/g, (found) => (found[0] === '"' ? '"' : ""));

@@ -22,7 +22,7 @@ import type { BuildRequest, ToolEnd, Workshop } from "../../language";
 import { isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
 import { byName } from "../../tree";
-import { errorsIn, gapAmong, problemsAmong, type CompileError } from "./blame";
+import { errorsIn, gapAmong, problemsAmong } from "./blame";
 import { keepModule, keptModule } from "./kept-modules";
 import { compiledPackages, GO_INSIDE, isOnLinux, isStandard, TARGET, toolchain, type Toolchain } from "./toolchain";
 
@@ -128,7 +128,7 @@ async function built(plan: GoPlan, plain: () => GoPlan, packages: string, site: 
 }
 
 /** @throws KitFault if the kit or the machine may have caused one of the errors */
-function blameOthers(errors: readonly CompileError[], { used, language = 0 }: GoPlan, go: Toolchain): void {
+function blameOthers(errors: readonly Problem[], { used, language = 0 }: GoPlan, go: Toolchain): void {
   const gap = gapAmong(errors, { files: used, isOnLinux: (name) => isOnLinux(go, name) });
   if (gap !== undefined) throw new KitGap(gap);
   if (language <= go.minor) return;
