@@ -21,11 +21,11 @@ test.each([
   [["test", "9z"], `raftlab: There is no lab "9z". The labs are ${labNames().join(", ")}.\n`],
   [
     ["test", "2a/initial-elektion"],
-    'raftlab: Lab 2a has no scenario "initial-elektion". Did you mean 2a/initial-election?\n',
+    'raftlab: Lab 2a has no test "initial-elektion". Did you mean 2a/initial-election?\n',
   ],
   [
     ["test", "2a/x/7"],
-    'raftlab: "2a/x/7" is neither a lab (2a) nor a scenario (2a/initial-election). To run a token, use raftlab replay.\n',
+    'raftlab: "2a/x/7" is neither a lab (2a) nor a test (2a/initial-election). To run a token, use raftlab replay.\n',
   ],
   [
     ["test", "--seeds", "9..1"],
@@ -109,7 +109,9 @@ test("replay --log shows the run, a column a server", async () => {
 longTest("after an endless loop it leaves out the other tests, unless --all asks for them", async () => {
   const loop = ["--seed", "1", "--no-shrink", "--impl", badSubmission("endless-loop")];
   const run = ["test", "2a/initial-election", "2a/re-election", ...loop];
-  expect((await raftlab(run)).stdout).toContain("\nOther tests: 1 not run (a server ran out of control)");
+  expect((await raftlab(run)).stdout).toContain(
+    "\nOther tests: 1 not run (a server got stuck or used too many resources)",
+  );
   expect((await raftlab([...run, "--all"])).stdout).toMatch(/\n2 runs of 2 tests in [\d.]+ s\n/);
 });
 

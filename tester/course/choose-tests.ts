@@ -39,15 +39,15 @@ export function scenarioNamed(lab: string, name: string): Scenario {
     name,
     everyTestOf(lab).map((scenario) => scenario.name),
   );
-  const hint = near === undefined ? "It has no scenarios." : `Did you mean ${lab}/${near}?`;
-  throw new UsageError(`Lab ${lab} has no scenario "${name}". ${hint}`);
+  const hint = near === undefined ? "It has no tests." : `Did you mean ${lab}/${near}?`;
+  throw new UsageError(`Lab ${lab} has no test "${name}". ${hint}`);
 }
 
 function scenariosNamed(what: string): readonly Scenario[] {
   const [lab, name, ...rest] = what.split("/");
   if (rest.length > 0) {
     throw new UsageError(
-      `"${what}" is neither a lab (2a) nor a scenario (2a/initial-election). To run a token, use raftlab replay.`,
+      `"${what}" is neither a lab (2a) nor a test (2a/initial-election). To run a token, use raftlab replay.`,
     );
   }
   return name === undefined ? partsNamed(lab).flatMap((each) => scenariosOf(each)) : [scenarioNamed(lab, name)];

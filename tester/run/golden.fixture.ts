@@ -14,7 +14,7 @@ const PROMPT = "$ raftlab ";
 /** Matches real time (`in 0.3 s`), which differs from run to run. Virtual time has three decimals. */
 const WALL_TIME = /\bin \d+\.\d s\b/g;
 /** This number changes whenever a lab gets a test. */
-const UNSELECTED = /\d+(?= not run \(not\s+selected)/g;
+const UNSELECTED = /\d+(?=\s+not\s+run\s+\(not\s+selected)/g;
 
 /** Whether to rewrite the transcripts. Review them before committing. */
 const isWriting = process.env.GOLDEN === "write";

@@ -61,7 +61,7 @@ test("run plays tokens and a script's own scenarios, also when they are asked fo
   expect(runs[3]).toMatchObject({ verdict: "fail", violation: { law: "nobody-leads" } });
   expect(runs[3]).toHaveProperty("message", expect.stringMatching(/Nobody leads\n[^]*Somebody leads\.(?![^]*Replay)/));
   expect(refused).toEqual([
-    'Lab 2a has no scenario "lone-servers". Did you mean 2a/lone-server?',
+    'Lab 2a has no test "lone-servers". Did you mean 2a/lone-server?',
     "In run, the seed must be a non-negative integer, but is -1.",
     expect.stringContaining("There is no server.ts"),
   ]);

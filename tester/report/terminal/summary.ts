@@ -135,7 +135,9 @@ function notRun(suite: SuiteResult, options: SummaryOptions): Shown[] {
     const count = Math.max(0, missing) + scenarios.filter(isUnfinished).length;
     return count === 0 ? [] : [line`${count} not run (the tests were stopped)`];
   }
-  const why = isStuck(scenarios.at(-1)!) ? "a server ran out of control" : "you asked to stop at a failure";
+  const why = isStuck(scenarios.at(-1)!)
+    ? "a server got stuck or used too many resources"
+    : "you asked to stop at a failure";
   return [
     ...(leftOut > 0 ? [line`${leftOut} not run (${why})`] : []),
     ...(missing > leftOut ? [line`${missing - leftOut} not run (not selected)`] : []),
