@@ -42,7 +42,6 @@ export function chooseRun(text: string): ChosenRun {
   return { run: { ...run, protocol: chooseProtocol(run.protocol) ?? protocolOfLab(run.lab) }, scenario };
 }
 
-/** Returns `name` unchanged if it is undefined or a known protocol. @throws UsageError otherwise */
 export function chooseProtocol(name: string | undefined): string | undefined {
   const names = protocols.map((each) => each.name);
   if (name === undefined || names.includes(name)) return name;
@@ -76,7 +75,6 @@ export function protocolOfParts(parts: readonly string[]): string {
   throw new UsageError(`These lab parts use different protocols: ${names}. Run one protocol at a time.`);
 }
 
-/** Returns `path` if it is a folder or a zip. @throws UsageError */
 export function checkSubmission(path: string): string {
   if (!existsSync(path)) throw new UsageError(`${path} doesn't exist. Name the folder or zip of a submission.`);
   if (lstatSync(path).isFile() && !isZip(path))

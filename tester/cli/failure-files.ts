@@ -22,7 +22,7 @@ const LOGGED_MAX = 5_000_000;
 /** Matches the path of a live run's recording, which may replace a token. Only its base name goes into the file name. */
 const RECORD = /^.*?([^/\\]+)\.jsonl$/;
 
-/** Turns a token into a file name without extension that is also valid on Windows. */
+/** Turns a token into a file name, without an extension. The name is also valid on Windows. */
 export function fileNameOf(token: string): string {
   const name = token.replace(RECORD, "$1").replace(/[^\w.+=-]/g, "-");
   if (name.length <= NAME_MAX) return name;
@@ -73,7 +73,6 @@ export function writeTimeline(
   return relative(process.cwd(), join(folder, `${name}.html`)).replaceAll("\\", "/");
 }
 
-/** Returns the log's text: the failure report, followed by every event. */
 function logOf(account: Account, trace: string, impl: string, width: number | undefined): string {
   const { run } = account;
   const verdict = failureText(account, { impl, paint: paintFor(false), width }).split("\n");

@@ -18,7 +18,6 @@ export interface KeptFailure {
   program: Program;
 }
 
-/** Returns the folder for the pages, logs and saved programs of failed runs. */
 export function failuresFolder(): string {
   return join(projectRoot(), FAILURES);
 }

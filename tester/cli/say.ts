@@ -37,7 +37,6 @@ export function printData(text: string): void {
   process.stdout.write(text);
 }
 
-/** Returns the color functions for standard output. They do nothing if color is off. */
 export function paintOfOutput(): Paint {
   return paintFor(isColoured(process.stdout, process.env));
 }

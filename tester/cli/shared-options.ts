@@ -12,7 +12,6 @@ export function jobsOf(what: string): Flag {
   return ["--jobs <n>", `number of ${what} in parallel (default: one per core, at most ${JOBS_DEFAULT_MAX})`];
 }
 
-/** Collects the values of a repeatable option. */
 export function collect(value: string, before: string[] = []): string[] {
   return [...before, value];
 }

@@ -19,7 +19,7 @@ import { widthOf } from "../report/terminal/width";
 import { languageOfFiles, LANGUAGES } from "../submission/languages";
 import { sayAside } from "./say";
 
-/** A submission as specified on the command line: `--impl PATH`, or `--grades DIR NAME`. */
+/** The options that name a submission: `--impl PATH`, or `--grades DIR NAME`. */
 export interface SubmissionAsked {
   impl: string;
   grades?: string[];

@@ -69,7 +69,7 @@ function exitCodeOf(faked: FakedReport["fakes"], played: readonly Played[]): num
   return faked.some(earnsTooMuch) ? EXIT.fail : EXIT.pass;
 }
 
-/** Returns the named fakes, or all of them if there are no names. @throws UsageError for an unknown name */
+/** Returns the named fakes, or all of them if there are no names. */
 export function chooseFakes(names: readonly string[], { elective, lab }: MutantsOptions): readonly Fake[] {
   const both = [...fakes, ...electiveFakes];
   const all = both.map(({ name }) => name);
@@ -89,7 +89,6 @@ function earnsTooMuch({ earned }: Faked): boolean {
   return earned.some(({ beyond }) => beyond > BEYOND_MAX);
 }
 
-/** Formats a table with a row per fake and a column per lab part. Each cell shows points/undeserved points. */
 function fakesText(faked: FakedReport["fakes"]): string {
   const labs = [...new Set(faked.flatMap(({ earned }) => earned.map(({ lab }) => lab)))].sort();
   const head = ["fake", ...labs];

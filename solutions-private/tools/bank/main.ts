@@ -96,7 +96,6 @@ function printMatrix(matrix: Matrix, options: MutantsOptions): number {
   return matrix.totals.faults > 0 ? EXIT.testerError : EXIT.pass;
 }
 
-/** Prints each test's credit for the mutants that it catches, and writes the credits to a file. */
 function weigh(matrix: Matrix, file: string): void {
   const credits = creditsOf(matrix);
   say(`\n${weightsText(credits, (name) => chooseScenarios([name])[0].points)}`);

@@ -22,11 +22,9 @@ export interface Shared {
   selection: BankSelection;
   /** The programs' names. */
   names: readonly string[];
-  /** The test names, such as `2a/re-election`. */
   tests: readonly string[];
 }
 
-/** Extracts the test names from the output of `raftlab list`. */
 export function testsIn(list: string): string[] {
   return [...list.matchAll(/^ *([a-z0-9-]+\/[a-z0-9-]+)/gm)].map(([, name]) => name);
 }
@@ -90,7 +88,6 @@ function textOf(files: readonly string[]): string {
 export class OtherCheckout {
   private readonly cli: string;
 
-  /** @throws UsageError if the kit in this folder isn't built */
   constructor(private readonly folder: string) {
     this.cli = resolve(folder, builtPath("cli.js"));
     if (!existsSync(this.cli)) throw new UsageError(`${folder} has no built kit. Run "make build" there first.`);
@@ -104,7 +101,7 @@ export class OtherCheckout {
     return shareOf(selection, testsIn(this.ask("list")), isThere);
   }
 
-  /** Runs the shared selection in the other checkout, resuming if possible. @returns `undefined` after an interrupt */
+  /** Runs the shared selection in the other checkout. Returns `undefined` after an interrupt. */
   measure(shared: Shared, lab: string | undefined, signal: AbortSignal): Promise<Matrix | undefined> {
     return inScratchFolder(async (folder) => {
       const json = join(folder, "matrix.json");
@@ -118,7 +115,6 @@ export class OtherCheckout {
     });
   }
 
-  /** Returns the text of each program in the other checkout's bank, by name. */
   private programs(protocol: string): Promise<Map<string, string>> {
     return inScratchFolder((folder) => {
       this.ask("mutants", "--write", folder, ...protocolOption(protocol));

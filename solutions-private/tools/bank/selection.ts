@@ -50,7 +50,6 @@ export function seedsIn({ seeds, tier }: MutantsOptions): SeedChoice {
   return choice;
 }
 
-/** Describes the selected scenarios. Returns `undefined` if all are selected. */
 function limitsIn({ classic, scenario, lab }: MutantsOptions): string | undefined {
   const limits = [
     ...(classic ? ["classic scenarios"] : []),
@@ -171,7 +170,6 @@ function choose(
   };
 }
 
-/** Returns the styles in a comma-separated list, or all styles for `true`. */
 function chooseStyles(names: string | true): readonly Style[] {
   if (names === true) return allStyles;
   const known = allStyles.map(({ name }) => name);

@@ -15,7 +15,7 @@ import { say } from "../commands";
 /** A sample of mutants fills the class to this size, so that grading it doesn't get slower as the bank grows. */
 const CLASS_SIZE = 303;
 
-/** Writes the class, with one subfolder per submission. @returns the number of submissions */
+/** Writes the class, with one subfolder per submission, and returns the number of submissions. */
 export function writeClass(folder: string): number {
   const reference = sourcesOf(REFERENCE);
   const plain: [name: string, sources: Sources][] = [

@@ -16,7 +16,6 @@ interface Gap {
 
 /** The reference with one of the starter's stubs left in, like the submission of a student who didn't finish. */
 export interface Unfinished {
-  /** For example, `without-raft-start`. */
   name: string;
   sources: Sources;
 }

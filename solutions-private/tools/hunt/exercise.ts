@@ -44,7 +44,6 @@ export async function exerciseFor(
   return { student, folder: folderName(handle), bug, sin, rules: rulesBrokenBy(mutant), token, program };
 }
 
-/** Returns all files of a hunt: the answer key and a folder for each student. */
 export function contentsOf(key: HuntKey): Contents {
   const contents = new Map([["key.json", Buffer.from(jsonFile(key))]]);
   const rules = rulesTaught(key.lab);

@@ -13,7 +13,7 @@ import { frozenKit } from "../bank/frozen-kit";
 import { matrixJournalOf } from "../bank/matrix/measurement";
 import type { Field } from "../bank/matrix/part";
 
-/** A mutant and a run in which it breaks its rule. */
+/** A mutant, and a run that exposes its bug. */
 export interface Bug {
   mutant: Mutant;
   token: string;
@@ -29,10 +29,10 @@ const FIRST_SEED: Field = {
 /** The maximum number of a program's failing runs to inspect. */
 const RUNS_TRIED = 3;
 
-/** Failures that make poor exercises. An exception gives away the line, and a runaway points to no rule. */
+/** Laws whose failures make poor exercises. An exception gives away the line, and an endless loop points to no rule. */
 const NOT_TELLING = ["submission", "budget", "endless-event", "runaway"];
 
-/** Laws that restate a rule. If such a law is violated, its message gives away the answer. */
+/** Laws that restate a rule, so that the failure message would give away the answer. */
 const SAYS: Readonly<Partial<Record<string, RuleName>>> = {
   "terms-never-go-back": "terms-only-grow",
   "elected-by-a-majority": "majority-elects",

@@ -7,7 +7,6 @@ export interface FileText {
   text: string;
 }
 
-/** The material that must not leak. */
 export interface Secrets {
   /** The solutions. The search finds their lines and their code, even after renaming or reformatting. */
   programs: readonly FileText[];
@@ -41,7 +40,6 @@ const MAY_BE_CHECKSUM = /[A-Za-z0-9+/=]{24,}/g;
 /** Imports are ignored: they reveal nothing about a solution, and they all have the same shape. */
 const IMPORT = /^import [^;]*;/gm;
 
-/** A TypeScript token. Comments aren't tokens. */
 export interface Token {
   kind: ts.SyntaxKind;
   text: string;

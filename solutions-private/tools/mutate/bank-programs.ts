@@ -16,7 +16,6 @@ export function subjectOf(changed: Changed): Subject {
   return new Subject(sourcesOf(changed), changed.protocol ?? defaultProtocol());
 }
 
-/** Returns the tests that have runs in these parts, in the order of the labs. */
 export function testsIn(parts: readonly Pick<Part, "runs">[]): Scenario[] {
   const names = [...new Set(parts.flatMap(({ runs }) => runs.map(nameOfCell)))];
   return names.length === 0 ? [] : chooseScenarios(names);

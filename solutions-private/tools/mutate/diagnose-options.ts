@@ -41,7 +41,6 @@ function numberOf(option: string, text: string | undefined, otherwise: number): 
   return text === undefined ? otherwise : Number(text);
 }
 
-/** Prints the diagnosis of a program's first failure. */
 async function printDiagnosis(
   name: string,
   subject: Subject,

@@ -11,7 +11,6 @@ import type { BankSelection } from "../bank/selection";
 import type { Silence } from "./bank-programs";
 import { sumBy } from "../../../tester/base/sum";
 
-/** The diagnosis of one mutant. */
 export interface Row {
   name: string;
   planted: string;

@@ -2,7 +2,7 @@
 import { CLASSES, type Said } from "./score";
 import { FATES, type Entry } from "./study";
 
-/** Returns the heading under which an entry is listed, or undefined to omit the entry. */
+/** Returns the headings under which an entry is listed, or undefined to omit the entry. */
 type List = (entry: Entry) => string | string[] | undefined;
 
 function ofClass(name: Said["class"], heading: (said: Said) => string | undefined): List {

@@ -88,7 +88,7 @@ export class Study {
     return last === undefined ? all : all.slice(0, all.indexOf(last) + 1);
   }
 
-  /** @returns whether the study finished */
+  /** Returns whether the study finished. */
   async run(tell: (tried: number, failed: number) => void): Promise<boolean> {
     const { jobs, failing, deadlineMs } = this.plan;
     const queue = [...this.mutants];

@@ -17,13 +17,12 @@ import { mutantsOf, type Mutant } from "./mutations";
 export class Subject {
   private readonly programs = new Map<string, Promise<Program>>();
 
-  /** @param files texts by file name */
+  /** @param files the files' texts, by name */
   constructor(
     readonly files: Readonly<Record<string, string>>,
     readonly protocol: string,
   ) {}
 
-  /** @throws UsageError if the folder holds no submission */
   static read(folder: string, protocol: string): Subject {
     const { files, problem } = new Sources(folder, interfaceOf(protocol).replica.file, serviceFiles());
     if (problem !== undefined) throw new UsageError(problem);
@@ -34,7 +33,6 @@ export class Subject {
     return new Subject({ ...this.files, [mutation.file]: text }, this.protocol);
   }
 
-  /** @throws UsageError if it doesn't compile */
   program(role: string): Promise<Program> {
     if (!this.programs.has(role)) this.programs.set(role, this.compile(role));
     return this.programs.get(role)!;

@@ -15,7 +15,6 @@ import type { Subject } from "./subject";
 /** After a failure with no certain cause, later tests get this much CPU time to find one. Only message floods reach the limit. */
 const LOOKING_ON_MS = 3_000;
 
-/** Returns the runs of some tests, in lab order. */
 export function runsOf(tests: readonly Scenario[], seeds: SeedChoice, base: number, followsUp: boolean): RunRequest[] {
   return tests.flatMap((test) =>
     seedsFor(seeds, base, test).map((seed) => {

@@ -29,7 +29,6 @@ export interface Breach {
   n: number;
 }
 
-/** The observable state of one server. */
 interface Server {
   term: number;
   /** The step in which the server entered its term. */

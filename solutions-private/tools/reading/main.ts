@@ -13,7 +13,6 @@ import { say } from "../commands";
 import { ANIMATED, FAILURES, MESSAGES, PAGE, pictureFile, WINDOW } from "./failures";
 import { animationOf, IMPL, messageOf, play } from "./play";
 
-/** Returns a PNG of the run's timeline in its initial state. */
 async function screenshotOf({ outcome, trace, states }: RunReply, browser: Browser): Promise<Buffer> {
   const page = await browser.newPage({ viewport: WINDOW, colorScheme: "light" });
   await page.setContent(pageOfRun(withAccount({ shown: outcome, trace, states }), IMPL, pageParts("timeline-page"))!);

@@ -13,7 +13,6 @@ import { svgOfRun } from "../../../tester/report/timeline/run-svg";
 import type { Failure } from "./failures";
 import { explain } from "../../../tester/explain/explain";
 
-/** The name of a student's solution folder. */
 export const IMPL = "starter";
 
 /** Replays a failure's run. @throws Error if the program isn't in the bank or the run doesn't fail */

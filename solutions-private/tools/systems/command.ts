@@ -23,7 +23,7 @@ export class Command {
     void this.ended.then(() => (this.hasEnded = true));
   }
 
-  /** Waits for the command to exit. @returns its output @throws Error if the exit code isn't `code` */
+  /** Waits for the command to exit, and returns its output. @throws Error if the exit code isn't `code` */
   async ends(code = 0): Promise<string> {
     const got = await this.ended;
     if (got !== code) throw new Error(`Expected exit code ${code}, but got ${got}. Output:\n${this.printed}`);

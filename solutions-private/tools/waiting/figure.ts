@@ -6,7 +6,6 @@ export interface Bench {
   /** The folders of the two built kits. */
   kits: Pair<string>;
   scratch: string;
-  /** The number of measurements per median. */
   rounds: number;
   wrong: number;
   /** The folder of a correct solution in TypeScript, which is graded in addition to the reference. */

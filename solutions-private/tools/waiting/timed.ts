@@ -13,7 +13,6 @@ function busyS(): number {
   return cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0) / 1_000;
 }
 
-/** Returns a `raftlab` command line that works in any kit's folder. */
 export function raftlab(...args: string[]): string[] {
   return [process.execPath, builtPath("cli.js"), ...args];
 }
@@ -47,12 +46,12 @@ export class Timed {
     return this.child.exitCode;
   }
 
-  /** Returns the machine's CPU time since the command started. */
+  /** Returns the whole machine's CPU time since the command started. */
   cpuS(): number {
     return busyS() - this.busyAtFirstS;
   }
 
-  /** @returns the seconds until the output matches, or until the command exits if it never does */
+  /** Returns the seconds until the output matches, or until the command exits if it never does. */
   async until(pattern?: RegExp): Promise<number> {
     const printed = new Promise<void>((resolve) => (this.heard = () => void (pattern?.test(this.text) && resolve())));
     this.heard();

@@ -32,7 +32,6 @@ function filesBelow(root: string, folder: string): string[] {
     .sort();
 }
 
-/** Returns the TypeScript files in the student's test folder, relative to that folder. */
 export function ownFilesIn(folder: string): string[] {
   return filesBelow(folder, ".");
 }
@@ -65,7 +64,7 @@ function scenarioFiles(root: string, folder: string): string[] {
   return filesBelow(root, folder).filter((file) => !isTestFile(file));
 }
 
-/** Loads all of the student's scenarios from disk. @throws UsageError if a file is invalid */
+/** @throws UsageError if a file is invalid */
 export function ownScenarios(root = projectRoot()): Scenario[] {
   return scenarioFiles(root, OWN_FOLDER).flatMap((file) => scenarioIn(root, file));
 }

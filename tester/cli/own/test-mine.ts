@@ -26,7 +26,6 @@ interface TestOptions {
   signal: AbortSignal;
 }
 
-/** Runs the named tests, and returns the exit code. */
 type Test = (names: readonly string[]) => Promise<number>;
 
 const WORST_FIRST: readonly number[] = [EXIT.testerError, EXIT.fail, EXIT.unknown];

@@ -21,7 +21,6 @@ function forwardRejections(): () => void {
 /** The previous event. Realms share their process's microtask queue, so only one may run at a time. */
 let latest: Promise<unknown> = Promise.resolve();
 
-/** Calls `deliver`, and resolves when the event has ended. */
 export function turnInJest(deliver: () => void): Promise<void> {
   const turn = latest.then(async () => {
     const restore = forwardRejections();

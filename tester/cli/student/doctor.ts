@@ -43,7 +43,7 @@ function printMachine(): void {
     printRow("", sentence);
 }
 
-/** Runs the control program in a sandbox and prints the result. Returns true if it passed. */
+/** Runs the control program in a sandbox, prints the result, and returns whether it passed. */
 async function checkSandbox(sandbox: Sandbox, signal: AbortSignal): Promise<boolean> {
   const beganAtMs = performance.now();
   const failure = await runControl({ confinement: { ...UNCONFINED, sandbox }, signal, staging: tmpdir() });

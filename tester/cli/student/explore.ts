@@ -98,7 +98,7 @@ function summaryOf(
   return lines.join("\n");
 }
 
-/** Describes the probability that the random schedules find a bug. */
+/** Describes the chance that the random schedules find a bug, using the bound of probabilistic concurrency testing (PCT). */
 function randomSummary({ servers, random, depth, within }: Bounds): string {
   const chance = 1 / (servers * (servers - 1) * within ** (depth - 1));
   const missed = (1 - chance) ** random;

@@ -22,7 +22,6 @@ function numbers(points: Shown | number, servers: Shown | number, seeds: Shown):
   return joined([aligned(points, 7), aligned(servers, 8), aligned(seeds, 6)], "");
 }
 
-/** Formats a lab part's tests as a table. Long titles wrap within their column. */
 function table(scenarios: readonly Scenario[], width: number): Shown[] {
   const names = scenarios.map((each) => tokenOf(each).length);
   const column = Math.max(...names.filter((length) => length <= NAME_MAX));

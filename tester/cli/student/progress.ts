@@ -84,7 +84,6 @@ function rowLine({ lab, earned, points, failed, notStarted, isRun, isOld }: Row,
   return line`${padded(labName(lab), 5)}${painter(bar)} ${aligned(earned, 3)}  ${shownLine(title)}${state}`;
 }
 
-/** Suggests the next step: the first lab part without full points. */
 function nextLine(rows: readonly Row[], protocol: string | undefined, numbers: Numbers | undefined): Shown {
   const next = rows.find(({ earned, points }) => earned < points);
   if (next === undefined) return line`All labs are done.`;

@@ -28,7 +28,6 @@ export interface SubmitCheckOptions {
 /** The maximum number of lines per section. A file in another language can have thousands of errors. */
 const SHOWN_MAX = 20;
 
-/** Returns a heading with indented lines, or nothing if there are no lines. */
 function section(heading: Shown, lines: readonly Shown[]): Shown[] {
   return lines.length === 0 ? [] : [heading, ...few(lines, SHOWN_MAX).map((each) => line`  ${each}`), line``];
 }
@@ -79,7 +78,7 @@ function textOf({ submission, parts, warnings }: Acceptance, impl: string, paint
   ]);
 }
 
-/** Builds the output described in docs/reference/json.md. */
+/** The format is described in docs/reference/json.md. */
 function jsonOf({ submission, parts, warnings }: Acceptance): object {
   const files = submission.files.map(({ name, text }) => ({ name, bytes: Buffer.byteLength(text) }));
   const { ignored, notes, problem } = submission;

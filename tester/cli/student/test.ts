@@ -52,7 +52,6 @@ export interface TestOptions extends SubmissionAsked {
   shrink?: boolean;
 }
 
-/** The state that `--watch` passes to each round. */
 interface Watched {
   warm: WarmProcesses;
   signal: AbortSignal;

@@ -60,7 +60,6 @@ class Rerun {
   }
 }
 
-/** Returns the tests among `names` whose latest result isn't a pass. */
 function failedOf(names: readonly string[], impl: string): string[] {
   const latest = latestResults(impl);
   const meant = isMine(names) ? Object.keys(latest).filter((name) => name.includes(`/${OWN_PREFIX}`)) : names;

@@ -32,7 +32,6 @@ export interface Judged {
 const KIT_STACK =
   /an error in raftlab, not in your code|node:internal|(\.raftlab|tester|node_modules)[\\/][\w\\/.-]+\.[cm]?[jt]s:\d+/;
 
-/** Runs `work`, and captures what it prints to stdout and stderr. */
 async function printedBy(work: () => Promise<void>): Promise<string> {
   const outputs = [process.stdout, process.stderr];
   const writes = outputs.map((output) => output.write);

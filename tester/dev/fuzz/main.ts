@@ -24,7 +24,6 @@ import { sha256 } from "../../base/platform/sha256";
 const LIMIT_MS = 20_000;
 /** The number of cases between checkpoints. */
 const NOTED_EVERY = 100;
-/** The maximum number of characters of a case's output to show. */
 const TOLD_MAX = 2_000;
 
 interface CaseProgress {

@@ -74,7 +74,6 @@ async function canariesOf(
   return canaries;
 }
 
-/** Opens the journal for this kit and these seeds. */
 export function matrixJournalOf(
   { without, seeds, field }: Pick<BankSelection, "without" | "seeds" | "field">,
   isFresh: boolean,

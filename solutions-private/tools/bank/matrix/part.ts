@@ -106,7 +106,6 @@ export function partsOfLabs(labs: readonly Lab[], field: Field): Part[] {
   });
 }
 
-/** Splits the runs into parts of about equal size, keeping their order. */
 function partsOf(role: Role, runs: readonly PlannedRun[]): Part[] {
   if (runs.length === 0) return [];
   const size = Math.ceil(runs.length / Math.ceil(runs.length / RUNS_A_PART));

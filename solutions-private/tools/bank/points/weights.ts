@@ -16,7 +16,6 @@ export const SLACK = 2;
 /** Each test's credit, by its full name. A mutant is worth 1, split equally among the tests of its lab part that catch it. */
 export type Credits = Readonly<Record<string, number>>;
 
-/** The schema of the credits file in solutions-private/evidence. */
 export const creditsSchema = z.strictObject({
   format: z.literal("raftlab/credits/1"),
   seeds: z.strictObject({ choice: z.string(), base: z.number().int() }),

@@ -43,7 +43,6 @@ function deliveryFrom(atUs: number, asked: string, { events }: Trace, deliveries
   throw new UsageError(`Nothing happens in the run at ${asked} or later. It ends at ${end}.`);
 }
 
-/** Prints the chosen event and returns it. */
 function announce(chosen: Delivery, events: readonly TraceEvent[]): Delivery {
   const servers = events[0].kind === "run" ? events[0].servers : 0;
   const where = line`${nameOf(chosen.node, servers)}, at ${secondsOf(chosen.atUs)}`;

@@ -49,7 +49,6 @@ function topicsIn(text: string): Topic[] {
   });
 }
 
-/** Returns the requested topics (all by default), minus the ignored ones. */
 function chooseTopics(format: Format, { topics, ignore }: ExportOptions): ReadonlySet<Topic> {
   if (format !== "log" && (topics ?? ignore) !== undefined) {
     throw new UsageError("--topics and --ignore work only with --to log.");

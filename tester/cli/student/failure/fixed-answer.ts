@@ -17,7 +17,6 @@ export function whyNoAnswer({ run, why }: NoAnswer): Shown {
   return line`No result: ${token} has no verdict with the new code. ${reason}`;
 }
 
-/** Formats the answer, its evidence, and the command that replays the relevant run. */
 export function answerText(found: Finding, impl: string, isSameCode: boolean, width = Infinity): Shown {
   const { answer, shows } = found;
   const lines = [line`${HEAD[answer]}`, hung(line`  ${sentenceFor(found)}`, width, 2)];

@@ -53,7 +53,6 @@ export function hintsFor(
   return { rule, known, event: n, hints: hints.slice(0, Math.sign(fields.length) + Math.sign(places.length)) };
 }
 
-/** Prints the known facts, the earlier hints and one new hint. */
 function printHints(token: string, impl: string, { rule, known, event, hints }: Hints): void {
   const before = takeHint(token, rule, hints.length);
   const told = hints.slice(0, before + 1).map((hint, i) => line`Hint ${i + 1} of ${hints.length}:  ${hint}`);

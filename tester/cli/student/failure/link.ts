@@ -40,7 +40,6 @@ export function link(token: string, options: LinkOptions): number {
   return EXIT.pass;
 }
 
-/** Validates the playground's URL and removes its fragment. */
 function siteIn(asked: string): string {
   if (asked === "")
     throw new UsageError(

@@ -11,7 +11,6 @@ import { sayAside } from "../../say";
 
 type Variables = Readonly<Record<string, string>>;
 
-/** Parses the values of `--env`. @throws UsageError */
 export function variablesOf(typed: readonly string[]): Variables {
   return Object.fromEntries(
     typed.map((each) => {

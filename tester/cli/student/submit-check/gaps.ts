@@ -3,12 +3,10 @@ import type { SubmittedFile } from "../../../grade/intake/submission";
 
 /** A `todo` call that remains in a submission. */
 export interface Gap {
-  /** The lab part, such as `2a`. */
   lab: string;
   /** The unwritten function, such as `Raft.start`. */
   what: string;
   file: string;
-  /** The 1-based line number. */
   line: number;
 }
 
