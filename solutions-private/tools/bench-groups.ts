@@ -15,7 +15,7 @@ const ROUNDS = 9;
 
 /** The servers' lifetime. It is the same in all runs, because a new server's code is slower until V8 has warmed up. */
 const LIFE_MS = 6_000;
-const OPERATIONS_A_GROUP = 2;
+const OPERATIONS_PER_GROUP = 2;
 
 /** Every group elects a leader and sends heartbeats, while a clerk writes. With no operations, the run only boots the servers. */
 function storyOf(count: number, operations: number): Scenario {
@@ -66,7 +66,7 @@ async function costOf(program: LoadedProgram, story: Scenario, seed: number): Pr
 /** Returns the cost of a run minus the cost of booting its servers. */
 async function costAfterBoots(program: LoadedProgram, count: number, seed: number): Promise<Cost> {
   const boot = await costOf(program, storyOf(count, 0), seed);
-  const whole = await costOf(program, storyOf(count, OPERATIONS_A_GROUP * count), seed);
+  const whole = await costOf(program, storyOf(count, OPERATIONS_PER_GROUP * count), seed);
   const more = (name: keyof Cost): number => whole[name] - boot[name];
   return { events: more("events"), insideMs: more("insideMs"), outsideMs: more("outsideMs") };
 }

@@ -2,14 +2,14 @@
 import { scenariosOf } from "../../../tester/course/registry";
 import { nameOfCell } from "./matrix/cell";
 import type { Fake } from "../../programs/change";
-import type { Manner, Played } from "./matrix/runner";
+import type { RunSettings, Played } from "./matrix/runner";
 import { sumBy } from "../../../tester/base/sum";
 
 /** The maximum number of undeserved points that a fake may earn, out of a lab part's 100. */
 export const BEYOND_MAX = 5;
 
 /** The settings for running a fake. A test keeps its points if only an audit or walk fails, so only the test's own runs count. */
-export const FOR_POINTS = { until: "cell", ownRunsOnly: true } as const satisfies Partial<Manner>;
+export const FOR_POINTS = { until: "cell", ownRunsOnly: true } as const satisfies Partial<RunSettings>;
 
 /** A fake's score in one lab part. */
 export interface Earned {

@@ -45,8 +45,8 @@ export async function faking(names: readonly string[], options: MutantsOptions, 
     parts: partsOfLabs(changed.labs, field),
     isInOrder: true,
   }));
-  const manner = { ...FOR_POINTS, jobs: chooseJobs(options.jobs), seeds, field };
-  const played = await playAll(rows, manner, { isFresh: options.fresh ?? false, signal });
+  const settings = { ...FOR_POINTS, jobs: chooseJobs(options.jobs), seeds, field };
+  const played = await playAll(rows, settings, { isFresh: options.fresh ?? false, signal });
   if (played === undefined) return EXIT.unknown;
   const faked = rows.map(({ changed }, i) => fakedBy(changed, played[i]));
   process.stdout.write(`${fakesText(faked)}\n`);

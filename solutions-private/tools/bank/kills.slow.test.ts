@@ -14,8 +14,8 @@ const GRADE = { seeds: { kind: "tier", tier: "grade" }, base: 1, isIn: () => tru
 /** Executes the grade tier's runs until one fails, starting with the tests that have caught this mutant before. */
 async function isCaught(mutant: Mutant): Promise<boolean> {
   const likely = new Map([[mutant.name, Object.keys(CHANCES[mutant.name] ?? {})]]);
-  const manner = { until: "first", kit: frozenKit(), signal: new AbortController().signal } as const;
-  return (await playParts(mutant, partsOfMutant(mutant, { ...GRADE, likely }), manner))!.kills > 0;
+  const settings = { until: "first", kit: frozenKit(), signal: new AbortController().signal } as const;
+  return (await playParts(mutant, partsOfMutant(mutant, { ...GRADE, likely }), settings))!.kills > 0;
 }
 
 /** CI runs one in this many mutants of each lab part. */

@@ -13,7 +13,7 @@ import type { Changed } from "../../programs/change";
 import { diagnoseBank, diagnoseFolder } from "../mutate/diagnose-options";
 import { chooseFakes, faking } from "./faking";
 import { comparisonText, readMatrix } from "./comparison";
-import { measure, type Circumstances } from "./matrix/measurement";
+import { measure, type MeasureOptions } from "./matrix/measurement";
 import { matrixPage } from "./matrix/page";
 import type { Matrix } from "./matrix/matrix";
 import { OtherCheckout } from "./other-checkout";
@@ -72,7 +72,7 @@ async function compare(
   selection: BankSelection,
   folder: string,
   options: MutantsOptions,
-  circumstances: Circumstances,
+  circumstances: MeasureOptions,
 ): Promise<number> {
   const other = new OtherCheckout(folder);
   const shared = await other.share(selection);

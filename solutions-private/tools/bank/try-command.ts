@@ -16,8 +16,8 @@ import { playParts } from "./matrix/play-parts";
 const GRADE_TIER: Field = { seeds: { kind: "tier", tier: "grade" }, base: 1, isIn: () => true };
 
 async function failingToken(mutant: Mutant): Promise<string> {
-  const manner = { until: "first", kit: frozenKit(), signal: new AbortController().signal } as const;
-  const first = (await playParts(mutant, partsOfMutant(mutant, GRADE_TIER), manner))?.first;
+  const settings = { until: "first", kit: frozenKit(), signal: new AbortController().signal } as const;
+  const first = (await playParts(mutant, partsOfMutant(mutant, GRADE_TIER), settings))?.first;
   if (first === undefined) throw new Error(`the grade tier doesn't catch ${mutant.name}`);
   return tokenOf({ lab: first.lab, scenario: first.scenario, seed: first.seed, edits: first.edits ?? "" });
 }

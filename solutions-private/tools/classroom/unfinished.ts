@@ -68,9 +68,9 @@ export function unfinished(reference: Sources): Unfinished[] {
     const sources = reopened(reference, gap);
     return sources === undefined ? [] : [{ name: `without-${gap.className}-${gap.member}`.toLowerCase(), sources }];
   });
-  const notBegun = files.map((file): Unfinished => ({
+  const wholeFiles = files.map((file): Unfinished => ({
     name: `without-${file.slice(0, -".ts".length)}`,
     sources: { ...reference, [file]: starter[file] },
   }));
-  return [...gaps, ...notBegun];
+  return [...gaps, ...wholeFiles];
 }

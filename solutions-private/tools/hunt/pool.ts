@@ -30,10 +30,10 @@ const FIRST_SEED: Field = {
 const RUNS_TRIED = 3;
 
 /** Laws whose failures make poor exercises. An exception gives away the line, and an endless loop points to no rule. */
-const NOT_TELLING = ["submission", "budget", "endless-event", "runaway"];
+const POOR_EXERCISES = ["submission", "budget", "endless-event", "runaway"];
 
 /** Laws that restate a rule, so that the failure message would give away the answer. */
-const SAYS: Readonly<Partial<Record<string, RuleName>>> = {
+const RESTATED_RULES: Readonly<Partial<Record<string, RuleName>>> = {
   "terms-never-go-back": "terms-only-grow",
   "elected-by-a-majority": "majority-elects",
   "no-leader-without-majority": "majority-elects",
@@ -97,7 +97,7 @@ export async function bugsOf(lab: Lab, jobs: number, signal: AbortSignal): Promi
   if (signal.aborted) return undefined;
   const caught = mutants.map((mutant, i) => ({
     mutant,
-    tests: played[i]!.cells.filter(({ kill }) => kill !== undefined && isRiddle(kill.law, mutant.rule)),
+    tests: played[i]!.cells.filter(({ kill }) => kill !== undefined && hidesAnswer(kill.law, mutant.rule)),
   }));
   const chosen = middleHalf(caught.filter(({ tests }) => tests.length > 0));
   const bugs = [];
@@ -105,8 +105,8 @@ export async function bugsOf(lab: Lab, jobs: number, signal: AbortSignal): Promi
   return bugs.filter((bug) => bug !== undefined);
 }
 
-function isRiddle(law: string, rule: RuleName): boolean {
-  return !NOT_TELLING.includes(law) && SAYS[law] !== rule;
+function hidesAnswer(law: string, rule: RuleName): boolean {
+  return !POOR_EXERCISES.includes(law) && RESTATED_RULES[law] !== rule;
 }
 
 /** Finds a run for which the diagnosis names, with certainty, the planted rule or one that the bug also breaks. */

@@ -27,7 +27,7 @@ function textsUnder(folder: string): FileText[] {
 }
 
 /** Returns the reference's private method and field names. Single words are skipped, because they are too common. */
-function namesOfIts(texts: readonly FileText[], shared: readonly FileText[]): string[] {
+function privateNamesIn(texts: readonly FileText[], shared: readonly FileText[]): string[] {
   const names = new Set<string>();
   for (const { path, text } of texts) {
     const visit = (node: ts.Node): void => {
@@ -61,7 +61,10 @@ export function secrets(): Secrets {
     ],
     snippets: [...changes, ...sentences, ...allVariants.map(({ way }) => way)],
     // One-word names, such as prevote and outbox, are common terms and reveal nothing.
-    words: [...banked.map(({ name }) => name).filter((name) => name.includes("-")), ...namesOfIts(reference, shared)],
+    words: [
+      ...banked.map(({ name }) => name).filter((name) => name.includes("-")),
+      ...privateNamesIn(reference, shared),
+    ],
     files: textsUnder("solutions-private").filter((file) => !isGiven(file)),
     shared,
   };

@@ -3,7 +3,7 @@ import { chooseScenarios } from "../../../tester/course/choose-tests";
 import { rulesBrokenBy } from "../../programs/also-broken";
 import { allMutants } from "../../programs/bank";
 import type { Variant } from "../../programs/change";
-import { silenceOf, subjectOf, type Silence } from "./bank-programs";
+import { falseFindingsOf, subjectOf, type FalseFindings } from "./bank-programs";
 import { saidOf } from "./score";
 import { runsOf, withTrial } from "./trial";
 
@@ -20,6 +20,6 @@ export async function expectItsRule(name: string, tests: string): Promise<void> 
   expect(rulesBrokenBy(mutant)).toContain(said.rule);
 }
 
-export async function findingsIn(variant: Variant, runs: number): Promise<Silence["alarms"]> {
-  return (await withTrial(subjectOf(variant), signal, (trial) => silenceOf(trial, variant, runs))).alarms;
+export async function findingsIn(variant: Variant, runs: number): Promise<FalseFindings["alarms"]> {
+  return (await withTrial(subjectOf(variant), signal, (trial) => falseFindingsOf(trial, variant, runs))).alarms;
 }

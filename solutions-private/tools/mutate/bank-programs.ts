@@ -22,14 +22,14 @@ export function testsIn(parts: readonly Pick<Part, "runs">[]): Scenario[] {
 }
 
 /** The number of a correct program's passing runs, and any broken rules that the detectors report in them. */
-export interface Silence {
+export interface FalseFindings {
   runs: number;
   alarms: { name: string; token: string; rule: string; n: number; what: string }[];
 }
 
-export async function silenceOf(trial: Trial, variant: Variant, count: number): Promise<Silence> {
+export async function falseFindingsOf(trial: Trial, variant: Variant, count: number): Promise<FalseFindings> {
   const all = ownRunsOf(variant, Math.ceil(count / ownRunsOf(variant, 1).length));
-  const silence: Silence = { runs: 0, alarms: [] };
+  const silence: FalseFindings = { runs: 0, alarms: [] };
   for (const { lab, scenario, seed } of shuffled(all, (run) => JSON.stringify([variant.name, run])).slice(0, count)) {
     const { outcome, trace } = await trial.run({ lab, scenario, seed, edits: "", trace: "always" });
     if (outcome.verdict !== "pass") continue;

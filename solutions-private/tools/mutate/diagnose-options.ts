@@ -19,7 +19,7 @@ import { partsOfLabs, partsOfMutant, partsOfVariant } from "../bank/matrix/part"
 import type { BankSelection } from "../bank/selection";
 import { say } from "../commands";
 import { shuffled } from "../trust/order";
-import { silenceOf, subjectOf, testsIn, type Silence } from "./bank-programs";
+import { falseFindingsOf, subjectOf, testsIn, type FalseFindings } from "./bank-programs";
 import { bankJson, isFrozen, rowOf, stylesJson, type Row } from "./diagnosis-json";
 import { studyOf, type Findings } from "./main";
 import { DEFAULTS } from "./options";
@@ -90,13 +90,17 @@ export async function diagnoseFolder(folder: string, selection: BankSelection): 
 }
 
 /** Looks for false findings in about `runs` passing runs, divided among the correct programs. */
-async function findFalseFindings({ variants }: BankSelection, runs: number, signal: AbortSignal): Promise<Silence[]> {
+async function findFalseFindings(
+  { variants }: BankSelection,
+  runs: number,
+  signal: AbortSignal,
+): Promise<FalseFindings[]> {
   const progress = progressOn(process.stderr, "correct programs");
   const count = Math.ceil(runs / variants.length);
-  const silences: Silence[] = [];
+  const silences: FalseFindings[] = [];
   for (const [i, variant] of variants.entries()) {
     progress.update(i, variants.length);
-    silences.push(await withTrial(subjectOf(variant), signal, (trial) => silenceOf(trial, variant, count)));
+    silences.push(await withTrial(subjectOf(variant), signal, (trial) => falseFindingsOf(trial, variant, count)));
   }
   progress.clear();
   return silences;

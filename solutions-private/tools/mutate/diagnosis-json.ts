@@ -8,7 +8,7 @@ import { rulesBrokenBy } from "../../programs/also-broken";
 import type { Mutant } from "../../programs/change";
 import { frozen } from "../../programs/frozen/reference-bugs";
 import type { BankSelection } from "../bank/selection";
-import type { Silence } from "./bank-programs";
+import type { FalseFindings } from "./bank-programs";
 import { sumBy } from "../../../tester/base/sum";
 
 export interface Row {
@@ -55,7 +55,7 @@ export function isFrozen({ name }: { name: string }): boolean {
 }
 
 /** Returns the format used without `--styles`. */
-export function bankJson(rows: readonly Row[], silences: readonly Silence[]): object {
+export function bankJson(rows: readonly Row[], silences: readonly FalseFindings[]): object {
   const runs = sumBy(silences, (each) => each.runs);
   const silence = { runs, alarms: silences.flatMap(({ alarms }) => alarms) };
   return { rows: rows.filter((row) => !isFrozen(row)), frozen: rows.filter(isFrozen), silence };
@@ -67,7 +67,7 @@ export function bankJson(rows: readonly Row[], silences: readonly Silence[]): ob
  */
 export function stylesJson(
   cells: readonly Row[],
-  silences: readonly Silence[],
+  silences: readonly FalseFindings[],
   { variants, seeds, field }: BankSelection,
 ): object {
   const cellsOf = (style: string): Row[] => cells.filter(({ name }) => name.endsWith(`@${style}`));
@@ -81,7 +81,7 @@ export function stylesJson(
 }
 
 /** Totals the results. A certain finding is right if the program breaks that rule, and a hint only if it is the planted rule. */
-function sumsOf(cells: readonly Row[], { runs, alarms }: Silence): object {
+function sumsOf(cells: readonly Row[], { runs, alarms }: FalseFindings): object {
   const caught = cells.filter(({ law }) => law !== undefined);
   const hinted = caught.filter(({ isHint }) => isHint === true);
   const certain = caught.filter(({ isHint, named }) => isHint !== true && named.length > 0);

@@ -13,7 +13,7 @@ import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
 import type { Subject } from "./subject";
 
 /** After a failure with no certain cause, later tests get this much CPU time to find one. Only message floods reach the limit. */
-const LOOKING_ON_MS = 3_000;
+const LOOKAHEAD_MS = 3_000;
 
 export function runsOf(tests: readonly Scenario[], seeds: SeedChoice, base: number, followsUp: boolean): RunRequest[] {
   return tests.flatMap((test) =>
@@ -93,7 +93,7 @@ export class Trial {
     for (const test of everyTestOf(lab)) {
       if (firstToFix(results, false) !== undefined || this.cpuMs > capMs) break;
       const failure = await this.firstOf(runs.filter((run) => run.lab === lab && run.scenario === test.name));
-      if (failure !== undefined) capMs = Math.min(capMs, this.cpuMs + LOOKING_ON_MS);
+      if (failure !== undefined) capMs = Math.min(capMs, this.cpuMs + LOOKAHEAD_MS);
       // The kit looks ahead by a fixed number of tests, so a passing test needs a placeholder.
       results.push(failure ?? withAccount(new Tally(test, [], { keepGoing: false }).result()));
     }

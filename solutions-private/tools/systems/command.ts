@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { builtPath } from "../../../tester/base/outputs";
 import { kitRoot } from "../../../tester/base/kit-root";
 
-const PATIENCE_MS = 180_000;
-const LOOK_EVERY_MS = 100;
+const TIMEOUT_MS = 180_000;
+const POLL_MS = 100;
 
 export class Command {
   /** Standard output and standard error, interleaved. */
@@ -32,12 +32,12 @@ export class Command {
 
   /** Waits until the output matches. @throws Error if the command exits or times out first */
   async prints(pattern: RegExp): Promise<RegExpExecArray> {
-    for (let waitedMs = 0; ; waitedMs += LOOK_EVERY_MS) {
+    for (let waitedMs = 0; ; waitedMs += POLL_MS) {
       const found = pattern.exec(this.printed);
       if (found !== null) return found;
-      if (this.hasEnded || waitedMs > PATIENCE_MS)
+      if (this.hasEnded || waitedMs > TIMEOUT_MS)
         throw new Error(`The command didn't print ${pattern}. Output:\n${this.printed}`);
-      await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     }
   }
 

@@ -23,7 +23,7 @@ import type { Series } from "./schedule";
 const BASE = 500_001;
 
 /** The number of tests in one sample of a correct program. With fewer, starting processes would take most of the time. */
-const TESTS_A_SAMPLE = 40;
+const TESTS_PER_SAMPLE = 40;
 
 const mutants = allProtocols.flatMap((protocol) => bankOf(protocol).mutants);
 const variants = allProtocols.flatMap((protocol) => bankOf(protocol).variants);
@@ -89,7 +89,7 @@ export async function sampleCorrect(
 ): Promise<Findings | undefined> {
   const all = partsOfVariant(variant, { seeds: { kind: "count", count: 1 }, base: seed, isIn: () => true });
   const runs = all.flatMap((part) => part.runs);
-  const chosen = shuffled(runs, (run) => caseOf(variant, run)).slice(0, TESTS_A_SAMPLE);
+  const chosen = shuffled(runs, (run) => caseOf(variant, run)).slice(0, TESTS_PER_SAMPLE);
   const parts = all.map(({ role, runs: own }) => ({ role, runs: own.filter((run) => chosen.includes(run)) }));
   const played = await playParts(variant, parts, { until: "cell", kit, signal });
   if (played === undefined) return undefined;

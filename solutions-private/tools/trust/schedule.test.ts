@@ -1,8 +1,8 @@
-import { samplesOf, spend, type Ledger, type Paid, type Series } from "./schedule";
+import { samplesOf, spend, type Ledger, type TimedSample, type Series } from "./schedule";
 
 /** Returns a campaign with a fake clock that advances only when a sample runs. */
 function campaign() {
-  const kept = new Map<string, Paid>();
+  const kept = new Map<string, TimedSample>();
   const ledger: Ledger = { get: (key) => kept.get(key), add: (sample) => void kept.set(sample.key, sample) };
   const taken: string[] = [];
   let nowMs = 0;

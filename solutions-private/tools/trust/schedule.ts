@@ -7,7 +7,7 @@ export interface Sample {
 }
 
 /** A sample with its cost: the time that it took, divided by the number of samples that ran at once. */
-export interface Paid extends Sample {
+export interface TimedSample extends Sample {
   /** The series name and the sample's index, such as `wrong 7`. */
   key: string;
   costMs: number;
@@ -25,11 +25,11 @@ export interface Series {
 
 /** Stores samples on disk, so that a campaign can resume. */
 export interface Ledger {
-  get(key: string): Paid | undefined;
-  add(sample: Paid): void;
+  get(key: string): TimedSample | undefined;
+  add(sample: TimedSample): void;
 }
 
-export interface Sitting {
+export interface SpendOptions {
   /** The total budget, including the time that earlier invocations have used. */
   budgetMs: number;
   jobs: number;
@@ -40,14 +40,14 @@ export interface Sitting {
 }
 
 /** Returns a series' samples up to the first missing one. Including later ones would favor programs that finish quickly. */
-export function samplesOf({ name }: Series, ledger: Ledger): Paid[] {
-  const samples: Paid[] = [];
+export function samplesOf({ name }: Series, ledger: Ledger): TimedSample[] {
+  const samples: TimedSample[] = [];
   for (let next = ledger.get(`${name} 0`); next !== undefined; next = ledger.get(`${name} ${samples.length}`))
     samples.push(next);
   return samples;
 }
 
-export function costOf(samples: readonly Paid[]): number {
+export function costOf(samples: readonly TimedSample[]): number {
   return samples.reduce((sum, { costMs }) => sum + costMs, 0);
 }
 
@@ -55,7 +55,7 @@ export function costOf(samples: readonly Paid[]): number {
  * Takes samples until the budget is spent. A sample that has started always finishes: a surviving mutant takes the longest, so a
  * hard deadline would drop the most important samples.
  */
-export async function spend(all: readonly Series[], ledger: Ledger, sitting: Sitting): Promise<void> {
+export async function spend(all: readonly Series[], ledger: Ledger, sitting: SpendOptions): Promise<void> {
   const { budgetMs, jobs, now, tell } = sitting;
   const failure = new AbortController();
   const signal = AbortSignal.any([sitting.signal, failure.signal]);

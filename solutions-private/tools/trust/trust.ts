@@ -14,7 +14,7 @@ import { format, RESULTS, say } from "../commands";
 import { EVIDENCE_FILE, readEvidence, readFirstSight, sumOf, type Evidence } from "./evidence";
 import { defectsIn, PAGE_FILE, rowsOf, trustPage } from "./page";
 import { BANK_SIZE, planFor, PROGRAMS } from "./plan";
-import { costOf, samplesOf, spend, type Ledger, type Paid, type Sample, type Series } from "./schedule";
+import { costOf, samplesOf, spend, type Ledger, type TimedSample, type Sample, type Series } from "./schedule";
 import { sha256 } from "../../../tester/base/platform/sha256";
 
 const MINUTE_MS = 60_000;
@@ -32,8 +32,8 @@ function openLedger(isFresh: boolean): Ledger {
   const sources = PROGRAMS.map((program) => JSON.stringify(sourcesOf(program)));
   const lines = {
     head: { made: sha256([kitIdentity().hash, builtFile("tools.js"), ...sources]) },
-    keyOf: ({ key }: Paid) => key,
-    read: (value: unknown) => value as Paid | undefined,
+    keyOf: ({ key }: TimedSample) => key,
+    read: (value: unknown) => value as TimedSample | undefined,
   };
   return new Journal(join(kitRoot(), RESULTS, "trust.jsonl"), lines, isFresh);
 }

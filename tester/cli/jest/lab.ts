@@ -100,7 +100,7 @@ function chosenByName<T extends { title: string }>(lab: string, scenarios: T[]):
   return scenarios.filter(({ title }) => new RegExp(pattern, "i").test(`lab ${lab} ${title}`));
 }
 
-function tryAskedFor(name: string): LabOptions | UsageError {
+function optionsOrError(name: string): LabOptions | UsageError {
   try {
     return labOptions(name, process.env);
   } catch (error) {
@@ -111,7 +111,7 @@ function tryAskedFor(name: string): LabOptions | UsageError {
 
 /** Defines the jest suite of a lab part, with one test per scenario. Each test awaits its verdict from the child processes. */
 export function lab(name: string): void {
-  const asked = tryAskedFor(name);
+  const asked = optionsOrError(name);
   if (asked instanceof UsageError) {
     test(`lab ${name}`, () => {
       throw failing(shown(asked.message));

@@ -102,7 +102,7 @@ function labsInOrder(labs: readonly string[], protocol: string | undefined): rea
 
 export async function progress({ impl, protocol: named }: { impl: string; protocol?: string }): Promise<number> {
   const asked = chooseProtocol(named);
-  const spokenIn = (lab: string): string => asked ?? protocolOfLab(lab);
+  const protocolIn = (lab: string): string => asked ?? protocolOfLab(lab);
   const given = checkImpl(impl, asked);
   const paint = paintOfOutput();
   const edition = editionAt(given);
@@ -112,17 +112,17 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
   const all = await Promise.all(
     labsInOrder(labs, asked).map((lab) => {
       // Each protocol has its own starter, so the default folder depends on the lab part.
-      const starter = starterFor(impl, spokenIn(lab));
+      const starter = starterFor(impl, protocolIn(lab));
       const folder = starter === impl ? given : starter;
-      return rowOf(lab, folder, spokenIn(lab), programs);
+      return rowOf(lab, folder, protocolIn(lab), programs);
     }),
   );
   // A course may skip the elective parts, so they appear only once they have been run.
   const rows = all.filter(({ lab, isRun }) => isRun || !labPart(lab).isElective || defaultLabs().includes(lab));
   const width = widthOfOutput();
-  const protocols = [...new Set(labs.map(spokenIn))];
+  const protocols = [...new Set(labs.map(protocolIn))];
   const lines = protocols.flatMap((protocol) => {
-    const own = rows.filter(({ lab }) => spokenIn(lab) === protocol).map((row) => rowLine(row, paint));
+    const own = rows.filter(({ lab }) => protocolIn(lab) === protocol).map((row) => rowLine(row, paint));
     return protocols.length === 1 ? own : [paint.strong(shownLine(protocolOf(protocol).title ?? protocol)), ...own];
   });
   const hidden = rows.flatMap(({ lab }) => hiddenLines(lab, pointsElsewhere(lab)));

@@ -10,7 +10,7 @@ export const CASES_FD = 3;
 /** The child's heap limit in MB. No legitimate case needs even half of it. */
 const HEAP_MB = 1_024;
 
-const LOOK_EVERY_MS = 500;
+const POLL_MS = 500;
 /** The wall-clock timeout, for a case that blocks without using CPU time. It is generous because the machine may be very busy. */
 const STUCK_MS = 900_000;
 
@@ -40,7 +40,7 @@ export class CaseProcess {
       const look = setInterval(() => {
         if (usedMs() - before > this.limitMs) this.giveUp(`it takes more than ${this.limitMs / 1_000} s of CPU time`);
         else if (performance.now() - beganAtMs > STUCK_MS) this.giveUp("it hangs");
-      }, LOOK_EVERY_MS);
+      }, POLL_MS);
       this.settle = (answer) => {
         clearInterval(look);
         this.settle = () => undefined;

@@ -47,7 +47,7 @@ const LINES = {
 };
 
 /** Checks that a newly added record can be read back, no matter what the file contained before. */
-function goOn(whose: Case["whose"], file: string): void {
+function checkResumes(whose: Case["whose"], file: string): void {
   if (whose === "grade") {
     const journal = new GradeJournal(file, GROUND);
     journal.add(UNITS[0]);
@@ -69,6 +69,6 @@ export const journals: Boundary<Case> = {
     const file = join(folder, "journal.jsonl");
     const whole = LINES[whose].map((each) => `${JSON.stringify(each)}\n`).join("");
     writeFileSync(file, mangled(whole, edits));
-    goOn(whose, file);
+    checkResumes(whose, file);
   },
 };

@@ -23,8 +23,8 @@ import { sha256 } from "../../base/platform/sha256";
 /** The combined CPU time limit for both runs of a case. Legitimate cases take less than a second. */
 const LIMIT_MS = 20_000;
 /** The number of cases between checkpoints. */
-const NOTED_EVERY = 100;
-const TOLD_MAX = 2_000;
+const CHECKPOINT_EVERY = 100;
+const OUTPUT_MAX = 2_000;
 
 interface CaseProgress {
   done: number;
@@ -54,7 +54,7 @@ async function campaign(seed: number, total: number, only: string): Promise<numb
       tell(stage.done, draws.case(stage.done), answer);
     }
     stage.digest = sha256([stage.digest, answer.hash]);
-    if (++stage.done % NOTED_EVERY === 0) checkpoint.write(stage);
+    if (++stage.done % CHECKPOINT_EVERY === 0) checkpoint.write(stage);
     progress.update(stage.done, total);
   }
   judging.end();
@@ -71,7 +71,7 @@ async function campaign(seed: number, total: number, only: string): Promise<numb
 function tell(number: number, drawn: Drawn, answer: Answer): void {
   const what = line`Case ${number}, ${shownLine(drawn.boundary.name)}: ${shown(answer.finding!)}`;
   sayAside(line`${what} (${shownLine(keep(drawn, answer))})`);
-  sayAside(shown((answer.told ?? "").slice(-TOLD_MAX)));
+  sayAside(shown((answer.told ?? "").slice(-OUTPUT_MAX)));
 }
 
 function serveCases(draws: Draws): void {

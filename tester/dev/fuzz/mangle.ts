@@ -69,7 +69,7 @@ const anyEdit: fc.Arbitrary<Edit> = fc.record({
 export const anyEdits = fc.array(anyEdit, { maxLength: 4 });
 
 /** Returns the start of the unit at this position, which is given in millionths of the text. */
-function beginOf(text: string, unit: Edit["unit"], share: number): number {
+function startOf(text: string, unit: Edit["unit"], share: number): number {
   let at = Math.floor((share * text.length) / MILLION);
   if (unit === "line") return text.lastIndexOf("\n", at - 1) + 1;
   while (unit === "token" && /^\w\w/.test(text.slice(at - 1, at + 1))) at--;
@@ -88,10 +88,10 @@ function endOf(text: string, unit: Edit["unit"], begin: number, count: number): 
 
 export function mangled(text: string, edits: readonly Edit[]): string {
   return edits.reduce((before, { unit, at, cut, put, times }) => {
-    const begin = beginOf(before, unit, at);
+    const begin = startOf(before, unit, at);
     let come = put;
     if (typeof come === "number") {
-      const from = beginOf(before, unit, come);
+      const from = startOf(before, unit, come);
       come = before.slice(from, endOf(before, unit, from, Math.max(1, cut)));
     }
     return (

@@ -35,12 +35,12 @@ const cases: fc.Arbitrary<Case> = fc.record({
 
 /** Corrupts a submission and stages it as the grader does. Returns the staged folder, or undefined if the grader rejects it. */
 function staged({ base, file, edits, encoding, mark }: Case, folder: string): string | undefined {
-  const [source, handedIn, impl] = [join(kitRoot(), base), join(folder, "ada"), join(folder, "staged")];
-  cpSync(existsSync(source) ? source : join(kitRoot(), "starter"), handedIn, { recursive: true });
-  const path = join(handedIn, file);
+  const [source, submitted, impl] = [join(kitRoot(), base), join(folder, "ada"), join(folder, "staged")];
+  cpSync(existsSync(source) ? source : join(kitRoot(), "starter"), submitted, { recursive: true });
+  const path = join(submitted, file);
   const text = existsSync(path) ? readFileSync(path, "utf8") : "";
   writeFileSync(path, Buffer.from(mark + mangled(text, edits), encoding));
-  const { problem, fault } = candidateOf("ada", handedIn, impl);
+  const { problem, fault } = candidateOf("ada", submitted, impl);
   if (fault !== undefined) throw new Error(fault);
   if (problem === undefined) return impl;
   print(shown(problem));

@@ -7,7 +7,7 @@ import { nameOfCell } from "./cell";
 import type { Changed, Mutant } from "../../../programs/change";
 import type { MatrixJournal } from "./matrix-journal";
 import { partsOfMutant, type PlannedRun, type Field, type Part } from "./part";
-import { play, type Manner, type Played } from "./runner";
+import { play, type RunSettings, type Played } from "./runner";
 import { joined } from "./tally";
 import { isOver, isSettled } from "./until";
 import { sha256 } from "../../../../tester/base/platform/sha256";
@@ -37,7 +37,7 @@ type PlayPart = (number: number, settled: readonly Played[]) => Promise<Played |
 /** Returns each row's result, or `undefined` for an interrupted row. Parts that are in the journal don't run again. */
 export async function playRows(
   rows: readonly Row[],
-  manner: Manner,
+  settings: RunSettings,
   { journal, jobs, done }: Means,
 ): Promise<(Played | undefined)[]> {
   const limit = pLimit(jobs);
@@ -46,10 +46,12 @@ export async function playRows(
       const programs = await limit(() => programsOf(row));
       const play: PlayPart = (number, settled) => {
         const { role, runs } = row.parts[number];
-        const part = { role, runs: unsettled(runs, settled, manner) };
-        return limit(() => playPart(keyOf(row, number, programs, manner), programs.get(role)!, part, manner, journal));
+        const part = { role, runs: unsettled(runs, settled, settings) };
+        return limit(() =>
+          playPart(keyOf(row, number, programs, settings), programs.get(role)!, part, settings, journal),
+        );
       };
-      const parts = await (row.isInOrder ? inOrder(row, play, manner) : sideBySide(row, play));
+      const parts = await (row.isInOrder ? inOrder(row, play, settings) : inParallel(row, play));
       if (parts === undefined) return undefined;
       const played = joined(parts);
       done(row, played);
@@ -58,12 +60,12 @@ export async function playRows(
   );
 }
 
-async function sideBySide({ parts }: Row, play: PlayPart): Promise<Played[] | undefined> {
+async function inParallel({ parts }: Row, play: PlayPart): Promise<Played[] | undefined> {
   const all = await Promise.all(parts.map((_, number) => play(number, [])));
   return all.every((played) => played !== undefined) ? all : undefined;
 }
 
-async function inOrder({ parts }: Row, play: PlayPart, { until }: Manner): Promise<Played[] | undefined> {
+async function inOrder({ parts }: Row, play: PlayPart, { until }: RunSettings): Promise<Played[] | undefined> {
   const all: Played[] = [];
   for (const number of parts.keys()) {
     const played = await play(number, all);
@@ -75,7 +77,11 @@ async function inOrder({ parts }: Row, play: PlayPart, { until }: Manner): Promi
 }
 
 /** Drops the runs of cells that already have enough kills. */
-function unsettled(runs: readonly PlannedRun[], before: readonly Played[], { until }: Manner): readonly PlannedRun[] {
+function unsettled(
+  runs: readonly PlannedRun[],
+  before: readonly Played[],
+  { until }: RunSettings,
+): readonly PlannedRun[] {
   const settled = joined(before).cells.filter((cell) => isSettled(cell, until));
   const names = new Set(settled.map(nameOfCell));
   return runs.filter(({ lab, scenario }) => !names.has(nameOfCell({ lab, scenario })));
@@ -88,7 +94,7 @@ async function programsOf({ changed, parts }: Row): Promise<Map<Role, Program>> 
 }
 
 /** Returns a part's journal key. It covers all inputs except the kit, seeds and base, which are in the journal's file name. */
-function keyOf({ changed, parts }: Row, number: number, programs: Map<Role, Program>, { until }: Manner): string {
+function keyOf({ changed, parts }: Row, number: number, programs: Map<Role, Program>, { until }: RunSettings): string {
   const { role, runs } = parts[number];
   const asked = sha256(runs.map(({ lab, scenario, seed }) => `${lab}/${scenario}/${seed}\n`));
   return [changed.name, number, until, programs.get(role)!.hash.slice(0, 16), asked.slice(0, 16)].join(" ");
@@ -98,13 +104,13 @@ async function playPart(
   key: string,
   program: Program,
   { runs }: Part,
-  manner: Manner,
+  settings: RunSettings,
   journal: MatrixJournal,
 ): Promise<Played | undefined> {
   const known = journal.get(key);
   if (known !== undefined) return known.played;
-  if (manner.signal.aborted) return undefined;
-  const played = await play(program, runs, manner);
+  if (settings.signal.aborted) return undefined;
+  const played = await play(program, runs, settings);
   // A part with an internal error isn't saved, so it runs again next time.
   if (played?.cells.every(({ fault }) => fault === undefined)) journal.add({ key, played });
   return played;

@@ -9,21 +9,21 @@ import type { Variant } from "../../../programs/change";
 import { frozenKit, MATRIX_FOLDER } from "../frozen-kit";
 import { isOwed, type Canary, type Matrix } from "./matrix";
 import { labsFrom, partsOfVariant } from "./part";
-import type { Manner, Played } from "./runner";
-import { tally, type Harvest } from "./tally";
+import type { RunSettings, Played } from "./runner";
+import { tally, type BankResults } from "./tally";
 import { lawNamesOf, type BankSelection } from "../selection";
 import { openMatrixJournal, type MatrixJournal } from "./matrix-journal";
 
-export interface Circumstances {
+export interface MeasureOptions {
   isFresh: boolean;
   withCanaries: boolean;
   signal: AbortSignal;
 }
 
 /** Runs the selection and builds its matrix. After an interrupt, prints a notice and returns `undefined`. */
-export async function measure(selection: BankSelection, circumstances: Circumstances): Promise<Matrix | undefined> {
+export async function measure(selection: BankSelection, circumstances: MeasureOptions): Promise<Matrix | undefined> {
   const { until, without, field } = selection;
-  const harvest = await harvestOf(selection, circumstances);
+  const harvest = await resultsOf(selection, circumstances);
   if (harvest === undefined) return undefined;
   const canaries = circumstances.withCanaries ? await canariesOf(harvest, selection, circumstances) : [];
   if (canaries === undefined) return undefined;
@@ -32,7 +32,7 @@ export async function measure(selection: BankSelection, circumstances: Circumsta
   return tally({ ...harvest, canaries: circumstances.withCanaries ? canaries : undefined }, conditions);
 }
 
-async function harvestOf(selection: BankSelection, circumstances: Circumstances): Promise<Harvest | undefined> {
+async function resultsOf(selection: BankSelection, circumstances: MeasureOptions): Promise<BankResults | undefined> {
   const { mutants, variants, protocol, field, rightField } = selection;
   const hasRuns = ({ parts }: Row): boolean => parts.length > 0;
   const wrong = mutants.map((mutant) => rowOfMutant(mutant, field)).filter(hasRuns);
@@ -54,9 +54,9 @@ async function harvestOf(selection: BankSelection, circumstances: Circumstances)
 
 /** Finds the mutants that only one law catches, by running each candidate again with that law disabled. */
 async function canariesOf(
-  { mutants }: Harvest,
+  { mutants }: BankResults,
   selection: BankSelection,
-  circumstances: Circumstances,
+  circumstances: MeasureOptions,
 ): Promise<Canary[] | undefined> {
   const canaries: Canary[] = [];
   for (const law of lawNamesOf(selection.protocol)) {
@@ -93,8 +93,8 @@ export async function playAll(
     jobs,
     seeds,
     field,
-  }: Pick<Manner, "until" | "without" | "ownRunsOnly"> & Pick<BankSelection, "jobs" | "seeds" | "field">,
-  { isFresh, signal }: Pick<Circumstances, "isFresh" | "signal">,
+  }: Pick<RunSettings, "until" | "without" | "ownRunsOnly"> & Pick<BankSelection, "jobs" | "seeds" | "field">,
+  { isFresh, signal }: Pick<MeasureOptions, "isFresh" | "signal">,
 ): Promise<Played[] | undefined> {
   if (rows.length === 0) return [];
   const kit = frozenKit();

@@ -43,7 +43,7 @@ export interface Field {
  * The maximum number of runs in a part. This many take at least 30 s, so V8's one-second warm-up in a new child process hardly
  * matters. With 500 runs, warm-up would take a tenth of the time.
  */
-const RUNS_A_PART = 2_000;
+const RUNS_PER_PART = 2_000;
 
 /** Returns a lab part and the later parts that load the same files. */
 export function labsFrom(lab: Lab): readonly Lab[] {
@@ -108,7 +108,7 @@ export function partsOfLabs(labs: readonly Lab[], field: Field): Part[] {
 
 function partsOf(role: Role, runs: readonly PlannedRun[]): Part[] {
   if (runs.length === 0) return [];
-  const size = Math.ceil(runs.length / Math.ceil(runs.length / RUNS_A_PART));
+  const size = Math.ceil(runs.length / Math.ceil(runs.length / RUNS_PER_PART));
   const parts: Part[] = [];
   for (let i = 0; i < runs.length; i += size) parts.push({ role, runs: runs.slice(i, i + size) });
   return parts;

@@ -3,7 +3,7 @@ import { buildProgram } from "../../../programs/build";
 import type { Changed } from "../../../programs/change";
 import { nameOfCell } from "./cell";
 import type { Part } from "./part";
-import { play, type Manner, type Played } from "./runner";
+import { play, type RunSettings, type Played } from "./runner";
 import { joined } from "./tally";
 import { isOver } from "./until";
 
@@ -11,15 +11,19 @@ import { isOver } from "./until";
  * Runs one program's parts without a journal, and returns their combined result, or `undefined` after an interrupt.
  * @throws KitFault if the kit itself failed in a run, since that run says nothing about the program
  */
-export async function playParts(changed: Changed, parts: readonly Part[], manner: Manner): Promise<Played | undefined> {
+export async function playParts(
+  changed: Changed,
+  parts: readonly Part[],
+  settings: RunSettings,
+): Promise<Played | undefined> {
   const all: Played[] = [];
   for (const { role, runs } of parts) {
-    const played = await play(await buildProgram(changed, role), runs, manner);
-    if (played === undefined || manner.signal.aborted) return undefined;
+    const played = await play(await buildProgram(changed, role), runs, settings);
+    if (played === undefined || settings.signal.aborted) return undefined;
     const broken = played.cells.find(({ fault }) => fault !== undefined);
     if (broken !== undefined) throw new KitFault(`${changed.name} in ${nameOfCell(broken)}, ${broken.fault}`);
     all.push(played);
-    if (isOver(played, manner.until)) break;
+    if (isOver(played, settings.until)) break;
   }
   return joined(all);
 }

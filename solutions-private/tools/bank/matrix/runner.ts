@@ -7,7 +7,7 @@ import { nameOfCell, type Cell, type FirstKill } from "./cell";
 import type { PlannedRun } from "./part";
 import { isOver, isSettled, type Until } from "./until";
 
-export interface Manner {
+export interface RunSettings {
   until: Until;
   /** The name of a law or demand to disable. */
   without?: string | undefined;
@@ -37,8 +37,12 @@ const FAULT = "tester";
 const RUNAWAY = "runaway";
 
 /** Executes one part's runs in a child process, which is replaced if it dies. Returns `undefined` after an interrupt. */
-export async function play(program: Program, runs: readonly PlannedRun[], manner: Manner): Promise<Played | undefined> {
-  const { until, without, ownRunsOnly, kit, signal } = manner;
+export async function play(
+  program: Program,
+  runs: readonly PlannedRun[],
+  settings: RunSettings,
+): Promise<Played | undefined> {
+  const { until, without, ownRunsOnly, kit, signal } = settings;
   const played: Played = { cells: [], kills: 0, cpuMs: 0, runs: 0 };
   const cells = new Map<string, Cell>();
   let runner: ChildRunner | undefined;

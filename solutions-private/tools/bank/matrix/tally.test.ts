@@ -6,7 +6,7 @@ import { matrixSchema, type Matrix } from "./matrix";
 import { matrixPage } from "./page";
 import type { Played } from "./runner";
 import { matrixText } from "./table";
-import { joined, tally, type Conditions, type Harvest } from "./tally";
+import { joined, tally, type Conditions, type BankResults } from "./tally";
 
 const CONDITIONS: Conditions = {
   kit: { version: "0.1.0", hash: "abcdefabcdef0123", nodeMajor: 20 },
@@ -28,7 +28,7 @@ function played(...cells: Cell[]): Played {
   return { cells, kills, runs: sum(({ runs }) => runs), cpuMs: sum(({ cpuMs }) => cpuMs), ...(first && { first }) };
 }
 
-function wrong(name: string, result: Played, indistinguishable?: string): Harvest["mutants"][number] {
+function wrong(name: string, result: Played, indistinguishable?: string): BankResults["mutants"][number] {
   const words = { sin: `Does <${name}>.`, rule: "no-error", source: "Raft §5" } as const;
   const mutant: Mutant = { name, lab: "2a", ...words, indistinguishable, changes: [] };
   return { mutant, played: result };
@@ -38,7 +38,7 @@ const scenarios = ["old", "new", "idle"].map(
   (name) => ({ lab: "2a", name, title: name, classic: name === "old" || undefined }) as Scenario,
 );
 
-const HARVEST: Harvest = {
+const HARVEST: BankResults = {
   mutants: [
     wrong("both", played(cell("old", 2), cell("new", 1), cell("idle"))),
     wrong("once", played(cell("old"), cell("new", 3, "agreement"), cell("idle"))),
@@ -49,7 +49,7 @@ const HARVEST: Harvest = {
   scenarios,
 };
 
-function matrix(changes: Partial<Harvest> = {}, conditions: Partial<Conditions> = {}): Matrix {
+function matrix(changes: Partial<BankResults> = {}, conditions: Partial<Conditions> = {}): Matrix {
   return tally({ ...HARVEST, ...changes }, { ...CONDITIONS, ...conditions });
 }
 

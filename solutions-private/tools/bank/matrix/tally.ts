@@ -8,7 +8,7 @@ import type { Played } from "./runner";
 import { KILLS_WANTED } from "./until";
 import { sumBy } from "../../../../tester/base/sum";
 
-export interface Harvest {
+export interface BankResults {
   mutants: readonly { mutant: Mutant; played: Played }[];
   /** The correct programs, including the reference. */
   variants: readonly { variant: Pick<Variant, "name" | "way">; played: Played }[];
@@ -48,7 +48,7 @@ function bothCells(a: Cell, b: Cell): Cell {
   return { ...a, ...sums, kill, fault: a.fault ?? b.fault };
 }
 
-export function tally({ scenarios, canaries, ...harvest }: Harvest, conditions: Conditions): Matrix {
+export function tally({ scenarios, canaries, ...harvest }: BankResults, conditions: Conditions): Matrix {
   const classic = new Set(scenarios.filter((each) => each.classic === true).map(nameOfTest));
   const mutants = harvest.mutants.map(({ mutant, played }) => mutantRow(mutant, played, classic));
   const variants = harvest.variants.map(({ variant: { name, way }, played: { runs, cpuMs, cells } }) => {
@@ -58,7 +58,7 @@ export function tally({ scenarios, canaries, ...harvest }: Harvest, conditions: 
   return {
     format: "raftlab/mutants/1",
     ...conditions,
-    exitCode: totals.faults > 0 ? 3 : isAsItShouldBe(totals) ? 0 : 1,
+    exitCode: totals.faults > 0 ? 3 : isClean(totals) ? 0 : 1,
     totals,
     mutants,
     variants,
@@ -67,7 +67,7 @@ export function tally({ scenarios, canaries, ...harvest }: Harvest, conditions: 
   };
 }
 
-function isAsItShouldBe({ survivors, seldom, falseAlarms, unknown }: Matrix["totals"]): boolean {
+function isClean({ survivors, seldom, falseAlarms, unknown }: Matrix["totals"]): boolean {
   return survivors.length === 0 && seldom.length === 0 && falseAlarms === 0 && unknown === 0;
 }
 

@@ -8,7 +8,7 @@ import type { Matrix } from "../matrix/matrix";
 import { aligned } from "../matrix/table";
 
 /** The number of a lab part's points that are split equally among its tests, so that simple tests are worth something too. */
-const SHARED_ALIKE = 50;
+const EQUAL_POINTS = 50;
 
 /** How far a test's points may differ from the formula. Points are integers, and some are a matter of judgment. */
 export const SLACK = 2;
@@ -38,7 +38,7 @@ export function pointsByRule(credits: Credits): Readonly<Record<string, number>>
     const own = Object.entries(credits).filter(([name]) => name.startsWith(`${lab}/`));
     const sum = own.reduce((total, [, credit]) => total + credit, 0);
     for (const [name, credit] of own) {
-      byRule[name] = SHARED_ALIKE / own.length + (sum === 0 ? 0 : ((100 - SHARED_ALIKE) * credit) / sum);
+      byRule[name] = EQUAL_POINTS / own.length + (sum === 0 ? 0 : ((100 - EQUAL_POINTS) * credit) / sum);
     }
   }
   return byRule;

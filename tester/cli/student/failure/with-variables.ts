@@ -33,7 +33,7 @@ export async function runWithVariables(
   if (before === undefined) return plain;
   const run = (edits: string, wanted?: typeof inspects): Promise<SuiteResult> =>
     runAgain({ ...chosen, run: { ...chosen.run, edits } }, impl, wanted, variables);
-  const edits = await editsAmongPrints(chosen.run.edits, trace, async (each) => (await run(each)).scenarios[0]?.trace);
+  const edits = await renumberedAudits(chosen.run.edits, trace, async (each) => (await run(each)).scenarios[0]?.trace);
   const suite = await run(edits, inspects);
   const after = suite.scenarios[0]?.shown;
   if (after === undefined) return suite;
@@ -44,7 +44,7 @@ export async function runWithVariables(
 }
 
 /** Renumbers a token's audits. An audit refers to an event by number, and extra log lines shift those numbers. */
-async function editsAmongPrints(
+async function renumberedAudits(
   edits: string,
   trace: string | undefined,
   traceWith: (edits: string) => Promise<string | undefined>,
@@ -52,13 +52,13 @@ async function editsAmongPrints(
   const all = parseEdits(edits);
   const moved: Edit[] = all.filter((edit) => !isAudit(edit));
   for (const audit of all.filter(isAudit).sort((a, b) => a.n - b.n)) {
-    const count = withoutPrints(trace).filter(({ n }) => n <= audit.n).length;
-    const n = withoutPrints(await traceWith(printEdits(moved)))[count - 1]?.n ?? audit.n;
+    const count = withoutLogs(trace).filter(({ n }) => n <= audit.n).length;
+    const n = withoutLogs(await traceWith(printEdits(moved)))[count - 1]?.n ?? audit.n;
     moved.push({ ...audit, n });
   }
   return printEdits(moved);
 }
 
-function withoutPrints(trace: string | undefined): TraceEvent[] {
+function withoutLogs(trace: string | undefined): TraceEvent[] {
   return trace === undefined ? [] : Trace.parse(trace).events.filter(({ kind }) => kind !== "log");
 }
