@@ -81,8 +81,8 @@ usage; 2 interrupted; 3 an error in raftlab or the machine.`;
 
 const HISTORY_EXIT_CODES = `
 Exit codes: 0 linearizable; 1 not linearizable, or bad usage; 2 unknown: the
-budget ran out, or the file is malformed; 3 an error in raftlab or the
-machine.`;
+budget ran out, or the file is unreadable, empty or malformed; 3 an error in
+raftlab or the machine.`;
 
 /** The commands for instructors. They are in a separate bundle (cli/instructor/instructors.ts), which handouts don't include. */
 const INSTRUCTORS = [

@@ -103,13 +103,14 @@ test("neither is one without operations, nor a file that isn't there", async () 
   expect(await raftlab(["check-history", empty])).toMatchObject({
     code: 2,
     stdout: "",
-    stderr: expect.stringContaining(`${empty} contains no client operations.\n`),
+    stderr: expect.stringContaining(`${empty} contains no client operations.\nUnknown: the history is empty, so`),
   });
   const trace = file([`{"n":0,"atUs":0,"kind":"run","servers":3}`]);
   expect((await raftlab(["check-history", trace])).stderr).toContain(`${trace} contains no client operations.\n`);
   const { code, stderr } = await raftlab(["check-history", "nowhere"]);
   expect(code).toBe(2);
   expect(stderr).toMatch(/^raftlab: nowhere can't be read: there is no such file\./);
+  expect(stderr).toContain("\nUnknown: the file can't be read, so it was not checked.\n");
 });
 
 test("only the first of many lines are told", async () => {

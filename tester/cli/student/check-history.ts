@@ -41,9 +41,9 @@ export function checkHistory(file: string, options: CheckHistoryOptions): number
   const budget = { ...BUDGET, steps: options.budget === undefined ? BUDGET.steps : stepsOf(options.budget) };
   const name = file === "-" ? "standard input" : file;
   const history = historyIn(file, name, model);
-  if (history instanceof FileError) return reportMalformed(name, [history.message], options);
-  const malformed = problemsIn(name, history);
-  if (malformed.length > 0) return reportMalformed(name, malformed, options, history);
+  if (history instanceof FileError) return reportUnchecked(name, [history.message], options);
+  const reasons = problemsIn(name, history);
+  if (reasons.length > 0) return reportUnchecked(name, reasons, options, history);
   const report = judgedHistory(name, history, budget);
   const isDrawn = isDrawable(report);
   if (options.html !== undefined && isDrawn) writeAsked(options.html, historyPage(report, pageParts("history-page")));
@@ -99,21 +99,27 @@ function problemsIn(name: string, { problems, operations, failed }: ParsedHistor
   return sentences;
 }
 
-function reportMalformed(
+/** Reports a history that can't be checked. `history` is absent if the file can't be read. */
+function reportUnchecked(
   file: string,
   sentences: string[],
   { json }: CheckHistoryOptions,
   history?: ParsedHistory,
 ): number {
   for (const sentence of sentences) sayAside(line`raftlab: ${shown(sentence)}`);
-  const results = malformedResults(file, sentences, history);
+  const results = uncheckedResults(file, sentences, history);
   sayAside(shown(results.headline));
   if (json !== undefined) writeJson(json, results);
   return EXIT.unknown;
 }
 
-function malformedResults(file: string, sentences: string[], history?: ParsedHistory): HistoryResults {
-  const headline = "Unknown: the history is malformed, so it was not checked.";
+function whyUnchecked(history: ParsedHistory | undefined): string {
+  if (history === undefined) return "the file can't be read";
+  return history.problems.length === 0 ? "the history is empty" : "the history is malformed";
+}
+
+function uncheckedResults(file: string, sentences: string[], history?: ParsedHistory): HistoryResults {
+  const headline = `Unknown: ${whyUnchecked(history)}, so it was not checked.`;
   const results = {
     file,
     model: history?.hasModel ? history.name : "auto",
@@ -129,8 +135,8 @@ function malformedResults(file: string, sentences: string[], history?: ParsedHis
 export function historyResults(file: string | Uint8Array, model: string, steps = BUDGET.steps): HistoryResults {
   const [name, bytes] = typeof file === "string" ? [file, readFileUpTo(file, FILE_MOST)] : ["the history", file];
   const history = parsed(bytes, modelOf(model));
-  const malformed = problemsIn(name, history);
-  if (malformed.length > 0) return malformedResults(name, malformed, history);
+  const reasons = problemsIn(name, history);
+  if (reasons.length > 0) return uncheckedResults(name, reasons, history);
   return resultsOf(judgedHistory(name, history, { ...BUDGET, steps }));
 }
 
