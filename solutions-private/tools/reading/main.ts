@@ -13,10 +13,12 @@ import { say } from "../commands";
 import { ANIMATED, FAILURES, MESSAGES, PAGE, pictureFile, WINDOW } from "./failures";
 import { animationOf, IMPL, messageOf, play } from "./play";
 
+/** Returns a PNG of the run's timeline at the failure's cause. */
 async function screenshotOf({ outcome, trace, states }: RunReply, browser: Browser): Promise<Buffer> {
   const page = await browser.newPage({ viewport: WINDOW, colorScheme: "light" });
   await page.setContent(pageOfRun(withAccount({ shown: outcome, trace, states }), IMPL, pageParts("timeline-page"))!);
   await page.waitForSelector("body[data-ready] .cv .server");
+  await page.keyboard.press("c");
   await page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))");
   return page.screenshot().finally(() => page.close());
 }

@@ -7,11 +7,13 @@ import { box, clipped, text, widthOf, type Shape, type Sprite } from "./sprite";
 const PADDING_PX = 8;
 const ITEM = { topPx: 25, heightPx: 16, widthMinPx: 6, widthMaxPx: 24, sizePx: 11 };
 
-/** Returns a group's heading: `G1 owns 0-3, 7`. */
+/** Returns a group's heading. Items with numbers for names are called shards: `G1 owns shards 0-3, 7`. */
 export function captionOf({ name, owns }: Group): string {
   if (owns === undefined) return name;
-  const parts = owns.every((each) => /^\d+$/.test(each)) ? rangesOf(owns.map(Number)).map((r) => r.join("-")) : owns;
-  return `${name} owns ${parts.join(", ") || "nothing"}`;
+  if (owns.length === 0) return `${name} owns nothing`;
+  if (!owns.every((each) => /^\d+$/.test(each))) return `${name} owns ${owns.join(", ")}`;
+  const ranges = rangesOf(owns.map(Number)).map((range) => range.join("-"));
+  return `${name} owns ${owns.length === 1 ? "shard" : "shards"} ${ranges.join(", ")}`;
 }
 
 export function frameSprites(frames: readonly Frame[]): Sprite[] {
@@ -25,7 +27,8 @@ export function frameSprites(frames: readonly Frame[]): Sprite[] {
       text("heading", PADDING_PX, 14, clipped(label, 13, innerPx)),
       ...itemShapes(items, group.owns, innerPx),
     ];
-    return { key: `group ${group.name}`, x, y, className: "group", shapes, label };
+    const covers = [{ x: 0, y: 0, width, height: ITEM.topPx + ITEM.heightPx }];
+    return { key: `group ${group.name}`, x, y, className: "group", shapes, label, covers };
   });
 }
 

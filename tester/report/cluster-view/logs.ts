@@ -93,8 +93,9 @@ export class GroupLogs {
       this.row(server, columns),
       ...(server.id === disk?.server ? [this.diskRow(columns)] : []),
     ]);
+    const covers = [{ x: left - x, y: 0, width, height: this.height }];
     return [
-      { key: `indices ${servers[0]?.id}`, x, y, className: "entries", shapes: [heading, ...head] },
+      { key: `indices ${servers[0]?.id}`, x, y, className: "entries", shapes: [heading, ...head], covers },
       ...rows.map((row, i) => ({ ...row, x, y: y + HEAD_PX + i * ROW_PX })),
     ];
   }

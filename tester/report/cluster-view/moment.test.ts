@@ -124,7 +124,7 @@ test("each group has a ring of its own, its own majority, and a caption with wha
   ];
   const film = Film.of([{ ...run.events[0], facts: { groups } } as TraceEvent, ...run.events.slice(1)]);
   const moment = at(film);
-  expect(moment.groups.map(captionOf)).toEqual(["store", "G1 owns 0-2, 5", "G2 owns nothing"]);
+  expect(moment.groups.map(captionOf)).toEqual(["store", "G1 owns shards 0-2, 5", "G2 owns nothing"]);
   expect(moment.servers[0]).toMatchObject({ title: "server", term: undefined });
   expect(moment.servers.filter(({ reach }) => reach !== "majority")).toEqual([]);
   expect(

@@ -17,6 +17,11 @@ export interface Step {
   disk?: Disk | undefined;
 }
 
+/** Returns the index of a failure's first known or suspected cause, or of its violation if it has none. */
+export function causeOf(story: readonly Step[]): number {
+  return story.findIndex(({ kind }) => kind !== "event");
+}
+
 /** The length of the lead-in before each step of a story, in screen time. */
 const LEAD_IN_MS = 2 * FLIGHT_MS;
 /** A step stays on the screen long enough to be read. */

@@ -2,10 +2,11 @@
 import type { NodeId } from "../../engine/trace/event";
 import { RAFT_NUMBERS } from "../../engine/trace/numbers";
 import type { Film } from "./film";
+import { boxAround } from "./free-space";
 import { CLERK, type Layout, type Seat } from "./layout";
 import { CRASHED, type ClerkLook, type Moment, type ServerLook } from "./moment";
 import { box, clipped, disc, hued, path, text, through, widthOf } from "./sprite";
-import type { Emphasis, Point, Shape, Sprite } from "./sprite";
+import type { Emphasis, Point, Shape, Sprite, Target } from "./sprite";
 
 /** The distance from a server's edge to its countdown, and to its highlight. */
 export const COUNTDOWN_PX = 4;
@@ -34,16 +35,21 @@ export function serverSprite(film: Film, server: ServerLook, seat: Seat): Sprite
   const inFull = term === undefined ? "" : `${word} ${term}`;
   const inDisc = widthOf(inFull, 11) <= 2 * r - 8 ? inFull : clipped(`${word[0]}${term}`, 11, 1.8 * r);
   const [near, far] = [r + 21, r + 35];
+  const [heading, shortNote] = [headingOf(server), clipped(note, 11, 110)];
   const shapes: Shape[] = [
     disc("body", r),
     text("name", 0, inFull === "" ? 0 : -6, film.name(id)),
     text("term", 0, 10, inDisc),
-    text("title", shift, side * (side < 0 && note !== "" ? far : near), headingOf(server)),
-    text("note", shift, side * (side < 0 ? near : far), clipped(note, 11, 110)),
+    text("title", shift, side * (side < 0 && note !== "" ? far : near), heading),
+    text("note", shift, side * (side < 0 ? near : far), shortNote),
   ];
   const className = `server ${isUp ? role : "down"} ${hued(term)}${reach !== "majority" || isPaused ? " apart" : ""}`;
   const label = [film.name(id), title, inFull, note].filter(Boolean).join(", ");
-  return { key: `server ${id}`, x, y, className, shapes, target: { kind: "server", id }, label };
+  const covers = [
+    boxAround({ x: 0, y: 0 }, 2 * (r + COUNTDOWN_PX)),
+    boxAround({ x: shift, y: (side * (near + far)) / 2 }, Math.max(widthOf(heading, 14), widthOf(shortNote, 12)), 30),
+  ];
+  return { key: `server ${id}`, x, y, className, shapes, target: { kind: "server", id }, label, covers };
 }
 
 export function haloSprite(id: NodeId, { x, y, r }: Seat, emphasis: Emphasis | undefined): Sprite[] {
@@ -78,7 +84,9 @@ export function linkSprites(film: Film, { groups, isOpen }: Moment, { seats }: L
     const [nameA, nameB] = [film.name(a), film.name(b)];
     const how = there === back ? (there ? "" : ", cut") : `, cut from ${there ? nameB : nameA}`;
     const [className, label] = [there && back ? "link" : "link cut", `link between ${nameA} and ${nameB}${how}`];
-    return { key: `link ${a} ${b}`, x: 0, y: 0, className, shapes, target: { kind: "link", between: [a, b] }, label };
+    const covers = there && back ? [] : [boxAround(along(from, to, 0.5), 14)];
+    const target: Target = { kind: "link", between: [a, b] };
+    return { key: `link ${a} ${b}`, x: 0, y: 0, className, shapes, target, label, covers };
   });
 }
 
@@ -138,5 +146,6 @@ export function clerkSprite(
     result === undefined ? "clerk open" : "clerk",
     `${name}: ${call}${ending || ` ${status}`}`,
   ];
-  return { key: `clerk ${id}`, x, y, className, shapes, target: { kind: "clerk", id }, label };
+  const covers = [{ x: left, y: top, width, height: CLERK.heightPx }];
+  return { key: `clerk ${id}`, x, y, className, shapes, target: { kind: "clerk", id }, label, covers };
 }

@@ -59,8 +59,24 @@ describe("a run with groups", () => {
 
   test("a frame shows all items in order, and fills its own", () => {
     const frame = drawn(film, 630).get("group A")!;
-    expect(textsOf(frame)).toEqual(["A owns 0, 10", "0", "2", "10"]);
+    expect(textsOf(frame)).toEqual(["A owns shards 0, 10", "0", "2", "10"]);
     expect(textsOf(frame, "item owned")).toEqual(["0", "10"]);
+  });
+
+  test.each([
+    [6, 6, 6],
+    [12, 12, 0],
+    [40, 0, 0],
+  ])("on a phone, %i shards get %i cells and %i labels, and the heading always names them", (count, cells, labels) => {
+    const owns = { A: Array.from({ length: count }, (_, shard) => String(shard)) };
+    const frame = drawn(Film.of([film.events[0], { n: 1, atUs: 0, kind: "step", text: "", owns }]), 376).get(
+      "group A",
+    )!;
+    expect(frame.shapes.filter(([tag, { class: name }]) => tag === "rect" && name === "item owned")).toHaveLength(
+      cells,
+    );
+    expect(textsOf(frame, "item owned")).toHaveLength(labels);
+    expect(textsOf(frame, "heading")).toEqual([`A owns shards 0-${count - 1}`]);
   });
 
   test("the failing group is in the first row", () => {
@@ -88,6 +104,28 @@ describe("a run with groups", () => {
     expect(shown(7)).toEqual([0, 7, 8, 9, 10, 11]);
     expect([shown(12), shown(3, [])]).toEqual([nodes, nodes]);
   });
+});
+
+test.each([3, 5, 7])("among %i servers, every highlighted message has a label that covers no server", (servers) => {
+  const run = new Run(servers);
+  const ids = [...Array(servers).keys()];
+  const args = { term: 1, prevLogIndex: 0, prevLogTerm: 0, entries: [{ term: 1, command: 1 }], leaderCommit: 0 };
+  run.add({ kind: "start", server: 0, command: "1" });
+  for (const from of ids) for (const to of ids) if (from !== to) run.send(from, to, "Raft.appendEntries", args);
+  const film = Film.of(run.events);
+  for (const { n: place } of film.events.filter(({ kind }) => kind === "send")) {
+    for (const width of [376, 630]) {
+      const sprites = drawn(film, width, { place, text: "", kind: "event" });
+      const label = sprites.get(`label ${place}`)!;
+      const size = label.shapes[0][1] as { width: number; height: number };
+      const covered = ids.filter((id) => {
+        const { x, y, shapes } = sprites.get(`server ${id}`)!;
+        const dx = Math.max(0, label.x - x, x - label.x - size.width);
+        return Math.hypot(dx, Math.max(0, label.y - y, y - label.y - size.height)) < Number(shapes[0][1].r);
+      });
+      expect(covered).toEqual([]);
+    }
+  }
 });
 
 test("a leader that is cut off is drawn as a leader", () => {

@@ -49,7 +49,6 @@ export function sceneOf(
   const layout = new Layout({ groups, clerks: moment.clerks.length, logsPx, featured }, width);
   const { seats, desks, deskPx, more } = layout;
   const clerks = seatedClerks(moment, layout, [...(emphasis?.nodes ?? []), ...featured]);
-  const traffic = new Traffic(film, spotsOf(layout, clerks)).draw(moment.messages, emphasis);
   const seated = servers.filter(({ id }) => seats.has(id));
   const below = [...layout.logs].flatMap(([group, area]) => logs.get(group)!.sprites(area));
   below.push(...clerks.map((clerk, i) => clerkSprite(film, clerk, { ...desks[i], width: deskPx }, emphasis)));
@@ -64,12 +63,11 @@ export function sceneOf(
     below,
     seated.flatMap((server) => countdownSprite(film, server, seats.get(server.id)!)),
     seated.map((server) => serverSprite(film, server, seats.get(server.id)!)),
-    // Draw arrows on top: one that passed behind a server would seem to start there.
-    traffic.routes,
-    traffic.messages,
-    traffic.labels,
   ];
-  return { width, height: layout.height + 2, layers };
+  const size = { width, height: layout.height + 2 };
+  const traffic = new Traffic(film, spotsOf(layout, clerks), size, layers.flat()).draw(moment.messages, emphasis);
+  // Draw arrows on top: one that passed behind a server would seem to start there.
+  return { ...size, layers: [...layers, traffic.routes, traffic.messages, traffic.labels] };
 }
 
 /** Returns the points at which each node's messages start and end. */

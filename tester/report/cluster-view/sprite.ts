@@ -4,6 +4,7 @@ import { shownLine } from "../../base/text/shown";
 import type { NodeId } from "../../engine/trace/event";
 import { hueOf } from "./colours";
 import type { Timer } from "./film";
+import type { Box } from "./free-space";
 import type { Message } from "./messages";
 
 export interface Point {
@@ -33,6 +34,8 @@ export interface Sprite extends Point {
   target?: Target;
   /** The tooltip and the accessible name. */
   label?: string;
+  /** The areas that a message's label must not cover, relative to the sprite's position. */
+  covers?: Box[];
 }
 
 /** The parts of the picture to highlight. */

@@ -1,6 +1,7 @@
 /** Draws the messages in flight and their labels. */
 import type { NodeId } from "../../engine/trace/event";
 import type { Film, Flight } from "./film";
+import { boxAround, FreeSpace, type Box } from "./free-space";
 import type { MessageLook } from "./moment";
 import { along } from "./ring";
 import { box, clipped, disc, hued, path, rounded, text, through, widthOf } from "./sprite";
@@ -13,7 +14,10 @@ const LABELS_MAX = 6;
 const ASIDE_PX = 5;
 /** The fraction of its path that a lost message covers. */
 const LOST_PART = 0.5;
-const LABEL = { heightPx: 18, widthMaxPx: 170, parts: [0.5, 0.35, 0.65] };
+/** A label tries these maximum widths of its text, and these fractions of its message's path, in order. */
+const LABEL = { heightPx: 18, widthsPx: [170, 110, 70], parts: [0.5, 0.35, 0.65, 0.2, 0.8] };
+/** The possible gaps between a path and a label beside it. Only the highlighted message's label uses more than the first. */
+const GAPS_PX = [6, 20, 34, 48];
 
 /** A node's position, and the distance from it at which its messages start. */
 export type Spot = Point & { clearPx: number };
@@ -24,13 +28,19 @@ export class Traffic {
   readonly routes: Sprite[] = [];
   readonly messages: Sprite[] = [];
   readonly labels: Sprite[] = [];
-  /** The centers and widths of the labels that are already placed. */
-  private readonly taken: (Point & { width: number })[] = [];
+  private readonly space: FreeSpace;
 
   constructor(
     private readonly film: Film,
     private readonly spots: ReadonlyMap<NodeId, Spot>,
-  ) {}
+    private readonly size: Pick<Box, "width" | "height">,
+    beneath: readonly Sprite[],
+  ) {
+    const covered = beneath.flatMap(({ x, y, covers = [] }) =>
+      covers.map((area) => ({ ...area, x: x + area.x, y: y + area.y })),
+    );
+    this.space = new FreeSpace(covered);
+  }
 
   draw(messages: readonly MessageLook[], emphasis: Emphasis | undefined): this {
     const meant = emphasis?.messageAt === undefined ? undefined : this.film.flightAt(emphasis.messageAt);
@@ -41,8 +51,8 @@ export class Traffic {
       const sprite = this.message(look, way);
       if (meant !== undefined && meant !== look.flight && !look.isHeld) sprite.className += " aside";
       this.messages.push(sprite);
-      if (meant === undefined && this.taken.length < LABELS_MAX && this.isWorthWords(look)) {
-        this.label(look.flight, way, "label");
+      if (meant === undefined && this.labels.length < LABELS_MAX && this.isWorthWords(look)) {
+        this.label(look.flight, way, "label", GAPS_PX.slice(0, 1));
       }
     }
     return this;
@@ -100,29 +110,40 @@ export class Traffic {
     const head = `${through(to, along(from, to, back, 5), along(from, to, back, -5))}z`;
     const shapes = [path("shaft", through(from, along(from, to, back))), path("head", head)];
     this.routes.push({ key: "route", x: 0, y: 0, className: isBad ? "route bad" : "route", shapes });
-    this.label(flight, way, isBad ? "label meant bad" : "label meant");
+    this.label(flight, way, isBad ? "label meant bad" : "label meant", GAPS_PX);
   }
 
   /** Adds a label, which stays in place while its message moves. The label is omitted if there is no room. */
-  private label(flight: Flight, [from, to]: Way, className: string): void {
+  private label(flight: Flight, way: Way, className: string, gapsPx: readonly number[]): void {
     // A clerk's box already shows its operation and the result.
     if (Math.max(flight.message.from, flight.message.to) >= this.film.servers) return;
-    const { heightPx, widthMaxPx } = LABEL;
-    // A cut link's symbol occupies its middle.
-    const parts = flight.message.lost === "cut" ? [0.22] : LABEL.parts;
-    const words = clipped(this.film.wordsOf(flight).label, 11, widthMaxPx);
-    if (words === "…") return;
-    const width = widthOf(words, 11) + 12;
-    // On a short link, the label goes beside the arrow so that it doesn't cover it.
-    const isShort = Math.abs(to.x - from.x) < width + 30 && Math.abs(to.y - from.y) < 60;
-    const isFree = ({ x, y }: Point): boolean =>
-      this.taken.every((other) => Math.abs(other.y - y) > heightPx || 2 * Math.abs(other.x - x) > other.width + width);
-    const spot = parts.map((part) => along(from, to, part, isShort ? 16 : 0)).find(isFree);
-    if (spot === undefined) return;
-    this.taken.push({ ...spot, width });
-    const shapes = [box("body", -width / 2, -heightPx / 2, width, heightPx, 9), text("", 0, 0, words)];
-    this.labels.push({ key: `label ${flight.key}`, x: rounded(spot.x), y: rounded(spot.y), className, shapes });
+    const { size } = this;
+    const forms = LABEL.widthsPx.map((widthPx) => clipped(this.film.wordsOf(flight).label, 11, widthPx));
+    const found = this.space.claim(
+      ...forms
+        .filter((words) => words !== "…")
+        .flatMap((words) => boxesAlong(way, widthOf(words, 11) + 12, gapsPx).map((area) => ({ ...area, words })))
+        .filter(({ x, y, width, height }) => x >= 0 && y >= 0 && x + width <= size.width && y + height <= size.height),
+    );
+    if (found === undefined) return;
+    const { x, y, width, height, words } = found;
+    const shapes = [box("body", 0, 0, width, height, 9), text("", width / 2, height / 2, words)];
+    this.labels.push({ key: `label ${flight.key}`, x: rounded(x), y: rounded(y), className, shapes });
   }
+}
+
+/** Returns the possible positions of a label, best first: on its message's path, and then beside it. */
+function boxesAlong([from, to]: Way, width: number, gapsPx: readonly number[]): Box[] {
+  const { heightPx, parts } = LABEL;
+  const [dx, dy] = [Math.abs(to.x - from.x), Math.abs(to.y - from.y)];
+  // At this distance from the path, a corner of the label just touches it.
+  const touchPx = (dy * width + dx * heightPx) / (2 * Math.hypot(dx, dy));
+  const beside = gapsPx.flatMap((gapPx) => [touchPx + gapPx, -touchPx - gapPx]);
+  // On a short path, the label would hide the whole arrow.
+  const isShort = dx < width + 30 && dy < 60;
+  return (isShort ? beside : [0, ...beside]).flatMap((asidePx) =>
+    parts.map((part) => boxAround(along(from, to, part, asidePx), width, heightPx)),
+  );
 }
 
 export const LOST: Shape[] = [path("lost", "M-4 -4L4 4M-4 4L4 -4")];

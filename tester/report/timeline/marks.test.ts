@@ -18,7 +18,7 @@ function storyOf({ events }: Run, violation: Partial<Violation>, cause?: Partial
   const rule = { rule: "a-rule", words: "a rule", source: "", servers: [1], n, atUs, what: "S1 errs" };
   const diagnosis = { broken: cause ? [{ ...rule, ...cause }] : [], story, waiting: [], hidden: [], readAgain: "" };
   const steps = stepsOf(timelineReport({ account: accountOf(outcome, diagnosis), events, impl: "starter" }).data);
-  return { steps, texts: steps.map(({ text }) => text), opening: steps[openingOf(steps)] };
+  return { steps, texts: steps.map(({ text }) => text), opening: steps[openingOf(steps, events)] };
 }
 
 function timedOut(demand: DemandName = "agreement"): { run: Run; last: number } {
@@ -59,7 +59,8 @@ test("a long story keeps ten steps, with the cause and the event that the last o
     text: "tester",
   }));
   run.add({ kind: "apply", server: 0, index: 1, command: '"b"' });
-  const { texts } = storyOf(run, { servers: [2, 0], expected: '"a"' }, { n: 4 }, lines);
+  const { texts, opening } = storyOf(run, { servers: [2, 0], expected: '"a"' }, { n: 4 }, lines);
+  expect(opening.kind).toBe("violation");
   expect(texts).toHaveLength(10);
   expect(texts.slice(0, 3)).toEqual(["S1 errs", 'S2 applies index 1: "a"', "S1 is cut off"]);
   expect(texts.at(-1)).toBe('S0 applies index 1: "b". Expected: "a"');

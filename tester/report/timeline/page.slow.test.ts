@@ -150,22 +150,36 @@ if (!hasChromium) {
     await page.close();
   });
 
-  test("on a phone, the timeline hides lanes that don't fit, says so, and cuts no word", async () => {
+  test("on a phone, the timeline hides lanes that don't fit, says so, and neither cuts nor covers a word", async () => {
     const page = await browser.newPage({ viewport: { width: 400, height: 850 } });
     await page.addInitScript(`{
-      const { prototype } = CanvasRenderingContext2D, { fillText } = prototype;
-      window.texts = new Set();
-      prototype.fillText = function (text, ...rest) { texts.add(text); fillText.call(this, text, ...rest); };
+      const { prototype } = CanvasRenderingContext2D, { fillText, setTransform } = prototype;
+      prototype.setTransform = function (...all) {
+        if (this.canvas.id === "canvas") window.texts = [];
+        setTransform.apply(this, all);
+      };
+      prototype.fillText = function (text, x, y) {
+        const { actualBoundingBoxLeft: left, actualBoundingBoxRight: right } = this.measureText(text);
+        if (this.canvas.id === "canvas") texts.push({ text, y, left: x - left, right: x + right });
+        fillText.call(this, text, x, y);
+      };
     }`);
     await page.goto(pathToFileURL(written(500, 7)).href);
     await page.waitForSelector("body[data-ready] .cv .server");
     expect(await page.locator("#heads span").count()).toBe(5);
     await page.getByRole("button", { name: "Show all 7 lanes" }).click();
     expect(await page.locator("#heads span").count()).toBe(7);
-    await nextFrame(page);
-    const texts = await page.evaluate<string[]>("[...texts]");
-    expect(texts).toContain("heartbeat t1");
-    expect(texts.filter((text) => /\w…/.test(text))).toEqual([]);
+    for (const key of ["v", "-", "t"]) {
+      await page.keyboard.press(key);
+      await nextFrame(page);
+      const texts = await page.evaluate<{ text: string; y: number; left: number; right: number }[]>("texts");
+      if (key === "v") expect(texts.map(({ text }) => text)).toContain("heartbeat t1");
+      expect(texts.filter(({ text }) => /\w…/.test(text))).toEqual([]);
+      const covered = texts.filter((a) =>
+        texts.some((b) => a !== b && Math.abs(a.y - b.y) < 11 && a.left < b.right && b.left < a.right),
+      );
+      expect(covered).toEqual([]);
+    }
     await page.close();
   });
 
@@ -177,6 +191,22 @@ if (!hasChromium) {
     await page.getByRole("button", { name: "This event" }).click();
     expect(await page.locator(".ran .rare td").allTextContents()).toEqual(["21", "true*", "if (this.ticks === 3) {"]);
     expect(await page.locator(".ran").textContent()).toContain('this.forgot = "<b>"');
+    await page.close();
+  });
+
+  test("the cause is one click away from the violation", async () => {
+    const { events } = longRun(200, 3);
+    const { n, atUs } = events[events.length - 1];
+    const outcome = { ...FAILED, violation: { ...VIOLATION, n, atUs }, stats: { ...FAILED.stats, servers: 3 } };
+    const broken = [{ rule: "a-rule", words: "a rule", source: "", servers: [1], n: 9, atUs: 0, what: "S1 errs" }];
+    const account = accountOf(outcome, { broken, story: [], waiting: [], hidden: [], readAgain: "" });
+    const file = join(folder, "cause.html");
+    writeFileSync(file, timelinePage(timelineReport({ account, events, impl: "starter" }), pageParts("timeline-page")));
+    const page = await open(file);
+    expect(await page.locator(".cv-heading").textContent()).toBe("✕ Broken law");
+    await page.getByRole("button", { name: "▲ Cause" }).click();
+    await nextFrame(page);
+    expect(await page.locator(".cv-sentence").textContent()).toBe("S1 errs");
     await page.close();
   });
 
@@ -192,9 +222,10 @@ if (!hasChromium) {
 
     test("nothing keeps anybody from it", async () => expect(await graveFaults(page)).toEqual([]));
 
-    test("without a known cause it opens at the violation, and its title says what happened", async () => {
+    test("it opens at the violation, and its title says what happened", async () => {
       expect(await page.locator("h1").textContent()).toBe(`✕ ${VIOLATION.what}`);
       expect(await page.locator(".cv-heading").textContent()).toBe("✕ Broken law");
+      expect(await page.getByRole("button", { name: "▲ Cause" }).count()).toBe(0);
       expect(await page.locator("#story [aria-current]").textContent()).toContain(VIOLATION.expected);
     });
 

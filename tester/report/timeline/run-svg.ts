@@ -1,8 +1,9 @@
 /** Exports a run as an animated SVG, which plays the story of its failure or the events between two times. */
 import { animatedSvg } from "../cluster-view/animated-svg";
 import { Film } from "../cluster-view/film";
+import { causeOf } from "../cluster-view/player";
 import { timelineReport, type Drawn } from "./page-content";
-import { openingOf, stepsOf } from "./steps";
+import { stepsOf } from "./steps";
 
 /** Virtual times in µs. If either is given, even a failed run is played event by event. */
 export interface Between {
@@ -17,7 +18,7 @@ export function svgOfRun(drawn: Drawn, { fromUs, untilUs }: Between = {}): { svg
   const film = new Film(data.protocol, data.servers).append(events, data.states);
   const story = (fromUs ?? untilUs) === undefined ? stepsOf(data) : [];
   const title = `${token}: ${headline}`;
-  if (story.length > 0) return { svg: animatedSvg(film, { title, story, still: openingOf(story) }).svg };
+  if (story.length > 0) return { svg: animatedSvg(film, { title, story, still: causeOf(story) }).svg };
   const before = (us: number): number => Math.max(0, events.filter(({ atUs }) => atUs <= us).length - 1);
   const until = before(untilUs ?? Infinity);
   const { svg, reached } = animatedSvg(film, {

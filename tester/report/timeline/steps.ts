@@ -1,5 +1,6 @@
 /** Turns the marks of a failed run into the story that the cluster view plays. */
-import type { Step } from "../cluster-view/player";
+import type { TraceEvent } from "../../engine/trace/event";
+import { causeOf, type Step } from "../cluster-view/player";
 import { isBad, STORY_MAX, type Mark, type MarkKind, type TimelineData } from "./timeline-data";
 
 const KINDS: Readonly<Record<MarkKind, Step["kind"]>> = {
@@ -25,7 +26,12 @@ export function stepsOf({ marks, omitted, events }: TimelineData): (Step & { mar
   }));
 }
 
-/** Returns the index of the step at which the page opens: the cause, or else the violation. */
-export function openingOf(steps: readonly Step[]): number {
-  return steps.findIndex(({ kind }) => kind !== "event");
+/**
+ * Returns the index of the step at which the page opens. That is the violation, which the headline describes. A run that
+ * timed out or exceeded a limit has nothing to show at its end, so its page opens at the cause.
+ */
+export function openingOf(steps: readonly Step[], events: readonly TraceEvent[]): number {
+  const violation = steps.findIndex(({ kind }) => kind === "violation");
+  const { kind } = events[steps[violation].place];
+  return kind === "unmet" || kind === "overrun" ? causeOf(steps) : violation;
 }

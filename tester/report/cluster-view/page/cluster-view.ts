@@ -63,7 +63,7 @@ export class ClusterView {
   /** Shows another film, paused at its first event. */
   load(film: Film, story: readonly Step[] = []): void {
     this.player = new Player(film, story);
-    this.controls.fit(story);
+    this.controls.load(story);
     this.legend.replaceChildren();
     this.place = 0;
     this.redraw();

@@ -3,7 +3,7 @@ import { shownLines } from "../../../base/text/shown";
 import { secondsOf } from "../../../engine/trace/event";
 import { button, element } from "../../element";
 import { latestNews, turnCaption } from "../captions";
-import type { Player, Step } from "../player";
+import { causeOf, type Player, type Step } from "../player";
 import { headingOf } from "../step-words";
 import { svgElement } from "./stage";
 
@@ -23,6 +23,7 @@ export interface Commands {
   toggle(mode: "run" | "story"): void;
   stepTurn(direction: 1 | -1): void;
   stepStory(direction: 1 | -1): void;
+  goToStep(step: number): void;
   seek(place: number): void;
 }
 
@@ -52,15 +53,19 @@ export class Controls {
   private readonly heading = element("span", "cv-heading");
   private readonly sentence = element("p", "cv-sentence");
   private readonly storyButtons = element("span", "cv-story");
+  private readonly toCause: HTMLElement;
   private readonly playStory: HTMLElement;
   private readonly play: HTMLElement;
   private readonly slider = Object.assign(document.createElement("input"), { type: "range", min: "0" });
   private readonly clock = element("span", "cv-clock");
   private readonly speeds = document.createElement("select");
+  private cause = -1;
 
   constructor(commands: Commands) {
+    this.toCause = button("▲ Cause", () => commands.goToStep(this.cause));
     this.playStory = iconButton("play", "Play key events", () => commands.toggle("story"), "cv-worded");
     this.storyButtons.append(
+      this.toCause,
       iconButton("previous", "Previous key event", () => commands.stepStory(-1)),
       iconButton("next", "Next key event", () => commands.stepStory(1)),
       this.playStory,
@@ -80,8 +85,10 @@ export class Controls {
     return Number(this.speeds.value);
   }
 
-  /** Reserves space for a story's longest caption, so that the picture never moves. */
-  fit(story: readonly Step[]): void {
+  load(story: readonly Step[]): void {
+    this.cause = causeOf(story);
+    this.toCause.hidden = this.cause < 0 || story[this.cause].kind === "violation";
+    // Reserve space for the longest caption, so that the picture never moves.
     const longest = story.reduce((found, { text }) => (text.length > found.length ? text : found), "");
     this.caption.dataset.longest = shownLines(longest);
   }

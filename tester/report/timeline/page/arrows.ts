@@ -1,8 +1,9 @@
 import type { Palette } from "../../cluster-view/colours";
-import { fitting, LABEL_PX, line } from "./canvas";
+import type { FreeSpace } from "../../cluster-view/free-space";
+import { fitting, LABEL_PX, line, plate, SMALL_FONT } from "./canvas";
 import { isSameMessage, type Choice } from "./choice";
 import type { Flight, Run } from "./run";
-import { GUTTER_PX, type View } from "./view";
+import type { View } from "./view";
 
 /** The maximum number of messages to draw. If more are in view, they are sampled evenly. */
 const MOST = 2_500;
@@ -27,20 +28,28 @@ export class Arrows {
 
   draw(colours: Palette, { call: chosen }: Choice): void {
     const { pen, view } = this;
-    const { first, last } = view.turnsInView();
-    const visible = this.run
-      .flightsIn(first, last)
-      .filter((flight) => flight.from !== flight.to && view.isVisible(flight));
-    const step = Math.ceil(visible.length / MOST);
     const isReadable = view.rowPx >= WORDS_PX;
     pen.globalAlpha = isReadable ? 1 : Math.max(0.12, Math.min(0.7, view.rowPx / WORDS_PX));
-    const drawn = visible.filter((_, i) => i % step === 0);
-    for (const flight of drawn) this.arrow(flight, isSameMessage(flight, chosen), isReadable, colours);
+    for (const flight of this.inView()) this.arrow(flight, isSameMessage(flight, chosen), isReadable, colours);
     pen.globalAlpha = 1;
-    if (!isReadable) return;
+  }
+
+  /** Draws the labels for which there is room, starting with the selected message and those that are part of the failure. */
+  labels(colours: Palette, { call: chosen }: Choice, space: FreeSpace): void {
+    if (this.view.rowPx < WORDS_PX) return;
+    const flights = this.inView();
+    const important = flights.filter((flight) => isSameMessage(flight, chosen) || this.isBad(flight));
     // Many messages may still be in flight at the end, and their labels would all be in the last row.
-    const labeled = drawn.filter((each) => each.end !== undefined || isSameMessage(each, chosen) || this.isBad(each));
-    for (const flight of labeled) this.label(flight, colours);
+    const others = flights.filter((flight) => flight.end !== undefined && !important.includes(flight));
+    for (const flight of [...important, ...others]) this.label(flight, colours, space);
+  }
+
+  private inView(): Flight[] {
+    const { run, view } = this;
+    const { first, last } = view.turnsInView();
+    const visible = run.flightsIn(first, last).filter((flight) => flight.from !== flight.to && view.isVisible(flight));
+    const step = Math.ceil(visible.length / MOST);
+    return visible.filter((_, i) => i % step === 0);
   }
 
   /** Whether sending this message is the cause of the failure, or the violation. */
@@ -107,28 +116,23 @@ export class Arrows {
   }
 
   /** Draws a message's label near the receiver, where each message has its own row. */
-  private label(flight: Flight, colours: Palette): void {
+  private label(flight: Flight, colours: Palette, space: FreeSpace): void {
     const { pen } = this;
     const at = this.lineOf(flight);
     if (at === undefined) return;
-    const { x1, y1, x2, y2 } = at;
+    const { x1, x2, y2 } = at;
     const { lost, copy } = flight;
     const label = this.run.label(flight);
     const text = (lost === undefined ? label : `${label} ${lost}`) + (copy === 0 ? "" : " (copy)");
     // A label may be longer than its arrow, because the upper half of the row is otherwise empty.
     const room = Math.max(LABEL_PX, Math.abs(x2 - x1) - 22);
-    pen.font = "11px system-ui, sans-serif";
+    pen.font = SMALL_FONT;
     const shown = fitting(pen, text, room);
     if (shown === "") return;
-    const wide = pen.measureText(shown).width;
-    const isRightward = x2 > x1;
-    const middle = this.view.keptInView(x2, x2 - wide / 2 + (isRightward ? -1 : 1) * (14 + wide / 2), wide) + wide / 2;
-    const slope = (y2 - y1) / (x2 - x1);
-    // The label goes above the line, in the upper half of the receiver's row. The lower half is for the receiver's notes.
-    const y = Math.max(y2 + Math.min(0, slope * (middle - x2)) - 7, y2 - 12);
-    pen.fillStyle = colours.paper;
-    pen.fillRect(Math.max(GUTTER_PX, middle - wide / 2 - 2), y - 6, wide + 4, 12);
-    pen.fillStyle = lost === undefined ? colours.ink : colours.faint;
-    pen.fillText(shown, middle - wide / 2, y);
+    const width = pen.measureText(shown).width + 4;
+    const x = this.view.keptInView(x2, x2 > x1 ? x2 - 12 - width : x2 + 12, width);
+    // The lower half of a row is for the receiver's notes. A message that is still in flight uses the margin below the last row.
+    const box = space.claim({ x, y: flight.end === undefined ? y2 + 17 : y2 - 18, width, height: 12 });
+    if (box !== undefined) plate(pen, shown, box, lost === undefined ? colours.ink : colours.faint, colours.paper);
   }
 }

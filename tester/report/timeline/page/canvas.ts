@@ -2,8 +2,10 @@
 import { abridged } from "../../../base/text/abridged";
 import { shownLine } from "../../../base/text/shown";
 import { hueOf, type Palette } from "../../cluster-view/colours";
+import type { Box } from "../../cluster-view/free-space";
 
 export const FONT = "12px system-ui, sans-serif";
+export const SMALL_FONT = "11px system-ui, sans-serif";
 /** Below this row height, the timeline draws no text. */
 export const READABLE_PX = 13;
 /** A label may be this wide even if it then covers other lanes. */
@@ -14,6 +16,15 @@ export function line(pen: CanvasRenderingContext2D, x1: number, y1: number, x2: 
   pen.moveTo(x1, y1);
   pen.lineTo(x2, y2);
   pen.stroke();
+}
+
+/** Fills a box, and centers a text in it. */
+export function plate(pen: CanvasRenderingContext2D, text: string, box: Box, ink: string, ground: string): void {
+  const { x, y, width, height } = box;
+  pen.fillStyle = ground;
+  pen.fillRect(x, y, width, height);
+  pen.fillStyle = ink;
+  pen.fillText(text, x + (width - pen.measureText(text).width) / 2, y + height / 2);
 }
 
 export function colourOfTerm({ terms }: Palette, term: number | undefined): string {

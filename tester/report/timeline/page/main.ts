@@ -68,7 +68,7 @@ export class Timeline {
     this.controls();
     this.listen();
     this.resize();
-    if (run.steps.length > 0) this.cluster.goToStep(openingOf(run.steps));
+    if (run.steps.length > 0) this.cluster.goToStep(openingOf(run.steps, run.events));
     else
       this.choose({
         place: Math.max(

@@ -1,6 +1,6 @@
 import type { Palette } from "../../cluster-view/colours";
 import { isBad } from "../timeline-data";
-import { colourOfTerm } from "./canvas";
+import { colourOfTerm, SMALL_FONT } from "./canvas";
 import type { Run } from "./run";
 import { SIGNS } from "./remarks";
 import type { View } from "./view";
@@ -99,7 +99,7 @@ export class Overview {
 
   private marks(pen: CanvasRenderingContext2D, wide: number, scale: number, colours: Palette): void {
     const { run, view } = this;
-    pen.font = "11px system-ui, sans-serif";
+    pen.font = SMALL_FONT;
     pen.textBaseline = "middle";
     for (const mark of run.marks) {
       const { n, kind } = mark;

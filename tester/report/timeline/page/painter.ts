@@ -1,9 +1,10 @@
 import type { NodeId } from "../../../engine/trace/event";
 import type { Palette } from "../../cluster-view/colours";
+import { FreeSpace } from "../../cluster-view/free-space";
 import { QUIET_US } from "../rows";
 import type { ServerState } from "../../../explain/server-state";
 import { Arrows } from "./arrows";
-import { colourOfTerm, fitting, FONT, line, READABLE_PX } from "./canvas";
+import { colourOfTerm, fitting, FONT, line, plate, READABLE_PX, SMALL_FONT } from "./canvas";
 import type { Choice } from "./choice";
 import { Remarks } from "./remarks";
 import type { Operation, Run } from "./run";
@@ -40,17 +41,19 @@ export class Painter {
     pen.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
     pen.fillStyle = colours.paper;
     pen.fillRect(0, 0, view.widthPx, view.heightPx);
-    pen.font = FONT;
     pen.textBaseline = "middle";
     this.cursor(colours, choice);
     this.borders(colours);
     for (const node of view.lanes) this.lane(node, colours);
     for (const operation of this.run.operations) this.operation(operation, colours);
     this.remarks.marks(colours, "frames");
-    // Draw arrows after operations, so that their labels appear on top of the operations' boxes.
     this.arrows.draw(colours, choice);
-    this.remarks.draw(colours);
-    this.earlierOperations(colours);
+    // The most important text claims its space first. Text that would cover other text is left out.
+    const space = new FreeSpace();
+    this.remarks.banners(colours, space);
+    this.earlierOperations(colours, space);
+    this.remarks.turns(colours, space);
+    this.arrows.labels(colours, choice, space);
     this.instants(colours);
     this.remarks.marks(colours, "signs");
   }
@@ -164,29 +167,23 @@ export class Painter {
   }
 
   /** Labels the operations that started above the visible rows, at the top edge. Labels that would collide are stacked. */
-  private earlierOperations(colours: Palette): void {
+  private earlierOperations(colours: Palette, space: FreeSpace): void {
     const { pen, view, run } = this;
     if (view.rowPx < READABLE_PX) return;
     const earlier = run.operations.filter(({ fromTurn, toTurn }) => view.y(fromTurn) < 0 && view.y(toTurn) > 30);
-    const lineEnds = [0, 0, 0];
-    pen.font = "11px system-ui, sans-serif";
+    pen.font = SMALL_FONT;
+    pen.strokeStyle = colours.faint;
+    pen.lineWidth = 1;
     for (const { node, label } of earlier.sort((a, b) => a.node - b.node)) {
       const [x, text] = [view.x(node), fitting(pen, label, OPERATION_PX)];
       if (x === undefined || text === "") continue;
-      const wide = pen.measureText(text).width + 8;
-      const left = view.keptInView(x, x - wide / 2, wide);
-      const row = lineEnds.findIndex((end) => end < left);
-      if (row < 0) continue;
-      lineEnds[row] = left + wide;
-      pen.fillStyle = colours.panel;
-      pen.strokeStyle = colours.faint;
-      pen.lineWidth = 1;
-      pen.fillRect(left, 3 + 19 * row, wide, 16);
-      pen.strokeRect(left, 3 + 19 * row, wide, 16);
-      pen.fillStyle = colours.ink;
-      pen.fillText(text, left + 4, 11 + 19 * row);
+      const width = pen.measureText(text).width + 8;
+      const left = view.keptInView(x, x - width / 2, width);
+      const box = space.claim(...[3, 22, 41].map((y) => ({ x: left, y, width, height: 16 })));
+      if (box === undefined) continue;
+      plate(pen, text, box, colours.ink, colours.panel);
+      pen.strokeRect(box.x, box.y, width, box.height);
     }
-    pen.font = FONT;
   }
 
   /** Draws a line between the lanes of two groups. */
@@ -220,6 +217,7 @@ export class Painter {
       }
       if (atUs === lastUs || y - lastY < 16) continue;
       pen.fillStyle = colours.faint;
+      pen.font = FONT;
       pen.fillText((atUs / 1_000_000).toFixed(4), GUTTER_PX - 14, y);
       [lastY, lastUs] = [y, atUs];
     }
@@ -234,12 +232,11 @@ export class Painter {
     line(pen, GUTTER_PX - 8, y, view.widthPx, y);
     pen.setLineDash([]);
     pen.fillStyle = colours.faint;
-    pen.font = "italic 11px system-ui, sans-serif";
+    pen.font = `italic ${SMALL_FONT}`;
     pen.fillText(
       us < 1_000_000 ? `${Math.round(us / 1_000)} ms ⋮` : `${(us / 1_000_000).toFixed(2)} s ⋮`,
       GUTTER_PX - 14,
       y,
     );
-    pen.font = FONT;
   }
 }

@@ -1,9 +1,10 @@
 import type { Palette } from "../../cluster-view/colours";
+import { boxAround, type FreeSpace } from "../../cluster-view/free-space";
 import { notesOf, type Note } from "../notes";
 import { firstFrom } from "../../../base/first-from";
 import { isBad, type Mark } from "../timeline-data";
 import { ALL } from "../../../engine/trace/turns";
-import { colourOfTerm, fitting, FONT, LABEL_PX, line, READABLE_PX } from "./canvas";
+import { colourOfTerm, fitting, FONT, LABEL_PX, line, plate, READABLE_PX, SMALL_FONT } from "./canvas";
 import type { Run } from "./run";
 import { GUTTER_PX, type View } from "./view";
 
@@ -22,7 +23,7 @@ function widthOfAll(notes: readonly Measured[]): number {
 }
 
 function fontOf(kind: Note["kind"]): string {
-  return `${kind === "role" || kind === "trouble" ? "bold " : ""}11px system-ui, sans-serif`;
+  return `${kind === "role" || kind === "trouble" ? "bold " : ""}${SMALL_FONT}`;
 }
 
 /** Draws the dots on the lanes, their notes, the tester's banners, and the marks. */
@@ -38,85 +39,75 @@ export class Remarks {
     this.markTurns = Int32Array.from(run.marks.map(({ n }) => run.turnOf[run.placeOf(n)]));
   }
 
-  draw(colours: Palette): void {
-    const { view, run } = this;
-    const { from, to } = view.shownInView();
-    const step = Math.max(1, Math.ceil((to - from) / 1_500));
-    const isReadable = view.rowPx >= READABLE_PX;
-    let bannerY = -100;
-    for (let i = from; i < to; i += step) {
-      const turn = view.rows.shown[i];
-      const { node } = run.turns[turn];
-      if (node === ALL) {
-        if (view.y(turn) - bannerY < 12) continue;
-        bannerY = view.y(turn);
-        this.banner(turn, colours);
-      } else if (isReadable) this.turn(turn, colours);
+  /** Draws each of the tester's events as a banner across all lanes. */
+  banners(colours: Palette, space: FreeSpace): void {
+    const { pen, view, run } = this;
+    for (const turn of this.inView().filter((each) => run.turns[each].node === ALL)) {
+      const event = run.events[run.turns[turn].first];
+      const y = view.y(turn);
+      pen.font = `${event.kind === "fault" ? "bold" : "italic"} ${FONT}`;
+      const text = fitting(pen, run.describer.label(event) ?? event.kind, view.widthPx - GUTTER_PX - 40);
+      const box = space.claim({ x: GUTTER_PX + 4, y: y - 6, width: pen.measureText(text).width + 12, height: 12 });
+      if (box === undefined) continue;
+      pen.strokeStyle = colours.faint;
+      pen.lineWidth = event.kind === "fault" ? 2 : 1;
+      line(pen, GUTTER_PX - 8, y, view.widthPx, y);
+      plate(pen, text, box, colours.ink, colours.paper);
     }
   }
 
-  /** Draws one of the tester's events as a banner across all lanes. */
-  private banner(turn: number, colours: Palette): void {
+  /** Draws a dot for each turn of a node, and then the notes for which there is room. */
+  turns(colours: Palette, space: FreeSpace): void {
     const { pen, view, run } = this;
-    const event = run.events[run.turns[turn].first];
-    const y = view.y(turn);
-    const text = run.describer.label(event) ?? event.kind;
-    pen.strokeStyle = colours.faint;
-    pen.lineWidth = event.kind === "fault" ? 2 : 1;
-    line(pen, GUTTER_PX - 8, y, view.widthPx, y);
-    pen.font = event.kind === "fault" ? "bold 12px system-ui, sans-serif" : "italic 12px system-ui, sans-serif";
-    const shown = fitting(pen, text, view.widthPx - GUTTER_PX - 40);
-    pen.fillStyle = colours.paper;
-    pen.fillRect(GUTTER_PX + 4, y - 8, pen.measureText(shown).width + 12, 16);
-    pen.fillStyle = colours.ink;
-    pen.fillText(shown, GUTTER_PX + 10, y);
-    pen.font = FONT;
-  }
-
-  private turn(turn: number, colours: Palette): void {
-    const { pen, view, run } = this;
-    const { node, first, last } = run.turns[turn];
-    const x = view.x(node);
-    if (x === undefined) return;
-    const y = view.y(turn);
-    const isServer = node < run.servers;
-    const events = run.events.slice(first, last + 1);
-    if (events[0].kind === "lose" || events[0].kind === "held") return;
-    const before = isServer ? run.history.at(first - 1)[node] : undefined;
-    const after = isServer ? run.history.at(last)[node] : undefined;
+    if (view.rowPx < READABLE_PX) return;
+    const dots = this.inView().flatMap((turn) => {
+      const { node, first } = run.turns[turn];
+      const x = view.x(node);
+      return x === undefined || !("server" in run.events[first]) ? [] : [{ turn, x, y: view.y(turn) }];
+    });
     pen.fillStyle = colours.paper;
     pen.strokeStyle = colours.ink;
     pen.lineWidth = 1.5;
-    pen.beginPath();
-    pen.arc(x, y, 3.5, 0, 2 * Math.PI);
-    pen.fill();
-    pen.stroke();
-    const notes = notesOf(events, run.describer, before, after);
-    if (notes.length > 0) this.notes(notes, x, y + 3, colourOfTerm(colours, after?.term.value), colours);
+    for (const dot of dots) {
+      if (space.claim(boxAround(dot, 9)) === undefined) continue;
+      pen.beginPath();
+      pen.arc(dot.x, dot.y, 3.5, 0, 2 * Math.PI);
+      pen.fill();
+      pen.stroke();
+    }
+    for (const { turn, x, y } of dots) this.notes(turn, x, y, colours, space);
   }
 
-  /**
-   * Draws a turn's notes to the right of its lane, or to the left at the canvas's edge. A new role is highlighted in its term's
-   * color.
-   */
-  private notes(notes: readonly Note[], x: number, y: number, ofTerm: string, colours: Palette): void {
-    const { pen, view } = this;
+  /** Returns the turns in view. If there are very many, they are sampled evenly. */
+  private inView(): number[] {
+    const { from, to } = this.view.shownInView();
+    const step = Math.ceil((to - from) / 1_500);
+    return [...this.view.rows.shown.subarray(from, to).filter((_, i) => i % step === 0)];
+  }
+
+  /** Draws a turn's notes to the right of its dot, or else to the left. A new role is highlighted in its term's color. */
+  private notes(turn: number, x: number, y: number, colours: Palette, space: FreeSpace): void {
+    const { pen, view, run } = this;
+    const { node, first, last } = run.turns[turn];
+    const [before, after] = [first - 1, last].map((place) => run.history.at(place).at(node));
+    const notes = notesOf(run.events.slice(first, last + 1), run.describer, before, after);
+    if (notes.length === 0) return;
     const whole = this.measured(notes, Infinity, "text");
-    const roomPx = Math.max(LABEL_PX, view.lanePx - 16);
-    const shown = widthOfAll(whole) <= view.lanePx - 16 ? whole : this.measured(notes, roomPx, "short");
-    const wide = widthOfAll(shown);
-    const isLeft = x + 14 + wide > view.widthPx && x - 8 - wide >= GUTTER_PX;
-    let left = view.keptInView(x, isLeft ? x - 8 - wide : x + 14, wide);
+    const roomPx = Math.min(Math.max(LABEL_PX, view.lanePx - 16), Math.max(view.widthPx - x, x - GUTTER_PX) - 22);
+    const shown =
+      widthOfAll(whole) <= Math.min(roomPx, view.lanePx - 16) ? whole : this.measured(notes, roomPx, "short");
+    const width = widthOfAll(shown);
+    const sides = [x + 11, x - 11 - width].filter((left) => left >= GUTTER_PX && left + width <= view.widthPx);
+    const box = space.claim(...sides.map((left) => ({ x: left, y: y - 5, width, height: 16 })));
+    if (box === undefined) return;
+    let left = box.x;
     for (const { text, kind, widthPx } of shown) {
+      const own = { ...box, x: left, width: widthPx + 6 };
       pen.font = fontOf(kind);
-      pen.fillStyle = kind === "role" ? ofTerm : colours.paper;
-      pen.fillRect(left - 3, y - 8, widthPx + 6, 16);
-      pen.fillStyle = kind === "role" ? colours.paper : colours.ink;
-      if (kind === "save" || kind === "print") pen.fillStyle = colours.faint;
-      pen.fillText(text, left, y);
+      if (kind === "role") plate(pen, text, own, colours.paper, colourOfTerm(colours, after?.term.value));
+      else plate(pen, text, own, kind === "save" || kind === "print" ? colours.faint : colours.ink, colours.paper);
       left += widthPx + NOTE_GAP_PX;
     }
-    pen.font = FONT;
   }
 
   /** Returns the notes that fit into a width, in their full or their short form. */
@@ -158,7 +149,6 @@ export class Remarks {
     pen.fillStyle = isBad(mark) ? colours.bad : colours.ink;
     pen.font = "13px system-ui, sans-serif";
     pen.fillText(SIGNS[mark.kind], 8, y);
-    pen.font = FONT;
   }
 
   private frame(y: number, colours: Palette): void {
