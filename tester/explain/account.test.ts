@@ -49,7 +49,7 @@ test.each(CASES)("%s, %s: the terminal says all that the page says", (law, _, di
   const printed = failureText(account, { impl: "starter", paint: paintFor(false), width: 1_000 });
   const terminal = printed.replace("starter/raft.ts", "raft.ts");
   const { headline, facts, data } = timelineReport({ account, events: trace.events, impl: "starter" });
-  const marks = data.marks.filter(({ kind }) => kind === "rule" || kind === "hint").map(({ text }) => text);
+  const marks = data.marks.filter(({ kind }) => kind === "cause" || kind === "suspect").map(({ text }) => text);
   for (const text of [headline, ...facts, ...marks]) expect(terminal).toContain(text);
   expect(data.marks.at(-1)).toMatchObject({ n: 3, kind: "violation" });
   expect(headline).toBe(VIOLATION.what);

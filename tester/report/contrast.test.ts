@@ -19,7 +19,7 @@ test("the run that passes, what it lacks, and where the two part", () => {
 });
 
 test("the timeline has a mark there, in the order of the events", () => {
-  const marks: Mark[] = [3, 9].map((n) => ({ n, kind: "story", text: "" }));
+  const marks: Mark[] = [3, 9].map((n) => ({ n, kind: "event", text: "" }));
   expect(withParting(marks, CONTRAST).map(({ n }) => n)).toEqual([3, 5, 9]);
   expect(withParting(marks.slice(0, 1), CONTRAST)[1].text).toBe(
     `${WHAT} no in this run, but yes in the passing run 2a/x/7+f3`,

@@ -29,5 +29,5 @@ export function withParting(marks: readonly Mark[], contrast: Contrast | undefin
   const { what, here, there } = parting;
   const text = `${what} ${here} in this run, but ${there} in the passing run ${contrast!.token}`;
   const before = marks.filter(({ n }) => n < parting.n);
-  return [...before, { n: parting.n, kind: "story", text }, ...marks.slice(before.length)];
+  return [...before, { n: parting.n, kind: "event", text }, ...marks.slice(before.length)];
 }

@@ -15,12 +15,11 @@ export const PROBLEMS_MOST = 1_000;
 /** The maximum number of digits in a number. Reducing a fraction takes time quadratic in its length. */
 export const DIGITS_MOST = 1_000;
 
-/** Returns the error for a line with too many values. */
-export function tooMany(): string {
-  return `has an event that exceeds the limit of ${VALUES_MOST.toLocaleString("en-US")} values`;
-}
+/** The errors for a line that exceeds a limit. */
+export const TOO_MANY = `has an event that exceeds the limit of ${grouped(VALUES_MOST)} values`;
+export const TOO_DEEP = `nests values deeper than the limit of ${DEPTH_MOST} levels`;
 
-/** Returns the error for a line that nests too deeply. */
-export function tooDeep(): string {
-  return `nests values deeper than the limit of ${DEPTH_MOST} levels`;
+/** Formats a number with thousands separators: `16,777,216`. */
+export function grouped(count: number): string {
+  return count.toLocaleString("en-US");
 }

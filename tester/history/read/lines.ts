@@ -1,8 +1,5 @@
 import { withPlainLineEnds } from "../../base/text/decode";
-import { LINE_MOST } from "./limits";
-
-/** Receives a line without its line ending. `line` counts from 1. */
-export type TakeLine = (text: string, line: number) => void;
+import { grouped, LINE_MOST } from "./limits";
 
 /** Splits a stream of chunks into lines. It buffers at most {@link LINE_MOST} characters. */
 export class Lines {
@@ -15,7 +12,8 @@ export class Lines {
   /** The `\r` or `\r\r` at the end of the last piece: a `\n` may follow. */
   private unfinishedEnd = "";
 
-  constructor(private readonly take: TakeLine) {}
+  /** @param take receives each line without its line ending, and its number, which counts from 1 */
+  constructor(private readonly take: (text: string, line: number) => void) {}
 
   feed(piece: string): void {
     const text = this.unfinishedEnd + piece;
@@ -35,31 +33,22 @@ export class Lines {
 
   /** Emits the remaining text as the last line. */
   end(): void {
-    if (this.fault === undefined) this.cut();
+    this.cut();
   }
 
   private add(piece: string): void {
     this.length += piece.length;
-    if (this.length > LINE_MOST) {
-      this.tell(`exceeds the limit of ${grouped(LINE_MOST)} characters: write one event per line`);
-    } else this.pieces.push(piece);
-  }
-
-  private tell(text: string): void {
+    this.pieces.push(piece);
+    if (this.length <= LINE_MOST) return;
+    const text = `exceeds the limit of ${grouped(LINE_MOST)} characters: write one event per line`;
     this.fault = { line: this.line, text };
     this.pieces = [];
   }
 
   private cut(): void {
     if (this.fault !== undefined) return;
-    const whole = this.pieces.length === 1 ? this.pieces[0] : this.pieces.join("");
-    this.take(whole, this.line++);
+    this.take(this.pieces.join(""), this.line++);
     this.pieces = [];
     this.length = 0;
   }
-}
-
-/** Formats a number with thousands separators: `16,777,216`. */
-export function grouped(count: number): string {
-  return count.toLocaleString("en-US");
 }

@@ -1,7 +1,7 @@
 /** Finds the operations in the lines of a log. */
 import { ednValue } from "./edn/lines";
 import { quote, type EventType, type FormatReader, type HistoryEvent, type Sink } from "./event";
-import { tooDeep, tooMany } from "./limits";
+import { TOO_DEEP, TOO_MANY } from "./limits";
 import { isNemesis } from "./nemesis";
 
 /** The loggers that Jepsen uses only for operations. `jepsen.util$fn` is excluded, because it is a stack frame. */
@@ -61,8 +61,8 @@ function eventOf(operation: string, text: string, line: number): HistoryEvent | 
   if (type === "fail" || type === "info") return { line, type, client, f };
   const value = ednValue(shown);
   if (typeof value !== "string") return { line, type, client, f, value };
-  if (value === "too deep") return tooDeep();
-  return value === "too many" ? tooMany() : `has the value ${quote(shown)}, which isn't EDN`;
+  if (value === "too deep") return TOO_DEEP;
+  return value === "too many" ? TOO_MANY : `has the value ${quote(shown)}, which isn't EDN`;
 }
 
 /** Reads the tab-separated lines that Jepsen's logger writes. */

@@ -77,7 +77,7 @@ export class Pairing<Input, Output> {
     if (mismatch !== undefined) return mismatch;
     this.open.delete(client);
     if (type === "fail") this.failed++;
-    else if (type === "info") this.finish(open, undefined, undefined);
+    else if (type === "info") this.finish(open);
     else {
       const answer = this.vocabulary.outputOf(event, open.input);
       if (typeof answer === "string") return answer;
@@ -86,17 +86,13 @@ export class Pairing<Input, Output> {
     return undefined;
   }
 
-  private finish(
-    { event, input, invokedAt }: Open<Input>,
-    output: Output | undefined,
-    returnedAt: number | undefined,
-  ): void {
+  private finish({ event, input, invokedAt }: Open<Input>, output?: Output, returnedAt?: number): void {
     this.done.push({ client: event.client, input, output, invokedAt, returnedAt });
   }
 
   /** Returns the operations. Those that are still open count as never having returned. */
   end(): Paired<Input, Output> {
-    for (const open of this.open.values()) this.finish(open, undefined, undefined);
+    for (const open of this.open.values()) this.finish(open);
     const operations = this.done.sort((a, b) => a.invokedAt - b.invokedAt);
     return { operations, failed: this.failed, problems: this.problems, timesUs: this.timesUs };
   }

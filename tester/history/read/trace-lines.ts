@@ -3,7 +3,7 @@ import * as z from "zod";
 import { nameOf } from "../../engine/trace/event";
 import { formatVersionError } from "../../engine/trace/shape";
 import { quote, type FormatReader, type HistoryEvent, type Sink } from "./event";
-import { DEPTH_MOST, tooDeep } from "./limits";
+import { DEPTH_MOST, TOO_DEEP } from "./limits";
 import { textValue } from "./value";
 
 /** An upper bound on the number of events in a run. It keeps event numbers small enough to increment exactly. */
@@ -46,7 +46,7 @@ export class TraceFormat implements FormatReader {
   private parse(text: string, line: number): { kind?: unknown } | undefined {
     if (nestsDeeperThan(DEPTH_MOST, text)) {
       // Other events, such as messages between servers, are ignored, so they may nest to any depth.
-      if (!/^\{"n":\d+,"atUs":\d+,"kind":"(?!run|invoke|ok)\w/.test(text)) this.sink.problem(line, tooDeep());
+      if (!/^\{"n":\d+,"atUs":\d+,"kind":"(?!run|invoke|ok)\w/.test(text)) this.sink.problem(line, TOO_DEEP);
       return undefined;
     }
     const event = parsedJson(text);

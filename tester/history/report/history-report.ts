@@ -1,6 +1,5 @@
 /** The data for a history's report and its chart. The page embeds it as JSON. */
-
-type PageVerdict = "linearizable" | "not" | "unknown";
+import type { HistoryResults } from "./json";
 
 /** One operation, which the chart draws as a bar. */
 export interface PageOperation {
@@ -26,16 +25,10 @@ export interface PageOperation {
   isStuck: boolean;
 }
 
-interface PagePart {
-  name: string;
-  verdict: PageVerdict;
-  operations: number;
-}
-
 export interface PageData {
   /** Whether event numbers refer to the file's lines or to the trace's events. */
   clock: "line" | "event";
-  parts: PagePart[];
+  parts: HistoryResults["parts"];
   /** The index of the part to show first. */
   first: number;
   /** Sorted by invocation. */
@@ -48,7 +41,7 @@ export interface HistoryReport {
   file: string;
   /** The model's name, as for `--model`. */
   model: string;
-  verdict: PageVerdict;
+  verdict: HistoryResults["verdict"];
   /** The verdict in a sentence. */
   headline: string;
   /** Further explanation, such as the anomaly's name, or what to do about an unknown verdict. */

@@ -1,14 +1,13 @@
 /** Writes a film as one SVG file that plays without a script. If the reader prefers reduced motion, it is a still picture. */
 import { secondsOf } from "../../engine/trace/event";
 import { Animation, escaped } from "./animation";
-import { latestNews } from "./captions";
+import { headingOf, latestNews } from "./captions";
 import type { Film } from "./film";
 import { legendOf } from "./legend";
 import { momentOf } from "./moment";
 import { Player, type Step } from "./player";
 import { emphasisOf, featuredNodes, sceneOf } from "./scene";
 import { box, clipped, text, widthOf, type Shape, type Sprite } from "./sprite";
-import { headingOf } from "./step-words";
 import { STYLE } from "./style";
 
 interface SvgOptions {

@@ -1,11 +1,12 @@
 /** Writes the caption of the cluster view: one sentence about the current event. */
 import { abridged } from "../../base/text/abridged";
 import { brief } from "../../engine/trace/brief";
-import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import { secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { formatCall } from "../../engine/trace/operations";
 import { isIdle, EventDescriber } from "../../engine/trace/event-describer";
 import type { Film, Group } from "./film";
 import { titleOf } from "./moment";
+import type { Player, Step } from "./player";
 import { firstFrom } from "../../base/first-from";
 
 const LOSSES = {
@@ -143,4 +144,22 @@ function openingOf(film: Film, place: number): string | undefined {
   if (event.kind === "lose") return `${what} from ${from} to ${to} ${LOSSES[event.why]}`;
   if (event.kind === "held") return `${what} from ${from} to ${to} is held back`;
   return flight.until === place ? `${to} receives ${what} from ${from}` : `${from} sends ${what} to ${to}`;
+}
+
+const STEP_NAMES: Readonly<Record<Step["kind"], string>> = {
+  event: "",
+  cause: "▲ The cause",
+  suspect: "▲ Possible cause",
+  stall: "▲ Progress stops here",
+  violation: "✕ Broken law",
+};
+
+/** The shortest jump that the heading mentions. */
+const SKIPPED_MIN_US = 50_000;
+
+/** Returns the heading above a caption: the current step, and the time that was skipped. */
+export function headingOf({ story, step, skippedUs, mode }: Player): string {
+  const skipped = skippedUs < SKIPPED_MIN_US ? "" : `${secondsOf(skippedUs)} later`;
+  if (step === undefined) return mode === "live" ? "Live" : skipped && `${skipped} (nothing changed in between)`;
+  return STEP_NAMES[story[step].kind] || [`Step ${step + 1} of ${story.length}`, skipped].filter(Boolean).join(", ");
 }

@@ -1,18 +1,8 @@
 /** The colors of the pictures. Color never carries meaning alone, and red is reserved for errors. */
-export interface Palette {
-  paper: string;
-  panel: string;
-  ink: string;
-  faint: string;
-  line: string;
-  bad: string;
-  focus: string;
-  shade: string;
-  /** The color of term 0, followed by the colors that later terms cycle through. All have about the same brightness. */
-  terms: readonly string[];
-}
 
-export const LIGHT: Palette = {
+export type Palette = typeof LIGHT;
+
+export const LIGHT = {
   paper: "#ffffff",
   panel: "#f4f5f7",
   ink: "#1a1d23",
@@ -21,6 +11,7 @@ export const LIGHT: Palette = {
   bad: "#c0261c",
   focus: "#6a1fb5",
   shade: "rgba(60,66,80,0.10)",
+  /** The color of term 0, followed by the colors that later terms cycle through. All have about the same brightness. */
   terms: ["#667085", "#2a6bc4", "#17805a", "#8f6a00", "#8250c4", "#0b7c91", "#61751a", "#4f56b8"],
 };
 

@@ -81,7 +81,7 @@ export class Film {
   hasEntries = false;
   /** Whether any leader's nextIndex is known. */
   hasProgress = false;
-  private readonly tracker = new MessageTracker();
+  readonly tracker = new MessageTracker();
   private readonly flightOf = new Map<Message, Flight>();
   private readonly flightsAt = new Map<number, Flight>();
   private readonly travelling = new Set<Flight>();

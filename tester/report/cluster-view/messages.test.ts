@@ -1,11 +1,13 @@
 import type { Happening } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
-import { messagesOf, type Message } from "./messages";
+import { MessageTracker, type Message } from "./messages";
 
 function found(happenings: Happening[]): Message[] {
   const trace = new Trace();
   for (const happening of happenings) trace.record(trace.events.length, happening);
-  return messagesOf(trace.events);
+  const tracker = new MessageTracker();
+  for (const event of trace.events) tracker.see(event);
+  return tracker.found.sort((a, b) => a.sent - b.sent);
 }
 
 const SEND = { kind: "send", server: 0, to: 1, call: 5, method: "Raft.requestVote", args: '{"term":3}' } as const;

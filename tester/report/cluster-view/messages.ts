@@ -31,14 +31,7 @@ interface Call {
   replies: Message[];
 }
 
-/** Returns the messages of a run in the order in which they were sent. It omits RPCs that started before `events`. */
-export function messagesOf(events: readonly TraceEvent[]): Message[] {
-  const tracker = new MessageTracker();
-  for (const event of events) tracker.see(event);
-  return tracker.found.sort((a, b) => a.sent - b.sent);
-}
-
-/** Pairs events into messages, one event at a time. */
+/** It ignores an RPC whose request was sent before the first event that it sees. */
 export class MessageTracker {
   readonly found: Message[] = [];
   private readonly calls = new Map<number, Call>();

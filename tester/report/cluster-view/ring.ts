@@ -1,9 +1,9 @@
 /** Draws the servers with their timers, the links between them, and the clerks. */
 import type { NodeId } from "../../engine/trace/event";
-import { RAFT_NUMBERS } from "../../engine/trace/numbers";
 import type { Film } from "./film";
 import { boxAround } from "./free-space";
 import { CLERK, type Layout, type Seat } from "./layout";
+import { logWordsOf } from "./logs";
 import { CRASHED, type ClerkLook, type Moment, type ServerLook } from "./moment";
 import { box, clipped, disc, hued, path, text, through, widthOf } from "./sprite";
 import type { Emphasis, Point, Shape, Sprite, Target } from "./sprite";
@@ -31,7 +31,7 @@ function headingOf({ isUp, role, title, term }: ServerLook): string {
 export function serverSprite(film: Film, server: ServerLook, seat: Seat): Sprite {
   const { id, isUp, isPaused, reach, role, title, note, term } = server;
   const { x, y, r, side, shift } = seat;
-  const word = (film.picture.numbers ?? RAFT_NUMBERS).term;
+  const word = logWordsOf(film).term;
   const inFull = term === undefined ? "" : `${word} ${term}`;
   const inDisc = widthOf(inFull, 11) <= 2 * r - 8 ? inFull : clipped(`${word[0]}${term}`, 11, 1.8 * r);
   const [near, far] = [r + 21, r + 35];

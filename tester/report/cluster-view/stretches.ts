@@ -24,8 +24,10 @@ export class Stretches<T extends Stretch> {
     for (let bucket = Math.floor(stretch.from / BUCKET); bucket <= last; bucket++) this.buckets[bucket].push(stretch);
   }
 
-  at(place: number): T[] {
-    const bucket = this.buckets[Math.min(Math.floor(place / BUCKET), this.buckets.length - 1)];
-    return bucket.filter(({ from, until = Infinity }) => from <= place && place < until);
+  /** Returns the intervals that contain `first`, or any index from `first` to `last`. */
+  at(first: number, last = first): T[] {
+    const start = Math.min(Math.floor(first / BUCKET), this.buckets.length - 1);
+    const near = new Set(this.buckets.slice(start, Math.floor(last / BUCKET) + 1).flat());
+    return [...near].filter(({ from, until = Infinity }) => from <= last && first < until);
   }
 }

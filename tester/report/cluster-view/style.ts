@@ -57,7 +57,7 @@ path{fill:none;stroke-linecap:round;stroke-linejoin:round}
 .border{fill:none;stroke:var(--faint);stroke-opacity:.6}
 .group .heading{font-size:12px;font-weight:700;text-anchor:start}
 rect.item{fill:var(--panel)}
-text.item{font-size:11px;fill:var(--faint)}
+text.item{fill:var(--faint)}
 rect.item.owned{fill:var(--ink)}
 text.item.owned{fill:var(--paper)}
 .row{text-anchor:start;fill:var(--faint)}

@@ -7,7 +7,7 @@ import type { Account, Failure } from "../../explain/account";
 import { protocolIn } from "../../protocols/protocols";
 import { groupsIn } from "../../engine/trace/groups";
 import { callOf, deedOf, groupNote } from "../cluster-view/captions";
-import { STORY_MAX, type Mark, type MarkKind } from "./timeline-data";
+import { STORY_MAX, type Mark } from "./timeline-data";
 
 const STORY_MIN = 5;
 /** The minimum time without progress that counts as a stall. */
@@ -17,7 +17,7 @@ const TIMEOUTS: readonly DemandName[] = ["leader", "same-term", "agreement", "op
 const CAPTION_MAX = 300;
 
 /** The order of marks that belong to the same event. */
-const ORDER: readonly MarkKind[] = ["turning point", "story", "stall", "hint", "rule", "violation"];
+const ORDER: readonly Mark["kind"][] = ["turning point", "event", "stall", "suspect", "cause", "violation"];
 
 /**
  * Returns the marks in order. Without a diagnosis, they are the run's turning points.
@@ -49,7 +49,7 @@ export function marksOf(events: readonly TraceEvent[], account: Account, most = 
  */
 function evidenceOf({ violation: { evidence = [], evidenceAt = [] } }: Failure, end: number): Mark[] {
   return evidence.flatMap((text, i): Mark[] =>
-    evidenceAt[i] <= end ? [{ n: evidenceAt[i], kind: "story", text: text.replace(/^[\d.]+ s +/, "") }] : [],
+    evidenceAt[i] <= end ? [{ n: evidenceAt[i], kind: "event", text: text.replace(/^[\d.]+ s +/, "") }] : [],
   );
 }
 
@@ -98,7 +98,7 @@ function causesOf({ failure, diagnosis }: Account, past: readonly TraceEvent[], 
   const causes: Mark[] = [];
   if (origin?.isNews === true) {
     const nodes = diagnosis!.broken[0].servers;
-    causes.push({ n: origin.n, kind: origin.isCertain ? "rule" : "hint", text: origin.what, nodes, rule });
+    causes.push({ n: origin.n, kind: origin.isCertain ? "cause" : "suspect", text: origin.what, nodes, rule });
   }
   const last = past[past.length - 1];
   if (last.kind !== "unmet" || !TIMEOUTS.includes(last.demand) || origin?.isCertain === true) return causes;
@@ -137,7 +137,7 @@ function counterpartsOf(past: readonly TraceEvent[], nodes: readonly NodeId[]): 
 /** Merges consecutive network faults that happen at the same time into one step. */
 function merged(story: readonly Mark[], events: readonly TraceEvent[]): Mark[] {
   const steps: Mark[] = [];
-  const isFault = ({ n, kind }: Mark): boolean => kind === "story" && events[n].kind === "fault";
+  const isFault = ({ n, kind }: Mark): boolean => kind === "event" && events[n].kind === "fault";
   for (const mark of story) {
     const before = steps.at(-1);
     const isSame = before && isFault(before) && isFault(mark) && events[before.n].atUs === events[mark.n].atUs;
@@ -179,7 +179,7 @@ class Narrator {
     return request && `${name(event.server)} replies to ${name(event.to)}'s ${callOf(request)}`;
   }
 
-  marks(events: readonly TraceEvent[], kind: MarkKind = "story"): Mark[] {
+  marks(events: readonly TraceEvent[], kind: Mark["kind"] = "event"): Mark[] {
     return events.flatMap((event) => {
       const text = this.sentence(event);
       return text === undefined ? [] : [{ n: event.n, kind, text }];
@@ -189,7 +189,7 @@ class Narrator {
   /** Turns a line of the diagnosis's story into a mark. */
   retold(n: number, text: string): Mark {
     const event = this.events[n];
-    return { n, kind: "story", text: (event && this.ownSentence(event)) ?? text };
+    return { n, kind: "event", text: (event && this.ownSentence(event)) ?? text };
   }
 
   private ownSentence(event: TraceEvent): string | undefined {

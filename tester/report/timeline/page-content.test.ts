@@ -34,10 +34,10 @@ const DIAGNOSIS: Diagnosis = {
 test("with a diagnosis its story and its broken rules are marked, and the violation last", () => {
   const { data, facts } = timelineReport({ account: accountOf(outcome, DIAGNOSIS), events, impl: "starter" });
   expect(data.marks.map(({ n, kind }) => [n, kind])).toEqual([
-    [4, "story"],
-    [5, "story"],
-    [20, "story"],
-    [450, "rule"],
+    [4, "event"],
+    [5, "event"],
+    [20, "event"],
+    [450, "cause"],
     [events.length - 1, "violation"],
   ]);
   expect(facts.join("\n")).toContain("Broken first: a server votes for at most one candidate");

@@ -1,27 +1,16 @@
 /** Turns the marks of a failed run into the story that the cluster view plays. */
 import type { TraceEvent } from "../../engine/trace/event";
 import { causeOf, type Step } from "../cluster-view/player";
-import { isBad, STORY_MAX, type Mark, type MarkKind, type TimelineData } from "./timeline-data";
-
-const KINDS: Readonly<Record<MarkKind, Step["kind"]>> = {
-  "turning point": "event",
-  story: "event",
-  stall: "stall",
-  hint: "suspect",
-  rule: "cause",
-  violation: "violation",
-};
+import { isBad, STORY_MAX, type Mark, type TimelineData } from "./timeline-data";
 
 /** Returns the story's steps, each with its mark. A run that broke no law has no story. */
 export function stepsOf({ marks, omitted, events }: TimelineData): (Step & { mark: Mark })[] {
   const end = marks.findIndex(({ kind }) => kind === "violation");
   const told = marks.filter((mark, i) => end >= 0 && (i <= end || isBad(mark))).slice(-STORY_MAX);
   return told.map((mark) => ({
+    ...mark,
     place: Math.min(mark.n - omitted, events.length - 1),
-    text: mark.text,
-    kind: KINDS[mark.kind],
-    nodes: mark.nodes,
-    disk: mark.disk,
+    kind: mark.kind === "turning point" ? "event" : mark.kind,
     mark,
   }));
 }

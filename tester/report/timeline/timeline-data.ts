@@ -1,35 +1,16 @@
 /** The types of the data in a timeline page. */
-import type { Disk } from "../cluster-view/sprite";
+import type { Step } from "../cluster-view/player";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { ListedLine } from "../branches/ran-line";
-import type { NodeId, TraceEvent } from "../../engine/trace/event";
-
-/** Why an event is marked. */
-export type MarkKind =
-  /** The tester detected the violation here. */
-  | "violation"
-  /** The diagnosis found the first mistake here. */
-  | "rule"
-  /** The diagnosis suspects a mistake here. */
-  | "hint"
-  /** The last progress before a test timed out. */
-  | "stall"
-  /** An event that led to the failure. */
-  | "story"
-  /** A fault, a crash or a new leader, in a run without a diagnosis. */
-  | "turning point";
+import type { TraceEvent } from "../../engine/trace/event";
 
 /** An important event and its description. */
-export interface Mark {
+export interface Mark extends Omit<Step, "place" | "kind"> {
   n: number;
-  kind: MarkKind;
-  text: string;
-  /** The nodes that the mark is about, besides the node of its event. */
-  nodes?: NodeId[];
+  /** A turning point is a fault, a crash or a new leader, in a run without a diagnosis. */
+  kind: Step["kind"] | "turning point";
   /** The failure's line that starts with `Broken first:` or `Possibly broken:`. */
   rule?: string;
-  /** The server's saved log, if the mistake involves persistence. */
-  disk?: Disk | undefined;
 }
 
 /** The maximum number of steps in a story. */
@@ -37,7 +18,7 @@ export const STORY_MAX = 10;
 
 /** Whether a mark is the cause or the violation. Only these are red. */
 export function isBad({ kind }: Mark): boolean {
-  return kind !== "story" && kind !== "turning point";
+  return kind !== "event" && kind !== "turning point";
 }
 
 /** The lines that ran in each event. Many events run the same lines, so each line and each list is stored once. */

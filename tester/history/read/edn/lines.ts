@@ -1,7 +1,6 @@
 /** Finds the events in the lines of a history in EDN or JSON. */
 import { quote, type FormatReader, type Sink } from "../event";
-import { LINE_MOST, tooDeep, tooMany } from "../limits";
-import { grouped } from "../lines";
+import { grouped, LINE_MOST, TOO_DEEP, TOO_MANY } from "../limits";
 import type { Value } from "../value";
 import { eventOf, fieldsOf, type Fields } from "./fields";
 import { EdnReader, type Fault, type Syntax } from "./reader";
@@ -95,8 +94,8 @@ class EdnEvents implements FormatReader {
   }
 
   private faultIn(text: string, fault: Fault): string {
-    if (fault === "too deep") return tooDeep();
-    if (fault === "too many") return tooMany();
+    if (fault === "too deep") return TOO_DEEP;
+    if (fault === "too many") return TOO_MANY;
     return `isn't a complete ${EVENT_IS[this.syntax]}: ${quote(text.split("\n", 1)[0])}`;
   }
 }

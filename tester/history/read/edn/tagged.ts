@@ -20,19 +20,18 @@ function qualified(namespace: string, entries: ReadonlyMap<string, Value>): Valu
   return { kind: "map", entries: new Map([...entries].map(([key, each]) => [rename(key), each])) };
 }
 
-const INSTANT = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?(?:Z|([+-])(\d\d):(\d\d))$/;
+const INSTANT = /^(\d{4}-\d\d-\d\d)T(\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?(?:Z|([+-])(\d\d):(\d\d))$/;
 
 /** Normalizes an RFC 3339 timestamp to UTC without trailing zeros. Returns undefined for any other text. */
 function instantOf(text: string): string | undefined {
   const parts = INSTANT.exec(text);
   if (parts === null) return undefined;
-  const [, date, time] = /^(.{10})T(.{8})/.exec(text)!;
+  const [, date, time, decimals = "", sign, hours, minutes] = parts;
   const local = new Date(`${date}T${time}Z`);
   // Reject a date such as `2020-02-31`, which `Date` would roll over to March.
   if (Number.isNaN(local.getTime()) || !local.toISOString().startsWith(`${date}T${time}`)) return undefined;
-  const [sign, hours, minutes] = [parts[8], parts[9], parts[10]];
   const aheadMs = sign === undefined ? 0 : Number(`${sign}1`) * (Number(hours) * 60 + Number(minutes)) * 60_000;
-  const fraction = (parts[7] ?? "").replace(/0+$/, "");
+  const fraction = decimals.replace(/0+$/, "");
   const instant = new Date(local.getTime() - aheadMs).toISOString();
   return instant.replace(/\.\d+Z$/, fraction === "" ? "Z" : `.${fraction}Z`);
 }

@@ -2,9 +2,8 @@
 import { shownLines } from "../../../base/text/shown";
 import { secondsOf } from "../../../engine/trace/event";
 import { button, element } from "../../element";
-import { latestNews, turnCaption } from "../captions";
+import { headingOf, latestNews, turnCaption } from "../captions";
 import { causeOf, type Player, type Step } from "../player";
-import { headingOf } from "../step-words";
 import { svgElement } from "./stage";
 
 const SPEEDS = [0.25, 0.5, 1, 2, 4, 16];

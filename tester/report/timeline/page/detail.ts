@@ -3,11 +3,11 @@ import { methodName, secondsOf, type TraceEvent } from "../../../engine/trace/ev
 import { shown } from "../../../base/text/shown";
 import { brief } from "../../../engine/trace/brief";
 import { ALL, nodeOf } from "../../../engine/trace/turns";
+import type { Message } from "../../cluster-view/messages";
 import { element } from "../../element";
 import { isBad } from "../timeline-data";
-import { isSameMessage, type Choice } from "./choice";
 import { listing } from "./listing";
-import type { Flight, Run } from "./run";
+import type { Choice, Run } from "./run";
 
 /** The limits of the panel: events per turn, characters per message, and messages per turn. */
 const EVENTS_MAX = 40;
@@ -29,7 +29,7 @@ export class Detail {
     private readonly panel: HTMLElement,
   ) {}
 
-  show({ place, call }: Choice): void {
+  show({ place, message }: Choice): void {
     const { run } = this;
     const event = run.events[place];
     const node = nodeOf(event);
@@ -42,9 +42,9 @@ export class Detail {
     }
     parts.push(this.list(first, last, place));
     if (node !== ALL && node < run.servers) parts.push(...this.changes(node, first, last));
-    const [lines, messages] = [listing(run.linesAt(place)), this.messages(first, last, call)];
+    const [lines, messages] = [listing(run.linesAt(place)), this.messages(first, last, message)];
     // A reader who clicked on a message wants to see it first.
-    parts.push(...(call === undefined ? [...lines, ...messages] : [...messages, ...lines]));
+    parts.push(...(message === undefined ? [...lines, ...messages] : [...messages, ...lines]));
     this.panel.replaceChildren(...parts);
   }
 
@@ -76,22 +76,23 @@ export class Detail {
     return brief(shown(text).trimEnd(), 160);
   }
 
-  private messages(first: number, last: number, call: Choice["call"]): HTMLElement[] {
-    const flights: Flight[] = [];
-    for (let place = first; place <= last; place++) flights.push(...this.run.flightsOf(place));
-    const isChosen = (flight: Flight) => isSameMessage(flight, call);
-    flights.sort((a, b) => Number(isChosen(b)) - Number(isChosen(a)));
-    return flights.slice(0, MESSAGES_MAX).map((flight) => this.message(flight, isChosen(flight)));
+  private messages(first: number, last: number, chosen: Message | undefined): HTMLElement[] {
+    const messages = new Set(chosen === undefined ? [] : [chosen]);
+    for (let place = first; place <= last; place++) {
+      const message = this.run.messageAt(place);
+      if (message !== undefined) messages.add(message);
+    }
+    return [...messages].slice(0, MESSAGES_MAX).map((message) => this.message(message, message === chosen));
   }
 
-  private message(flight: Flight, isChosen: boolean): HTMLElement {
+  private message(message: Message, isChosen: boolean): HTMLElement {
     const { run } = this;
-    const { from, to, part, method, call, sent, end, lost, json, held } = flight;
+    const { from, to, part, method, call, sent, end, lost, json, held } = message;
     const box = element("details", isChosen ? "message chosen" : "message");
     box.open = true;
     const what = part === "request" ? methodName(method) : `reply to ${methodName(method)}`;
     box.append(element("summary", "", `${run.name(from)} → ${run.name(to)}  ${what} #${call}`));
-    const at = (n: number) => secondsOf(run.events[run.placeOf(n)].atUs);
+    const at = (place: number) => secondsOf(run.events[place].atUs);
     const fate =
       end === undefined
         ? "still in flight when the run ended"

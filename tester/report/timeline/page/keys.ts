@@ -1,10 +1,9 @@
 /** The keyboard shortcuts of the timeline page. */
 import { nodeOf } from "../../../engine/trace/turns";
 import { find } from "../../element";
-import type { Choice } from "./choice";
 import type { ClusterView } from "../../cluster-view/page/cluster-view";
 import { isBad, type Mark } from "../timeline-data";
-import type { Run } from "./run";
+import type { Choice, Run } from "./run";
 import type { View } from "./view";
 
 /** The part of the page that the keyboard controls. */
@@ -48,13 +47,11 @@ function beside({ run, view, choice }: Timeline, direction: 1 | -1): number | un
 function otherEnd({ run, choice }: Timeline): number | undefined {
   const { first, last } = run.turns[run.turnOf[choice.place]];
   for (let place = choice.place; place <= last; place++) {
-    for (const { sent, end } of run.flightsOf(place)) {
-      const [from, to] = [run.placeOf(sent), end === undefined ? undefined : run.placeOf(end)];
-      if (to === place) return from;
-      if (from === place && to !== undefined) return to;
-    }
+    const { sent, end } = run.messageAt(place) ?? {};
+    if (end === place) return sent;
+    if (sent === place && end !== undefined) return end;
   }
-  return first === choice.place ? undefined : run.turns[run.turnOf[choice.place]].first;
+  return first === choice.place ? undefined : first;
 }
 
 function isTyping({ target }: KeyboardEvent): boolean {

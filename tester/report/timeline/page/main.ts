@@ -15,9 +15,8 @@ import { Detail } from "./detail";
 import { keysOf } from "./keys";
 import { nearest } from "./nearest";
 import { Overview } from "./overview";
-import type { Choice } from "./choice";
 import { Painter } from "./painter";
-import { Run } from "./run";
+import { Run, type Choice } from "./run";
 import { LaneHeads } from "./lane-heads";
 import { lanesToHide } from "../lanes";
 import { MarkList } from "./mark-list";
@@ -37,7 +36,7 @@ const DARK_SCHEME = matchMedia("(prefers-color-scheme: dark)");
 
 type Panel = "story" | "detail" | "servers";
 
-export class Timeline {
+class Timeline {
   readonly view: View;
   readonly cluster: ClusterView;
   choice: Choice = { place: 0 };
@@ -68,14 +67,9 @@ export class Timeline {
     this.controls();
     this.listen();
     this.resize();
+    const firstSend = run.events.findIndex(({ kind }) => kind === "send");
     if (run.steps.length > 0) this.cluster.goToStep(openingOf(run.steps, run.events));
-    else
-      this.choose({
-        place: Math.max(
-          0,
-          run.events.findIndex(({ kind }) => kind === "send"),
-        ),
-      });
+    else this.choose({ place: Math.max(0, firstSend) });
     // For an exception in the student's code, show the line that threw it.
     if (run.events[this.choice.place].kind === "throw") this.open("detail");
   }
@@ -184,9 +178,8 @@ export class Timeline {
   private actionsOf(target: Target): Action[] {
     if (target.kind === "server") return [{ label: "Show its state", run: () => this.open("servers") }];
     if (target.kind !== "message") return [];
-    const { call, part, sent } = target.message;
-    const show = (): void => this.click({ place: sent, call: { call, part, sent: this.run.events[sent].n } });
-    return [{ label: "Show its contents", run: show }];
+    const { message } = target;
+    return [{ label: "Show its contents", run: () => this.click({ place: message.sent, message }) }];
   }
 
   /** Jumps to a position, given as a fraction of the timeline's height. */
@@ -198,24 +191,20 @@ export class Timeline {
   zoom(factor: number): void {
     this.view.zoom(factor);
     this.extend();
-    this.follow(this.choice, "centre");
   }
 
   setAxis(): void {
     this.view.setAxis(this.view.axis === "rows" ? "time" : "rows");
     find("axis").setAttribute("aria-pressed", String(this.view.axis === "time"));
     this.extend();
-    this.follow(this.choice, "centre");
   }
 
   setFilter(change: Partial<Filter>): void {
     this.view.filter = { ...this.view.filter, ...change };
     this.view.arrange();
-    this.overview.forget();
     this.heads.show();
     this.count();
     this.extend();
-    this.follow(this.choice, "centre");
   }
 
   /** Shows how many rows match the filter, so that the reader knows that some are hidden. */
@@ -224,8 +213,7 @@ export class Timeline {
     const own = (turns: Iterable<number>) => Array.from(turns).filter((turn) => run.turns[turn].node !== ALL).length;
     const all = own(run.turns.keys());
     const shown = own(view.rows.shown);
-    const isAll = view.isOpen;
-    find("count").textContent = isAll ? "" : shown === 0 ? "No matches" : `${shown} of ${all} rows`;
+    find("count").textContent = view.isUnfiltered ? "" : shown === 0 ? "No matches" : `${shown} of ${all} rows`;
   }
 
   toggleLane(node: number): void {
@@ -297,27 +285,25 @@ export class Timeline {
     canvas.width = clientWidth * devicePixelRatio;
     canvas.height = clientHeight * devicePixelRatio;
     view.zoom(1);
-    this.overview.forget();
     this.heads.show();
-    this.extend();
     // Hide lanes automatically only when the page opens. After that, the user controls them.
     if (!this.hasWidth) this.setFilter({ hidden: lanesToHide(this.run, view.lanesMax) });
     this.hasWidth = true;
-    this.follow(this.choice, "centre");
+    this.extend();
   }
 
-  /** Makes the scrollable area as large as the whole timeline. The canvas covers only the visible part. */
+  /** Makes the scrollable area as large as the whole timeline, and scrolls to the selection. The canvas covers only the visible part. */
   private extend(): void {
     const space = find("space");
     space.style.height = `${this.view.contentHeightPx}px`;
     space.style.width = `${this.view.contentWidthPx}px`;
     this.overview.forget();
+    this.follow(this.choice, "centre");
   }
 }
 
 void read().then((run) => {
-  const timeline = new Timeline(run);
-  timeline.redraw();
+  new Timeline(run).redraw();
   requestAnimationFrame(() => requestAnimationFrame(() => performance.mark("first picture")));
   document.body.dataset.ready = "true";
 });

@@ -1,7 +1,6 @@
 /** Finds the event or message under a click. */
 import type { Line } from "./arrows";
-import type { Choice } from "./choice";
-import type { Flight, Run } from "./run";
+import type { Choice, Run } from "./run";
 import type { View } from "./view";
 
 /** The maximum distance between a click and the thing that it selects. */
@@ -18,20 +17,17 @@ export function nearest(run: Run, view: View, x: number, y: number): Choice {
   const row = rowAt(run, view, x, y);
   if (row.distancePx <= REACH_PX) return { place: row.place };
   const { first, last } = view.turnsInView();
-  let best: { flight: Flight; distancePx: number } | undefined;
-  for (const flight of run.flightsIn(first, last)) {
-    const [x1, x2] = [view.x(flight.from), view.x(flight.to)];
-    if (x1 === undefined || x2 === undefined || x1 === x2 || !view.isVisible(flight)) continue;
-    const line = { x1, x2, y1: view.y(flight.fromTurn), y2: view.y(flight.toTurn) };
+  let best = { choice: { place: row.place } as Choice, distancePx: REACH_PX };
+  for (const message of run.messagesIn(first, last)) {
+    const [x1, x2] = [view.x(message.from), view.x(message.to)];
+    if (x1 === undefined || x2 === undefined || x1 === x2 || !view.isVisible(message)) continue;
+    const [y1, y2] = run.turnsOf(message).map((turn) => view.y(turn));
+    const line = { x1, y1, x2, y2 };
     // A message's label is above its line, and can be clicked too.
     const distancePx = Math.min(distance(x, y, line), distance(x, y + 7, line));
-    if (best === undefined || distancePx < best.distancePx) best = { flight, distancePx };
+    if (distancePx < best.distancePx) best = { choice: { place: message.end ?? message.sent, message }, distancePx };
   }
-  if (best !== undefined && best.distancePx <= REACH_PX) {
-    const { call, part, sent, end } = best.flight;
-    return { place: run.placeOf(end ?? sent), call: { call, part, sent } };
-  }
-  return { place: row.place };
+  return best.choice;
 }
 
 function rowAt(run: Run, view: View, x: number, y: number): { place: number; distancePx: number } {

@@ -12,7 +12,7 @@ const BAND_PX = { follower: 0.25, candidate: 0.55, leader: 0.9 } as const;
 export class Overview {
   private readonly pen: CanvasRenderingContext2D;
   /** The cached minimap, without the moving outline. */
-  private still: ImageBitmap | HTMLCanvasElement | undefined;
+  private still: HTMLCanvasElement | undefined;
 
   constructor(
     private readonly run: Run,

@@ -5,9 +5,8 @@ import { QUIET_US } from "../rows";
 import type { ServerState } from "../../../explain/server-state";
 import { Arrows } from "./arrows";
 import { colourOfTerm, fitting, FONT, line, plate, READABLE_PX, SMALL_FONT } from "./canvas";
-import type { Choice } from "./choice";
 import { Remarks } from "./remarks";
-import type { Operation, Run } from "./run";
+import type { Choice, Operation, Run } from "./run";
 import { GUTTER_PX, type View } from "./view";
 
 /** The size of a server's band, by role. A leader's band is the widest. */

@@ -9,9 +9,16 @@ import type { Run } from "./run";
 import { GUTTER_PX, type View } from "./view";
 
 /** The symbol for each kind of mark. */
-export const SIGNS = { violation: "✕", rule: "▲", hint: "▲", stall: "▲", story: "◆", "turning point": "◦" } as const;
+export const SIGNS = {
+  violation: "✕",
+  cause: "▲",
+  suspect: "▲",
+  stall: "▲",
+  event: "◆",
+  "turning point": "◦",
+} as const;
 
-const WEIGHTS = { "turning point": 0, story: 1, stall: 2, hint: 2, rule: 2, violation: 3 } as const;
+const WEIGHTS = { "turning point": 0, event: 1, stall: 2, suspect: 2, cause: 2, violation: 3 } as const;
 
 const NOTE_GAP_PX = 10;
 const NOTES_MAX = 8;
@@ -136,7 +143,7 @@ export class Remarks {
       for (; markTurns[i] === turn; i++)
         if (WEIGHTS[run.marks[i].kind] > WEIGHTS[heaviest.kind]) heaviest = run.marks[i];
       const y = view.y(turn);
-      const isCrowded = y - lastY < 4 && WEIGHTS[heaviest.kind] <= WEIGHTS.story;
+      const isCrowded = y - lastY < 4 && WEIGHTS[heaviest.kind] <= WEIGHTS.event;
       if (heaviest.kind === "turning point" || isCrowded) continue;
       lastY = y;
       if (part === "signs") this.sign(heaviest, y, colours);

@@ -1,23 +1,16 @@
-import type { Fact, Picture } from "../../../explain/picture";
-import { pictureOf } from "../../../explain/pictures";
+import type { Fact } from "../../../explain/picture";
 import type { ServerState } from "../../../explain/server-state";
 import { methodName, nameOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
 import { EventDescriber } from "../../../engine/trace/event-describer";
 import { spansOf, type Span } from "../../../engine/trace/turns";
 import type { ListedLine } from "../../branches/ran-line";
-import { messagesOf, type Message } from "../../cluster-view/messages";
+import type { Message } from "../../cluster-view/messages";
 import { Film } from "../../cluster-view/film";
 import type { StatesOverTime } from "../../cluster-view/states";
+import { Stretches, type Stretch } from "../../cluster-view/stretches";
 import { stepsOf } from "../steps";
 import type { Mark, TimelineData } from "../timeline-data";
 import { formatCall } from "../../../engine/trace/operations";
-
-/** A message, and the turns in which it starts and ends. */
-export interface Flight extends Message {
-  fromTurn: number;
-  /** If the message was still in flight at the end, this is the run's last turn. */
-  toTurn: number;
-}
 
 /** A clerk's operation, from the turn in which it started to the turn in which it returned. */
 export interface Operation {
@@ -29,8 +22,11 @@ export interface Operation {
   label: string;
 }
 
-/** The number of turns in one bucket of {@link Run.flightsIn}. */
-const BUCKET = 64;
+/** The selection in the timeline: an event's index, and optionally one of its messages. */
+export interface Choice {
+  place: number;
+  message?: Message;
+}
 
 /** A run, with the lookup tables that the page needs. A "place" is an index into `events`. */
 export class Run {
@@ -39,8 +35,6 @@ export class Run {
   readonly turns: readonly Span[];
   /** The turn of each event, by index. */
   readonly turnOf: Int32Array;
-  readonly flights: readonly Flight[];
-  readonly picture: Picture;
   readonly describer: EventDescriber;
   readonly film: Film;
   readonly history: StatesOverTime;
@@ -49,25 +43,23 @@ export class Run {
   readonly nodes: readonly NodeId[];
   readonly marks: readonly Mark[];
   readonly steps: ReturnType<typeof stepsOf>;
-  /** The messages that start or end at each event index. */
-  private readonly flightsAt = new Map<number, Flight[]>();
-  private readonly buckets: Flight[][];
-  private readonly labels = new Map<Flight, string>();
+  /** The messages, by the turns during which they are in flight. */
+  private readonly flights = new Stretches<Stretch & { message: Message }>();
 
   constructor(private readonly data: TimelineData) {
-    this.picture = pictureOf(data.protocol);
+    this.film = new Film(data.protocol, data.servers).append(data.events, data.states);
     this.events = data.events;
     this.servers = data.servers;
     this.marks = data.marks;
     this.steps = stepsOf(data);
-    this.describer = new EventDescriber(this.events, this.servers, this.picture);
+    this.describer = new EventDescriber(this.events, this.servers, this.film.picture);
     this.turns = spansOf(this.events);
     this.turnOf = new Int32Array(this.events.length);
     this.turns.forEach(({ first, last }, turn) => this.turnOf.fill(turn, first, last + 1));
-    this.flights = messagesOf(this.events).map((message) => this.flight(message));
-    this.buckets = Array.from({ length: Math.ceil(this.turns.length / BUCKET) }, () => []);
-    for (const flight of this.flights) this.file(flight);
-    this.film = new Film(data.protocol, data.servers).append(data.events, data.states);
+    for (const message of this.film.tracker.found.toSorted((a, b) => a.sent - b.sent)) {
+      const [from, to] = this.turnsOf(message);
+      this.flights.add({ from, until: to + 1, message });
+    }
     this.history = this.film.states;
     this.operations = this.operationsOf();
     const most = this.events.reduce((max, event) => (event.kind === "boot" ? Math.max(max, event.server) : max), 0);
@@ -104,51 +96,31 @@ export class Run {
   /** Returns the known facts about a server. */
   factsOf(state: ServerState, id: NodeId): Fact[] {
     const peers = this.film.groups.last.find(({ servers }) => servers.includes(id))?.servers;
-    return this.picture.factsOf(state, (peer) => this.name(peers?.[peer] ?? peer));
+    return this.film.picture.factsOf(state, (peer) => this.name(peers?.[peer] ?? peer));
   }
 
-  /** Returns the messages that start or end at event index `place`. */
-  flightsOf(place: number): readonly Flight[] {
-    return this.flightsAt.get(place) ?? [];
+  /** Returns the message that the event at index `place` sends, holds, delivers or loses. */
+  messageAt(place: number): Message | undefined {
+    return this.film.flightAt(place)?.message;
   }
 
-  /** Returns the messages in flight between two turns, without duplicates. It may also include some nearby messages. */
-  flightsIn(first: number, last: number): Flight[] {
-    const from = Math.floor(first / BUCKET);
-    const found: Flight[] = [];
-    for (let bucket = from; bucket <= last / BUCKET && bucket < this.buckets.length; bucket++) {
-      for (const flight of this.buckets[bucket]) {
-        if (bucket === Math.max(from, Math.floor(flight.fromTurn / BUCKET))) found.push(flight);
-      }
-    }
-    return found;
+  /** Returns the messages that are in flight during any turn from `first` to `last`. */
+  messagesIn(first: number, last: number): Message[] {
+    return this.flights.at(first, last).map(({ message }) => message);
   }
 
-  /** Returns a message's short label. */
-  label(flight: Flight): string {
-    let label = this.labels.get(flight);
-    if (label === undefined) this.labels.set(flight, (label = this.picture.labelOf(flight)));
-    return label;
+  /** Returns the turns in which a message starts and ends. One that is still in flight ends in the run's last turn. */
+  turnsOf({ sent, end = this.events.length - 1 }: Message): [from: number, to: number] {
+    return [this.turnOf[sent], this.turnOf[end]];
+  }
+
+  label({ sent, end = sent }: Message): string {
+    return this.film.wordsOf(this.film.flightAt(end)!).label;
   }
 
   /** Returns the sorted names of the RPC methods in the run. */
   methods(): string[] {
-    return [...new Set(this.flights.map(({ method }) => methodName(method)))].sort();
-  }
-
-  private flight(message: Message): Flight {
-    const toTurn = message.end === undefined ? this.turns.length - 1 : this.turnOf[this.placeOf(message.end)];
-    const flight: Flight = { ...message, fromTurn: this.turnOf[this.placeOf(message.sent)], toTurn };
-    for (const n of [message.sent, ...(message.end === undefined ? [] : [message.end])]) {
-      const place = this.placeOf(n);
-      this.flightsAt.set(place, [...(this.flightsAt.get(place) ?? []), flight]);
-    }
-    return flight;
-  }
-
-  private file(flight: Flight): void {
-    const last = Math.floor(flight.toTurn / BUCKET);
-    for (let bucket = Math.floor(flight.fromTurn / BUCKET); bucket <= last; bucket++) this.buckets[bucket].push(flight);
+    return [...new Set(this.film.tracker.found.map(({ method }) => methodName(method)))].sort();
   }
 
   private operationsOf(): Operation[] {

@@ -1,8 +1,9 @@
 import type { NodeId } from "../../../engine/trace/event";
 import { firstFrom } from "../../../base/first-from";
+import type { Message } from "../../cluster-view/messages";
 import { rowsOf, type Axis, type Rows } from "../rows";
 import { ALL, type Span } from "../../../engine/trace/turns";
-import type { Flight, Run } from "./run";
+import type { Run } from "./run";
 
 /** The width of the time column, to the left of the lanes. */
 export const GUTTER_PX = 84;
@@ -34,7 +35,7 @@ export class View {
   filter: Filter = { hidden: new Set(), method: "", term: undefined, words: "", timers: false };
   axis: Axis = "rows";
   /** Caches whether each message passes the filter, because this is checked on every frame. */
-  private readonly passing = new Map<Flight, boolean>();
+  private readonly passing = new Map<Message, boolean>();
   private scale: number = SCALES.rows.usual;
   rows!: Rows;
   lanes: readonly NodeId[] = [];
@@ -144,27 +145,27 @@ export class View {
     return { from: firstFrom(this.rows.shown, first), to: firstFrom(this.rows.shown, last + 1) };
   }
 
-  isVisible(flight: Flight): boolean {
+  isVisible(message: Message): boolean {
     const { hidden } = this.filter;
-    if (hidden.has(flight.from) || hidden.has(flight.to)) return false;
-    if (this.isOpen) return true;
-    let passes = this.passing.get(flight);
-    if (passes === undefined) this.passing.set(flight, (passes = this.passes(flight)));
+    if (hidden.has(message.from) || hidden.has(message.to)) return false;
+    if (this.isUnfiltered) return true;
+    let passes = this.passing.get(message);
+    if (passes === undefined) this.passing.set(message, (passes = this.passes(message)));
     return passes;
   }
 
   /** Whether no filter is set, apart from hidden lanes. */
-  get isOpen(): boolean {
+  get isUnfiltered(): boolean {
     const { method, term, words } = this.filter;
     return method === "" && term === undefined && words === "";
   }
 
-  private passes(flight: Flight): boolean {
+  private passes(message: Message): boolean {
     const { filter } = this;
-    const { method, json, args } = flight;
+    const { method, json, args } = message;
     if (filter.method !== "" && !method.endsWith(`.${filter.method}`)) return false;
     if (filter.term !== undefined && ![json, args].some((text) => this.hasTerm(text, filter.term!))) return false;
-    return filter.words === "" || `${this.run.label(flight)} ${json}`.toLowerCase().includes(filter.words);
+    return filter.words === "" || `${this.run.label(message)} ${json}`.toLowerCase().includes(filter.words);
   }
 
   private hasTerm(json: string, term: number): boolean {
@@ -175,10 +176,10 @@ export class View {
     const { filter, run } = this;
     if (node === ALL) return true;
     if (filter.hidden.has(node)) return false;
-    const { isOpen } = this;
+    const { isUnfiltered } = this;
     for (let place = first; place <= last; place++) {
       const event = run.events[place];
-      if (isOpen ? filter.timers || !NOISE.has(event.kind) : this.matches(place)) return true;
+      if (isUnfiltered ? filter.timers || !NOISE.has(event.kind) : this.matches(place)) return true;
     }
     return false;
   }
@@ -186,7 +187,8 @@ export class View {
   private matches(place: number): boolean {
     const { filter, run } = this;
     const event = run.events[place];
-    if (run.flightsOf(place).some((flight) => this.isVisible(flight))) return true;
+    const message = run.messageAt(place);
+    if (message !== undefined && this.isVisible(message)) return true;
     if (filter.method !== "") return false;
     if (filter.term !== undefined && !("term" in event && event.term === filter.term)) return false;
     if (filter.words === "") return !NOISE.has(event.kind);
