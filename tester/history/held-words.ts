@@ -39,7 +39,6 @@ export function heldEnds(state: string): string {
   return state.startsWith(TEXT_MARK) ? new Ends(state.slice(TEXT_MARK.length)).spelled() : spellHeld(state);
 }
 
-/** Formats the initial value of a key or register. */
 export function holdsAtFirst({ name, model }: ParsedHistory): string {
   return name === "key-value" ? JSON.stringify(textHeld(model.initial)) : model.initial;
 }

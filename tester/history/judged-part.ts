@@ -1,3 +1,4 @@
+/** Checks each key or register of a history for linearizability. */
 import { groupBy } from "../base/group-by";
 import type { ParsedHistory } from "./read/history";
 import { plainTexts } from "./read/key-value";
@@ -8,10 +9,8 @@ import type { KeyValueInput, KeyValueOutput } from "../laws/linearizability/mode
 import type { Operation } from "../laws/linearizability/operation";
 import { clientName } from "./report/words";
 
-/** An operation of any model. */
 export type AnyOperation = Operation<unknown, unknown>;
 
-/** The result for one key or register. */
 export interface JudgedPart {
   /** The name for use in a sentence: `key "x"`, `the register`. */
   name: string;
@@ -23,9 +22,7 @@ export interface JudgedPart {
   anomaly?: string | undefined;
 }
 
-/**
- * The total step budget for all keys, as a multiple of one key's budget. It keeps the time from growing with the number of keys.
- */
+/** The total step budget for all keys, as a multiple of one key's budget. It bounds the time for a history with many keys. */
 const TOTAL_BUDGET_FACTOR = 10;
 
 function nameOf({ name }: ParsedHistory, part: string): string {

@@ -1,7 +1,4 @@
-/**
- * Tells a student that a failed run was an audit (a passing run that the tester extended with extra faults), and lists those
- * faults.
- */
+/** Tells a student that a failed run was an audit (a passing run that the tester extended with faults), and lists the faults. */
 import { line, listed, shown, type Shown } from "../base/text/shown";
 import { findScenario } from "../course/registry";
 import { parseEdits } from "../engine/trace/edit";

@@ -41,10 +41,7 @@ function list(heading: Shown, items: readonly Shown[], options: FailureOptions, 
   };
 }
 
-/**
- * Returns the part that shows the broken law, when it was broken and what happened. `leastRows` is its height without the
- * details.
- */
+/** Returns the part that describes the violation. `leastRows` is its height without the details. */
 function lawPart({ title, place, violation }: Failure, options: FailureOptions): { law: Part; leastRows: number } {
   const { paint, width = WIDTH } = options;
   const heading = clipped([line`  Broken law: ${title}, ${place}`], 3, width);
@@ -52,7 +49,7 @@ function lawPart({ title, place, violation }: Failure, options: FailureOptions):
   const [ownLine, callers] = [frames.slice(0, 2), frames.slice(2)];
   const law: Part = (rows) => {
     const room = rows - 1 - heading.length;
-    // Clip a long message so that the student's source line still fits.
+    // Clip a long message, so that the student's source line still fits.
     const own = clipped(ownLine, room - 1, width);
     const seen = [...clipped([what], room - own.length, width), ...own];
     const details = clipped(compared, Infinity, width);
@@ -63,7 +60,7 @@ function lawPart({ title, place, violation }: Failure, options: FailureOptions):
   return { law, leastRows: 1 + heading.length + clipped([what], 3, width).length + clipped(ownLine, 4, width).length };
 }
 
-/** The minimum number of rows worth using for the student's executed lines. */
+/** With fewer rows than this, the student's executed lines are left out. */
 const RAN_ROWS_MIN = 5;
 
 function ranPart({ ran = [], width = WIDTH, impl, paint }: FailureOptions): Part {

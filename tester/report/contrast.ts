@@ -6,7 +6,6 @@ import { replayCommand } from "./run-commands";
 import { WIDTH } from "./terminal/width";
 import type { Mark } from "./timeline/timeline-data";
 
-/** Longer sentences are truncated. */
 const TEXT_MAX = 240;
 
 /** Describes the most similar passing run, and the point where it diverges from the failing run. */

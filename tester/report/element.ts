@@ -1,10 +1,7 @@
 /** Helpers that create and find DOM elements. */
 import { shownLines } from "../base/text/shown";
 
-/**
- * Creates an element with a class and children. Control characters are made visible, so a submission's text can't affect the
- * display.
- */
+/** Creates an element. Control characters in its text are made visible, so that a submission can't affect the display. */
 export function element<Name extends keyof HTMLElementTagNameMap>(
   name: Name,
   className = "",

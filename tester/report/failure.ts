@@ -13,20 +13,15 @@ import type { Paint } from "./terminal/paint";
 import { quotedFrom, withPaths } from "./source-lines";
 import { WIDTH } from "./terminal/width";
 
-/** Options for formatting a failure. */
 export interface FailureOptions {
   paint: Paint;
   /** The submission's folder, as the user typed it. */
   impl: string;
   /** The folder to quote source lines from, if the code that ran isn't in `impl`. */
   sources?: string | undefined;
-  /** The output width in columns. Defaults to 80. */
   width?: number | undefined;
-  /** The path of the run's timeline page. */
   timeline?: string | undefined;
-  /** A smaller run that fails in the same way. */
   smaller?: Smaller | undefined;
-  /** The most similar run that passes. */
   contrast?: Contrast | undefined;
   /** The student's lines that ran when the rule was broken. */
   ran?: readonly RanEvent[] | undefined;
@@ -36,12 +31,10 @@ export interface FailureOptions {
 
 /** The number of lines to show from the end of the servers' output. The timeline has all of them. */
 const LOGS_MAX = 8;
-/** Longer lines are truncated. */
 const LINE_MAX = 160;
 
 const EMPTY = line``;
 
-/** Indents, truncates and wraps one item of a section. */
 export function itemLine(text: Shown, width: number): Shown {
   return fitted(line`    ${cutShown(text, LINE_MAX)}`, width);
 }
@@ -80,7 +73,6 @@ export function stormLines({ storm }: Failure, { impl, sources = impl, width = W
   return [line`  ${storm.what}`, ...lines];
 }
 
-/** Returns a section with the last `max` lines of the servers' output. */
 export function logSection(logs: readonly string[], paint: Paint, width = WIDTH, max = LOGS_MAX): Shown[] {
   const last = logs.slice(-max).map(shown);
   const extent = last.length < logs.length ? line`, the last ${last.length} of ${logs.length} lines` : "";
@@ -99,7 +91,6 @@ export function causeLines({ rule, origin }: Failure): Shown[] {
   return [...(rule.length === 0 ? [] : [line`  ${rule}`]), ...event];
 }
 
-/** Returns the heading and the list of events that led to the failure. */
 export function storyOf({ story, before }: Failure): [Shown, readonly Shown[]] {
   if (story.length === 0) return [line`Last events:`, before];
   return [line`What led to this:`, story.map(({ atUs, text }) => line`${secondsOf(atUs)}  ${text}`)];
@@ -121,7 +112,7 @@ function failureLines(failure: Failure, audit: Shown | undefined, options: Failu
     ...apart(audit === undefined ? [] : [line`  ${audit}`]),
     ...apart([...causeLines(failure), ...facts.map((fact) => line`  ${fact}`)]),
     ...ranLines(options.ran ?? [], { ...options, width, maxLines: RAN_LINES_MAX }),
-    // This list can be long, so it comes after the rule.
+    // This list can be long, so it comes after the first broken rule.
     ...section(line`What the clients did:`, evidence, width),
     ...section(...storyOf(failure), width, paint.speaker),
     ...section(line`At the end:`, waiting, width, paint.speaker),

@@ -24,21 +24,17 @@ const COLUMN = 36;
 const COLUMN_MIN = 22;
 /** The width of a server's name in a log without columns. */
 const NAME = 5;
-/** The maximum number of lines for one event. */
 const LINES_MAX = 4;
-/** The width of the time column. */
 const TIME_WIDTH = 12;
 
 export interface LogLayout {
   /** The terminal's width, which all columns share. If absent, each column has a fixed width. */
   width?: number | undefined;
-  /** The topics to show. Defaults to all. */
   topics?: ReadonlySet<Topic>;
   /** Colors text by topic. The log must also be readable without color. */
   paint?: (topic: Topic, text: Shown) => Shown;
 }
 
-/** The indentation of an event's continuation lines. */
 const CONTINUATION_INDENT = 2;
 
 /** Wraps text to `width` columns. If it needs too many lines, the last one ends in an ellipsis. */
@@ -107,7 +103,6 @@ function blanks(count: number): Shown {
   return padded(line``, count);
 }
 
-/** The lines of one event, each with its indentation. */
 type Placed = { indent: number; text: Shown }[];
 
 /** Lays out an event after its server's name, for a log without columns. */

@@ -2,13 +2,11 @@
 import { sha256 } from "../base/platform/sha256";
 import { shown, shownLines } from "../base/text/shown";
 
-/** A page's bundled script and style sheet. */
 export interface PageParts {
   script: string;
   style: string;
 }
 
-/** The contents of an HTML document. */
 export interface Page extends Omit<PageParts, "script"> {
   title: string;
   /** The body, as HTML. */
@@ -21,12 +19,10 @@ export interface Page extends Omit<PageParts, "script"> {
   isServed?: true;
 }
 
-/** Escapes text for an element or a quoted attribute. */
 export function escape(text: string): string {
   return entities(shown(text));
 }
 
-/** Escapes multi-line text, preserving its line breaks. */
 export function escapeLines(text: string): string {
   return entities(shownLines(text));
 }
@@ -64,10 +60,7 @@ function policy(script: string | undefined, isServed = false): string {
   return ["default-src 'none'", "style-src 'unsafe-inline'", ...runs, ...talks].join("; ");
 }
 
-/**
- * Returns a self-contained HTML file. Its security policy allows only the one script, by hash, so injected text can't add
- * another.
- */
+/** Returns a self-contained HTML file. Its security policy allows only its own script, so injected text can't add another. */
 export function documentOf({ title, style, body, script, data, isServed }: Page): string {
   const code = script === undefined ? undefined : `\n${script}`;
   return `<!doctype html>

@@ -54,7 +54,6 @@ function tidOf(pid: number, thread: Thread): number {
   return pid * 10 + THREAD_NAMES.indexOf(thread);
 }
 
-/** An interval that has started but not ended. */
 interface Open {
   name: string;
   fromUs: number;
@@ -71,7 +70,6 @@ function parsed(json: JsonText): unknown {
   return parseJson(json) ?? json;
 }
 
-/** Converts one trace to records. */
 class TraceWriter {
   readonly records: TraceRecord[] = [];
   private readonly describer: EventDescriber;
@@ -250,7 +248,6 @@ class TraceWriter {
     }
   }
 
-  /** Ends all intervals that are still open when the run ends. */
   private close(atUs: number): void {
     for (const [node, role] of this.roles) this.interval(node, "role", "role", role, atUs);
     for (const [node, outage] of this.outages) this.interval(node, "up", "fault", outage, atUs);

@@ -24,7 +24,6 @@ export function clickableLine({ file, line, column = 1, text }: Problem, impl?: 
   return words`${path}:${line}:${column} - ${ranked(text)}`;
 }
 
-/** Formats a problem, and quotes the student's source line below it. */
 function problemLines(problem: Problem, impl: string, width: number): Shown[] {
   const { file, line } = problem;
   const quoted = file === undefined || line === undefined ? [] : quotedLine(impl, file, line, width);
@@ -55,7 +54,6 @@ export function problemsText(
   return paragraph([...clipped(told.flat(), room, width), ...rest, words``, ...closing.map(paint.bad)]);
 }
 
-/** Formats warnings, each with the student's source line below it. */
 export function warningsText(warnings: readonly Problem[], impl: string, width = WIDTH): Shown {
   return paragraph(warnings.flatMap((each) => problemLines(each, impl, width)));
 }

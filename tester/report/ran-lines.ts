@@ -24,7 +24,6 @@ interface RanOptions {
 }
 
 interface Layout extends RanOptions {
-  /** The width of the line numbers. */
   digits: number;
   /** The lines that may take two rows. */
   long: ReadonlySet<RanLine>;

@@ -115,5 +115,4 @@ export const resultsSchema = z.strictObject({
   wallMs: ms,
 });
 
-/** The results of one `raftlab test` or `raftlab replay` command. */
 export type Results = z.infer<typeof resultsSchema>;

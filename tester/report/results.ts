@@ -7,7 +7,6 @@ import type { Results } from "./results-schema";
 import { labScores } from "./terminal/summary";
 import type { ExplainedResult, ExplainedSuite } from "../explain/explain";
 
-/** The fields of the results file that don't come from the suite. */
 export interface ResultsContext {
   kit: KitIdentity;
   seeds: { choice: string; base: number };
@@ -39,7 +38,6 @@ function scenarioOf(result: ExplainedResult): Results["scenarios"][number] {
   return { lab, scenario, title, points, earned, verdict, isComplete, seedsPlanned, wallMs, runs };
 }
 
-/** Returns the results in the format that `--json` writes. */
 export function resultsOf(suite: ExplainedSuite, { kit, seeds, verdict, exitCode }: ResultsContext): Results {
   const { impl, submissionHash, problems, scenarios, isInterrupted, fault, wallMs } = suite;
   return {

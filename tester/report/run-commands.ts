@@ -1,7 +1,7 @@
+/** The commands that a report suggests for a run. */
 import { BUILT } from "../base/outputs";
 import { line, shownLine, type Shown } from "../base/text/shown";
 
-/** The default folder of the submission. */
 export const DEFAULT_IMPL = "starter";
 
 /** Whether commands use this folder by default: the starter, or another protocol's starter inside it. */
@@ -18,7 +18,6 @@ export function quoted(word: string): Shown {
 export const FAILURES = `${BUILT}/failures`;
 /** The maximum length of a token that is printed in a command. A longer one is stored in a file. */
 const TOKEN_MAX = 120;
-/** The extension of a file that holds a token. */
 export const TOKEN_FILE = ".token";
 
 /** Returns the path of the file that stores a long token, relative to the kit's folder, or undefined for a short token. */
@@ -35,17 +34,14 @@ function digestOf(text: string): string {
   return (hash >>> 0).toString(16).padStart(8, "0");
 }
 
-/** Returns the command that replays a run. */
 export function replayCommand(token: string, impl: string): Shown {
   return runCommand("replay", token, impl);
 }
 
-/** Returns the command that prints a link for viewing a run in a browser. */
 export function linkCommand(token: string, impl: string): Shown {
   return runCommand("link", token, impl);
 }
 
-/** Returns the command that writes a run's log to a file. */
 export function exportCommand(token: string, impl: string): Shown {
   return line`${runCommand("export", token, impl)} --to log --out run.log`;
 }

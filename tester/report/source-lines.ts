@@ -45,7 +45,6 @@ export function sourceLine(impl: string, file: string, number: number): Shown[] 
   return text === undefined || text === "" ? [] : [trimmed(line`${number} | ${shownLine(text)}`)];
 }
 
-/** Returns {@link sourceLine}, indented and truncated to `width`. */
 export function quotedLine(impl: string, file: string, number: number, width: number): Shown[] {
   return sourceLine(impl, file, number).map((source) => line`        ${cutShown(source, width - 8)}`);
 }

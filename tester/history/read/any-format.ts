@@ -11,16 +11,11 @@ const ONLY_OPENS = /^\s*(?:[[{]|\[\s*\{)\s*$/;
 /** At most two such lines can come first: one opens the list of events, and one opens the first event. */
 const OPENING_LINES_MOST = 2;
 
-/**
- * Matches a tag or a map, possibly inside a vector or list. A bracket alone isn't enough, because some logs start with `[time]`.
- */
+/** Matches a tag or a map, possibly inside a vector or list. A bracket alone isn't enough: some logs start with `[time]`. */
 const BEGINS_EDN = /^(?:[#{]|[[(]\s*(?:[#{[(\]);]|$))/;
-/**
- * Matches the start of an object, possibly in an array, up to its first colon. In EDN, a keyword's name would follow the colon.
- */
+/** Matches the start of an object, possibly in an array, up to its first colon. In EDN, a keyword's name would follow. */
 const BEGINS_JSON = /^(?:\[\s*)?\{\s*"[^"]{0,99}"\s*:(?!(?!true|false|null)[a-z])/;
 
-/** Returns whether a line starts an object with the fields of a trace event. */
 function beginsTrace(text: string): boolean {
   if (!/^\s*\{\s*"/.test(text)) return false;
   return /"atUs"\s*:/.test(text) || (/"(?:n|kind)"\s*:/.test(text) && !/"process"\s*:/i.test(text));

@@ -13,11 +13,9 @@ export interface HistoryEvent {
   type: EventType;
   /** The client, such as `3` or `C0`. It has one open operation at a time. */
   client: string;
-  /** The operation's number, if the format has one. */
   operation?: number;
   /** The operation's name: `get`, `cas`. A completion may omit it. */
   f?: string;
-  /** Absent if the line has no key. */
   key?: Value | undefined;
   value?: Value | undefined;
   /** The time since the start of the test, if the event has one. */
@@ -36,14 +34,11 @@ export interface Sink {
   problem(line: number, text: string): void;
 }
 
-/** Reads the lines of one format, in order. */
 export interface FormatReader {
   take(text: string, line: number): void;
-  /** Called after the last line. */
   end(): void;
 }
 
-/** Returns a line, shortened for an error message. */
 export function quote(line: string): string {
   // Slice first, so that a very long line isn't processed in full.
   const text = line.trimStart().slice(0, 200).trimEnd();

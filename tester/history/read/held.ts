@@ -17,7 +17,6 @@ export function textHeld(state: string): string | undefined {
   return state.startsWith(TEXT_MARK) ? state.slice(TEXT_MARK.length) : undefined;
 }
 
-/** Formats a state for display. */
 export function spellHeld(state: string): string {
   if (state === NOTHING) return "nil";
   return state.startsWith(TEXT_MARK) ? JSON.stringify(state.slice(TEXT_MARK.length)) : state;

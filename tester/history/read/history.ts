@@ -18,7 +18,7 @@ export type ModelName = (typeof MODELS)[number];
 /** The operations of a history and their results, from a file in any format. */
 export interface ParsedHistory extends Paired<unknown, unknown> {
   name: ModelName;
-  // The model is known only at run time. It always receives inputs that its own vocabulary parsed.
+  // The types are `unknown` because the model is chosen at run time. It only receives inputs that were parsed for it.
   model: Model<unknown, unknown, string>;
   insight: Insight<unknown, unknown, string>;
   /** False if no model supports the history's operations. In that case `name` is meaningless. */
@@ -108,10 +108,7 @@ export class HistoryReader {
     );
   }
 
-  /**
-   * Stops reading at an unknown first operation, or at an operation of another Jepsen workload. More lines would only repeat the
-   * error.
-   */
+  /** Stops at an unknown first operation, or one of another Jepsen workload, because later lines would repeat the error. */
   private refusesModel({ type, f, line }: HistoryEvent): boolean {
     if (type !== "invoke" || f === undefined || modelWith(f) !== undefined) return false;
     if (this.name !== undefined && otherSubjectOf(f) === undefined) return false;
@@ -125,7 +122,6 @@ export class HistoryReader {
   }
 }
 
-/** Parses a history from a file's full text. */
 export function readHistory(text: string, choice: ModelName | "auto" = "auto"): ParsedHistory {
   const reader = new HistoryReader(choice);
   reader.feed(text);

@@ -28,7 +28,7 @@ function outputOf({ value }: HistoryEvent, { op, value: asked }: KeyValueInput):
     : `completes ${op === "put" ? "a put" : "an append"} with a different value than its invocation`;
 }
 
-/** The operations of Lab 3's clerks: get, put and append. Unlike in Lab 3, a put may have any value. */
+/** The operations of Lab 3's clerks: get, put and append. Unlike in Lab 3, a put's value needn't be a string. */
 export const keyValueWords: Vocabulary<KeyValueInput, KeyValueOutput> = {
   name: "key-value",
   model: { ...keyValueStore(TEXT_MARK), tell: (input, output) => formatKeyValue(input, output, spellHeld) },

@@ -8,7 +8,6 @@ export const FILE_MOST = 256 * 1024 * 1024;
 export const DEPTH_MOST = 256;
 /** The maximum number of values in one event, at any depth. */
 export const VALUES_MOST = 1_000_000;
-/** The maximum number of operations in a history. */
 export const OPERATIONS_MOST = 500_000;
 /** Reading stops after this many errors. */
 export const PROBLEMS_MOST = 1_000;

@@ -6,7 +6,6 @@ export class Lines {
   /** The error for a line that is too long. Reading stops once it is set. */
   fault: { line: number; text: string } | undefined;
   private line = 1;
-  /** The chunks of the current line. */
   private pieces: string[] = [];
   private length = 0;
   /** The `\r` or `\r\r` at the end of the last piece: a `\n` may follow. */
@@ -31,7 +30,6 @@ export class Lines {
     }
   }
 
-  /** Emits the remaining text as the last line. */
   end(): void {
     this.cut();
   }

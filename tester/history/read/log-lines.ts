@@ -1,10 +1,10 @@
-/** Finds the operations in the lines of a log. */
+/** Finds the operations in the lines of a Jepsen log. */
 import { ednValue } from "./edn/lines";
 import { quote, type EventType, type FormatReader, type HistoryEvent, type Sink } from "./event";
 import { TOO_DEEP, TOO_MANY } from "./limits";
 import { isNemesis } from "./nemesis";
 
-/** The loggers that Jepsen uses only for operations. `jepsen.util$fn` is excluded, because it is a stack frame. */
+/** The loggers that Jepsen uses only for operations. `jepsen.util$fn` is excluded, because it appears in stack traces. */
 const LOGGER = /jepsen\.(?:util|print)(?!\$)/i;
 
 /** Matches an operation in a line from any other logger. Skipping such a line would leave the operation unchecked. */
@@ -41,7 +41,6 @@ function operationIn(text: string): string | undefined {
   return logger === null ? undefined : text.slice(logger.index + logger[0].length).replace(/^:(?=\d)/, "");
 }
 
-/** Returns whether a log line describes an operation. */
 export function isLogged(line: string): boolean {
   return operationIn(line) !== undefined;
 }
@@ -56,8 +55,7 @@ function eventOf(operation: string, text: string, line: number): HistoryEvent | 
   if (columns === undefined) return `doesn't have the columns client, :type, :f and value: ${quote(text)}`;
   const { client, type, f, value: shown } = columns;
   if (isNemesis(client, f)) return undefined;
-  // Ignore the value of a `fail` or `info` event. It doesn't matter, and without tabs it can't be separated from the error after
-  // it.
+  // The value of a `fail` or `info` event doesn't matter, and without tabs it can't be told apart from the error message.
   if (type === "fail" || type === "info") return { line, type, client, f };
   const value = ednValue(shown);
   if (typeof value !== "string") return { line, type, client, f, value };

@@ -22,7 +22,6 @@ export interface Paired<Input, Output> {
   timesUs: ReadonlyMap<number, number>;
 }
 
-/** Builds operations from a stream of events. */
 export class Pairing<Input, Output> {
   readonly problems: Problem[] = [];
   private readonly timesUs = new Map<number, number>();
@@ -35,7 +34,6 @@ export class Pairing<Input, Output> {
 
   constructor(private readonly vocabulary: Vocabulary<Input, Output>) {}
 
-  /** The number of operations so far. */
   get count(): number {
     return this.done.length + this.open.size;
   }
@@ -98,7 +96,6 @@ export class Pairing<Input, Output> {
   }
 }
 
-/** Returns an error message if a completion doesn't match its invocation. */
 function mismatchOf(invoked: HistoryEvent, returned: HistoryEvent): string | undefined {
   const { client, type } = returned;
   const asked = `the open operation of client ${client} is the ${invoked.f} from line ${invoked.line}`;

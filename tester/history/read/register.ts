@@ -11,7 +11,6 @@ interface KeyAndValue {
   value: Value | undefined;
 }
 
-/** Returns the elements of a two-element vector, or undefined for any other value. */
 function pairOf(value: Value | undefined): readonly [Value, Value] | undefined {
   return value?.kind === "sequence" && value.items.length === 2 ? [value.items[0], value.items[1]] : undefined;
 }

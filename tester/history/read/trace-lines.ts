@@ -16,7 +16,6 @@ const invoke = z.object({ ...stamp, op: z.string(), key: text, value: text.optio
 const ok = z.object({ ...stamp, value: text.optional() });
 const run = z.object({ servers: z.number() });
 
-/** Formats zod's first error for an event. */
 function complaint(kind: string, error: z.ZodError): string {
   const [{ path, message }] = error.issues;
   return `is an \`${kind}\` event with an invalid field "${path.join(".")}": ${message}`;

@@ -5,12 +5,10 @@ import type { HistoryEvent } from "./event";
 
 /** A model, and the rules for reading its operations from a file. */
 export interface Vocabulary<Input, Output> {
-  /** The name for `--model`. */
   name: "key-value" | "register";
   model: Model<Input, Output, string>;
   /** Returns the facts about these operations that speed up the search. */
   insightOf(operations: readonly Operation<Input, Output>[]): Insight<Input, Output, string>;
-  /** The names of the supported operations, such as `get`. */
   functions: readonly string[];
   /** Returns the input of an `invoke` event, or an error message. */
   inputOf(event: HistoryEvent): Input | string;

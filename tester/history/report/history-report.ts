@@ -35,14 +35,12 @@ export interface PageData {
   operations: PageOperation[];
 }
 
-/** The full result of checking a history. */
 export interface HistoryReport {
   /** The file name that the user typed. */
   file: string;
   /** The model's name, as for `--model`. */
   model: string;
   verdict: HistoryResults["verdict"];
-  /** The verdict in a sentence. */
   headline: string;
   /** Further explanation, such as the anomaly's name, or what to do about an unknown verdict. */
   sentences: string[];

@@ -50,7 +50,6 @@ function legend({ verdict }: HistoryReport): string {
   ].join("\n");
 }
 
-/** Returns a self-contained HTML page whose chart has one lane per client. */
 export function historyPage(raw: HistoryReport, parts: PageParts): string {
   // Sanitize the whole report, because the page's script displays the data as it is.
   const report: HistoryReport = displayed(raw);

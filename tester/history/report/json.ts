@@ -34,5 +34,4 @@ export const historySchema = z.strictObject({
   problems: z.array(z.strictObject({ line: count, text: z.string() })),
 });
 
-/** The result of one `raftlab check-history` command. */
 export type HistoryResults = z.infer<typeof historySchema>;

@@ -9,7 +9,6 @@ export interface Scale {
   narrowestPx: number;
 }
 
-/** An operation's bar, with its position. */
 export interface Bar {
   operation: PageOperation;
   leftPx: number;
@@ -37,7 +36,6 @@ export interface Layout {
   stopPx?: number | undefined;
 }
 
-/** Compares names in natural order: S2 before S10. */
 export function byName(a: string, b: string): number {
   return a.localeCompare(b, "en", { numeric: true });
 }
@@ -84,7 +82,6 @@ function clientsOf(bars: readonly Bar[]): string[] {
   return clients.sort((a, b) => rank(a) - rank(b) || byName(a, b));
 }
 
-/** Assigns rows. Each bar goes in the first free row of its client. */
 function rowsOf(bars: readonly Bar[]): Pick<Layout, "lanes" | "rows"> {
   const clients = clientsOf(bars);
   const lanes: Lane[] = [];

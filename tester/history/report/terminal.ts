@@ -1,12 +1,11 @@
+/** Formats a history's report for a terminal. */
 import { displayed } from "../../base/text/displayed";
 import { joined, line, padded, paragraph, shown, shownLine, trimmed, type Shown } from "../../base/text/shown";
 import type { Paint } from "../../report/terminal/paint";
 import type { HistoryReport, PageOperation } from "./history-report";
 import { countsOf, shorten, smallestOf, spanOf, stuckOf } from "./words";
 
-/** The maximum length of an operation's description in a table. */
 const DESCRIPTION_MAX = 100;
-/** The maximum number of rows in a table. */
 const ROWS_MAX = 12;
 
 function table(rows: readonly (readonly Shown[])[]): Shown[] {
@@ -47,7 +46,7 @@ function violationOf(report: HistoryReport, paint: Paint): Shown[] {
   return lines;
 }
 
-/** Formats the report for a terminal. `picture` is the path of the HTML page, or a hint on how to get one. */
+/** @param picture the path of the HTML page, or a hint on how to get one */
 export function historyText(report: HistoryReport, picture: string, paint: Paint): Shown {
   const { verdict } = report;
   const { file, model, headline, sentences } = displayed({ ...report, data: undefined });

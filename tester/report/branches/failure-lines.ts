@@ -12,9 +12,7 @@ function restartBefore({ n, servers, words, what }: Broken, events: readonly Tra
   return boots.length > 1 ? [boots.at(-1)!.n] : [];
 }
 
-/**
- * Returns the lines of each turn, most relevant turn first. Returns none if the cause is uncertain or the run wasn't inspected.
- */
+/** Returns the lines of each turn, most relevant turn first, or none if the cause is uncertain or the run wasn't inspected. */
 export function linesOfFailure({
   account,
   trace,

@@ -5,7 +5,6 @@
 import type { RanEvent, RanLine } from "./lines-that-ran";
 import { isSameFunction } from "./ran-line";
 
-/** Matches debug output. */
 const PRINTS = /^\s*(if \(\w*debug\w*\) )?(console\.\w+|(this\.)?(debug\w*|trace|dprintf|log))\(/i;
 
 /** For each topic, a pattern that matches it in a finding's text and a pattern that matches it in source code. */
@@ -23,7 +22,6 @@ const SUBJECTS: readonly (readonly [said: RegExp, written: RegExp])[] = [
 ];
 
 const OPERATORS = /[<>]=?(?= )|[=!]==?|&&|\|\||\+\+|--| [-+]=? |\[[^\]]/g;
-/** Matches a statement that changes a field or a collection. */
 const CHANGES = /^\s*[\w.#[\]]*[.\]][\w#]* ?([-+]?= |\+\+|--)|\.(push|splice|set|add|delete)\(/;
 
 /** Returns the fraction of the sentence's topics that also appear in the code. */

@@ -20,7 +20,6 @@ export interface RanEvent {
   server: NodeId;
   /** The server's name, such as `S1`. */
   name: string;
-  /** The kind of event that started the turn. */
   trigger?: TraceEvent["kind"] | undefined;
   /** The text of the broken rule, and the text of the finding. */
   finding: { words: string; what: string };
@@ -168,9 +167,7 @@ function inReadingOrder(lines: readonly RanLine[]): RanLine[] {
     .map(({ line }) => line);
 }
 
-/**
- * Drops the lines below a throw in each function on its stack. A branch is logged on entry, so it includes lines that never ran.
- */
+/** Drops the lines after a throw in each function on its stack. They never ran, but a branch is logged as a whole on entry. */
 function beforeThrow(lines: RanLine[], frames: readonly string[]): RanLine[] {
   const places = frames.map((frame) => placeIn([frame]) ?? "");
   const last = lines.filter(({ file, line }) => places.some((place) => place.startsWith(`${file}:${line}:`)));

@@ -22,9 +22,7 @@ interface Open {
 /** The kinds of trigger that are messages. A message's turn starts only after the other events at the same time are recorded. */
 const MESSAGES: ReadonlySet<string> = new Set(["deliver", "return", "noreply"]);
 
-/**
- * Returns the turn of each trigger and effect, by event number. Unlike the trace alone, this separates the turns after a pause.
- */
+/** Returns the turn of each trigger and effect, by event number. The trace alone can't separate the turns after a pause. */
 export function loggedTurns(events: readonly TraceEvent[], states: readonly Inspected[]): Map<number, LoggedTurn> {
   const turns = new Map<number, LoggedTurn>();
   const nodes = new Map<NodeId, Open>();

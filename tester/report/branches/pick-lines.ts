@@ -1,4 +1,3 @@
-/** Chooses which of the lines that ran in a finding's turns fit on the screen. */
 import { WIDTH } from "../terminal/width";
 import { weightOf } from "./line-weights";
 import type { RanEvent, RanLine } from "./lines-that-ran";
@@ -7,10 +6,7 @@ import { heightOf } from "./rows";
 /** The maximum number of lines to try, starting with the highest-scoring ones. */
 const TRIED_MAX = 200;
 
-/**
- * Returns the lines by score, highest first; the earlier line wins a tie. A later turn repeats a line only if its outcome
- * differs.
- */
+/** Returns the lines by descending score; the earlier wins a tie. A later turn repeats a line only if its outcome differs. */
 function candidatesIn(events: readonly RanEvent[]): { line: RanLine; turn: number }[] {
   const seen = new Set<string>();
   const all = events.flatMap((event, turn) =>
@@ -24,9 +20,7 @@ function candidatesIn(events: readonly RanEvent[]): { line: RanLine; turn: numbe
   return all.sort((a, b) => b.weight - a.weight).slice(0, TRIED_MAX);
 }
 
-/**
- * Returns the turns with only the lines that fit in `maxLines` rows, including headings. Turns left with no lines are dropped.
- */
+/** Returns the turns with only the lines that fit in `maxLines` rows, including headings. Empty turns are dropped. */
 export function pickLines(events: readonly RanEvent[], maxLines: number, width = WIDTH): RanEvent[] {
   const picked = events.map(() => new Set<RanLine>());
   const shown = (): RanEvent[] =>

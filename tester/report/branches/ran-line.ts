@@ -19,7 +19,6 @@ export function isSameFunction(a: ListedLine, b: ListedLine | undefined): boolea
   return a.file === b?.file && a.within.line === b.within.line;
 }
 
-/** Groups the lines by function. */
 export function functionsOf<Line extends ListedLine>(lines: readonly Line[]): Line[][] {
   const starts = lines.filter((each, i) => !isSameFunction(each, lines[i - 1]));
   return starts.map((first) => lines.filter((each) => isSameFunction(each, first)));

@@ -5,7 +5,6 @@ import { indentOf, isSameFunction } from "./ran-line";
 /** The maximum number of columns before a row's source text. */
 const MARGIN = 18;
 
-/** The lines that share a row. */
 export type Row = RanLine[];
 
 export function textOf(row: Row): string {
@@ -16,9 +15,7 @@ export function isLong(row: Row, width: number): boolean {
   return MARGIN + textOf(row).length > width;
 }
 
-/**
- * Whether a line can join a row. Short adjacent lines can, if they are parts of one statement or simple statements in one block.
- */
+/** Whether a line can share a row. Short adjacent lines can, if they form one statement or are simple statements of one block. */
 function mayJoin(row: Row, line: RanLine, width: number): boolean {
   const last = row.at(-1)!;
   const isPlain = [...row, line].every(

@@ -8,7 +8,6 @@ import type { SourceBranch } from "./source-branches";
 
 const LISTED_MAX = 5;
 
-/** Matches a todo, an assertion or debug output. */
 const NOT_MEANT_TO_RUN = /\btodo\(|\bthrow\b|\bconsole\./;
 
 /** The minimum number of characters to quote from a line, however long the file's path is. */
@@ -16,10 +15,8 @@ const QUOTED_MIN = 30;
 
 export interface UnrunOptions {
   impl: string;
-  /** The path of the lcov file, as shown to the student. */
   lcov: string;
   width: number;
-  /** Returns the text of a line of the submission. */
   textAt(file: string, line: number): string;
   /** The last lab part that the code implements, if its tests haven't run. Those tests would cover many of the branches. */
   waitsFor: string | undefined;

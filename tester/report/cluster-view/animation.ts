@@ -19,7 +19,7 @@ export function escaped(text: string): string {
   return shownLine(text).replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 
-/** Returns a shape as SVG. It omits tooltips and click targets, which a file doesn't need. */
+/** Returns a shape as SVG, without the tooltips and click targets that only a page needs. */
 function markupOf([tag, attributes, text = ""]: Shape): string {
   if (attributes.class === "hit" || (tag === "text" && text === "")) return "";
   const all = Object.entries(attributes).filter(([, value]) => value !== "");

@@ -56,10 +56,7 @@ export class AppliedLogs {
     return this.logs[server].at(place);
   }
 
-  /**
-   * Returns an entry's term. A service's calls to `start` aren't traced, so its entries get the term in which they were first
-   * applied.
-   */
+  /** A service's calls to `start` aren't traced, so its entries get the term in which they were first applied. */
   private termOf(index: number, command: JsonText): number | undefined {
     if (!this.firstTerms.has(index)) this.firstTerms.set(index, this.leaderTerm);
     return this.terms.get(`${index} ${command}`) ?? this.firstTerms.get(index);

@@ -45,7 +45,6 @@ export function deedOf(event: TraceEvent, name: Film["name"]): string | undefine
   }
 }
 
-/** Returns a client's operation, short enough for a caption. */
 export function callOf(request: EventOf<"invoke">): string {
   return abridged(formatCall(request), ({ length }) => length <= CALL_MAX);
 }
@@ -77,7 +76,6 @@ function faultOf(fault: EventOf<"fault">, name: Film["name"]): string {
   return `Test step: ${fault.text}`;
 }
 
-/** Describes the change that an event made, or returns undefined if there is none. */
 function newsOf(film: Film, place: number): string | undefined {
   const event = film.events[place];
   const describer = new EventDescriber([], film.servers, film.picture);

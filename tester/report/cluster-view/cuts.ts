@@ -3,13 +3,12 @@ import { Links } from "../../engine/net/links";
 import type { Fault, NodeId } from "../../engine/trace/event";
 import { Changes } from "./changes";
 
-/** Whether a message from one node reaches another. */
 export type IsOpen = (from: NodeId, to: NodeId) => boolean;
 
 /** How much of its group a server can exchange messages with. */
 export type Reach = "majority" | "in a minority" | "cut off";
 
-/** A node that is outside every partition. It can reach every node that isn't disconnected. */
+/** A made-up node that belongs to no partition. A link to it is open unless the other end is disconnected. */
 const OUTSIDER = -1;
 
 export class Cuts {
@@ -26,12 +25,11 @@ export class Cuts {
     return (from, to) => links.isOpen(from, to);
   }
 
-  /** Returns whether a server can reach a majority, is in a minority, or is itself cut off. */
   reachOf(id: NodeId, group: readonly NodeId[], place: number): Reach {
     const isOpen = this.at(place);
     const connected = group.filter((each) => isOpen(each, OUTSIDER));
     const reached = group.filter((other) => isOpen(id, other) && isOpen(other, id));
-    // The page's bundle doesn't include the protocols, so we assume one vote per server.
+    // The page's bundle doesn't include the protocols' quorum rules, so this assumes a simple majority.
     if (connected.includes(id) && reached.length > group.length / 2) return "majority";
     const isIsolated = !connected.includes(id) || (reached.length === 1 && connected.length > 1);
     return isIsolated ? "cut off" : "in a minority";

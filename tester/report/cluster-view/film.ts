@@ -16,14 +16,12 @@ import { Stretches, type Stretch } from "./stretches";
 
 /** A message in flight. The event numbers in `message` are indices into the film's events. */
 export interface Flight extends Stretch {
-  /** Unique within a film. */
   key: number;
   message: Message;
   /** The protocol's description of the message, cached on first use. */
   words?: { label: string; gist: Gist | undefined };
 }
 
-/** A timer that a server has set. */
 export interface Timer extends Stretch {
   server: NodeId;
   /** The timer's number in the trace. */
@@ -38,7 +36,6 @@ interface Operation {
   returned?: number;
 }
 
-/** The servers that form one ring. */
 export interface Group {
   servers: readonly NodeId[];
   /** The group's name, or "" if the run has no groups. */
@@ -49,12 +46,12 @@ export interface Group {
   isPlain?: true | undefined;
 }
 
-/** The events that change nothing by themselves. A period with only such events is idle. */
+/** The events that don't change the picture by themselves. A period with only such events is idle. */
 const ROUTINE = new Set("send deliver answer return noreply lose arm disarm fire save log".split(" "));
 /** The tester's actions. Each gets `DEED_MS` of screen time, so that the reader can see it. */
 const DEEDS = new Set("fault crash pause resume start invoke".split(" "));
 const DEED_MS = 300;
-/** The events that start or end a clerk's operation, and the events that imply a log entry. */
+/** The events that start or end a clerk's operation, and the events that show that some log has an entry. */
 const OF_OPERATIONS = new Set(["invoke", "ok", "crash"]);
 const OF_ENTRIES = new Set(["start", "invoke", "apply"]);
 
@@ -100,14 +97,12 @@ export class Film {
     this.running = all.map(() => new Map<number, Timer>());
   }
 
-  /** Returns the film of a trace, which must start with its `run` event. */
   static of(events: readonly TraceEvent[], states: readonly Inspected[] = []): Film {
     const [first] = events;
     if (first?.kind !== "run") throw new Error("a trace must begin with a run event");
     return new Film(first.protocol, first.servers).append(events, states);
   }
 
-  /** Appends events, with the server states that were inspected after them. */
   append(events: readonly TraceEvent[], states: readonly Inspected[] = []): this {
     let next = 0;
     for (const event of events) {
@@ -120,7 +115,6 @@ export class Film {
     return this;
   }
 
-  /** The index of the last event, or -1 if the film is empty. */
   get last(): number {
     return this.events.length - 1;
   }

@@ -21,7 +21,6 @@ export interface Seat extends Point {
   shift: number;
 }
 
-/** A top left corner and a width. */
 export interface Area extends Point {
   width: number;
 }
@@ -31,7 +30,6 @@ export interface Frame extends Area {
   height: number;
 }
 
-/** The items to lay out. */
 export interface Contents {
   groups: readonly Group[];
   clerks: number;
@@ -50,7 +48,7 @@ export class Layout {
   deskPx = 0;
   /** The position of the note that counts the clients without a box. */
   more: Point | undefined;
-  /** The anchor for clients' messages. Each message starts at the point of the client's box that is nearest to it. */
+  /** The point toward which clients' messages travel. Each starts at the nearest point on its client's box. */
   hub: Point = { x: 0, y: 0 };
   readonly height: number;
 

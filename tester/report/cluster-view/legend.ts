@@ -1,4 +1,3 @@
-/** The legend of the cluster view. */
 import type { Film } from "./film";
 import { logWordsOf, matchSign, nextSign } from "./logs";
 import { box, disc, path, text, type Shape } from "./sprite";

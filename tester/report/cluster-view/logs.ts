@@ -16,7 +16,6 @@ const HEAD_PX = 22;
 /** The search for the first conflict starts this many entries before the end of the shortest log. */
 const CONFLICT_MAX = 500;
 
-/** Returns the protocol's words for the parts of a log. */
 export function logWordsOf({ picture }: Film) {
   return {
     ...(picture.numbers ?? RAFT_NUMBERS),
@@ -60,7 +59,6 @@ export function columnsOf(logs: readonly LogRow[], most: number, meant?: number)
 /** Draws the logs of one group. If the highlighted server's disk lacks an entry, the disk gets its own row. */
 export class GroupLogs {
   private readonly disk: { server: NodeId; log: LogRow; unsaved: number } | undefined;
-  /** The index that is highlighted. */
   private readonly meant: number | undefined;
 
   constructor(

@@ -1,7 +1,6 @@
 /** Pairs the events of a run into messages, for the timeline and the cluster view. */
 import type { EventOf, JsonText, LossReason, NodeId, Part, TraceEvent } from "../../engine/trace/event";
 
-/** One message, from when it is sent until it arrives or is lost. */
 export interface Message {
   call: number;
   part: Part;
@@ -9,7 +8,6 @@ export interface Message {
   copy: number;
   from: NodeId;
   to: NodeId;
-  /** The RPC's method, such as `Raft.requestVote`. */
   method: string;
   /** The message's contents. For a reply, `args` holds the contents of the request. */
   json: JsonText;

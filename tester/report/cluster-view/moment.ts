@@ -14,7 +14,6 @@ export interface Cursor {
   ms: number;
 }
 
-/** One server's row of entries. */
 export interface LogRow {
   /** True if the program's log is unreadable, so that the row shows the applied entries instead. */
   isApplied: boolean;
@@ -70,7 +69,7 @@ export interface Moment {
 
 /** Shorter timers belong to polling loops. They aren't drawn, because they would only flicker. */
 const TIMER_MIN_US = 25_000;
-/** A held message waits at this fraction of its path. A message whose fate isn't known yet stops halfway. */
+/** A held message waits at this fraction of its path. One that is still in flight at the end of the film stops halfway. */
 const HELD_PART = 0.25;
 /** The maximum number of events to search for a candidate's votes. */
 const ELECTION_MAX = 600;
@@ -121,7 +120,7 @@ function noteOf(film: Film, id: NodeId, group: readonly NodeId[], place: number)
   const state = film.states.at(place)[id];
   if (!state.isUp) return "";
   if (state.role.value === "candidate") return `${votesOf(film, id, place)} of ${group.length} votes`;
-  // A replica numbers its peers by their positions in the group.
+  // A replica identifies a peer by its position in the group, not by its node number.
   return film.picture.noteOf?.(state, (peer) => film.name(group[peer] ?? peer)) ?? "";
 }
 
@@ -131,15 +130,14 @@ function instantOf({ events, pace }: Film, { place, ms }: Cursor): number {
   return spanMs === 0 ? atUs : atUs + ((next.atUs - atUs) * (ms - pace.ms[place])) / spanMs;
 }
 
-/** Returns the protocol's word for a server's role. */
 export function titleOf({ picture }: Film, state: ServerState): string {
   if (!state.isUp) return state.term.value === undefined ? "not started" : "down";
   return roleWord(picture, state.role.value ?? "follower");
 }
 
 /**
- * Picks the timer to draw: the next one due for a leader, or the last one due for other servers, which may leave old timers
- * running.
+ * Picks the timer to draw. For a leader, it is the one due first. Other servers may leave stale election timers running, so for
+ * them it is the one due last.
  */
 function countdownOf(timers: readonly Timer[], role: Role, atUs: number): ServerLook["countdown"] {
   const timer = timers.filter(({ delayUs }) => delayUs >= TIMER_MIN_US).at(role === "leader" ? 0 : -1);

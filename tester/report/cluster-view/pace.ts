@@ -12,9 +12,8 @@ const WAIT_MAX_MS = 1_500;
 /** How much of each end of an idle period is played, in screen time. The middle is skipped. */
 const IDLE_SHOWN_MS = 2_000;
 
-/** Screen time is in milliseconds at speed 1. */
+/** Screen time is the playback time in milliseconds, at normal speed. */
 export class Pace {
-  /** The screen time of each event, by index. */
   readonly ms: number[] = [];
   /** The screen times at which something changed, and the screen times at which no message was in flight. */
   private readonly news: number[] = [0];
@@ -29,14 +28,12 @@ export class Pace {
     return this.news[this.news.length - 1];
   }
 
-  /** Adds the next event, with a screen time of at least `earliestMs`. */
   add(atUs: number, earliestMs: number): void {
     const waitedUs = Math.max(0, atUs - (this.lastUs ?? atUs));
     this.ms.push(Math.max(earliestMs, this.endMs + Math.min(WAIT_MAX_MS, (SLOWDOWN * waitedUs) / 1_000)));
     this.lastUs = atUs;
   }
 
-  /** Records that the last event made a visible change. */
   markNews(): void {
     if (this.news.at(-1) !== this.endMs) this.news.push(this.endMs);
   }
@@ -46,7 +43,6 @@ export class Pace {
     if (this.rests.at(-1) !== this.endMs) this.rests.push(this.endMs);
   }
 
-  /** Returns the index of the latest event at a screen time. */
   placeAt(ms: number): number {
     return Math.max(0, firstFrom(this.ms, ms + 1e-6) - 1);
   }
@@ -60,9 +56,7 @@ export class Pace {
     return ms >= leaveMs && landMs - ms > IDLE_SHOWN_MS ? landMs : ms;
   }
 
-  /**
-   * Returns a nearby time with no message in flight, so that a jump looks smooth. `side` is 0 to search forward, and -1 backward.
-   */
+  /** Returns a nearby time with no message in flight, to make a jump look smooth. `side` is 0 to search forward, -1 backward. */
   private restNear(ms: number, side: 0 | -1): number {
     const restMs = this.rests[firstFrom(this.rests, ms) + side] ?? ms;
     return Math.abs(restMs - ms) <= IDLE_SHOWN_MS ? restMs : ms;

@@ -5,7 +5,6 @@ import type { Film } from "./film";
 import type { Cursor } from "./moment";
 import { FLIGHT_MS } from "./pace";
 
-/** One event of a story, with its caption. */
 export interface Step {
   place: number;
   text: string;
@@ -37,7 +36,7 @@ export class Player {
   mode: "paused" | "run" | "story" | "live" = "paused";
   /** The index of the step whose caption is shown. */
   step: number | undefined;
-  /** The virtual time that the latest jump skipped. It returns to 0 after `JUMP_TOLD_MS`. */
+  /** The virtual time that the latest jump skipped. It is reset to 0 after `JUMP_TOLD_MS`. */
   skippedUs = 0;
   /** The step at which the story was paused. If it is undefined, the story plays from its start. */
   private interrupted: number | undefined;
@@ -53,7 +52,7 @@ export class Player {
     return this.step === undefined ? undefined : this.story[this.step];
   }
 
-  /** Whether the cursor is at rest, so that one event can be highlighted. */
+  /** Whether the cursor isn't moving. An event is highlighted only then. */
   get isStill(): boolean {
     return this.mode === "paused" || this.holdMs > 0;
   }
@@ -74,7 +73,6 @@ export class Player {
     this.step = step;
   }
 
-  /** Returns the index of the next or previous step, if there is one. */
   stepBeside(direction: 1 | -1): number | undefined {
     const { story, step, cursor } = this;
     const passed = story.filter(({ place }) => place <= cursor.place).length;
@@ -118,7 +116,6 @@ export class Player {
     this.holdMs = this.skippedUs = 0;
   }
 
-  /** Advances the screen time by `ms`. */
   advance(ms: number): void {
     if ((this.toldMs -= ms) <= 0) this.skippedUs = 0;
     if (this.mode === "story") this.advanceStory(ms);
@@ -136,8 +133,8 @@ export class Player {
   }
 
   /**
-   * Whether the player may skip ahead. It can never keep up with an idle cluster, but must show a full round of messages between
-   * jumps.
+   * Whether live playback may skip ahead. Playback is slower than an idle cluster, so it has to skip, but it shows a full round
+   * of messages between jumps.
    */
   private mayCatchUp(): boolean {
     const { film, cursor, toldMs } = this;

@@ -69,7 +69,6 @@ export function countdownSprite(film: Film, { id, countdown, term }: ServerLook,
   return [{ key: `timer ${id}`, x, y, className, shapes, spent: 1 - left, target: { kind: "timer", timer }, label }];
 }
 
-/** Draws the links within each group. */
 export function linkSprites(film: Film, { groups, isOpen }: Moment, { seats }: Layout): Sprite[] {
   const pairs = groups.flatMap(({ servers }) =>
     servers.flatMap((a, i) => servers.slice(i + 1).map((b): [NodeId, NodeId] => [a, b])),
@@ -95,7 +94,6 @@ function nearMiddle(from: Point, to: Point, alongPx: number, asidePx: number): P
   return along(from, to, 0.5 + alongPx / Math.hypot(to.x - from.x, to.y - from.y), asidePx);
 }
 
-/** Draws the symbol for a cut link: a gap between two strokes. */
 function cutSign(from: Point, to: Point): Shape[] {
   const at = (alongPx: number, asidePx: number): Point => nearMiddle(from, to, alongPx, asidePx);
   const strokes = through(at(-5, 6), at(-1, -6)) + through(at(1, 6), at(5, -6));

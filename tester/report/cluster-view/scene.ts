@@ -87,7 +87,6 @@ export function featuredNodes(film: Film, story: readonly Step[]): NodeId[] {
   return story.filter(({ kind }) => kind !== "event").flatMap((step) => nodesOf(film, step));
 }
 
-/** Returns the nodes that take part in a step. */
 export function nodesOf(film: Film, { place, nodes = [] }: Step): NodeId[] {
   const event = film.events[place];
   const flight = film.flightAt(place);
@@ -121,7 +120,7 @@ function messageMeant(film: Film, place: number, kind: Step["kind"] = "event"): 
   return kind === "event" ? place : arrivingLike(film, place);
 }
 
-/** For a lost request, returns an identical request from the same turn that does arrive, because that one is more informative. */
+/** If a request is lost, returns an identical one from the same turn that arrives, because its arrow shows more. */
 function arrivingLike(film: Film, place: number): number {
   const { label } = film.wordsOf(film.flightAt(place)!);
   for (let at = place; film.events[at]?.kind === "send"; at++) {

@@ -15,7 +15,6 @@ export interface Point {
 /** An SVG element without children. Its text is never markup. For elements other than `text`, the text is a tooltip. */
 export type Shape = [tag: string, attributes: Record<string, string | number>, text?: string];
 
-/** A clickable part of the picture. */
 export type Target =
   | { kind: "server"; id: NodeId }
   | { kind: "clerk"; id: NodeId }
@@ -23,9 +22,7 @@ export type Target =
   | { kind: "message"; message: Message; isHeld: boolean }
   | { kind: "timer"; timer: Timer };
 
-/** Shapes that move together. */
 export interface Sprite extends Point {
-  /** Identifies the sprite across frames. */
   key: string;
   className: string;
   shapes: Shape[];
@@ -38,7 +35,6 @@ export interface Sprite extends Point {
   covers?: Box[];
 }
 
-/** The parts of the picture to highlight. */
 export interface Emphasis {
   isBad: boolean;
   nodes: readonly NodeId[];
@@ -84,7 +80,6 @@ export function path(className: string, d: string): Shape {
   return ["path", { class: className, d }];
 }
 
-/** Returns the data of an SVG path through the points. */
 export function through(...points: Point[]): string {
   return `M${points.map(({ x, y }) => `${rounded(x)} ${rounded(y)}`).join("L")}`;
 }
@@ -93,7 +88,6 @@ export function rounded(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-/** Returns the CSS class for a term's color. */
 export function hued(term: number | undefined): string {
   return `t${hueOf(term)}`;
 }

@@ -18,7 +18,6 @@ function hasSameLog(a: ServerState, b: ServerState): boolean {
 }
 
 export class StatesOverTime {
-  /** Every change of each server's state. */
   private readonly changes: Changes<ServerState>[];
   /** Only the changes of each server's role, term and connectivity, and its crashes, restarts and pauses. */
   readonly spans: Changes<ServerState>[];

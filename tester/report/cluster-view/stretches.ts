@@ -1,12 +1,10 @@
 /** Finds the intervals that contain an event, such as messages in flight and running timers. */
 
-/** The number of events per bucket. */
 const BUCKET = 64;
 
 /** A range of event indices. It includes `from` and excludes `until`. */
 export interface Stretch {
   from: number;
-  /** Undefined until the interval ends. */
   until?: number | undefined;
 }
 

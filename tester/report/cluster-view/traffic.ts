@@ -7,7 +7,6 @@ import { along } from "./ring";
 import { box, clipped, disc, hued, path, rounded, text, through, widthOf } from "./sprite";
 import type { Emphasis, Point, Shape, Sprite } from "./sprite";
 
-/** The maximum number of messages and of labels in one frame. */
 const MESSAGES_MAX = 60;
 const LABELS_MAX = 6;
 /** Messages keep to the right of their link, so that a reply and a request don't overlap. */
@@ -58,10 +57,7 @@ export class Traffic {
     return this;
   }
 
-  /**
-   * Whether a message gets a label. Heartbeats and replies don't: the legend explains them, and their labels would hide the
-   * others.
-   */
+  /** Whether a message gets a label. Heartbeats and replies don't: the legend explains them, and they would crowd the picture. */
   private isWorthWords({ flight, isHeld }: MessageLook): boolean {
     const { gist, label } = this.film.wordsOf(flight);
     if (flight.message.part === "reply" || gist === "heartbeat" || isHeld) return false;
@@ -78,7 +74,6 @@ export class Traffic {
     return [along(from, to, start, ASIDE_PX), along(from, to, 1 - end, ASIDE_PX)];
   }
 
-  /** Returns the color class of the term in which the message was sent. */
   private hueOf({ message }: Flight): string {
     const { film } = this;
     return hued(film.states.at(film.turnEnd(message.sent))[message.from]?.term.value);
@@ -101,7 +96,6 @@ export class Traffic {
     };
   }
 
-  /** Draws the whole path of one message as an arrow. */
   private pointAt(flight: Flight, isBad: boolean): void {
     const way = this.wayOf(flight);
     if (way === undefined) return;

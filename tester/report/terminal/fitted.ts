@@ -16,7 +16,6 @@ export function cutTo(text: Shown, width: number): Shown {
   return cutShown(text, max);
 }
 
-/** The maximum indentation of a continuation line. */
 const COLUMN_MAX = 16;
 
 /**
@@ -39,9 +38,7 @@ function linesFrom(line: string, width: number): string[] {
 /** Matches an unbreakable piece. A line may break before a space, or after a comma in JSON. */
 const PIECE = / *(?:[^ ,]|,(?!["{[]))+,?|,/g;
 
-/**
- * Wraps a line to `width` columns, indenting continuation lines by `indent`. A word is split only if it is longer than a line.
- */
+/** Wraps a line to `width` columns, indenting later lines by `indent`. A word is split only if it is longer than a line. */
 export function wrapped(line: string, width: number, indent: number): string[] {
   if (columnsOf(line) <= width) return [line];
   const further = " ".repeat(indent);

@@ -6,7 +6,6 @@ import type { ScenarioResult } from "../../run/result";
 import { hung } from "./fitted";
 import type { Paint } from "./paint";
 
-/** The width of the column with the counts. */
 const COUNTS_WIDTH = 14;
 
 function markLine({ name, reached, missed }: Mark, paint: Paint, width: number): Shown {
@@ -18,7 +17,6 @@ function markLine({ name, reached, missed }: Mark, paint: Paint, width: number):
   return reached === 0 ? paint.doubt(text) : text;
 }
 
-/** Returns the marks of each test that recorded any, summed over its runs. */
 export function marksText(
   results: readonly Pick<ScenarioResult, "lab" | "scenario" | "runs">[],
   paint: Paint,

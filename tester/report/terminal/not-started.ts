@@ -1,4 +1,3 @@
-/** Tells a student what to write first when a run reaches a `todo`. */
 import type { Violation } from "../../run/result";
 import { fitted } from "./fitted";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
@@ -7,7 +6,6 @@ import { pathIn } from "../source-lines";
 import { labName } from "./test-lines";
 import { WIDTH } from "./width";
 
-/** A `todo` and its location. */
 export type Gap = Pick<Violation, "todo" | "frames">;
 
 /** Returns the location of the `todo`, such as `starter/raft.ts:85`, or the entry file if the location is unknown. */

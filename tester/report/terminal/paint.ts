@@ -5,7 +5,6 @@ import type { Topic } from "../topics";
 /** Colors text. The text must already be escaped, because escaping it afterward would destroy the color codes. */
 type Painter = (text: Shown) => Shown;
 
-/** A color function from picocolors. */
 type Colour = (text: string) => string;
 
 function painter(colour: Colour): Painter {
@@ -23,10 +22,8 @@ export interface Paint {
   speaker: Painter;
 }
 
-/** Matches a speaker's name: S0, C1, net or tester. */
 const SPEAKER = /\b(?:[SC](\d+)|net|tester)\b/;
 
-/** Returns the styles, which leave text plain if `isColoured` is false. */
 export function paintFor(isColoured: boolean): Paint {
   const c = createColors(isColoured);
   const servers = [c.cyan, c.yellow, c.magenta, c.green, c.blue, c.cyanBright, c.yellowBright];

@@ -1,12 +1,8 @@
 import type { SingleBar } from "cli-progress";
 
-/** The minimum time between redraws. */
 const INTERVAL_MS = 100;
 
-/**
- * The number of recent redraws used to estimate the speed. It is small, so that results resumed from a journal don't skew the
- * estimate for long.
- */
+/** The speed is estimated from this many redraws. It is small, so that results resumed from a journal don't skew it for long. */
 const SPEED_OVER = 50;
 
 /** Formats the remaining time. cli-progress passes something other than a number while the time is unknown. */
@@ -17,14 +13,11 @@ function inWords(seconds: unknown): string {
   return minutes < 100 ? `, about ${minutes} min left` : `, about ${Math.round(minutes / 60)} h left`;
 }
 
-/** A temporary line that shows progress. */
 export interface Progress {
   update(done: number, total: number): void;
-  /** Erases the line, so that something else can be printed. */
   clear(): void;
 }
 
-/** Shows nothing. Used when the output isn't a terminal. */
 export const noProgress: Progress = { update: () => undefined, clear: () => undefined };
 
 class Bar implements Progress {

@@ -25,13 +25,10 @@ export interface SummaryOptions {
   paint: Paint;
   /** The submission's folder, as the user typed it. */
   impl: string;
-  /** The output width in columns. Defaults to 80. */
   width?: number;
-  /** Returns the number of graded tests in a lab part. */
   testCount?: ((lab: string) => number) | undefined;
   /** The failed or not-started test that the student should look at first. */
   first?: ScenarioResult | undefined;
-  /** Returns the lab part that follows `lab`, or undefined after the last one. */
   after?: ((lab: string) => string | undefined) | undefined;
   /** The lab numbers of the student's course, if it uses a different handout. */
   numbers?: Numbers | undefined;
@@ -39,7 +36,7 @@ export interface SummaryOptions {
   hiddenPoints?: ((lab: string) => number) | undefined;
   /** Returns the names of a lab part's tests that go beyond the course. */
   beyond?: ((lab: string) => readonly string[]) | undefined;
-  /** Whether a lab part's tests look for messages by names that the program is free to change. */
+  /** Whether a lab part's tests recognize messages by name, although a program may rename them. */
   mayRename?: ((lab: string) => boolean) | undefined;
 }
 
@@ -61,7 +58,6 @@ function pointsLine({ lab, points }: LabScore, tests: readonly ScenarioResult[],
   return painter(line`Lab ${labName(lab)}: ${earned} of ${total} points${cap}`);
 }
 
-/** Says what a lab part's hidden tests are worth, if it has any. */
 export function hiddenLines(lab: string, points = 0): Shown[] {
   return points === 0
     ? []
@@ -148,7 +144,6 @@ function isUnfinished({ verdict, isComplete }: ScenarioResult): boolean {
   return verdict === "unknown" && !isComplete;
 }
 
-/** Returns the summary: the points for each lab part, the number of runs and the time, and the next step. */
 export function summaryText(suite: SuiteResult, options: SummaryOptions): Shown {
   const { scenarios, wallMs } = suite;
   const { paint, width = WIDTH } = options;
@@ -197,7 +192,7 @@ export function briefSummary(suite: SuiteResult, options: SummaryOptions): Shown
   const points = labScores(counting).map((score) => pointsLine(score, counting, options));
   const what = scenarios.some(isOwnResult) ? line`Your scenarios` : line`Beyond your course`;
   const scores = points.length > 0 ? points : countLines(what, scenarios, paint);
-  // A later suite in the same command gets only one row.
+  // If the command runs several suites, those after the one with the printed failure get only one row.
   if (scenarios.every(({ lab }) => lab !== first!.lab))
     return paragraph(clipped([joined([...scores, ...notRun(suite, options)], ", ")], 1, width));
   return paragraph([line``, ...othersLines(suite, options), ...scores]);

@@ -103,10 +103,7 @@ export class TerminalReport {
     return this.told.has(run?.token);
   }
 
-  /**
-   * Prints the output held back until the end of a lab part. In one-screen mode, passed tests are deferred until we know how much
-   * space is left.
-   */
+  /** Prints the output held back until the end of a lab part. In one-screen mode, passed tests wait until `end`. */
   endPart(): void {
     if (this.first === undefined) this.choose(true);
     if (!this.isBrief) this.closePart();
@@ -127,7 +124,6 @@ export class TerminalReport {
     this.progressLine.clear();
   }
 
-  /** Reports an internal error of the kit. */
   fault(text: string): void {
     const words = line`tester: an error in raftlab, not in your code: ${shown(text)}`;
     this.paragraph(this.options.paint.bad(fitted(words, this.width)));
@@ -161,9 +157,7 @@ export class TerminalReport {
     this.paragraph(paragraph(passedTable(passed, rows, paint, this.options.numbers)));
   }
 
-  /**
-   * Prints the first failure to fix, if it is known. A test beyond the course is chosen only if no other test in its part fails.
-   */
+  /** Prints the first failure to fix, if known. A test beyond the course is chosen only if no other test in its part fails. */
   private choose(isAll: boolean): void {
     const counted = this.part.filter(({ lab, scenario }) => !this.options.beyond?.(lab).includes(scenario));
     const mayBeBeyond = isAll || counted.length === 0;

@@ -18,7 +18,6 @@ const NUMBERS = [
   ["commits", 8],
 ] as const;
 
-/** Returns a lab part's display name: `2A` for `2a`. */
 export function labName(lab: string): Shown {
   return shownLine(lab.toUpperCase());
 }
@@ -61,7 +60,6 @@ export function passedTable(
   return [paint.faint(tableHead(results[0].lab, numbers)), ...lines, ...(left === 0 ? [] : [more])];
 }
 
-/** Formats `Passed  22 tests of Lab 2A`. */
 export function passedCount(results: readonly ScenarioResult[], paint: Paint): Shown {
   return line`${paint.good(line`Passed`)}  ${counted(results.length, "test")} of Lab ${labName(results[0].lab)}`;
 }

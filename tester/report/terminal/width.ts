@@ -1,5 +1,3 @@
-/** Determines the width of a report. */
-
 /** The default width, used for pipes, files and terminals that don't report their size. */
 export const WIDTH = 80;
 /** The minimum width. A narrower terminal wraps the lines itself. */

@@ -1,4 +1,3 @@
-/** Writes the HTML of the timeline page. */
 import { deflated } from "../../base/platform/deflate";
 import { pictureOf } from "../../explain/pictures";
 import { RAFT_NUMBERS, withNumbers, type Numbers } from "../../engine/trace/numbers";
@@ -122,7 +121,7 @@ function help(numbers: Numbers): string {
 </dialog>`;
 }
 
-/** Returns the timeline page of a run, as one self-contained HTML file. */
+/** Returns a run's timeline page, as one self-contained HTML file. */
 export function timelinePage(report: TimelineReport, parts: PageParts): string {
   const { numbers = RAFT_NUMBERS } = pictureOf(report.data.protocol);
   const body = [header(report), main(numbers, report.isFailure), help(numbers)].join("\n");

@@ -1,4 +1,3 @@
-/** Chooses which lanes a failure's timeline shows initially, if it is too narrow for all of them. */
 import type { NodeId } from "../../engine/trace/event";
 import type { Film } from "../cluster-view/film";
 import type { Step } from "../cluster-view/player";

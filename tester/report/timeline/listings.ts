@@ -5,10 +5,9 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { RunLines, type RanLine } from "../branches/lines-that-ran";
 import type { Listings } from "./timeline-data";
 
-/** The maximum number of characters of a line that the page keeps. */
 const TEXT_MAX = 300;
 
-/** Returns the listings for all events except the first `omitted`. Lines that never ran aren't included. */
+/** Returns the listings for all events except the first `omitted`. */
 export function listingsOf(
   events: readonly TraceEvent[],
   states: readonly Inspected[],

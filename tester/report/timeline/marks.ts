@@ -12,7 +12,7 @@ import { STORY_MAX, type Mark } from "./timeline-data";
 const STORY_MIN = 5;
 /** The minimum time without progress that counts as a stall. */
 const STALL_MIN_US = 1_000_000;
-/** The checks that fail with a timeout. For other checks, a quiet period tells us nothing. */
+/** The checks that fail with a timeout. If any other check fails, a quiet period before it isn't suspicious. */
 const TIMEOUTS: readonly DemandName[] = ["leader", "same-term", "agreement", "operation", "longest-wait", "recovery"];
 const CAPTION_MAX = 300;
 
@@ -44,9 +44,7 @@ export function marksOf(events: readonly TraceEvent[], account: Account, most = 
   return shortened(merged(story, events), needed, most).map((mark) => ({ ...mark, text: capitalized(mark.text) }));
 }
 
-/**
- * Returns marks for the lines of evidence that name an event. It strips the time from each line, because a mark shows its own.
- */
+/** Turns each line of evidence that names an event into a mark. The line's time is stripped, because a mark shows its own. */
 function evidenceOf({ violation: { evidence = [], evidenceAt = [] } }: Failure, end: number): Mark[] {
   return evidence.flatMap((text, i): Mark[] =>
     evidenceAt[i] <= end ? [{ n: evidenceAt[i], kind: "event", text: text.replace(/^[\d.]+ s +/, "") }] : [],
@@ -89,10 +87,7 @@ function violationMark({ violation }: Failure, event: TraceEvent, narrator: Narr
   return { n: event.n, kind: "violation", text: brief(text, CAPTION_MAX), nodes: [...servers] };
 }
 
-/**
- * Returns the mark of the first mistake. If a test timed out and no earlier event explains why, it also marks where progress
- * stopped.
- */
+/** Returns the mark of the first mistake. For an unexplained timeout, it also marks the point where progress stopped. */
 function causesOf({ failure, diagnosis }: Account, past: readonly TraceEvent[], narrator: Narrator): Mark[] {
   const { origin, rule } = failure!;
   const causes: Mark[] = [];
@@ -186,7 +181,6 @@ class Narrator {
     });
   }
 
-  /** Turns a line of the diagnosis's story into a mark. */
   retold(n: number, text: string): Mark {
     const event = this.events[n];
     return { n, kind: "event", text: (event && this.ownSentence(event)) ?? text };

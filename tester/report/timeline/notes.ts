@@ -5,7 +5,6 @@ import { perMethod } from "../../engine/trace/method-calls";
 import { formatCall, formatResult } from "../../engine/trace/operations";
 import type { EventDescriber } from "../../engine/trace/event-describer";
 
-/** A short text beside a node's lane. */
 export interface Note {
   text: string;
   /** The text to use if there is little room. */
@@ -80,7 +79,6 @@ export function notesOf(
   return [...notes, ...progressNotes(events, before, after)];
 }
 
-/** Returns the notes for the entries that a turn commits and applies. */
 function progressNotes(events: readonly TraceEvent[], before?: ServerState, after?: ServerState): Note[] {
   const notes: Note[] = [];
   const applies = events.flatMap((event) => (event.kind === "apply" ? [event.index] : []));

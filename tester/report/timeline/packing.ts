@@ -35,7 +35,6 @@ class Memory {
   }
 }
 
-/** Returns the data as JSON, with long strings stored as diffs. */
 export function packed(data: TimelineData): string {
   const memory = new Memory();
   const events = data.events.map((event) => {
@@ -47,7 +46,6 @@ export function packed(data: TimelineData): string {
   return JSON.stringify({ ...data, events, states });
 }
 
-/** Undoes {@link packed}. */
 export function unpacked(json: string): TimelineData {
   const data = JSON.parse(json) as { omitted: number; events: Fields[]; states: [number, number, unknown][] };
   const memory = new Memory();

@@ -1,4 +1,3 @@
-/** Collects the text and data for a run's page. */
 import { protocolIn } from "../../protocols/protocols";
 import { familyOf } from "../../protocols/family";
 import { savedAt, withSavedLogs } from "../../explain/raft/saved-logs";
@@ -22,7 +21,6 @@ const HEADLINE_MAX = 220;
 /** The Raft rules that an unsaved entry can break. */
 const SAVING_RULES = ["saved-before-answered", "entries-stored-as-sent"];
 
-/** The inputs of a page. */
 export interface Drawn {
   account: Account;
   events: readonly TraceEvent[];
@@ -30,7 +28,6 @@ export interface Drawn {
   states?: readonly Inspected[] | undefined;
   /** The source code whose lines the page may show. */
   code?: Code | undefined;
-  /** The most similar passing run, if there is one. */
   contrast?: Contrast | undefined;
   /** The submission's folder, as the user typed it. */
   impl: string;
@@ -62,7 +59,6 @@ function withDisk(mark: Mark, events: readonly TraceEvent[], { diagnosis }: Acco
   };
 }
 
-/** Returns the text and data for a run's page. */
 export function timelineReport(
   { account, events, states = [], code, contrast, impl }: Drawn,
   eventsMax = EVENTS_MAX,

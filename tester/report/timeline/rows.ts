@@ -1,4 +1,3 @@
-/** Computes the vertical position of each turn in the timeline. */
 import type { Span } from "../../engine/trace/turns";
 
 /** The spacing of turns. `rows` gives each turn one row and shortens quiet periods. `time` draws time to scale. */
@@ -6,7 +5,6 @@ export type Axis = "rows" | "time";
 
 /** A quiet period longer than this gets extra space, labeled with its length. */
 export const QUIET_US = 5_000;
-/** The extra space for a quiet period, in rows. */
 const QUIET_ROWS = 0.9;
 
 /** The position of each turn, in rows or in milliseconds of virtual time. A hidden turn takes no row. */
@@ -17,7 +15,6 @@ export interface Rows {
   end: number;
 }
 
-/** Places turns from top to bottom. */
 export function rowsOf(turns: readonly Span[], isShown: (turn: Span) => boolean, axis: Axis): Rows {
   const at = new Float64Array(turns.length);
   const shown: number[] = [];

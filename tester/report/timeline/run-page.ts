@@ -1,11 +1,10 @@
-/** Builds the timeline page for a test's result. */
 import type { ExplainedResult } from "../../explain/explain";
 import { traceOf } from "../../explain/parsed-trace";
 import type { PageParts } from "../markup";
 import { timelinePage } from "./html";
 import { timelineReport } from "./page-content";
 
-/** Returns the page as HTML, or undefined if the result has no trace. */
+/** Returns the timeline page for a test's result as HTML, or undefined if the result has no trace. */
 export function pageOfRun(
   {
     account,

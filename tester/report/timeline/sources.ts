@@ -1,12 +1,8 @@
-/** Finds the positions in the submission's source that a run's events come from. */
 import { placeIn, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { spansOf } from "../../engine/trace/turns";
 
-/**
- * Returns source positions such as `raft.ts:12:3` by event number. Exceptions always have one; printed output has one only in an
- * inspected run.
- */
+/** Returns positions such as `raft.ts:12:3` by event number. Printed output has a position only in an inspected run. */
 export function sourcesOf(events: readonly TraceEvent[], states: readonly Inspected[]): Record<number, string> {
   const printed = new Map(states.filter(({ printedAt }) => printedAt).map(({ n, printedAt }) => [n, printedAt]));
   const sources: Record<number, string> = {};

@@ -4,7 +4,6 @@ import type { Inspected } from "../../engine/trace/inspected";
 import type { ListedLine } from "../branches/ran-line";
 import type { TraceEvent } from "../../engine/trace/event";
 
-/** An important event and its description. */
 export interface Mark extends Omit<Step, "place" | "kind"> {
   n: number;
   /** A turning point is a fault, a crash or a new leader, in a run without a diagnosis. */
@@ -13,7 +12,6 @@ export interface Mark extends Omit<Step, "place" | "kind"> {
   rule?: string;
 }
 
-/** The maximum number of steps in a story. */
 export const STORY_MAX = 10;
 
 /** Whether a mark is the cause or the violation. Only these are red. */
@@ -32,7 +30,6 @@ export interface Listings {
 
 /** The data that the page draws: the run and its analysis. It must be serializable as JSON. */
 export interface TimelineData {
-  /** The name of the protocol. */
   protocol: string;
   /** The number of servers. It doesn't include the clerks. */
   servers: number;
@@ -48,7 +45,6 @@ export interface TimelineData {
   omitted: number;
 }
 
-/** The text and data for a timeline page. */
 export interface TimelineReport {
   token: string;
   /** One sentence that describes the violation, or says that there was none. */
@@ -58,7 +54,6 @@ export interface TimelineReport {
   isFailure: boolean;
   /** The lines that the terminal also prints for the failure, such as the expected result and the first mistake. */
   facts: string[];
-  /** The command that replays the run. */
   replay: string;
   data: TimelineData;
 }

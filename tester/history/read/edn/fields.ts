@@ -13,7 +13,7 @@ const WRITTEN: Readonly<Record<Syntax, (name: string) => string>> = {
   JSON: (name) => `"${name}"`,
 };
 
-/** Normalizes `:key`, `"key"`, `":key"` and `"Key"` to `key`. Overlooking that field would merge many registers into one. */
+/** Normalizes `:key`, `"key"`, `":key"` and `"Key"` to `key`. If a key field were missed, all registers would merge into one. */
 function plainName(spelling: string): string {
   return spelling
     .replace(/^"?\s*:?|"$/g, "")

@@ -8,7 +8,6 @@ import { EdnReader, type Fault, type Syntax } from "./reader";
 /** An event that spans more lines than this is treated as unterminated. */
 const EVENT_LINES_MAX = 50;
 
-/** The name of an event in each syntax, for error messages. */
 const EVENT_IS: Readonly<Record<Syntax, string>> = { EDN: "EDN map", JSON: "JSON object" };
 
 /** Returns whether a text consists of complete values, at least one of which is an event. */
@@ -142,7 +141,7 @@ export class EdnFormat implements FormatReader {
     const end = text.trimEnd();
     if (end.endsWith(this.around.end)) return this.events.take(end.slice(0, -1), line);
     this.events.take(text, line);
-    // An error in the last line is more useful, so don't report this one as well.
+    // If the last line has an error, report only that error.
     if (!this.events.isWrong) this.sink.problem(this.around.line, "opens a vector of events that is never closed");
   }
 }

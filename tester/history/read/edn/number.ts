@@ -8,7 +8,6 @@ const DECIMAL = /^([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d+))?(M?)$/;
 /** An integer without `N` is a 64-bit long. Clojure reads a larger one as if it had an `N`. */
 const LONG_MOST = 2n ** 63n - 1n;
 const LONG_LEAST = -(2n ** 63n);
-/** The maximum number of digits in a long. */
 const LONG_DIGITS = 19;
 /** The maximum number of digits in an exponent. Clojure's decimals can't hold more. */
 const EXPONENT_DIGITS = 9;
@@ -40,7 +39,6 @@ function spellInteger(token: string): string | undefined {
   return size === undefined ? undefined : integer(sign === "-" && size !== 0n, String(size), suffix);
 }
 
-/** Parses digits in a base. Returns undefined if they aren't valid in that base. */
 function digitsOf(digits: string, base: number): bigint | undefined {
   if (base > 36 || digits.length > DIGITS_MOST) return undefined;
   let value = 0n;

@@ -47,7 +47,6 @@ export type Syntax = "EDN" | "JSON";
 
 /** Reads the values of a text one at a time. It uses an explicit stack, so deep nesting can't overflow the call stack. */
 export class EdnReader {
-  /** The current offset in the text. */
   at = 0;
   private open: Open[] = [];
   /** The offset of the next backslash, cached so that the text is scanned for backslashes only once. */
@@ -224,7 +223,6 @@ function collect({ kind, items }: Open): Value | undefined {
   if (kind === "sequence") return { kind, items };
   if (kind === "set") {
     const elements = new Set(items.map(spell));
-    // A set with a duplicate element is malformed.
     return elements.size === items.length ? { kind, elements } : undefined;
   }
   if (kind !== "map" || items.length % 2 !== 0) return undefined;

@@ -48,7 +48,6 @@ export class Chart {
     this.draw();
   }
 
-  /** Selects an operation's bar and scrolls it into view. */
   choose(operation: PageOperation | undefined, focus: boolean): void {
     const bar = this.layout.bars.find((each) => each.operation === operation);
     if (bar !== undefined) this.go(bar, focus);
@@ -159,7 +158,6 @@ export class Chart {
     this.go(next, true);
   }
 
-  /** Returns the bar that a key press moves to. */
   private neighbour(from: Bar, key: string): Bar | undefined {
     const { bars } = this.layout;
     const place = from.operation.place;

@@ -6,11 +6,10 @@ import { element, find } from "../../../report/element";
 
 const data = JSON.parse(find("data").textContent!) as PageData;
 const part = find("part") as HTMLSelectElement;
-/** Null if the history has no violation. */
+/** The checkbox "only the smallest set". It is null if the history has no violation. */
 const only = document.getElementById("only") as HTMLInputElement | null;
 const chart = new Chart(find("chart"), find("canvas"), tell);
 
-/** Shows an operation's details in the panel below the chart. */
 function tell(operation: PageOperation): void {
   const { client, place, after, from, to, time } = operation;
   const returned = to === null ? "never returned" : `returned at ${data.clock} ${to}`;

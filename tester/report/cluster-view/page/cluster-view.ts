@@ -60,7 +60,6 @@ export class ClusterView {
     this.load(film);
   }
 
-  /** Shows another film, paused at its first event. */
   load(film: Film, story: readonly Step[] = []): void {
     this.player = new Player(film, story);
     this.controls.load(story);
@@ -69,7 +68,6 @@ export class ClusterView {
     this.redraw();
   }
 
-  /** Updates the legend, which grows when the logs appear. */
   private explain(film: Film): void {
     const signs = legendOf(film);
     if (signs.length === this.legend.childElementCount) return;
@@ -82,7 +80,6 @@ export class ClusterView {
     );
   }
 
-  /** Pauses at the end of the turn that contains `place`. */
   goTo(place: number): void {
     this.player.goTo((this.place = place));
     this.redraw();

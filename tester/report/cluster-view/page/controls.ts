@@ -17,7 +17,6 @@ const ICONS = {
   next: "M5.5 2L4 3.5 8.5 8 4 12.5 5.5 14l6-6z",
 };
 
-/** The commands that the controls send to the view. */
 export interface Commands {
   toggle(mode: "run" | "story"): void;
   stepTurn(direction: 1 | -1): void;

@@ -1,7 +1,6 @@
 /** The small menu that opens on a server, a link, a message or a timer. */
 import { button, element } from "../../element";
 
-/** A menu item. */
 export interface Action {
   label: string;
   run(): void;

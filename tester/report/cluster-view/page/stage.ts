@@ -49,7 +49,6 @@ export class Stage {
     for (const { element } of before.values()) element.remove();
   }
 
-  /** Returns the target of a mouse or keyboard event. */
   targetOf(event: Event): { target: Target; element: SVGElement; label: string } | undefined {
     const element = (event.target as Element).closest<SVGElement>("[role=button]");
     const sprite = this.drawn.get(element?.dataset.key ?? "")?.sprite;

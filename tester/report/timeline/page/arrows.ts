@@ -10,7 +10,6 @@ const MOST = 2_500;
 /** Below this row height, arrows have no labels or arrowheads. */
 const WORDS_PX = 15;
 
-/** An arrow on the canvas. */
 export interface Line {
   x1: number;
   y1: number;
@@ -120,7 +119,7 @@ export class Arrows {
     const { lost, copy } = message;
     const label = this.run.label(message);
     const text = (lost === undefined ? label : `${label} ${lost}`) + (copy === 0 ? "" : " (copy)");
-    // A label may be longer than its arrow, because the upper half of the row is otherwise empty.
+    // A label may be longer than its arrow, because lanes can be narrow.
     const room = Math.max(LABEL_PX, Math.abs(x2 - x1) - 22);
     pen.font = SMALL_FONT;
     const shown = fitting(pen, text, room);

@@ -48,7 +48,6 @@ export class Detail {
     this.panel.replaceChildren(...parts);
   }
 
-  /** Describes an event for screen readers. */
   spoken(place: number): string {
     const event = this.run.events[place];
     const node = nodeOf(event);
@@ -106,7 +105,6 @@ export class Detail {
     return box;
   }
 
-  /** Returns a table of the server's fields that the turn changed. */
   private changes(node: number, first: number, last: number): HTMLElement[] {
     const [before, after] = [this.run.history.at(first - 1)[node], this.run.history.at(last)[node]];
     const earlier = new Map(this.run.factsOf(before, node).map(({ name, text }) => [name, text.value]));

@@ -59,7 +59,6 @@ function isTyping({ target }: KeyboardEvent): boolean {
   return target instanceof HTMLSelectElement;
 }
 
-/** Returns the page's handler for key presses. */
 export function keysOf(timeline: Timeline): (event: KeyboardEvent) => void {
   const go = (place: number | undefined): void => {
     if (place !== undefined) timeline.choose({ place });

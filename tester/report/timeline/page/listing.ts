@@ -1,4 +1,3 @@
-/** Shows the source lines that ran in an event. */
 import { shownLine } from "../../../base/text/shown";
 import { depthsOf, functionsOf, isOfFunctions, type ListedLine } from "../../branches/ran-line";
 import { element } from "../../element";
@@ -24,9 +23,7 @@ function body(lines: readonly ListedLine[], before: ListedLine | undefined): HTM
   return made;
 }
 
-/**
- * Returns the listing of the lines that ran in an event, with the outcome of each condition. It is empty if no lines are known.
- */
+/** Lists the lines that ran in an event, with the outcome of each condition. */
 export function listing(lines: readonly ListedLine[]): HTMLElement[] {
   if (lines.length === 0) return [];
   const legend = lines.some(({ rare }) => rare) ? " (* = a rare outcome)" : "";

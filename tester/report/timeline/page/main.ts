@@ -22,7 +22,6 @@ import { lanesToHide } from "../lanes";
 import { MarkList } from "./mark-list";
 import { GUTTER_PX, View, type Filter } from "./view";
 
-/** Reads the run from the page, where it is stored deflated and in base64. */
 async function read(): Promise<Run> {
   const bytes = bytesOf(find("data").textContent!.trim());
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
@@ -95,10 +94,7 @@ class Timeline {
     this.follow(choice, where);
   }
 
-  /**
-   * Keeps the timeline in sync with the cluster view. During playback it updates only every `FOLLOW_MS`, because the timeline is
-   * slow to draw and would blur.
-   */
+  /** Follows the cluster view. During playback it updates only every `FOLLOW_MS`, because the timeline is slow to draw. */
   private followSoon(place: number): void {
     if (this.cluster.player.mode === "paused") return this.follow({ place });
     this.choice = { place };
@@ -123,10 +119,7 @@ class Timeline {
     this.redraw();
   }
 
-  /**
-   * Selects a clicked event. If this page is embedded in the playground, also sends it the source line that printed or threw in
-   * that turn.
-   */
+  /** Selects a clicked event. Inside the playground, it also tells the editor which line printed or threw in that turn. */
   private click(choice: Choice): void {
     this.choose(choice);
     this.open("detail");
@@ -137,7 +130,6 @@ class Timeline {
     if (source !== undefined && parent !== window) parent.postMessage(source, "*");
   }
 
-  /** Fills the open panel. */
   private tell(): void {
     const { run, choice, mark } = this;
     if (this.cluster.player.mode === "paused") find("said").textContent = this.detail.spoken(choice.place);

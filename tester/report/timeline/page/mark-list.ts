@@ -9,7 +9,6 @@ const LISTED_MAX = 40;
 
 /** The clickable list of marked events. */
 export class MarkList {
-  /** The index of the first listed mark. */
   private first = -1;
   private current: Element | undefined;
 

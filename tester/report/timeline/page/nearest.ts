@@ -1,4 +1,3 @@
-/** Finds the event or message under a click. */
 import type { Line } from "./arrows";
 import type { Choice, Run } from "./run";
 import type { View } from "./view";

@@ -9,12 +9,9 @@ import { Remarks } from "./remarks";
 import type { Choice, Operation, Run } from "./run";
 import { GUTTER_PX, type View } from "./view";
 
-/** The size of a server's band, by role. A leader's band is the widest. */
 const BAND_PX = { follower: 3, candidate: 6, leader: 9 } as const;
 
-/**
- * The lines along the lane of a server that is paused or cut off. In `sides`, -1 is the lane's left edge and 1 is its right edge.
- */
+/** The lines along the lane of a paused or cut-off server. In `sides`, -1 is the lane's left edge and 1 its right edge. */
 const PAUSED = { sides: [-1, -0.5, 0.5, 1], dash: [1, 4], widthPx: 1 };
 const CUT_OFF = { sides: [-1, 1], dash: [6, 4], widthPx: 1.5 };
 const OPERATION_PX = 140;
@@ -57,7 +54,6 @@ export class Painter {
     this.remarks.marks(colours, "signs");
   }
 
-  /** Highlights the row of the selected event. */
   private cursor(colours: Palette, { place }: Choice): void {
     const { pen, view, run } = this;
     const y = view.y(run.turnOf[place]);
@@ -81,7 +77,6 @@ export class Painter {
     for (; spans.places[i] <= run.turns[last].last; i++) {
       const next = spans.places.at(i + 1);
       const until = next === undefined ? view.y(run.turns.length - 1) + 8 : view.y(run.turnOf[next]);
-      // Skip bands that are too short to see.
       if (until - y < 0.5 && next !== undefined) continue;
       this.band(x, y, Math.min(until, view.heightPx + 20), spans.values[i], colours);
       y = until;
@@ -133,7 +128,6 @@ export class Painter {
     pen.setLineDash([]);
   }
 
-  /** Returns the hatching for a server that is down. */
   private hatching(colours: Palette): CanvasPattern | string {
     if (this.hatchOf !== colours) {
       const tile = document.createElement("canvas");
@@ -148,7 +142,6 @@ export class Painter {
     return this.hatch ?? colours.shade;
   }
 
-  /** Draws a clerk's operation as a box along its lane. */
   private operation({ node, fromTurn, toTurn, isOpen }: Operation, colours: Palette): void {
     const { pen, view } = this;
     const x = view.x(node);

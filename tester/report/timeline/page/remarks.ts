@@ -8,7 +8,6 @@ import { colourOfTerm, fitting, FONT, LABEL_PX, line, plate, READABLE_PX, SMALL_
 import type { Run } from "./run";
 import { GUTTER_PX, type View } from "./view";
 
-/** The symbol for each kind of mark. */
 export const SIGNS = {
   violation: "✕",
   cause: "▲",
@@ -35,7 +34,6 @@ function fontOf(kind: Note["kind"]): string {
 
 /** Draws the dots on the lanes, their notes, the tester's banners, and the marks. */
 export class Remarks {
-  /** The turn of each mark, in order. */
   private readonly markTurns: Int32Array;
 
   constructor(
@@ -129,10 +127,7 @@ export class Remarks {
     return found;
   }
 
-  /**
-   * Draws the marks' symbols in the margin, or the frames around the cause and the violation. A row shows only its most important
-   * mark.
-   */
+  /** Draws the marks' symbols, or the frames around the cause and the violation. A row shows only its most important mark. */
   marks(colours: Palette, part: "signs" | "frames"): void {
     const { view, run, markTurns } = this;
     const { first, last } = view.turnsInView();

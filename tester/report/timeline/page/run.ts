@@ -33,7 +33,6 @@ export class Run {
   readonly events: readonly TraceEvent[];
   readonly servers: number;
   readonly turns: readonly Span[];
-  /** The turn of each event, by index. */
   readonly turnOf: Int32Array;
   readonly describer: EventDescriber;
   readonly film: Film;
@@ -71,7 +70,6 @@ export class Run {
     return this.data.sources?.[this.events[place].n];
   }
 
-  /** Returns the lines that ran in the turn that contains `place`. */
   linesAt(place: number): ListedLine[] {
     const { listings } = this.data;
     return listings?.lists[listings.ofEvents[place]].map((position) => listings.lines[position]) ?? [];
@@ -93,7 +91,6 @@ export class Run {
     return kinds.of(node) ?? (groups.last[0].name === "" ? "" : "clerk");
   }
 
-  /** Returns the known facts about a server. */
   factsOf(state: ServerState, id: NodeId): Fact[] {
     const peers = this.film.groups.last.find(({ servers }) => servers.includes(id))?.servers;
     return this.film.picture.factsOf(state, (peer) => this.name(peers?.[peer] ?? peer));
@@ -118,7 +115,6 @@ export class Run {
     return this.film.wordsOf(this.film.flightAt(end)!).label;
   }
 
-  /** Returns the sorted names of the RPC methods in the run. */
   methods(): string[] {
     return [...new Set(this.film.tracker.found.map(({ method }) => methodName(method)))].sort();
   }

@@ -1,4 +1,3 @@
-/** The table of all servers' states at one point in time. */
 import type { Known, ServerState } from "../../../explain/server-state";
 import { element } from "../../element";
 import type { Run } from "./run";

@@ -16,7 +16,6 @@ const SCALES = { rows: { usual: 30, most: 60 }, time: { usual: 24, most: 200 } }
 /** Browsers limit an element's height to about 16 million pixels. */
 const HEIGHT_MAX_PX = 8_000_000;
 
-/** The settings that select the visible lanes and rows. */
 export interface Filter {
   hidden: ReadonlySet<NodeId>;
   /** The name of an RPC method, or "" for all. */
@@ -154,7 +153,6 @@ export class View {
     return passes;
   }
 
-  /** Whether no filter is set, apart from hidden lanes. */
   get isUnfiltered(): boolean {
     const { method, term, words } = this.filter;
     return method === "" && term === undefined && words === "";
