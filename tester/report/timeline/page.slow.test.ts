@@ -169,7 +169,7 @@ if (!hasChromium) {
     expect(await page.locator("#heads span").count()).toBe(5);
     await page.getByRole("button", { name: "Show all 7 lanes" }).click();
     expect(await page.locator("#heads span").count()).toBe(7);
-    for (const key of ["v", "-", "t"]) {
+    for (const key of ["v", "-", "Home", "t"]) {
       await page.keyboard.press(key);
       await nextFrame(page);
       const texts = await page.evaluate<{ text: string; y: number; left: number; right: number }[]>("texts");
