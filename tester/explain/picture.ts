@@ -1,3 +1,4 @@
+/** Defines how a protocol's runs are drawn: which server state is shown, and how messages are labeled. */
 import { abridged } from "../base/text/abridged";
 import { methodName, type JsonText, type NodeId, type Part } from "../engine/trace/event";
 import type { Numbers } from "../engine/trace/numbers";

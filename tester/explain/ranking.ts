@@ -1,3 +1,4 @@
+/** Decides which findings a diagnosis shows, and in what order. */
 import type { Violation } from "../laws/violation";
 import { DEMANDS } from "../laws/demands";
 import type { Finding } from "./finding";

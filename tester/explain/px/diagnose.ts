@@ -1,3 +1,4 @@
+/** Explains a failed run of Multi-Paxos. */
 import { messageWords } from "../../protocols/px/message-words";
 import { watchExplainer } from "../watch-explainer";
 import { Watch } from "./detector";

@@ -1,3 +1,4 @@
+/** Defines how a Multi-Paxos run is drawn. It uses ballots and slots, and labels messages by their content. */
 import { methodName } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import { inWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";

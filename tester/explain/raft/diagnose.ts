@@ -1,3 +1,4 @@
+/** Explains a failed run of Raft. */
 import type { Violation } from "../../laws/violation";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { leadersAtEnd } from "../run-view";

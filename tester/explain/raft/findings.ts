@@ -1,3 +1,4 @@
+/** A finding about one of Raft's rules. */
 import * as general from "../finding";
 import type { RuleName } from "./rule";
 

@@ -1,3 +1,4 @@
+/** Explains a failed run of Viewstamped Replication. */
 import { messageWords } from "../../protocols/vr/message-words";
 import { watchExplainer } from "../watch-explainer";
 import { Watch } from "./detector";

@@ -1,3 +1,4 @@
+/** Defines how a Viewstamped Replication run is drawn: status, view, op-number, commit-number and message names. */
 import { methodName } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import { inWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";

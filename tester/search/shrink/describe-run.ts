@@ -1,3 +1,4 @@
+/** Describes a shrunk run for the student. */
 import { counted } from "../../base/text/counted";
 import { nameOf, secondsOf, type TraceEvent } from "../../engine/trace/event";
 import type { Extent } from "../../run/extent";

@@ -1,3 +1,4 @@
+/** Decides whether a smaller run still shows the original failure. */
 import type { RunReply } from "../../run/child/child-messages";
 import { Trace } from "../../engine/trace/trace";
 import { diagnose } from "../../explain/explainers";

@@ -1,3 +1,4 @@
+/** The strategy that shrinks a failing run. */
 import { allowsServers } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import { tokenOf } from "../../course/token";

@@ -1,3 +1,4 @@
+/** A view of the end of a failed run, shared by the functions that collect facts. */
 import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
 import type { Violation } from "../../../laws/violation";
 import type { Fact } from "../../diagnosis";

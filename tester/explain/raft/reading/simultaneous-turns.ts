@@ -1,3 +1,4 @@
+/** Merges the events that reach a server at the same time into one turn. */
 import type { TraceEvent } from "../../../engine/trace/event";
 import { isTurn, type Trigger, type Turn } from "../../../engine/trace/turns";
 

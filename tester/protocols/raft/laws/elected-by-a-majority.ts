@@ -1,3 +1,4 @@
+/** The law that a leader needs the votes of a majority. */
 import { counted } from "../../../base/text/counted";
 import { nameOf, type EventOf, type NodeId } from "../../../engine/trace/event";
 import type { Majority } from "../../../engine/trace/majority";

@@ -1,3 +1,4 @@
+/** The base class of the detectors that compare AppendEntries with the follower's log. */
 import type { EventOf } from "../../../../engine/trace/event";
 import type { AppendRequest } from "../../message";
 import type { RuleName } from "../../rule";
