@@ -33,7 +33,7 @@ import kill from "./scenarios/kill";
 import oldSteps from "./scenarios/old-steps";
 import oldStepsAfterSnapshots from "./scenarios/old-steps-after-snapshots";
 
-const REPEATS = "until its part B, a group only has to reject move requests from older configurations.";
+const REPEATS = "in its Lab 5A, a group only has to reject move requests from older configurations.";
 
 export default lab({
   ...SHARDED,

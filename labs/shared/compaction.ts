@@ -39,8 +39,8 @@ export async function fill({ demands }: ScenarioContext, index: number): Promise
 }
 
 /**
- * Commits enough commands for two snapshots, and waits for them. This also compacts a log that keeps some old entries for lagging
- * servers.
+ * Commits enough commands for two snapshots, and waits for them. With two, even a program that keeps some old entries for lagging
+ * servers must compact its log.
  */
 export async function twoSnapshots(stage: ScenarioContext): Promise<void> {
   let last = await burst(stage, SNAPSHOT_EVERY);

@@ -4,7 +4,10 @@ import type { ScenarioDefinition } from "raftlab/kit";
 /** MIT's tests use only these cluster sizes. */
 export const GO_LABS_SERVERS = [3, 5, 7];
 
-/** The base scope for a lab part with a service. MIT's network never duplicates a client's request. */
+/**
+ * The shared settings for a lab part with a service. Random walks go beyond MIT's course, because they duplicate clients'
+ * requests and MIT's network never does.
+ */
 export const GO_LABS_SERVICE = { servers: GO_LABS_SERVERS, walksGoBeyond: true };
 
 /** The reasons that a test goes beyond MIT's course. In each sentence, "it" refers to the course. */

@@ -10,7 +10,7 @@ const COMMIT_WITHIN_MS = 1_500;
 /** Time for a leader that batches commands to send them. */
 const SENT_WITHIN_MS = 12;
 
-/** A program may keep some entries from before its snapshot. A server that is this far behind still needs the snapshot. */
+/** A lag, in entries, at which a server needs a snapshot even if its leader keeps some entries from before that snapshot. */
 const BEYOND_A_TAIL = 2 * SNAPSHOT_EVERY;
 
 /** Whether the receiver of a late snapshot has merely stored the covered entries, or also knows that they are committed. */
@@ -109,7 +109,8 @@ async function overtake(stage: ScenarioContext, extra: number): Promise<boolean>
   );
   await sleeper.refuseHeartbeats();
   await cluster.sleep(ANNOUNCED_WITHIN_MS);
-  // A leader that backs up one entry per rejection sends a snapshot soon enough only if the snapshot covers its whole log.
+  // A leader may back up only one entry per rejection. To make it send a snapshot soon enough, let the snapshot cover its whole
+  // log.
   await cluster.snapshot(leader, extra > 0 ? end : cluster.dice.int(last + 1, end - 1));
   const isSent = await sleeper.untilSnapshot();
   await cluster.sleep(ANNOUNCED_WITHIN_MS);

@@ -1,4 +1,7 @@
-/** Steps that direct a client's reads to one server. If any server may answer reads, a client would rarely pick that one. */
+/**
+ * Steps that direct a client's reads to one server. Without them, a client of a service in which any server answers reads would
+ * rarely pick that one.
+ */
 import { SETTLE_MS, type Clerk, type Cluster, type NodeId, type ScenarioContext } from "raftlab/kit";
 
 /** Cuts the client's links to all other servers, and reads `x`. The read may or may not complete. */

@@ -1,7 +1,7 @@
 /** Steps in which two of three servers commit entries, and one of the two crashes immediately. */
 import { SAVED_MS, type NodeId, type ScenarioContext, type Started } from "raftlab/kit";
 
-/** A slow heartbeat, with some slack. */
+/** Time for the leader's next heartbeat, even in a slow program. */
 export const HEARTBEAT_WITHIN_MS = 1_200;
 
 /** The label of the command that replaces the first of a server's old, uncommitted entries. */

@@ -4,8 +4,8 @@ import { pieces } from "./compaction";
 import { carriesOneOf, ANNOUNCED_WITHIN_MS } from "./messages";
 
 /**
- * A paused server that receives some entries, while its leader is led to believe that it doesn't have them. A leader that waits
- * for replies believes that anyway. A leader that advances nextIndex on sending needs a rejection first.
+ * A paused server that receives some entries, while its leader is led to believe that it doesn't have them. A leader that
+ * advances nextIndex only on replies believes that anyway. One that advances it on sending needs to get a rejection first.
  */
 export class Sleeper {
   private readonly cluster: Cluster;

@@ -1,8 +1,8 @@
 import { ELECTION_GRACE_MS, even, scenario } from "raftlab/kit";
 
 /**
- * The time limit for an election. A program may check its clock only every 100 ms, so it has only a few distinct timeouts. Two
- * servers that check at the same instant then collide in one round out of three, but almost never 30 times in a row. The limit is
+ * The time limit for an election. A program may check its clock only every 100 ms, which leaves it only a few distinct timeouts.
+ * Two such servers then time out together in about one round out of three, but almost never 30 times in a row. The limit is
  * longer than usual because this test looks for elections that never end, not for slow ones.
  */
 const PATIENCE_MS = 30_000;

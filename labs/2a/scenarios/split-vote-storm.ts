@@ -14,7 +14,8 @@ import { anotherLeads } from "../../shared/change-of-leader";
 import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 
 /**
- * How long the servers stay isolated. One round is much longer, to check that many lost elections don't slow a candidate down.
+ * How long the servers stay isolated. One round uses the much longer time, to check that a candidate doesn't slow down after it
+ * has lost many elections.
  */
 const APART_MS = [300, 1_500] as const;
 const LONG_APART_MS = 20_000;

@@ -33,12 +33,14 @@ export default scenario(
 
     cluster.disconnect(second);
     const last = await demands.leader();
-    // In a shortened run, which skips some faults, the second leader may still be leader. Its messages aren't stale in that case.
+    // If shrinking has removed some faults from this run, the second leader may still be leader. Its messages aren't stale in
+    // that case.
     if (last === second) return;
     cluster.reconnect(second);
     await isHeard(cluster, last);
 
-    // Pause the last leader but keep its links up, because it may also have been the first leader.
+    // Pause the last leader instead of disconnecting it. It may also have been the first leader, whose old messages need its
+    // links.
     cluster.pause(last);
     const present = cluster.except(last);
     const stale = cluster.server(last).term;

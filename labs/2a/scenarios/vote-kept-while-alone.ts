@@ -1,7 +1,7 @@
 import { LEADER_WITHIN_MS, reliable, SAVED_MS, scenario, SETTLE_MS, type NodeId } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 
-/** Longer than a slow election timeout. */
+/** How long a server stays isolated: longer than a slow program's election timeout. */
 const ALONE_MS = 1_100;
 
 /** How long the voter follows the winner before it is isolated: for one message, or for several heartbeats. */

@@ -113,7 +113,8 @@ async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise
 }
 
 /**
- * Checks that a healthy leader steps down only if it sees a higher term. The old leader may create one by starting an election.
+ * Checks that a healthy leader steps down only if it sees a higher term. Stepping down is allowed in that case, because the old
+ * leader may have started an election.
  */
 async function leadsOn({ cluster, demands }: ScenarioContext, leader: NodeId): Promise<void> {
   const { isLeader, term } = cluster.server(leader);

@@ -25,7 +25,7 @@ const APART_MS = 3;
 interface Round {
   loses: "answers" | "commands";
   commands: number;
-  /** The leader has just been elected, and hasn't exchanged any messages with its followers yet. */
+  /** Set if the leader has just been elected, and hasn't exchanged any messages with its followers yet. */
   isNewLeader?: true;
 }
 

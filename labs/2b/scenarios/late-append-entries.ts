@@ -1,6 +1,6 @@
 import { committed, reliable, scenario, type Cluster, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
 
-/** Two slow heartbeats, with some slack. */
+/** Time for a command to be committed: two slow heartbeats, with some slack. */
 const COMMIT_WITHIN_MS = 2_000;
 
 /** Time for the leader to learn which entries its followers have: one heartbeat. */
@@ -45,7 +45,7 @@ export default scenario(
       COMMIT_WITHIN_MS,
     );
     const unheard = await commitUnheard(stage, leader);
-    // Act now, before the leader's next heartbeat tells the followers about the commit.
+    // Deliver the held messages now, before the leader's next heartbeat tells the followers about the commit.
     await arriveLast(cluster, hold, leader);
     await demands.agree("set c");
     if (unheard !== undefined) demands.holds(unheard.index, unheard.command);
@@ -56,7 +56,10 @@ export default scenario(
   },
 );
 
-/** A server with an empty log rejects a new leader twice, and both replies arrive together. They report the same mismatch. */
+/**
+ * A server with an empty log rejects two requests from a new leader. Both rejections report the same mismatch, and arrive
+ * together.
+ */
 async function toAnEmptyLog({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();
   const empty = cluster.dice.pick(cluster.except(old));
@@ -118,8 +121,8 @@ async function ofTheTermBefore({ cluster, demands }: ScenarioContext): Promise<v
 }
 
 /**
- * Commits more entries, which the followers store without learning that they are committed. The entries arrive together, so the
- * message with the last one can't report that the first one is committed.
+ * Commits more entries, which the followers store without learning that they are committed. The leader sends them all before any
+ * is acknowledged, so none of its messages can announce a commit.
  */
 async function commitUnheard(
   { cluster, demands }: ScenarioContext,

@@ -6,8 +6,8 @@ import { atMostOnEachLink, countLinks, heartbeatsIn, quietSeconds } from "../../
 const COMMANDS = 12;
 
 /**
- * A correct Raft may send each command immediately, in its own message. A message that overtakes another is rejected and resent.
- * A reply may trigger a message with the commands that arrived in the meantime, and each commit may be announced immediately.
+ * The messages allowed per command on each link. A correct Raft may send each command in its own message, and resend it if it
+ * overtakes another and is rejected. It may also send pending commands after each reply, and announce each commit immediately.
  */
 const MESSAGES_A_COMMAND = 4;
 

@@ -10,9 +10,9 @@ const APART_MS = 10;
 const COUNTED_MS = 60;
 
 /**
- * A leader is deposed and re-elected, and then gets a reply to a request from its first term. That reply says nothing about its
- * followers' current logs, and neither does anything else it learned in that term (Raft §5.3). The test controls message
- * delivery, so every run checks both cases.
+ * A leader is deposed and re-elected, and then gets a reply to a request from its first term. It must ignore that reply, and must
+ * also forget what it knew about its followers' logs in that term (Raft §5.3). The test controls message delivery, so every run
+ * checks both.
  */
 export default scenario(
   "replies from a leader's earlier term",
@@ -43,8 +43,8 @@ export default scenario(
     hold.close();
     requests.close();
 
-    // The others commit different entries at those indices, ending up with a log that is two entries shorter. All servers adopt
-    // that log.
+    // The other servers commit different entries at those indices, and all servers adopt their log. It is two entries shorter
+    // than the old leader's was.
     cluster.disconnect(leader, mate);
     let index = await demands.agree("set c");
     cluster.heal();
@@ -72,8 +72,8 @@ export default scenario(
 );
 
 /**
- * A leader inherits one entry and adds two. All three are replaced, and it is re-elected. It must send its current log to a
- * lagging server.
+ * A leader inherits one uncommitted entry and adds two of its own. Another leader replaces all three. When the first one is
+ * re-elected, it must send a lagging server its current log, not the replaced entries.
  */
 async function cutBeforeItsOwnEntries({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();

@@ -28,9 +28,9 @@ const REPLACED = [3, 12] as const;
 
 /** One round of the test: how the follower gets the entry, and whether the leader or the follower restarts. */
 interface Round extends Entries {
-  /** The entry replaces old entries at the follower. Otherwise, a heartbeat follows the entry immediately. */
+  /** Set if the entry replaces old entries at the follower. Otherwise, a heartbeat follows the entry immediately. */
   replaces?: true;
-  /** The follower is still saving its last old entry when that entry is replaced. */
+  /** Set if the follower is still saving its last old entry when that entry is replaced. */
   isAtWork?: true;
   /** The entry is delayed until the leader sends this message, and both arrive together. */
   arrivesWith?: "the entry again" | "the next message";
@@ -49,8 +49,8 @@ const ROUNDS: readonly Round[] = [
 /**
  * As soon as two of three servers commit an entry, one of the two crashes and the other is disconnected. The server that restarts
  * must have the entry on disk. A server must save an entry before any of its messages acknowledges it, and before it counts
- * itself as a replica (Raft §5.3, Figure 2). Some programs save in the background, so the rounds vary: a heartbeat follows
- * immediately, several entries arrive together, or saved entries are replaced.
+ * itself as a replica (Raft §5.3, Figure 2). The rounds target programs that save in the background: a heartbeat follows the
+ * entry immediately, several entries arrive together, or saved entries are replaced.
  */
 export default scenario(
   "a heartbeat reply acknowledges an entry",

@@ -1,7 +1,7 @@
 import { reliable, scenario, unreliable, type NetworkProfile } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
-/** MIT's test runs 1,000 rounds once. Here, many seeds with fewer rounds each have the same effect. */
+/** MIT's test does one run of 1,000 rounds. This test does fewer rounds per run, but runs with many seeds. */
 const ROUNDS = 120;
 
 /** A network on which a message can be delayed by seconds, so that later ones overtake it. */

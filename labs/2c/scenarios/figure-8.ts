@@ -1,6 +1,6 @@
 import { everyoneRestarts, reliable, scenario } from "raftlab/kit";
 
-/** MIT's test runs 1,000 rounds once. Here, many seeds with fewer rounds each have the same effect. */
+/** MIT's test does one run of 1,000 rounds. This test does fewer rounds per run, but runs with many seeds. */
 const ROUNDS = 120;
 
 /**

@@ -20,7 +20,7 @@ import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 /** Time for a voter that gets no messages to start its own election. */
 const CAMPAIGN_WITHIN_MS = 1_500;
 
-/** A slow heartbeat, with some slack. */
+/** Time for the leader's next heartbeat, even in a slow program. */
 const HEARTBEAT_WITHIN_MS = 1_200;
 
 /**

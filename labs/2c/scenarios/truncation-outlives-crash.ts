@@ -67,7 +67,8 @@ async function afterALongTerm({ cluster, demands }: ScenarioContext): Promise<vo
   cluster.disconnect(former);
   await demands.tryAt(former, cluster.command("set b"));
   await demands.agree("set c");
-  // The next leader starts from the end of its log, where the terms differ.
+  // Force a new election. The next leader starts probing at the end of its log, where the former leader has an entry from another
+  // term.
   const leader = await demands.leader();
   for (const id of [former, leader]) cluster.crash(id);
   await cluster.restart(former, leader);

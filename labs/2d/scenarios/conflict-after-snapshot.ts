@@ -28,7 +28,7 @@ export default scenario(
       const own = count + cluster.dice.int(0, 2);
       for (let i = 0; i < own; i++) await demands.tryAt(former, cluster.command("set a"));
       for (let i = 0; i < count; i++) await demands.agree("set b");
-      // A new leader starts from the end of its log, where the former leader has an entry from a different term.
+      // A new leader starts probing at the end of its log, where the former leader has an entry from a different term.
       const next = cluster.dice.pick(cluster.except(former));
       if (cluster.dice.chance(500_000)) await elect(cluster, next);
       cluster.reconnect(former);

@@ -26,7 +26,7 @@ export default scenario(
     cluster.disconnect(former);
     // A crashed server restarts in its old term, so it won't depose the leader.
     cluster.crash(laggard);
-    // The tail ends at the snapshot's last entry, or after it.
+    // The former leader's uncommitted entries end at the index of the others' next snapshot, or after it.
     const tail = cluster.dice.pick([SNAPSHOT_EVERY - 1, SNAPSHOT_EVERY + 5]);
     for (let i = 0; i < tail; i++) await demands.tryAt(former, cluster.command("set b"));
     // In half of the runs, the others have no entries after the snapshot.
@@ -73,8 +73,9 @@ async function passedOn(stage: ScenarioContext): Promise<void> {
 }
 
 /**
- * Two servers share entries that no other server has. One of them replaces the first of those entries with the leader's, takes a
- * snapshot, and restarts. The rest of its old entries must be gone too, so that they can't help the other server win.
+ * Two servers share entries that no other server has. On one of them, the new leader overwrites the first few, and that server
+ * then takes a snapshot and restarts. Its remaining old entries must be gone too, or they could help the other server win an
+ * election.
  */
 async function replacedUpToSnapshot(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;

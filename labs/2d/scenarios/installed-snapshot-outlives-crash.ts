@@ -75,7 +75,7 @@ export default scenario(
     await demands.agree("set b");
     cluster.heal();
     await demands.agree("set c");
-    // The next entry reuses the index of an old entry that was saved. The new entry must be saved too.
+    // The follower's next entry has the same index as an old entry that it once saved. It must save the new entry anyway.
     await savedByTwo(stage, await overALongerLog(stage), { commands: 1, comesBack: "holder" });
     await replacedOnDisk(stage, (holder) => cluster.snapshot(holder));
     await shortenedLogLeads(stage);
@@ -84,7 +84,7 @@ export default scenario(
   },
 );
 
-/** A server whose log has shrunk is elected. Its first entry as leader also reuses the index of an old, saved entry. */
+/** A server whose log has shrunk is elected. Its first entry as leader has the same index as an old entry that it once saved. */
 async function shortenedLogLeads(stage: ScenarioContext): Promise<void> {
   const { leader, holder, absent } = await overALongerLog(stage);
   const cast = { leader: holder, holder: leader, absent };

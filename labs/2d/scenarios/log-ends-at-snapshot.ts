@@ -66,9 +66,9 @@ export default scenario(
 );
 
 /**
- * A new leader gets no replies from a lagging server, so it keeps sending the same entries. It takes a snapshot after each
- * command, so at some point its log starts exactly at those entries, even if it retains up to one snapshot interval of old
- * entries.
+ * A new leader gets no replies from a lagging server, so it keeps resending the same entries. Meanwhile it takes a snapshot after
+ * each command. At some point its log therefore starts exactly at the entries that it is resending, even if it retains up to one
+ * snapshot interval of old entries.
  */
 async function snapshotsPassALaggard({ cluster, demands }: ScenarioContext): Promise<void> {
   await demands.agree("set e");

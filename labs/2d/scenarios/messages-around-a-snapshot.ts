@@ -110,8 +110,8 @@ const anotherSnapshot: Trouble = async (stage, leader, absent) => {
 };
 
 /**
- * Like `anotherSnapshot`, but a new leader sends the newer snapshot, because some leaders finish sending the one that they
- * started.
+ * Like `anotherSnapshot`, but a new leader sends the newer snapshot. This is needed because some leaders first finish sending the
+ * older one.
  */
 const ofAnotherLeader: Trouble = async (stage, leader, absent) => {
   await anotherSnapshot(stage, leader, absent);
@@ -200,7 +200,7 @@ const restartAfter: Trouble = async ({ cluster }, _, absent) => {
   await cluster.restart(absent);
 };
 
-/** Only the sender has taken the snapshot, and it is disconnected during the transfer. The next leader sends entries instead. */
+/** Only the leader has taken the snapshot, and it is disconnected during the transfer. The next leader sends entries instead. */
 async function entriesInstead(stage: ScenarioContext): Promise<void> {
   const { leader, absent } = await afterASnapshot(stage);
   await misses(stage, absent, SNAPSHOT_EVERY - 3);

@@ -39,8 +39,8 @@ export default scenario(
     );
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
 
-    // `next` is elected, and commits the entry together with one from a later term. On the server `ending`, the older entry is
-    // the last.
+    // `next` is elected, and commits the entry together with one from its own term. The server `ending` is disconnected, so its
+    // log ends with the older entry.
     cluster.disconnect(ending);
     cluster.reconnect(next);
     await elect(cluster, next);

@@ -11,7 +11,7 @@ import {
 import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 import { answeredAt, readAt } from "../../shared/reads";
 
-/** A slow heartbeat, with some slack. */
+/** Time for the leader's next heartbeat, even in a slow program. */
 const HEARTBEAT_WITHIN_MS = 1_200;
 
 /** The longest read lease that the test waits out. */

@@ -1,13 +1,16 @@
 import { reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
 
-/** In the last round, the clients are disconnected for a long time. */
+/** The number of rounds. In the last one, the clients are disconnected for a long time. */
 const ROUNDS = 3;
 
 /** How long replies are dropped: long enough for several retries, each of which is committed. */
 const SILENT_MS = 400;
 
-/** Servers must still detect a client's retry as a duplicate after this long. Caches often expire after a minute. */
+/**
+ * How long the clients are disconnected. Servers must still recognize their retries as duplicates, and caches often expire after
+ * a minute.
+ */
 const AWAY_MS = 65_000;
 
 /**

@@ -16,12 +16,12 @@ import { readAt } from "../../shared/reads";
 /** How long clients try to read from a leader. A client may try the other servers first. */
 const READING_MS = 300;
 
-/** A request that is this much longer than the shortest one is assumed to carry an entry. */
+/** A request is assumed to carry an entry if it is this many characters longer than the shortest request so far. */
 const ENTRY_CHARS = 15;
 
 /**
- * The first leader serves more reads than the next one will. A read counter from its term must not confirm a read in the next
- * term.
+ * The number of reads at the first leader. It is more than the next leader gets, to catch programs that number their reads and
+ * confirm a new read with a number from an earlier term.
  */
 const MANY_READS = 40;
 

@@ -64,8 +64,8 @@ async function readAtTheDeposed(stage: ScenarioContext, then?: typeof pastTheMin
 }
 
 /**
- * The server partitioned with the deposed leader still follows it. Clients that can reach all servers must not get stuck on these
- * two.
+ * The deposed leader is partitioned together with one follower, which still considers it the leader. Clients that can reach all
+ * servers must not get stuck on these two.
  */
 async function pastTheMinority(
   { cluster, demands, clients }: ScenarioContext,

@@ -53,7 +53,8 @@ export default scenario(
     await getAt(stage, laggard, second, ["x", "y"]);
 
     async function answeredNow(clerk: Clerk): Promise<void> {
-      // Any server may answer a retry from its saved results, so let the client hear from the lagging server first.
+      // Any server may answer a retry from its saved results. To test the lagging server's results, let the client hear from that
+      // server first.
       cluster.mend(laggard, clerk.id);
       cluster.reconnect(clerk.id);
       await cluster.reach("the lagging server answers the retry", () => clerk.open === undefined, SETTLE_MS);

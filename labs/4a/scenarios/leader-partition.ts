@@ -6,8 +6,8 @@ import { allServersCount, increment, strand, submitAt } from "../../shared/count
 const SUBMITS = 20;
 
 /**
- * The time limit for programs with their own message formats, for which no law checks waiting times. MIT's course allows 1 s
- * here, and a timeout may add to that.
+ * The time limit for the waiting submits, if the program has its own message formats. No law checks waiting times for such
+ * programs. MIT's course allows 1 s here, and a program's own timeout may add to that.
  */
 const RETURN_MS = 5_000;
 

@@ -5,8 +5,8 @@ import { restartAll } from "../../shared/versioned/restart";
 import { put } from "../../shared/versioned/traffic";
 
 /**
- * A clerk that sleeps 10 ms after trying all three servers stays below this rate. One that never sleeps sends twice as many
- * requests.
+ * The maximum request rate. A clerk that sleeps 10 ms after trying all three servers stays below it. One that never sleeps sends
+ * about twice as many requests.
  */
 const REQUESTS_A_SECOND = 200;
 

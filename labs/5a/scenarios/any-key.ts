@@ -1,4 +1,6 @@
-/** Unusual keys and values must survive a shard move and a snapshot. A shard holds several of them, at different versions. */
+/**
+ * Tests that unusual keys and values survive a shard move and a snapshot. A shard holds several of them, at different versions.
+ */
 import { reliable, scenario } from "raftlab/kit";
 import { keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";

@@ -23,7 +23,7 @@ export default scenario(
     await store.switchOn("G1");
     await store.write("k");
     await store.readAll();
-    // A get needs no log entry, so the followers may learn of the put's commit only from a heartbeat.
+    // A get needs no log entry, so the followers may not learn of the put's commit until the next heartbeat. Wait for it.
     await stage.cluster.sleep(1_000);
   },
 );

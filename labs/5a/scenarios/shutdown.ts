@@ -27,7 +27,8 @@ export default scenario(
     await outage(store, "G3");
     await store.restart(...store.names);
     await store.readAll(unaware);
-    // Only this kit's handout forbids snapshots when there is no limit on the state size.
+    // This kit's handout forbids snapshots when the state size is unlimited. Other courses, whose programs have their own message
+    // formats, don't.
     if (!stage.cluster.hasOwnMessages) stage.demands.noSnapshot();
   },
 );

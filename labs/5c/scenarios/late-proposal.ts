@@ -3,7 +3,8 @@ import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 
 /**
- * A controller proposes a configuration number that a rival has already published, first the current one and then an older one.
+ * A controller proposes a configuration whose number a rival has already published. The first time, that is the current number;
+ * the second time, it is outdated.
  */
 export default scenario(
   "a proposal that comes too late",

@@ -24,8 +24,8 @@ export default scenario(
     const taken = await demands.tryAt(leader, cluster.command("set c"));
     await committed(cluster, leader, taken, DECIDED_WITHIN_MS);
 
-    // Disconnect the leader that knows the decision, and one of its acceptors. That leaves its other acceptor with the two old
-    // servers.
+    // Cut off the leader that knows the decision, and one of its two acceptors. The other acceptor then forms a majority with the
+    // two servers that have the old command.
     const [witness, ...gone] = cluster.dice.shuffle(others.filter((id) => id !== leader));
     cluster.heal();
     cluster.partition([old, mate, witness], [leader, ...gone]);

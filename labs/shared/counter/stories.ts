@@ -4,7 +4,7 @@ import { reliable, SETTLE_MS, type Clerk, type NodeId, type ScenarioContext } fr
 /** A new leader applies old entries only after it commits one of its own, so the final step tries up to this many increments. */
 const ATTEMPTS = 3;
 
-/** Runs `times` increments in a row. Returns the last count, or 0 if a shortened run skipped that increment. */
+/** Runs `times` increments in a row. Returns the last count, or 0 if shrinking removed that increment from the run. */
 export async function increment({ cluster, clients }: ScenarioContext, clerk: Clerk, times = 1): Promise<number> {
   let count = 0;
   for (let i = 0; i < times; i++) count = Number(await clients.ask(clerk, "increment", cluster.command("add")));

@@ -20,8 +20,8 @@ const STORE_GROUP = "store";
 const GROUP_SIZE = 3;
 
 /**
- * The maximum number of distinct requests that count as progress. Without a limit, a controller that numbers its retries would
- * always seem to make progress.
+ * The maximum number of distinct requests that count as progress. Without a limit, a controller that puts a counter in its
+ * retries would always seem to make progress.
  */
 const OWN_STEPS_MAX = 500;
 

@@ -150,7 +150,7 @@ function onPublication(
   const evidence = history.evidence(storeLines(history));
   if (!movesIn(history).isProposed(config)) {
     return {
-      what: `${who} published a configuration that no controller was given.`,
+      what: `${who} published a configuration that the tester never gave to a controller.`,
       got: show(call.args.value, 200),
       ...evidence,
     };

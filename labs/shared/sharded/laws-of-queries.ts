@@ -47,7 +47,7 @@ export function queriesCountUp(history: History): Watcher {
       const returns = `${history.run.nameOf(query.client)}'s query returned`;
       const config = fieldsOf(query.result) as Config;
       if (!movesIn(history).isProposed(config)) {
-        const what = `${returns} a configuration that no controller was given.`;
+        const what = `${returns} a configuration that the tester never gave to a controller.`;
         return { what, got: show(query.result, 200), ...evidenceOf(history, query) };
       }
       const newer = earlier.find((each) => resultOf(each).num > config.num && each.ended!.n < query.began.n);

@@ -15,8 +15,8 @@ export const STEER_MS = 10_000;
 export const SOME_SHARDS: readonly number[] = [2, 5, 7, 11];
 
 /**
- * Waits for an old controller's last message to arrive, since a new controller can't know about a message in flight. It avoids
- * `sleep`, whose duration a shortened run may reduce.
+ * Waits for an old controller's last message to arrive, since a new controller can't know about a message in flight. It doesn't
+ * use `sleep`, because shrinking may shorten a sleep.
  */
 function untilArrived({ stage }: Deployment): Promise<void> {
   return stage.cluster.waitUpTo(IN_FLIGHT_MS, () => false);

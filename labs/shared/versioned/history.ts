@@ -37,7 +37,7 @@ export interface Call {
   answers: Answer[];
   /** Whether a reply has reached the client. */
   isReturned: boolean;
-  /** Whether a reply that hasn't arrived was most recently lost or held. */
+  /** The last thing that happened to a reply that hasn't reached the client: it was lost, or it is held. */
   replyFate?: "lost" | "held";
 }
 

@@ -45,7 +45,10 @@ export function messagesKeepTheirForm(forms: Readonly<Record<string, Form>>): Re
       sent({ client, method, args }) {
         const wrong = Object.hasOwn(forms, method) ? wrongIn(args, forms[method].args) : undefined;
         if (wrong === undefined) return undefined;
-        return { what: `${run.nameOf(client)} called ${method} without a valid ${wrong}.`, got: show(args, 200) };
+        return {
+          what: `${run.nameOf(client)} called ${method}, but the argument "${wrong}" is missing or invalid.`,
+          got: show(args, 200),
+        };
       },
       answered({ method }, { server, reply }) {
         if (!Object.hasOwn(forms, method)) return undefined;
@@ -55,7 +58,7 @@ export function messagesKeepTheirForm(forms: Readonly<Record<string, Form>>): Re
         if (wrong === undefined) return undefined;
         const expected = status === undefined ? `one of ${Object.keys(replies).join(", ")}` : "";
         return {
-          what: `${run.nameOf(server)} replied to ${method} without a valid ${wrong}.`,
+          what: `${run.nameOf(server)} replied to ${method}, but the field "${wrong}" is missing or invalid.`,
           expected,
           got: show(reply, 200),
         };
@@ -117,8 +120,8 @@ function restoreBehind({ isLost, witnesses }: Objection, { calls }: Operation, r
 }
 
 /**
- * Returns evidence lines for the attempts that succeeded or had the same outcome as the last attempt. Adds the operation's own
- * result if it differs.
+ * Returns evidence lines for the attempts that succeeded or had the same outcome as the last attempt. Adds a line for the
+ * operation's result if that differs from the last reply.
  */
 function linesOf(operation: Operation, history: History): Line[] {
   const attempts = attemptsOf(operation);

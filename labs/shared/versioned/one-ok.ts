@@ -1,10 +1,14 @@
-/** The law that forbids a duplicate table. The tester can't see a server's memory, but it can see the effect of such a table. */
+/**
+ * The law that forbids a duplicate table, in which a server remembers its clerks' requests. The tester can't see a server's
+ * memory, but it can see the effect of such a table.
+ */
 import { lawOnHistory, show, type Line } from "./history";
 import { STORE } from "./store";
 
 /**
- * A server that replies OK to a repeated put has either deduplicated it or applied it twice. For programs with their own message
- * formats, this law checks only the single-server store, because their course may allow duplicate tables in the other stores.
+ * Checks that a server never replies OK to a repeated put, which would mean that it deduplicated the put or applied it twice. For
+ * programs with their own message formats, this law checks only the single-server store, because their course may allow duplicate
+ * tables in the other stores.
  */
 export function oneOkPerVersion(server: string): ReturnType<typeof lawOnHistory> {
   return lawOnHistory("A version is accepted only once", (history) => {

@@ -99,7 +99,7 @@ class Handlers {
 
 /**
  * Checks that the handlers of `methods` return promptly if their server isn't the leader, is deposed, or is killed. Only this
- * kit's handouts set that limit.
+ * kit's handouts set that limit, so programs with their own message formats are exempt.
  */
 export function nonLeadersReplyPromptly(...methods: string[]): ReturnType<typeof law> {
   return law(

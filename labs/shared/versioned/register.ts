@@ -56,7 +56,7 @@ export class Register {
     if (same.length === 0) {
       const expected = `the value of a put with version ${seen - 1}`;
       return {
-        what: `${shows}, but no put wrote that.`,
+        what: `${shows}, but no put wrote that value at that version.`,
         expected,
         witnesses: this.putsAt(seen - 1),
       };

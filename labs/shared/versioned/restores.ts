@@ -6,7 +6,7 @@ import type { Line, Watcher } from "./history";
 
 const SHOWN_MAX = 40;
 
-/** A Go snapshot names its first value twice: once for its type, and once for its data. */
+/** Matches the start of a Go snapshot, which names its first value twice: once for its type, and once for its data. */
 const TYPE_BEFORE_DATA = /^\{("[^"]*":)"(?:[^"\\]|\\.)*",(?=\1)/;
 
 export class Restores {

@@ -6,7 +6,8 @@ const OPERATION_BYTES = 1_000;
 const BURSTS = 8;
 
 /**
- * A primary may keep two checkpoint intervals of operations for lagging replicas, and may send them in several kinds of reply.
+ * The most operations that a recovery may transfer. A primary may keep two checkpoint intervals of operations for lagging
+ * replicas, and may send them in several kinds of reply.
  */
 const OPERATIONS_SENT_MAX = 4 * 2 * SNAPSHOT_EVERY;
 

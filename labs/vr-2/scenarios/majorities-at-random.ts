@@ -89,7 +89,7 @@ async function oneAsksAndCrashes({ cluster }: ScenarioContext, late: Hold[]): Pr
   await cluster.restart(asking);
 }
 
-/** Delivers the oldest held messages from a crashed replica, most of the time. */
+/** With a probability of 70%, delivers the oldest held messages from a crashed replica. */
 function arriveLate(cluster: Cluster, late: Hold[]): void {
   if (late.length > 0 && cluster.dice.chance(700_000)) cluster.release(late.shift()!);
 }

@@ -1,7 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
-/** The view change starts within this time, during or after the recovery. */
+/** The longest delay between the crash and the restart. The primary is disconnected at most a quarter of this time later. */
 const WITHIN_MS = 20;
 
 /**

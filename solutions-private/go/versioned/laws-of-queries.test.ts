@@ -51,9 +51,9 @@ describe("queries count up", () => {
   });
 
   test.each([
-    ["a configuration that no controller was given.", proposed().query(RIVAL)],
-    ["a configuration that no controller was given.", proposed().query(null)],
-    ["a configuration that no controller was given.", new Story().query(SECOND).propose(C0, SECOND)],
+    ["a configuration that the tester never gave to a controller.", proposed().query(RIVAL)],
+    ["a configuration that the tester never gave to a controller.", proposed().query(null)],
+    ["a configuration that the tester never gave to a controller.", new Story().query(SECOND).propose(C0, SECOND)],
     [
       "configuration 2, but an earlier query returned a different one with that number.",
       proposed().propose(C1, RIVAL).query(SECOND).query(RIVAL),

@@ -24,6 +24,12 @@ test("another limit changes its numbers and nothing else", () => {
   expect(after.replaceAll("1.5 s", "5 s")).toBe(before);
 });
 
+test("every attempt at a view change gets the limit for a leader", () => {
+  const other: Bounds = { ...bounds, leaderWithinMs: { is: 1_500, because: "A course wants it." } };
+  const page = withBounds("labs/vr-1/README.md", textOf("labs/vr-1/README.md"), other).replace(/\s+/g, " ");
+  expect(page).toContain("you have 1.5 s for each replica that can be down, plus another 1.5 s");
+});
+
 test("a text that lost its number is told", () => {
   expect(() => withBounds("labs/2b/README.md", "There is a limit.", bounds)).toThrow(
     /has no number after \/The limit is\//,
