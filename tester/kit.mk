@@ -4,7 +4,8 @@
 # this option.
 OPTIMIZING_LATE = $(shell node --interrupt-budget=700000 -p '"--interrupt-budget=700000"' 2>/dev/null)
 # By default V8 collects garbage often and on several threads, and drops bytecode that the next suite needs again.
-COLLECTING_LATE := --min-semi-space-size=64 --initial-old-space-size=1024 --single-threaded-gc --no-flush-bytecode
+# The young generation needs both options, because V8 lowers its minimum size to the maximum.
+COLLECTING_LATE := --min-semi-space-size=64 --max-semi-space-size=64 --initial-old-space-size=1024 --single-threaded-gc --no-flush-bytecode
 # Optimizes only the hottest functions of a Go module, as the child processes for runs do.
 FOR_GO := --wasm-tiering-budget=30000000
 # The tests only use loopback, and loading extra certificates would add 150 ms to every process that they start.
