@@ -1,15 +1,18 @@
 /**
  * Lets the kit's own suites share compile and type-check results. The suites grade the same few programs repeatedly, and every
  * grading starts with the same control program. The first command for a given set of files and sandbox actually runs, and later
- * identical commands get the cached output. suite-environment.ts loads this file into every process that a suite starts.
+ * identical commands get the cached output. Successful probes of the machine are shared in the same way.
+ * suite-environment.ts loads this file into every process that a suite starts.
  */
 const childProcess = require("node:child_process");
 const { createHash } = require("node:crypto");
 const { existsSync, lstatSync, readdirSync, readFileSync, renameSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
 
+const BUILT = join(__dirname, "..", "..", ".raftlab");
+
 /** The commands to cache. Copies of the kit are excluded, because a test may have changed them. */
-const STEPS = ["compile-child.js", "typecheck-child.js"].map((name) => join(__dirname, "..", "..", ".raftlab", name));
+const STEPS = ["compile-child.js", "typecheck-child.js"].map((name) => join(BUILT, name));
 
 /** Returns the submission's folder. A strict sandbox mounts it at /submission. */
 function folderIn(args) {
@@ -25,16 +28,27 @@ function contentsOf(path) {
   return [found.mode, readdirSync(path).map((name) => [name, contentsOf(join(path, name))])];
 }
 
+function fileFor(asked) {
+  return join(process.env.SHARED_GATE, createHash("sha256").update(JSON.stringify(asked)).digest("hex"));
+}
+
 /** Returns the cache file for a command's output, or undefined if the command isn't cached. */
 function answerFile(command, args) {
-  const store = process.env.SHARED_GATE;
-  if (!store || !Array.isArray(args) || !STEPS.some((step) => args.includes(step))) return undefined;
+  if (!process.env.SHARED_GATE || !Array.isArray(args) || !STEPS.some((step) => args.includes(step))) return undefined;
   const folder = folderIn(args);
   try {
-    const asked = [command, args.map((word) => word.replace(folder, "")), contentsOf(folder)];
-    return join(store, createHash("sha256").update(JSON.stringify(asked)).digest("hex"));
+    return fileFor([command, args.map((word) => word.replace(folder, "")), contentsOf(folder)]);
   } catch {
     return undefined;
+  }
+}
+
+function keep(file, answer) {
+  try {
+    writeFileSync(`${file}.${process.pid}`, answer);
+    renameSync(`${file}.${process.pid}`, file);
+  } catch {
+    // Ignore write errors, because some tests limit what a command may write.
   }
 }
 
@@ -47,16 +61,27 @@ function keepAnswer(child, command, args, file) {
     if (code !== 0 || answer.length === 0 || answerFile(command, args) !== file) return;
     // Don't cache output that contains the folder's path. It would be wrong for other folders, and would mask the leak.
     if (answer.includes(folderIn(args))) return;
-    try {
-      writeFileSync(`${file}.${process.pid}`, answer);
-      renameSync(`${file}.${process.pid}`, file);
-    } catch {
-      // Ignore write errors, because some tests limit what a command may write.
-    }
+    keep(file, answer);
   });
 }
 
-const { spawn } = childProcess;
+/** Whether a command tests the strict sandbox or Node's options. Every sandboxed command starts with both probes. */
+function isProbe(args) {
+  if (!Array.isArray(args)) return false;
+  if (args.at(-1) === "self-test") return args.includes(join(BUILT, "child.js"));
+  return args.at(-2) === "-e" && args.includes("--expose-internals");
+}
+
+const { spawn, spawnSync } = childProcess;
+
+childProcess.spawnSync = (command, args, options) => {
+  if (!process.env.SHARED_GATE || !isProbe(args)) return spawnSync(command, args, options);
+  const file = fileFor([command, args]);
+  if (existsSync(file)) return JSON.parse(readFileSync(file, "utf8"));
+  const ended = spawnSync(command, args, options);
+  if (ended.status === 0) keep(file, JSON.stringify({ status: 0, stdout: ended.stdout, stderr: ended.stderr }));
+  return ended;
+};
 
 childProcess.spawn = (command, args, options) => {
   const file = answerFile(command, args);

@@ -1,5 +1,5 @@
 /** Checks that shared-gate.cjs reuses output only when the command itself would print the same output. */
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
@@ -30,4 +30,11 @@ onLinux("the same files get the same answer, but only from the same program", as
 onLinux("an answer that names its folder isn't given for another folder", async () => {
   for (const folder of [folders.add(""), folders.add("")])
     expect(await printedBy("/bin/sh", 'echo "$1"', folder)).toBe(`${folder}\n`);
+});
+
+onLinux("a probe of the sandbox is shared only if it succeeds", () => {
+  const child = join(kitRoot(), builtPath("child.js"));
+  const probe = (script: string) => spawnSync("/bin/sh", ["-c", script, child, "self-test"], { encoding: "utf8" });
+  expect(probe("echo $$").stdout).toBe(probe("echo $$").stdout);
+  expect(probe("echo $$; exit 1").stdout).not.toBe(probe("echo $$; exit 1").stdout);
 });

@@ -53,8 +53,8 @@ AsyncLocalStorage.prototype.getStore = function (this: object): unknown {
   return runningTests.get(this) ?? getStore.call(this);
 };
 
-const SHARED_GATE = join(__dirname, "shared-gate.cjs");
-process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ""} --require=${JSON.stringify(SHARED_GATE)}`;
+for (const preload of ["shared-gate.cjs", "quick-start.cjs"])
+  process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ""} --require=${JSON.stringify(join(__dirname, preload))}`;
 
 export default class SuiteEnvironment extends TestEnvironment {
   constructor(config: JestEnvironmentConfig, context: EnvironmentContext) {
