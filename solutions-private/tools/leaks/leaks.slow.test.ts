@@ -53,6 +53,18 @@ function isAllowed({ path, excerpt }: Leak): boolean {
   return ALLOWED.some((each) => each.path === path && excerpt.includes(each.excerpt));
 }
 
+const searched = new Map<string, Leak[]>();
+
+/** Returns the leaks that aren't allowed. The handout and the playground share most files, so each is searched only once. */
+function leaksIn(files: readonly FileText[]): Leak[] {
+  const found = files.flatMap((file) => {
+    const key = `${file.path}\0${file.text}`;
+    if (!searched.has(key)) searched.set(key, search.find([file]));
+    return searched.get(key)!;
+  });
+  return found.filter((leak) => !isAllowed(leak));
+}
+
 /** Returns the kinds of leak that are found when `text` is added to a page for students. */
 function planted(text: string): Leak["kind"][] {
   const page = handout.find(({ path }) => path === "tester/run/toy.fixture.ts")!;
@@ -82,7 +94,7 @@ function renamed(code: string): string {
 
 test("nothing of the solutions is in the handout: no code, no line, no name, no checksum", () => {
   expect(handout.length).toBeGreaterThan(200);
-  expect(search.find(handout).filter((leak) => !isAllowed(leak))).toEqual([]);
+  expect(leaksIn(handout)).toEqual([]);
 });
 
 test("nothing from the solutions is in the playground", () => {
@@ -97,7 +109,7 @@ test("nothing from the solutions is in the playground", () => {
   const read = given.flatMap((each) => Object.entries(each)).map(([path, text]) => ({ path, text }));
   expect(examples).toEqual({});
   expect(texts.length).toBeGreaterThan(200);
-  expect(search.find([...texts, ...read]).filter((leak) => !isAllowed(leak))).toEqual([]);
+  expect(leaksIn([...texts, ...read])).toEqual([]);
 });
 
 longTest("what students read and edit gives no false alarm", () => {

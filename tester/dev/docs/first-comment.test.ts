@@ -9,10 +9,11 @@ const LEFT_OUT = /^tester\/(run\/determinism|run\/alive|report)\//;
 
 /** Whether a file has a comment that describes it, either on its first line or on the first declaration after the imports. */
 function saysWhatItIs(text: string): boolean {
+  const hasCommentAt = (place: number): boolean => ts.getLeadingCommentRanges(text, place) !== undefined;
+  if (hasCommentAt(0)) return true;
   const { statements } = ts.createSourceFile("x.ts", text, ts.ScriptTarget.ES2022);
   const own = statements.find((each) => !ts.isImportDeclaration(each));
-  const places = [0, own?.getFullStart() ?? 0];
-  return places.some((place) => ts.getLeadingCommentRanges(text, place) !== undefined);
+  return hasCommentAt(own?.getFullStart() ?? 0);
 }
 
 test("every file says first what it is", () => {

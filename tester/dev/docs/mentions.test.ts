@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { pagesOf } from "../../build/doc-page";
 import { program } from "../../cli";
@@ -20,9 +20,10 @@ describe.each(pagesOf(root).filter((page) => page !== "CHANGELOG.md"))("%s", (pa
   test("names only commands and options that exist", () => expect(unknownIn(text)).toEqual([]));
 });
 
+// Without `withFileTypes`, Node would follow the circular link of a hostile program, forty levels deep.
 const sources = ["tester", "labs", "starter", "solutions-private"].flatMap((folder) =>
-  readdirSync(join(root, folder), { recursive: true, encoding: "utf8" }).map((name) =>
-    `/${folder}/${name}`.replaceAll("\\", "/"),
+  readdirSync(join(root, folder), { recursive: true, withFileTypes: true }).map(({ parentPath, name }) =>
+    `/${relative(root, join(parentPath, name))}`.replaceAll("\\", "/"),
   ),
 );
 

@@ -23,8 +23,12 @@ test("sentences are found, whole and once; names, types and imports aren't", () 
   ]);
 });
 
-test("the page has the messages of all rooms", () => {
-  const files = sourcesUnder(kitRoot(), "tester").filter((file) => !/\.(test|fixture)\.ts$/.test(file));
+test("the page lists the messages by file, with those for students first", () => {
+  // Parsing the whole kit takes seconds, and one folder for each kind of reader shows the page's order.
+  const folders = process.env.MESSAGES === undefined ? ["tester/grade/roster", "tester/laws"] : ["tester"];
+  const files = folders
+    .flatMap((folder) => sourcesUnder(kitRoot(), folder))
+    .filter((file) => !/\.(test|fixture)\.ts$/.test(file));
   const sources = new Map(files.map((file) => [file, readFileSync(join(kitRoot(), file), "utf8")]));
   const entries = outputsOf("package").map((name) => OUTPUTS[name].entry);
   const page = messagesPage(sources, new Set(closureOf(kitRoot(), entries)));
