@@ -76,6 +76,6 @@ export interface Diagnosis extends Explanation {
 export interface Explainer {
   /** Explains a failed run. The trace ends at the violation. */
   diagnose(events: readonly TraceEvent[], violation: Violation): Explanation;
-  /** Lists the rules that a run broke, whatever its verdict. A correct program breaks none. */
+  /** Lists the rules that a run broke, whatever its verdict. It returns no hints, and a correct program breaks none. */
   brokenRules(events: readonly TraceEvent[]): Broken[];
 }

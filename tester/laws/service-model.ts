@@ -18,7 +18,7 @@ export interface ServiceModel<State> {
    * separately, which is much faster.
    */
   partOf?(op: string, args: readonly Json[]): string;
-  /** Whether this result leaves it open if the operation took effect. If so, the operation is treated as still pending. */
+  /** Whether this result means that the operation may or may not have taken effect. If so, it counts as still pending. */
   isUncertain?(result: Json, op: string): boolean;
 }
 

@@ -1,8 +1,8 @@
-/** The kinds of operations on a register, as numbers that fit in a typed array. */
 import { WRONG, type Automaton } from "./automaton";
 import type { Operation } from "./operation";
 import type { RegisterInput, RegisterOutput } from "./model-operations";
 
+/** The kinds of operations on a register, as numbers that fit in a typed array. */
 const enum Op {
   /** Leaves the state unchanged. If its result is unknown, it is valid in every state. */
   read,

@@ -7,6 +7,7 @@ import type { Operation } from "./operation";
 /** The estimated overhead of a state. Its string takes at most two more bytes per character. */
 const STATE_BYTES = 64;
 const CHAR_BYTES = 2;
+/** The size of one cached transition: its key and its value. */
 const STEP_BYTES = 12;
 
 /** A generic automaton for any model. It calls the model once for each state and operation, and caches the result. */

@@ -46,7 +46,10 @@ export interface RunReply {
 /** A message from the parent to a child. `load` comes first, and again whenever the program changes. */
 export type ToChild =
   | { kind: "load"; program: Program }
-  /** `own` carries a student's own scenario, which isn't built into the child. `scope` is the parent's setting of that name. */
+  /**
+   * A child executes one run at a time. `own` carries a student's own scenario, which isn't built into the child. `scope` is the
+   * parent's setting of that name.
+   */
   | { kind: "run"; request: RunRequest; scope?: string; own?: OwnScript | undefined };
 
 /** A child's reply to its parent, one per `run`. */

@@ -42,7 +42,7 @@ function aboutPower(node: ts.Node): string | undefined {
   return isPower && !isWholeNumber(node.left) ? "** isn't exact" : undefined;
 }
 
-/** A power of a whole number, such as the usual backoff `2 ** tries`, is the same in all engines. */
+/** A whole-number base gets no warning, because the usual backoff, `2 ** tries`, is the same in all engines. */
 function isWholeNumber(node: ts.Node): boolean {
   return ts.isNumericLiteral(node) && Number.isInteger(Number(node.text));
 }

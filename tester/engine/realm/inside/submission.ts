@@ -219,6 +219,7 @@ export function start(command: string): void {
   emit("started", countOr(index), countOr(term), isLeader as boolean);
 }
 
+/** Only a server that isn't the leader may return an invalid index or term. It is recorded as −1. */
 function countOr(value: unknown): number {
   return isSafeInteger(value) && (value as number) >= 0 ? (value as number) : -1;
 }

@@ -105,6 +105,7 @@ function paired(
   return pairs;
 }
 
+/** How many pairs of a request and its reply to examine when looking for a request ID. */
 const ECHOES = { most: 200, least: 5 } as const;
 
 /** Finds a request ID: a value that is unique to each request, and that its reply repeats. */
