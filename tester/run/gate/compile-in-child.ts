@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { NESTED_TOO_DEEPLY, type Compiled, type Role } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
-import { underSeal } from "../../submission/compiler/seal";
+import { underSeal, wordOfSeal } from "../../submission/compiler/seal";
 import { compile, interfaceOf } from "./compile";
 import { folderAt, GateStep, type StepResult, type StepOptions } from "./gate-step";
 import { languageOfFiles } from "../../submission/languages";
@@ -33,7 +33,8 @@ export async function compileIn(
   if (sandbox.kind === "none" || !existsSync(dir))
     return answerUnderSeal(await underSeal(dir, options.seal, () => compile(dir, role, options.protocol)));
   const demanded = JSON.stringify(interfaceOf(options.protocol));
-  const commandFor = (word: string) => compileCommand(kitRoot(), [word, demanded, options.seal ?? ""], folderAt(dir));
+  const commandFor = (word: string) =>
+    compileCommand(kitRoot(), [word, demanded, wordOfSeal(options.seal)], folderAt(dir));
   const word = JSON.stringify(roleInterface(role));
   return compiledOf(await new GateStep<Compiled>("The compilation", commandFor, word, sandbox, options).said);
 }

@@ -1,5 +1,6 @@
 /** Type-checks a submission in a separate process, in parallel with the runs. Tests, `submit-check` and grading all use it. */
 import { UsageError } from "../../base/usage-error";
+import { wordOfSeal } from "../../submission/compiler/seal";
 import type { Role } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
 import type { Checked } from "../../submission/type-check/typecheck-child";
@@ -59,7 +60,7 @@ export class Typecheck {
     const answer = isOwn && options.checker ? await options.checker.check({ role, protocol, folder }) : undefined;
     if (answer !== undefined) return { answer };
     if (this.isStopped) throw new KitFault("The type check was canceled.");
-    const [store, demanded, seal] = [isOwn ? "kept" : "fresh", JSON.stringify(protocol), options.seal ?? ""];
+    const [store, demanded, seal] = [isOwn ? "kept" : "fresh", JSON.stringify(protocol), wordOfSeal(options.seal)];
     const commandFor = (word: string) => typecheckCommand(kitRoot(), [store, word, demanded, seal], folder);
     this.step = new GateStep("The type check", commandFor, JSON.stringify(role), sandbox, options);
     return this.step.said;

@@ -71,3 +71,14 @@ export async function underSeal<T>(
   if (done.status === "rejected") throw done.reason;
   return done.value;
 }
+
+/** The command-line argument that means "no seal". An empty argument is a seal that matches nothing. */
+const NO_SEAL = "unsealed";
+
+export function wordOfSeal(seal: string | undefined): string {
+  return seal ?? NO_SEAL;
+}
+
+export function sealFromWord(word: string): string | undefined {
+  return word === NO_SEAL ? undefined : word;
+}

@@ -1,6 +1,6 @@
 /**
  * `node typecheck-child.js kept|fresh ROLE PROTOCOL SEAL DIR` prints one line of JSON: the result of the type check, or how the
- * submission's seal was broken. SEAL may be empty. With `self-test` as the role, it processes a fixed line of code to check that
+ * submission's seal was broken. With `self-test` as the role, it processes a fixed line of code to check that
  * the machine works.
  *
  * `node typecheck-child.js serve` reads one request per line, and prints one such result for each.
@@ -8,7 +8,7 @@
 import { createInterface } from "node:readline";
 import type { ProtocolInterface, RoleInterface } from "../../engine/realm/entries";
 import { endIfOrphaned } from "../../engine/realm/orphan";
-import { underSeal } from "../compiler/seal";
+import { sealFromWord, underSeal } from "../compiler/seal";
 import { checkUncached, typecheck, type TypeErrors } from "./typecheck";
 
 /** The result of the type check, or the error with which the compiler crashed on the submission. */
@@ -52,7 +52,7 @@ function checkOnce([store, role, protocol, seal, folder]: readonly string[]): vo
     folder,
   });
   const work = () => (role === "self-test" ? selfTest() : check(store, request()));
-  void underSeal(folder, seal || undefined, work).then(print);
+  void underSeal(folder, sealFromWord(seal), work).then(print);
 }
 
 endIfOrphaned();
