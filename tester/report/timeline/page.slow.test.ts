@@ -194,6 +194,45 @@ if (!hasChromium) {
     await page.close();
   });
 
+  test("selecting a request also selects its duplicate, and the sender's event lists both", async () => {
+    const trace = new Trace();
+    trace.record(0, runEvent({ lab: "2a", scenario: "duplicate", servers: 2 }));
+    trace.record(1, { kind: "send", server: 0, to: 1, call: 1, method: "Raft.ping", args: "{}" });
+    for (const copy of [0, 1]) trace.record(2 + copy, { kind: "deliver", server: 1, from: 0, call: 1, copy });
+    const account = accountOf({
+      ...FAILED,
+      verdict: "pass",
+      violation: undefined,
+      stats: { ...FAILED.stats, servers: 2 },
+    });
+    const file = join(folder, "duplicate.html");
+    const report = timelineReport({ account, events: trace.events, impl: "starter" });
+    writeFileSync(file, timelinePage(report, pageParts("timeline-page")));
+    const page = await open(file);
+    await page.evaluate(`{
+      const pen = document.getElementById("canvas").getContext("2d"), { moveTo, lineTo } = pen;
+      let start;
+      window.arrows = [];
+      pen.moveTo = (x, y) => moveTo.apply(pen, (start = [x, y]));
+      pen.lineTo = (x, y) => {
+        const isArrow = x - start[0] > 50 && y > start[1];
+        if (isArrow) arrows.push({ x: (start[0] + x) / 2, y: (start[1] + y) / 2, width: pen.lineWidth });
+        lineTo.call(pen, x, y);
+      };
+    }`);
+    const arrows = async () => {
+      await nextFrame(page);
+      return (await page.evaluate<{ x: number; y: number; width: number }[]>("arrows")).slice(-2);
+    };
+    await page.getByRole("button", { name: "This event" }).click();
+    expect(await page.locator("#detail .message").count()).toBe(2);
+    await page.keyboard.press("End");
+    const [{ x, y, width: usual }] = await arrows();
+    await page.locator("#canvas").click({ position: { x, y } });
+    expect((await arrows()).map(({ width }) => width > usual)).toEqual([true, true]);
+    await page.close();
+  });
+
   test("the cause is one click away from the violation", async () => {
     const { events } = longRun(200, 3);
     const { n, atUs } = events[events.length - 1];

@@ -29,7 +29,8 @@ export class Arrows {
     const { pen, view } = this;
     const isReadable = view.rowPx >= WORDS_PX;
     pen.globalAlpha = isReadable ? 1 : Math.max(0.12, Math.min(0.7, view.rowPx / WORDS_PX));
-    for (const message of this.inView()) this.arrow(message, message === chosen, isReadable, colours);
+    // A request and its duplicates share the event that sent them, and are selected together.
+    for (const message of this.inView()) this.arrow(message, message.sent === chosen?.sent, isReadable, colours);
     pen.globalAlpha = 1;
   }
 
@@ -37,7 +38,7 @@ export class Arrows {
   labels(colours: Palette, { message: chosen }: Choice, space: FreeSpace): void {
     if (this.view.rowPx < WORDS_PX) return;
     const messages = this.inView();
-    const important = messages.filter((message) => message === chosen || this.isBad(message));
+    const important = messages.filter((message) => message.sent === chosen?.sent || this.isBad(message));
     // Many messages may still be in flight at the end, and their labels would all be in the last row.
     const others = messages.filter((message) => message.end !== undefined && !important.includes(message));
     for (const message of [...important, ...others]) this.label(message, colours, space);

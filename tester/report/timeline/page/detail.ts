@@ -81,7 +81,10 @@ export class Detail {
       const message = this.run.messageAt(place);
       if (message !== undefined) messages.add(message);
     }
-    return [...messages].slice(0, MESSAGES_MAX).map((message) => this.message(message, message === chosen));
+    // Add the duplicates of the requests that this turn sent.
+    const turn = this.run.turnOf[first];
+    for (const message of this.run.messagesIn(turn, turn)) if (message.sent >= first) messages.add(message);
+    return [...messages].slice(0, MESSAGES_MAX).map((message) => this.message(message, message.sent === chosen?.sent));
   }
 
   private message(message: Message, isChosen: boolean): HTMLElement {
