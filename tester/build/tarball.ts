@@ -1,3 +1,4 @@
+/** Creates a tarball for `npm install`. */
 import { gzipSync } from "fflate";
 import { createTar } from "nanotar";
 import { UsageError } from "../base/usage-error";

@@ -2,7 +2,7 @@
 import type { SuiteResult } from "../run/result";
 import { runSuite } from "../run/suite-in-children";
 import type { SeedChoice } from "../course/tiers";
-import { type ChosenRun } from "./choose";
+import type { ChosenRun } from "./choose";
 import { interruptSignal } from "./interrupt";
 import { keepFailure } from "./kept-failure";
 

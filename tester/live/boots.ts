@@ -35,6 +35,7 @@ export class Boots {
     this.write(node, { times, isUp: false });
     return times;
   }
+
   private write(node: NodeId, started: Started): void {
     this.nodes[node] = started;
     writeWholeFile(this.file, JSON.stringify(this.nodes));

@@ -13,6 +13,7 @@ export class Clerks {
   /** Operations that are waiting for a free clerk. */
   private readonly queue: ((clerk: NodeId) => void)[] = [];
   private count = 0;
+
   constructor(private readonly cluster: LiveCluster) {}
 
   /** Resolves when the service replies, which may be never. For a get, it resolves with the value. */

@@ -41,6 +41,7 @@ function diskIn(folder: string): Disk {
 
 export class RealHost implements Hosting {
   readonly servers: readonly RealServer[];
+
   constructor(
     private readonly live: LiveCluster,
     private readonly options: HostOptions,

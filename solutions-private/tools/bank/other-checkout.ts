@@ -1,4 +1,4 @@
-/** Runs the same programs and tests in another checkout. It uses only that checkout's commands, so any version works. */
+/** Runs the same programs and tests in another checkout. It uses only that checkout's commands, so it may be older. */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync } from "node:fs";

@@ -35,7 +35,7 @@ export interface MutantsOptions {
   weights?: string;
   write?: string;
   types?: boolean;
-  /** Measure how accurate the explanations of failures are. */
+  /** Measure how accurate the explanations of failures are. A string value is ignored. */
   diagnose?: string | true;
   listen?: string;
   writePage?: string;

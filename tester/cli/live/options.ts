@@ -110,7 +110,7 @@ export function diskFor({ disk }: LiveAsked): DiskKind {
   throw new UsageError(`There is no disk type "${disk}". Use real or lossy.`);
 }
 
-/** Deletes the folder's data if it comes from different code or options, because the servers couldn't read it back. */
+/** Prepares the data folder. Data from other code or options is deleted, but a folder from --data also needs --fresh. */
 export async function prepare(
   data: string,
   { fresh, data: named }: LiveAsked,

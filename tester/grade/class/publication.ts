@@ -1,6 +1,6 @@
 /** Writes all outputs of a grades folder, and reports what it replaces. Both `grade` and `merge` use it. */
 import { join } from "node:path";
-import { type Filled, type GradebookOptions } from "../formats/gradebook";
+import type { Filled, GradebookOptions } from "../formats/gradebook";
 import { counted } from "../../base/text/counted";
 import { compare, type Change } from "../comparison";
 import { FILE_CHOICES, type Memory } from "../folder/choices";

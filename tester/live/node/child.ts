@@ -24,6 +24,7 @@ import { LiveNode } from "./node";
 import { replayRecord } from "../record/replay";
 import { SavedFile } from "./saved-file";
 import { WallClock } from "./wall-clock";
+
 /** The nodes of this process. They share one queue, so each event finishes before the next one starts. */
 class NodeProcess {
   private readonly nodes = new Map<NodeId, LiveNode>();

@@ -12,6 +12,7 @@ export class SavedFile {
   number = 0;
   state: string | undefined = undefined;
   snapshot: string | undefined = undefined;
+
   constructor(
     private readonly folder: string,
     private readonly store: FileStore = realStore,

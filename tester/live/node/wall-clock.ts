@@ -1,3 +1,4 @@
+/** Real time, in microseconds since the start of a run. */
 import type { RunClock, Scheduled } from "../../engine/sim/simulator";
 
 /** Returns the machine's monotonic clock in µs. All processes on a machine share it. */

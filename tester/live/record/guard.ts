@@ -52,7 +52,7 @@ export class Guard {
     this.group.kill();
   }
 
-  /** Resolves with undefined if the child process has exited, which happens when the run gets too long. */
+  /** Calls must not overlap. Resolves with undefined if the child process has exited, as it does when the run gets too long. */
   private look(request: CheckRequest): Promise<CheckResult | undefined> {
     const looked = new Promise<CheckResult>((done) => (this.answered = done));
     if (this.group.isStarted) sendJson(this.group.pipe<Duplex>(0), request);

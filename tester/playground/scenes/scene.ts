@@ -1,3 +1,4 @@
+/** The recorded scenes that the playground plays before a student has written any code. */
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Step } from "../../report/cluster-view/player";
 

@@ -1,3 +1,4 @@
+/** Chooses which of the lines that ran in a finding's turns fit on the screen. */
 import { WIDTH } from "../terminal/width";
 import { weightOf } from "./line-weights";
 import type { RanEvent, RanLine } from "./lines-that-ran";

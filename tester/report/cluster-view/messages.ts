@@ -29,7 +29,7 @@ interface Call {
   replies: Message[];
 }
 
-/** It ignores an RPC whose request was sent before the first event that it sees. */
+/** Pairs events into messages, one event at a time. It ignores an RPC whose request was sent before its first event. */
 export class MessageTracker {
   readonly found: Message[] = [];
   private readonly calls = new Map<number, Call>();

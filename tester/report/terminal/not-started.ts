@@ -1,3 +1,4 @@
+/** Tells a student what to write first when a run reaches a `todo`. */
 import type { Violation } from "../../run/result";
 import { fitted } from "./fitted";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";

@@ -1,3 +1,4 @@
+/** Collects the text and data for a run's page. */
 import { protocolIn } from "../../protocols/protocols";
 import { familyOf } from "../../protocols/family";
 import { savedAt, withSavedLogs } from "../../explain/raft/saved-logs";

@@ -1,3 +1,4 @@
+/** Computes the vertical position of each turn in the timeline. */
 import type { Span } from "../../engine/trace/turns";
 
 /** The spacing of turns. `rows` gives each turn one row and shortens quiet periods. `time` draws time to scale. */

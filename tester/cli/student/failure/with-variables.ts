@@ -5,7 +5,7 @@ import { isAudit, parseEdits, printEdits, type Edit } from "../../../engine/trac
 import type { TraceEvent } from "../../../engine/trace/event";
 import { Trace } from "../../../engine/trace/trace";
 import type { SuiteResult } from "../../../run/result";
-import { type ChosenRun } from "../../choose";
+import type { ChosenRun } from "../../choose";
 import { runAgain } from "../../rerun";
 import { sayAside } from "../../say";
 

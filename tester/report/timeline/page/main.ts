@@ -284,7 +284,7 @@ class Timeline {
     this.extend();
   }
 
-  /** Makes the scrollable area as large as the whole timeline, and scrolls to the selection. The canvas covers only the visible part. */
+  /** Sizes the scrollable area for the whole timeline, and scrolls to the selection. The canvas covers only the visible part. */
   private extend(): void {
     const space = find("space");
     space.style.height = `${this.view.contentHeightPx}px`;

@@ -1,3 +1,4 @@
+/** Finds the event or message under a click. */
 import type { Line } from "./arrows";
 import type { Choice, Run } from "./run";
 import type { View } from "./view";
