@@ -1,5 +1,5 @@
 /**
- * Your Raft. Figure 2 is in the extended Raft paper. docs/students/interface.md says what you may rely on.
+ * Your Raft. "Figure 2" refers to the extended Raft paper. docs/students/interface.md says what you may rely on.
  *
  * Each `todo("2a", …)` marks a gap, and names the lab part that needs it. Replace it with your code. Add any fields,
  * methods, types and files. Keep the names and types that are here: the tester and your key/value server use them.
@@ -45,7 +45,7 @@ export interface AppendEntriesReply {
 
 /** One server of the cluster. */
 export class Raft {
-  // Put the state of Figure 2 here.
+  // Put the state from Figure 2 here.
 
   /**
    * Creates a server that is new or restarted. It starts as a follower, with the state that the persister holds.
@@ -97,13 +97,13 @@ export class Raft {
    *
    * Returns at once, without waiting for agreement. The command may never be committed.
    * @returns the index that the command gets if it is committed (the first is 1), the current term, and whether this
-   *   server believes that it is the leader. If it doesn't, the command is rejected, and index and term mean nothing
+   *   server believes that it is the leader. If it doesn't, the command is rejected, and the other two are meaningless
    */
   start(command: Json): StartResult {
     return todo("2b", "Raft.start");
   }
 
-  /** Saves the state that Figure 2 calls persistent, with `persister.save`. It is up to you where to call this. */
+  /** Saves the state that Figure 2 calls persistent, with `persister.save`. You decide where to call it. */
   protected persist(): void {
     todo("2c", "Raft.persist");
   }
@@ -124,7 +124,7 @@ export class Raft {
   /**
    * The tester no longer needs this server. Soon after this call, it must stop sending and saving.
    *
-   * A crash never calls this method.
+   * This method isn't called when a server crashes.
    */
   kill(): void {
     todo("2b", "Raft.kill");

@@ -106,7 +106,7 @@ export class Replica {
   }
 
   /**
-   * The service asks for `command` to get the next free slot.
+   * The service calls this to propose `command` for the next free slot.
    *
    * Returns at once. The command may still be lost, if another server becomes leader.
    * @returns the slot as `index`, counted from 1, and the ballot as `term`. If `isLeader` is false, the command is rejected
@@ -115,7 +115,7 @@ export class Replica {
     return todo("px-1", "Replica.start");
   }
 
-  /** Saves the state that an acceptor must not forget, with `persister.save`. It is up to you where to call this. */
+  /** Saves the state that an acceptor must not forget, with `persister.save`. You decide where to call it. */
   protected persist(): void {
     todo("px-2", "Replica.persist");
   }
@@ -127,13 +127,13 @@ export class Replica {
 
   /**
    * The service has put all commands up to and including slot `index` into `snapshot`, so you can forget them. Save the
-   * snapshot together with the rest: it is the second argument of `persister.save`.
+   * snapshot together with the other state: it is the second argument of `persister.save`.
    */
   snapshot(index: number, snapshot: string): void {
     todo("px-2", "Replica.snapshot");
   }
 
-  /** The tester no longer needs this server. Soon after this call, it must stop sending and saving. A crash never calls this. */
+  /** The tester no longer needs this server. It must soon stop sending and saving. This isn't called in a crash. */
   kill(): void {
     todo("px-1", "Replica.kill");
   }

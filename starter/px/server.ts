@@ -28,7 +28,7 @@ export type PutAppendReply = Record<string, never>;
 
 /** One replica of the key/value service. */
 export class KVServer {
-  /** The Replica below this server. The tester calls its `getState`, and passes its RPCs to it. */
+  /** This server's Replica. The tester calls its `getState`, and delivers RPCs for `"Replica.x"` to it. */
   readonly replica: Replica;
   /** Delivers the committed commands, in order: `for await (const msg of this.applyCh)`. */
   protected readonly applyCh = new ApplyChannel();
@@ -73,7 +73,7 @@ export class KVServer {
     todo("3b", "KVServer.readSnapshot");
   }
 
-  /** The tester no longer needs this server. A crash never calls this method. */
+  /** The tester no longer needs this server. This method isn't called when a server crashes. */
   kill(): void {
     this.replica.kill();
     todo("3a", "KVServer.kill");

@@ -5,7 +5,7 @@ import type {} from "./store";
 
 /** One client of the store. */
 export class StoreClerk implements VersionedClerk {
-  /** @param servers has one element: the server that runs your `Store` */
+  /** @param servers an array with one element: the server that runs your `Store` */
   constructor(protected readonly servers: readonly Peer[]) {}
 
   /** Returns the value and the version of `key`. Retries until the server replies. */

@@ -6,7 +6,7 @@ import type { Config } from "./shards";
 /** One controller. It runs at most one operation at a time. */
 export class Controller {
   /**
-   * @param store has one element: the `Store` that holds the configuration. Pass it to a `StoreClerk`
+   * @param store an array with one element: the `Store` that holds the configuration. Pass it to a `StoreClerk`
    * @param connect returns the server with a given name, as listed in a configuration
    */
   constructor(

@@ -4,7 +4,7 @@ import type { VersionedClerk } from "./protocol";
 
 /** One client's handle on a named lock. */
 export class Lock {
-  /** @param name is the same for all clients that compete for this lock */
+  /** @param name the lock's name, which is the same for all clients that compete for it */
   constructor(
     protected readonly clerk: VersionedClerk,
     protected readonly name: string,

@@ -5,7 +5,7 @@ import type { GetArgs, GetResult, PutArgs, PutReply, WrongLeader } from "./proto
 
 /** One replica of the store. Build it on your `Rsm`. */
 export class ReplicatedStore {
-  /** The Raft of your `Rsm`. The tester calls its `getState`, and passes its RPCs to it. */
+  /** The Raft that your `Rsm` uses. The tester calls its `getState`, and delivers RPCs for `"Raft.x"` to it. */
   readonly raft: Raft;
 
   /**
@@ -37,7 +37,7 @@ export class ReplicatedStore {
     todo("4c", "ReplicatedStore.restore");
   }
 
-  /** The tester no longer needs this server. A crash never calls this method. */
+  /** The tester no longer needs this server. This method isn't called when a server crashes. */
   kill(): void {
     todo("4b", "ReplicatedStore.kill");
   }

@@ -44,7 +44,7 @@ export class Rsm<Request, Result> {
     return todo("4a", "Rsm.submit");
   }
 
-  /** The tester no longer needs this server. A crash never calls this method. */
+  /** The tester no longer needs this server. This method isn't called when a server crashes. */
   kill(): void {
     this.raft.kill();
     todo("4a", "Rsm.kill");

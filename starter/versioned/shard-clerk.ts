@@ -6,7 +6,7 @@ import type {} from "./shard-server";
 /** One client of the sharded store. It runs at most one operation at a time. */
 export class ShardClerk implements VersionedClerk {
   /**
-   * @param store has one element: the `Store` that holds the configuration. Pass it to a `StoreClerk`
+   * @param store an array with one element: the `Store` that holds the configuration. Pass it to a `StoreClerk`
    * @param connect returns the server with a given name, as listed in a configuration
    */
   constructor(

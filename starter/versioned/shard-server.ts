@@ -6,7 +6,7 @@ import type { FreezeReply, InstallArgs, MoveArgs, MoveReply, WrongGroup } from "
 
 /** One replica of a group. Build it on your `Rsm`. */
 export class ShardServer {
-  /** The Raft of your `Rsm`. The tester calls its `getState`, and passes its RPCs to it. */
+  /** The Raft that your `Rsm` uses. The tester calls its `getState`, and delivers RPCs for `"Raft.x"` to it. */
   readonly raft: Raft;
 
   /**
@@ -45,7 +45,7 @@ export class ShardServer {
     return todo("5a", "ShardServer.deleteShard");
   }
 
-  /** The tester no longer needs this server. A crash never calls this method. */
+  /** The tester no longer needs this server. This method isn't called when a server crashes. */
   kill(): void {
     todo("5a", "ShardServer.kill");
   }

@@ -1,5 +1,5 @@
 /**
- * Your Viewstamped Replication. Section numbers are those of "Viewstamped Replication Revisited" (Liskov and Cowling, 2012);
+ * Your Viewstamped Replication. Section numbers refer to "Viewstamped Replication Revisited" (Liskov and Cowling, 2012);
  * docs/students/interface.md says what you may rely on.
  *
  * Each `todo("vr-1", …)` marks a gap, and names the lab part that needs it. Replace it with your code. Add any fields,
@@ -50,10 +50,10 @@ export interface StartView {
 
 /** One replica of the cluster. */
 export class Replica {
-  // Put the state of §4, Figure 2 here.
+  // Put the state from Figure 2 (§4) here.
 
   /**
-   * Creates a replica that is new or restarted. It starts in view 0, in status normal, unless it has run before.
+   * Creates a replica that is new or restarted. It starts in view 0 with status normal, unless it has run before.
    *
    * Must return at once. Start background work here, as timers and async functions.
    * @param peers all replicas, in the same order everywhere: the primary of view v is number v mod n.
@@ -75,7 +75,7 @@ export class Replica {
   }
 
   /**
-   * Returns the view as `term`, and whether this replica believes that it is the view's primary, in status normal.
+   * Returns the view as `term`, and whether this replica believes that it is the view's primary and has status normal.
    *
    * The tester calls this after every event. Just read your fields, and don't change any state. This isn't the GetState of §5.2.
    */
@@ -84,11 +84,11 @@ export class Replica {
   }
 
   /**
-   * The service wants `operation` to be the next in the log (§4.1 step 3).
+   * The service calls this to append `operation` to the log (§4.1 step 3).
    *
    * Returns at once, without waiting for agreement. The operation may never be committed.
-   * @returns the op-number as `index`, from 1, the view as `term`, and whether this replica believes that it is the
-   *   primary. If it isn't, the operation is rejected, and index and term mean nothing
+   * @returns the op-number (the first is 1) as `index`, the view as `term`, and whether this replica believes that it is the
+   *   primary. If it isn't, the operation is rejected, and the other two are meaningless
    */
   start(operation: Json): StartResult {
     return todo("vr-1", "Replica.start");
@@ -135,7 +135,7 @@ export class Replica {
   /**
    * The tester no longer needs this replica. Soon after this call, it must stop sending and saving.
    *
-   * A crash never calls this method.
+   * This method isn't called when a server crashes.
    */
   kill(): void {
     todo("vr-1", "Replica.kill");
