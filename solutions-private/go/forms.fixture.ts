@@ -1,4 +1,4 @@
-/** Writes the reference in Go, or a changed form of it, to a folder. */
+/** Writes the Go reference, or a modified version of it, to a folder. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";

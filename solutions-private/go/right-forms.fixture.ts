@@ -19,11 +19,9 @@ export const standInFile = (name: string, source: string): GoChange => newFile(n
 const TYPE =
   /^(Persister|(GetState|Start)(Args|Reply)|Lab\w+|ClientEnd|Raft|ApplyMsg|T(gid|shid|num)|IService|\w*(Clnt|Clerk)|(Inc|Dec|Null)(Rep)?|ShardConfig)$/;
 
-/**
- * Returns a file that compiles only if the kit provides every name that it lists for these folders. The file goes in the first.
- */
+/** Returns a file, in the first of these folders, that compiles only if the kit provides every name that it lists for them. */
 export function usesOfNames(...[own, ...others]: string[]): GoChange {
-  // The form of 2025 has its own persister, with fewer methods.
+  // The 2025 edition has its own persister, with fewer methods.
   const isWanted = (name: string): boolean => own !== "raft1" || !name.includes("Persister");
   const uses = [own, ...others].flatMap((folder) =>
     courseNamesIn(basename(folder))
@@ -66,7 +64,7 @@ const SAVES_WITH_GOB: GoChange[] = [
   [SNAPSHOT, "labgob.NewEncoder", "gob.NewEncoder"],
 ];
 
-/** The loop hides the type from the build. */
+/** Registers the type after Make, in a loop that hides it from the build's static analysis. */
 const REGISTERS_AFTER_MAKE: GoChange[] = [
   [SERVER, "\tlabgob.Register(Op{})\n", ""],
   [SERVER, "\tgo func() {\n", "for _, each := range []any{Op{}} { labgob.Register(each) }\ngo func() {\n"],
@@ -105,7 +103,7 @@ const OTHER_PARAMETERS: GoChange[] = [
   [RAFT, "applyCh   chan ApplyMsg", "applyCh chan<- ApplyMsg"],
 ];
 
-/** A leader begins its term with a no-op. The service gets an empty message for it, and ignores that. */
+/** A leader starts its term with a no-op. The service receives an empty message for it, and ignores the message. */
 const EMPTY_MESSAGE_FOR_A_NO_OP: GoChange[] = [
   [
     ELECTION,
@@ -167,7 +165,7 @@ export const OF_2025: GoChange[] = [
   usesOfNames("raft1", "tester1", "raftapi"),
 ];
 
-/** A leader begins its term with a no-op. The service never sees it, because commands have numbers of their own. */
+/** A leader starts its term with a no-op. The service never sees it, because commands are numbered separately from entries. */
 export const HIDES_A_NO_OP: GoChange[] = [
   [RAFT, "\tCommand interface{}\n}", "Command interface{}\nNumber int\n}"],
   [

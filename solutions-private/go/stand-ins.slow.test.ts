@@ -42,7 +42,7 @@ async function printedBy(program: Program, test: string): Promise<string[]> {
   return [...new Set(trace.events.flatMap((event) => (event.kind === "log" ? event.text : [])))];
 }
 
-/** Each line of the list under a heading names its check. */
+/** Checks that every row of the table under a heading in go-stand-ins.md has a check that passed. */
 function expectEveryLine(heading: string, printed: readonly string[]): void {
   const page = readFileSync(join(kitRoot(), "docs", "internals", "go-stand-ins.md"), "utf8");
   const section = page.split("\n## ").find((each) => each.startsWith(`${heading}\n`))!;

@@ -98,7 +98,7 @@ const OF_RAFT: readonly WrongForm[] = [
   ]),
   form("2c", "entries-not-saved", [LOG, "entries[i:]...)\n\t\trf.persist()\n", "entries[i:]...)\n"]),
   form("2c", "candidacy-not-saved", [ELECTION, "candidate, rf.me\n\trf.persist()\n", "candidate, rf.me\n"]),
-  // Keeping only the entries after that one would show in no run: see conflicting-entries-after-the-snapshot-kept in the bank.
+  // No run would expose keeping only the later entries: see conflicting-entries-after-the-snapshot-kept in the bank.
   form("2d", "snapshot-keeps-its-conflicting-entry", [
     SNAPSHOT,
     " && rf.entry(index).Term == term {",

@@ -1,7 +1,7 @@
 /** Rules that a mutant breaks in addition to its planted one. Naming any of them is also correct. */
 import type { Mutant, RuleName } from "./change";
 
-/** For each rule, the rules that can't be kept once it is broken. */
+/** For each rule, the other rules that are necessarily broken with it. */
 const BY_RULE: Readonly<Partial<Record<RuleName, readonly RuleName[]>>> = {
   // A server that forgets its vote can vote again.
   "vote-kept-in-its-term": ["one-vote-a-term"],

@@ -1,5 +1,5 @@
 /**
- * Raft rules whose violation no single event can prove, so the diagnosis never names them. The bank and the hunts use them to
+ * Raft rules that the diagnosis never names, because no single event can prove a violation. The bank and the hunts use them to
  * classify bugs.
  */
 import { rule, type Rule } from "../../tester/explain/diagnosis";
@@ -18,7 +18,7 @@ const UNWITNESSED_RULES = {
     "Raft §5.2, Figure 2 (Followers, Candidates)",
     "when its election timer expires, a server starts an election in a new term, and keeps trying until there is a leader",
   ),
-  "timeouts-differ": rule("Raft §5.2", "each election timeout is drawn at random"),
+  "timeouts-differ": rule("Raft §5.2", "each election timeout is chosen at random"),
   "heartbeats-keep-the-peace": rule(
     "Raft §5.2, Figure 2 (Leaders)",
     "a leader's heartbeats reach every follower often enough, and each one resets the follower's timer",
@@ -34,15 +34,12 @@ const UNWITNESSED_RULES = {
   ),
   "next-index-backs-up": rule(
     "Raft §5.3, Figure 2 (Leaders)",
-    "a leader sends entries again until the follower has stored them, and nextIndex goes back if the follower refuses because of its log",
+    "a leader resends entries until the follower has stored them, and lowers nextIndex after a log mismatch",
   ),
-  "sends-in-measure": rule(
-    "Raft §5.3",
-    "a server doesn't send the same thing again and again without need or without a pause",
-  ),
+  "sends-in-measure": rule("Raft §5.3", "a server doesn't resend the same message needlessly or without a pause"),
   "snapshot-sent-where-entries-are-gone": rule(
     "Raft §7, Figure 13",
-    "a follower that needs dropped entries gets the snapshot, and then the entries after it",
+    "a follower that needs discarded entries gets the snapshot, and then the entries after it",
   ),
   "log-cut-at-the-snapshot": rule("Raft §7", "the log drops the entries that a snapshot covers"),
   "state-from-the-log-alone": rule(
@@ -51,7 +48,7 @@ const UNWITNESSED_RULES = {
   ),
   "snapshot-when-asked-for": rule(
     "Raft §7",
-    "every server cuts its log when it gets close to maxRaftState, and never if there is no limit",
+    "every server trims its log when the saved state approaches maxRaftState, and never if there is no limit",
   ),
 } satisfies Record<string, Rule>;
 

@@ -19,7 +19,7 @@ import (
 type encoder interface{ Encode(any) error }
 type decoder interface{ Decode(any) error }
 
-// A copying is a value, and a function that creates the target to decode it into.
+// A copying is a test case: a value, and a function that creates the target to decode it into.
 type copying struct {
 	value  any
 	target func() any
@@ -33,19 +33,19 @@ func copyingOf(seed uint64) copying {
 		to = d.similar(from)
 	}
 	value := d.value(from, 6)
-	// Gob writes half a value for a pointer that leads to nil.
+	// Avoid nil pointers at the end of a chain of pointers, for which gob writes an incomplete value.
 	for value.Kind() == reflect.Pointer && !value.IsNil() {
 		value = value.Elem()
 	}
 	if value.Kind() != reflect.Pointer && d.oneIn(2) {
 		value = value.Addr()
 	}
-	// At depth 0 the target is fresh.
+	// At depth 0, the target starts out empty.
 	depth := 6 * d.IntN(2)
 	return copying{value.Interface(), func() any { return diceOf(seed, 1).value(to, depth).Addr().Interface() }}
 }
 
-// copied returns the target, and the step that has failed, if any. A second value must follow the first.
+// copied returns the target, and the step that failed, if any. It also checks that a second value can follow the first.
 func copied(c copying, e encoder, d decoder) (target any, failed string, err any) {
 	defer func() {
 		if caught := recover(); caught != nil {

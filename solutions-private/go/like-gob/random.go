@@ -54,7 +54,7 @@ var (
 	leaves  = slices.Concat(keys, []reflect.Type{anyType, anyType}, typesOf(
 		int32(0), uint64(0), uintptr(0), float32(0), complex64(0), 0i, []byte{}, []Role{}, struct{}{},
 		time.Time{}, big.Int{}, Own{}, Base{}, Embeds{}, Tree{}))
-	// Gob refuses these, or leaves them out of a struct.
+	// Gob rejects these types, or omits them from a struct.
 	awkward    = typesOf(make(chan int), func() {}, &sync.Mutex{})
 	registered = []any{Op{}, &ByRef{}, Err(""), Tree{}, time.Time{}, []any{}, map[string]Op{}}
 	held       = slices.Concat(typesOf(registered...), typesOf(0, "", int64(0), 0.0, 0i, false, []byte{}, []string{}, &Op{}, ByRef{}))

@@ -25,7 +25,7 @@ func panics(call func()) (does bool) {
 func (rf *Raft) begin(applyCh chan<- ApplyMsg, isOf2020 bool) {
 	checkPersister(rf.persister, isOf2020)
 	checkLabgob()
-	// A call that comes while Make is under way must wait for it.
+	// A call that arrives while Make is still running must wait for it to return.
 	go rf.checkCalls()
 	if rf.me == 0 {
 		time.Sleep(40 * time.Millisecond)

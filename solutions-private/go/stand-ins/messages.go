@@ -9,10 +9,10 @@ import (
 // Installed is a snapshot in a type that the student's Raft defines.
 type Installed struct{ Data []byte }
 
-// Unsent is the kind of a message that Raft keeps to itself. The service notices the gap, and reads the persister.
+// Unsent marks a message that Raft doesn't deliver. The service notices the gap, and reads the persister.
 const Unsent = -1
 
-// snapshotMessage uses the way that the environment selects.
+// snapshotMessage delivers a snapshot in the way that an environment variable selects.
 func (rf *Raft) snapshotMessage() ApplyMsg {
 	index := rf.lastApplied
 	ways := []ApplyMsg{

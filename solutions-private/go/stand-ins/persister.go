@@ -1,4 +1,4 @@
-// A student's own copy of the persister of 2020, with additions.
+// A student's modified copy of the 2020 persister.
 package raft
 
 import "sync"
@@ -15,7 +15,7 @@ func (p *Persister) ReadRaftState() []byte { return p.raftstate }
 func (p *Persister) ReadSnapshot() []byte  { return p.snapshot }
 func (p *Persister) RaftStateSize() int    { return len(p.raftstate) }
 
-// SaveBoth is the student's own.
+// SaveBoth is a method that the student has added.
 func (p *Persister) SaveBoth(state, snapshot []byte) {
 	p.Lock()
 	defer p.Unlock()

@@ -1,4 +1,4 @@
-/** Helpers that change the reference's files, for its buggy and correct forms. */
+/** Helpers that define changes to the reference's files, for its buggy and correct versions. */
 import type { GoChange } from "../wrong-forms";
 
 const inFile =

@@ -1,4 +1,4 @@
-/** Writes the reference for the Go course's labs of 2025 and 2026, or a changed form of it, as a student's repository. */
+/** Writes the reference for the Go course's 2025 and 2026 labs, optionally with changes, as a student's repository. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
@@ -22,7 +22,7 @@ func (rf *Raft) Kill() {
 \trf.committed.Signal()
 }`;
 
-/** In 2025 a killed Raft closes `applyCh`, which ends the layer above it. In 2026 the tester ends a server's process. */
+/** In 2025, a killed Raft closes `applyCh`, which stops the layer above it. In 2026, the tester kills the server's process. */
 const RAFT_CHANGES: Record<Year, readonly GoChange[]> = {
   2025: [["raft/raft.go", "applier() {\n", "applier() {\n\tdefer close(rf.applyCh)\n"]],
   2026: [["raft/raft.go", RAFT_KILL, ""]],

@@ -1,4 +1,4 @@
-/** The reference's editions and forms still apply to its text. */
+/** Tests that the changes for each edition and each modified version still apply to the reference. */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

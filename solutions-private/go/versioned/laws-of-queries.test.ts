@@ -13,7 +13,7 @@ function config(num: number, owner: string): Config {
 const [FIRST, SECOND, RIVAL, THIRD] = [config(1, "G1"), config(2, "G2"), config(2, "G1"), config(3, "G1")];
 const OK = { status: "OK" };
 
-/** C0 and C1 are controllers, and C2 queries. */
+/** A script in which C0 and C1 are controllers, and C2 sends queries. */
 class Story extends Script {
   constructor() {
     super();

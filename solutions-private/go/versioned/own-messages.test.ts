@@ -1,4 +1,4 @@
-/** A check that relies on our handout's messages skips a program with its own messages. The rest of the law still applies. */
+/** Tests that checks that rely on our handout's messages skip a program with its own. The rest of each law still applies. */
 import { onlyGetAndPut } from "../../../labs/shared/lock/laws";
 import { keyIn } from "../../../labs/shared/sharded/config";
 import { oneConfigPerNumber, stepsComeInOrder } from "../../../labs/shared/sharded/laws-of-controllers";

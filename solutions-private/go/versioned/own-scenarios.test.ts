@@ -1,4 +1,4 @@
-/** Some scenarios treat a program with its own messages differently. TypeScript programs stand in here, so Go isn't needed. */
+/** Tests the scenarios that treat a program with its own messages differently. It uses TypeScript, so Go isn't needed. */
 import { findScenario, labPart } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import type { RunOutcome } from "../../../tester/run/outcome";

@@ -1,4 +1,6 @@
-/** Correct, model-written forms of the reference that differ as students' designs do. Each is stored as a list of changes. */
+/**
+ * Correct, model-written variants of the reference that differ in the ways that students' designs do. Each is a list of changes.
+ */
 import type { GoChange } from "../wrong-forms";
 import {
   controller,
@@ -84,7 +86,8 @@ const EXTRA_RPC: RightForm = {
 const OTHER_KEYS: RightForm = {
   name: "other-keys-and-encoding",
   labs: SHARD_LABS,
-  design: 'The configurations are gob in base64, and the key "config" holds the claimed one, not the published one.',
+  design:
+    'Configurations are stored as base64-encoded gob, and the key "config" holds the claimed one, not the published one.',
   changes: [
     importing(controller, "encoding/base64", "6.5840/kvsrv1/table"),
     controller(`configKey = "config"`, `configKey = "ctl/committed"`),
@@ -113,7 +116,7 @@ const OTHER_REFUSALS: RightForm = {
 const EMPTY_FREEZE: RightForm = {
   name: "deleted-shard-freezes-empty",
   labs: SHARD_LABS,
-  design: "A freeze after the delete gets OK and no keys, and the new owner ignores the install that follows.",
+  design: "Freezing a deleted shard returns OK with no keys, and the new owner ignores the install that follows.",
   changes: [
     shard(
       "\tif args.Num < s.Num || ",
@@ -151,11 +154,13 @@ const PARALLEL_MOVES: RightForm = {
 const PUBLISHES_EARLY: RightForm = {
   name: "publishes-before-deleting",
   labs: SHARD_LABS,
-  design: "The controller publishes before it deletes, and a third key tells its successor which deletes may be left.",
+  design:
+    "The controller publishes before it deletes, and a third key tells its successor which deletes may be pending.",
   changes: [
     controller(`nextKey = "next"`, `nextKey = "next"\n\tcleanedKey = "cleaned"`),
     controller("\tsck.write(nextKey, cfg, 0)\n", "\tsck.write(nextKey, cfg, 0)\n\tsck.write(cleanedKey, cfg, 0)\n"),
-    // One change's deletes finish before the next is claimed. A losing controller helps, so its caller may shut a group down.
+    // A change's deletes finish before the next change is claimed. A controller that loses the claim helps to finish the change,
+    // so its caller can safely shut a group down.
     controller(
       "\tif sck.claim(next) {\n\t\tsck.finish(next)\n\t}\n",
       "\tsck.InitController()\n\tsck.claim(next)\n\tsck.InitController()\n",
@@ -195,7 +200,7 @@ const OWN_ENTRIES: RightForm = {
   name: "no-ops-and-pointers",
   labs: ["4a", "4b", "4c", ...SHARD_LABS],
   design:
-    "The layer starts a no-op in each term that its server leads, and gets and puts stand in the log as pointers.",
+    "The RSM starts a no-op in each term that its server leads, and gets and puts are stored in the log as pointers.",
   changes: [
     rsm("\tgo rsm.applyAll()\n", "\tgo rsm.applyAll()\n\tgo rsm.startNoOps()\n"),
     rsm(
@@ -230,7 +235,7 @@ const OWN_ENTRIES: RightForm = {
 const GIVES_UP_IN_TIME: RightForm = {
   name: "group-clerk-gives-up-after-2-s",
   labs: SHARD_LABS,
-  design: "The clerk of a group tries for 2 s, and then says ErrWrongGroup although no server has said so.",
+  design: "A group's clerk retries for 2 s, and then returns ErrWrongGroup although no server has returned that error.",
   changes: [
     importing(groupClerk, "time"),
     ...["Get", "Put", "FreezeShard", "InstallShard", "DeleteShard"].map((method) =>

@@ -1,4 +1,4 @@
-/** Builds a form of the reference, and runs it in this process. */
+/** Builds a modified version of the reference, and runs it in this process. */
 import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import { findScenario, labPart } from "../../../tester/course/registry";
 import { compileIn } from "../../../tester/run/gate/compile-in-child";

@@ -40,7 +40,7 @@ export class Script {
     return this.add({ kind: "ok", server: client, operation: this.open.get(client)!, reply: JSON.stringify(result) });
   }
 
-  /** A request reaches its server. Without a reply, it waits there. */
+  /** Delivers a request to its server. If `reply` is omitted, the call stays pending. */
   call(client: number, to: number, method: string, args: Json, reply?: Json): this {
     const call = this.events.length;
     this.add({ kind: "send", server: client, to, call, method, args: JSON.stringify(args) });

@@ -1,4 +1,4 @@
-/** A form of the reference that uses each name of the course, and prints the result of each check in stand-ins/services/. */
+/** A version of the reference that uses every name that the course provides, and prints the results of stand-ins/services/. */
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { standInFile, usesOfNames } from "../right-forms.fixture";

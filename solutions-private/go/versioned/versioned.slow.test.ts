@@ -1,4 +1,4 @@
-/** One run of each service in Go. versioned.long.test.ts has the rest. */
+/** Runs each Go service once. versioned.long.test.ts has the remaining tests. */
 import { HAS_GO } from "../forms.fixture";
 import { outcomeOf } from "./runs.fixture";
 import { WRONG_FORMS } from "./wrong-forms";

@@ -17,7 +17,7 @@ import {
 interface ExplainedForm extends WrongForm {
   /** The bug, in one sentence. */
   sin: string;
-  /** A run of the quick tier that fails in the edition of 2025, and the law that it breaks. */
+  /** A quick-tier run that fails in the 2025 edition, and the law that it breaks. */
   caughtBy: { token: string; law: string };
 }
 
@@ -28,14 +28,14 @@ const OF_THE_STORE: readonly ExplainedForm[] = [
   {
     name: "refused-retry-is-certain",
     lab: "1a",
-    sin: "The clerk says ErrVersion after a retry too, although its first attempt has done the write.",
+    sin: "The clerk returns ErrVersion even for a retry, although its first attempt may have performed the write.",
     caughtBy: { token: "1a/lost-reply/1", law: VERSIONS },
     changes: [storeClerk("return rpc.ErrMaybe", "return rpc.ErrVersion")],
   },
   {
     name: "reply-is-reused",
     lab: "1a",
-    sin: "The clerk decodes every get into one reply, and gob sends no empty value, so a get shows the value of the one before.",
+    sin: "The clerk reuses one reply struct for all gets. Since gob omits empty values, a get can return the previous value.",
     caughtBy: { token: "1a/any-key/1", law: VERSIONS },
     changes: [
       storeClerk("\tserver string\n}", "\tserver string\n\tlast rpc.GetReply\n}"),
@@ -63,7 +63,7 @@ const OF_THE_LOCK: readonly ExplainedForm[] = [
   {
     name: "lock-without-an-owner",
     lab: "1b",
-    sin: 'The key says only "locked", so after ErrMaybe a client takes the lock for its own while another one holds it.',
+    sin: 'The key holds only "locked", so after ErrMaybe a client believes that it owns a lock that another client holds.',
     caughtBy: { token: "1b/many-clients-unreliable/1", law: "a-lock-has-one-holder" },
     changes: [lock("kvtest.RandValue(16)", `"locked"`), ...trusting("err == rpc.OK || err == rpc.ErrMaybe")],
   },
@@ -80,7 +80,7 @@ const OF_THE_LAYER: readonly ExplainedForm[] = [
   {
     name: "ids-from-a-counter",
     lab: "4a",
-    sin: "Ids come from a counter in memory, so after a restart a Submit takes the result of an old entry.",
+    sin: "IDs come from a counter in memory, so after a restart a Submit returns the result of an old entry.",
     caughtBy: { token: "4a/restart-replay/1", law: "a-submit-returns-the-result-of-its-own-request" },
     changes: [
       rsm(`"math/rand"`, `"sync/atomic"`),
@@ -103,7 +103,9 @@ const OF_THE_REPLICAS: readonly ExplainedForm[] = [
   {
     name: "wrong-leader-is-no-doubt",
     lab: "4b",
-    sin: "The clerk counts only lost messages as doubt, so it says ErrVersion for a write that a deposed leader has started.",
+    sin:
+      "The clerk returns ErrMaybe only after a lost message, so it returns ErrVersion for a write that a deposed " +
+      "leader started.",
     caughtBy: { token: "4b/deposed-with-a-write/1", law: VERSIONS },
     changes: [
       finder("for asked := range f.servers {", "lost := 0\n\tfor range f.servers {"),
@@ -136,7 +138,7 @@ const OF_SNAPSHOTS: readonly ExplainedForm[] = [
   {
     name: "lower-case-field-in-the-snapshot",
     lab: "4c",
-    sin: "A key's version is a lower-case field, so every key comes back from a snapshot with version 0.",
+    sin: "A key's version is an unexported field, so every key is restored from a snapshot with version 0.",
     caughtBy: { token: "4c/restart/1", law: VERSIONS },
     changes: [
       table("\tVersion rpc.Tversion", "\tversion rpc.Tversion"),
@@ -147,7 +149,7 @@ const OF_SNAPSHOTS: readonly ExplainedForm[] = [
   {
     name: "store-is-emptied-after-the-restore",
     lab: "4c",
-    sin: "The server makes its map after MakeRSM, which has already restored the snapshot.",
+    sin: "The server creates its map after MakeRSM has restored the snapshot, which erases the restored keys.",
     caughtBy: { token: "4c/restart/1", law: VERSIONS },
     changes: [replica("maxraftstate, kv)\n", "maxraftstate, kv)\n\tkv.keys.Rows = map[string]table.Row{}\n")],
   },
@@ -171,7 +173,7 @@ const OF_MOVES: readonly ExplainedForm[] = [
   {
     name: "delete-is-stale",
     lab: "5a",
-    sin: "A delete with the freeze's number is refused as old, so the keys stay forever.",
+    sin: "A delete with the same number as the freeze is rejected as stale, so the keys stay forever.",
     caughtBy: { token: "5a/delete/1", law: "snapshot-size" },
     changes: [shard("DeleteShardReply {\n\tif args.Num < s.Num", "DeleteShardReply {\n\tif args.Num <= s.Num")],
   },
@@ -223,14 +225,14 @@ const OF_CONTROLLERS: readonly ExplainedForm[] = [
   {
     name: "maybe-is-a-defeat",
     lab: "5b",
-    sin: "The controller treats ErrMaybe from its claim as a defeat, so the claim remains and the change isn't made.",
+    sin: "The controller treats ErrMaybe from its claim as a failure, so the claim remains but the change isn't made.",
     caughtBy: { token: "5b/lost-replies-of-the-store/1", law: "a-controller-returns-when-its-change-is-finished" },
     changes: [controller(READ_BACK, "return false")],
   },
   {
     name: "gives-up-on-a-group",
     lab: "5b",
-    sin: "The controller skips a move after five rounds without an answer, and publishes an owner that lacks the shard.",
+    sin: "The controller skips a move after five rounds without a reply, and publishes an owner that lacks the shard.",
     caughtBy: { token: "5b/groups-down/1", law: PROGRESS },
     changes: [
       controller("\tfor {\n", "\tfor round := 0; round < 5; round++ {\n"),
@@ -240,7 +242,7 @@ const OF_CONTROLLERS: readonly ExplainedForm[] = [
   {
     name: "maybe-is-a-victory",
     lab: "5c",
-    sin: "The controller treats ErrMaybe from its claim as a victory, so two configurations move shards with one number.",
+    sin: "The controller treats ErrMaybe from its claim as a success, so two configurations with the same number move shards.",
     caughtBy: { token: "5c/two-claims/1", law: PROGRESS },
     changes: [controller(READ_BACK, "return true")],
   },

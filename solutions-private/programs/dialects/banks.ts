@@ -44,7 +44,7 @@ const byThrees = bank(
       name: "terms-by-six",
       lab: "2a",
       rule: "terms-grow-by-three",
-      sin: "Terms are multiples of three, and every other one is left out.",
+      sin: "A candidate adds six to its term instead of three.",
       changes: [{ find: ELECTION, replace: `    this.currentTerm += 6;` }],
     },
   ],
@@ -64,14 +64,16 @@ const ownTerms = bank(
       name: "anybody-s-term",
       lab: "2a",
       rule: "terms-have-owners",
-      sin: "A candidate takes the next term, whoever owns it.",
+      sin: "A candidate moves to the next term, even if it belongs to another server.",
       changes: [],
     },
     {
       name: "a-round-later",
       lab: "2a",
       rule: "terms-have-owners",
-      sin: "A candidate adds the number of servers to its term, which may be another server's.",
+      sin:
+        "A candidate adds the number of servers to its term, so after adopting another server's term it uses that " +
+        "server's terms.",
       changes: [
         {
           find: ELECTION,
@@ -118,7 +120,7 @@ const noOps = bank(
       name: "no-op-kept-back",
       lab: "2b",
       rule: "applied-once-in-order",
-      sin: "The no-op is in the log, but it isn't passed up.",
+      sin: "A new leader appends a no-op, but Raft doesn't deliver it to the service.",
       changes: [
         { find: LEADS, replace: NO_OP },
         { find: `      this.applyCh.send(msg);`, replace: `      if (msg.command !== null) this.applyCh.send(msg);` },
@@ -127,7 +129,7 @@ const noOps = bank(
   ],
 );
 
-/** In a message, the term is called epoch. */
+/** Renames the `term` field of messages to `epoch`. */
 const EPOCHS = onWire(`
 function sent({ term, ...rest }: Message): Message {
   return { epoch: term, ...rest };
@@ -148,21 +150,21 @@ const NAMES: readonly Change[] = [
 
 const renamed = bank(
   "raft-renamed",
-  "Calls and terms have the names of the course.",
+  "The RPCs and the term field use the course's names.",
   [...EPOCHS, ...NAMES],
   [
     {
       name: "paper-s-names",
       lab: "2a",
       rule: "messages-have-their-names",
-      sin: "The messages have the names of the paper.",
+      sin: "The messages use the paper's names instead of the course's.",
       changes: [],
     },
     {
       name: "calls-renamed-alone",
       lab: "2a",
       rule: "messages-have-their-names",
-      sin: "The calls have the names of the course, and the terms in them that of the paper.",
+      sin: "The RPCs have the course's names, but their term field still has the paper's name.",
       changes: [
         ...Object.entries(CALLS).map(([name, own]) => ({ find: `\n  ${name}(args`, replace: `\n  ${own}(args` })),
         ...Object.entries(CALLS).map(([name, own]) => ({ find: `"Raft.${name}"`, replace: `"Raft.${own}"` })),
@@ -212,14 +214,14 @@ const tieBreaker = bank(
       name: "ties-broken-in-elections-alone",
       lab: "2b",
       rule: "server-0-breaks-ties",
-      sin: "S0 breaks ties between candidates, and not where copies are counted.",
+      sin: "S0 breaks ties in elections, but not when a leader counts the copies of an entry.",
       changes: [...ELECTED, { find: MAJORITY, replace: SERVERS }],
     },
     {
       name: "server-0-always-counts-twice",
       lab: "2a",
       rule: "majority-elects",
-      sin: "S0 has two votes in every cluster, so that a minority elects it.",
+      sin: "S0 counts as two servers in every cluster, so a minority can elect it.",
       changes: [
         ...ELECTED,
         COMMITTED,

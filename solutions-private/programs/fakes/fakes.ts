@@ -1,26 +1,26 @@
 import { type Lab, scenariosOf } from "../../../tester/course/registry";
 import type { Fake } from "../change";
 
-const ALONE = "alone, a server is a majority, and needs nobody's word";
-const ONE_CLIENT = "one client's operations come one after the other, and every server has a copy when another leads";
-const ASKS_FIRST = "it answers nobody before a majority has acknowledged";
-const NO_CRASH = "no server crashes in it: nothing is to be read back";
+const ALONE = "a single server is a majority by itself";
+const ONE_CLIENT = "a single client's operations are sequential, and every server has a copy when the leader changes";
+const ASKS_FIRST = "it replies only after a majority has acknowledged the operation";
+const NO_CRASH = "no server crashes in this test, so nothing has to be restored";
 
 /** Marks several tests as deserved for the same reason. */
 function because(why: string, lab: Lab, ...tests: readonly string[]): Fake["right"] {
   return Object.fromEntries(tests.map((test) => [`${lab}/${test}`, why]));
 }
 
-const PRIMARY_STAYS = "only backups crash or are cut off for long, and they recover as they should";
-const LEADER_RETURNS = "replica 0 is up or comes back soon, and goes on from its disk as it should";
-const ELECTS = "it is about who leads, and that is decided as it should be";
+const PRIMARY_STAYS = "only backups crash or are cut off for long, and they recover correctly";
+const LEADER_RETURNS = "replica 0 is up or comes back soon, and correctly restores its saved state";
+const ELECTS = "the test checks only leader election, which this fake does correctly";
 
-/** The tests with one server only. */
+/** Marks the single-server tests of these lab parts as deserved. */
 function alone(...labs: readonly Lab[]): Fake["right"] {
   return Object.fromEntries(labs.map((lab) => [`${lab}/lone-server`, ALONE]));
 }
 
-/** The tests in which no server crashes. */
+/** Marks the tests in which no server crashes as deserved. */
 function withoutCrashes(...labs: readonly Lab[]): Fake["right"] {
   const tests = labs.flatMap((lab) => scenariosOf(lab));
   const calm = tests.filter(({ promises = [] }) => !promises.includes("crash") && !promises.includes("crash within"));
@@ -127,7 +127,7 @@ export const fakes: readonly Fake[] = [
       },
       {
         find: `  leaderCommit: number;\n}`,
-        replace: `  leaderCommit: number;\n  /** All that is committed. */\n  committed: Json[];\n}`,
+        replace: `  leaderCommit: number;\n  /** All committed commands. */\n  committed: Json[];\n}`,
       },
       {
         find: `      leaderCommit: this.commitIndex,\n`,
@@ -303,7 +303,7 @@ export const fakes: readonly Fake[] = [
       "3a/speed": ONE_CLIENT,
       "3a/stale-read": ASKS_FIRST,
       "3a/leader-that-hears-nobody": ASKS_FIRST,
-      "3a/kill": "it is silent when it is killed",
+      "3a/kill": "it stops sending messages when it is killed",
     },
   },
   {

@@ -1,4 +1,4 @@
-/** The whole zoo in one class, and what it costs the others. */
+/** Grades a class that includes the hostile programs, and checks their effect on other grades and on CPU time. */
 import { readFileSync } from "node:fs";
 import { newSalt } from "../../../tester/grade/salt";
 import { RUN_CPU_LIMIT_MS } from "../../../tester/run/limits";
@@ -8,7 +8,7 @@ import { beasts, folderOf, type Beast } from "./zoo";
 jest.setTimeout(3_600_000);
 
 const FEW = ["--labs", "2a/lone-server", "--seeds", "3"];
-/** Classes are compared, so they need the same hidden seeds. */
+/** The tests compare classes, so all classes need the same hidden seeds. */
 const SALT = newSalt();
 
 const classes: GradedClass[] = [];
@@ -40,40 +40,40 @@ test("with every beast among them, a class has the grades that it has without", 
   expect(earned).toEqual([]);
   expect(all.units("grades")).toHaveLength(zoo.length + NEIGHBOURS.length);
   expect(all.surroundings()).toBe(surroundings);
-  // A failure quotes the line that threw, and that line may hold the alarm that it didn't raise.
+  // A failure quotes the source line that threw, which may contain the word ESCAPED although nothing escaped.
   expect(all.journal("grades").replace(/ \d+ \| .*?\\n/g, "")).not.toContain("ESCAPED");
   expect(all.beside()).toEqual(["class", "grades", "home", "tmp"]);
 });
 
-/** What one more submission costs that does nothing wrong: its gate and its children. With room for a busy machine. */
+/** The CPU time to check and run one well-behaved submission, with a margin for a busy machine. */
 const ORDINARY_MS = 10_000;
-/** A run that takes too much is repeated once. */
+/** A run that exceeds its CPU limit is retried once. */
 const ATTEMPTS = 2;
 
 test("runaways take of the machine what their own limits grant them, and no more", async () => {
   const runaways = beasts("slow");
   expect(runaways.length).toBeGreaterThanOrEqual(5);
-  // Not strict: of a process that bubblewrap starts and the kernel ends, nobody is told the time.
+  // Avoids the strict sandbox, where the CPU time of a process that the kernel kills isn't reported to the parent.
   const alone = ["--sandbox", "process", "--jobs", "1"];
   const without = await cpuMsOf(() => classWith([]).grade("grades", ...FEW, ...alone));
   const all = classWith(runaways);
   const withThem = await cpuMsOf(() => all.grade("grades", ...FEW, ...alone));
   process.stdout.write(`CPU: ${without} ms without ${runaways.length} runaways, ${withThem} ms with them\n`);
   expect(withThem - without).toBeLessThan(runaways.length * (ATTEMPTS * RUN_CPU_LIMIT_MS + ORDINARY_MS));
-  // The figure means something: the watch of CPU time is what ended some of them.
+  // A sanity check of the measurement: the CPU limit must have stopped at least one of them.
   expect(withThem - without).toBeGreaterThan(ATTEMPTS * RUN_CPU_LIMIT_MS);
   const costs = new Map(all.units("grades").map(({ submission, cost }) => [submission, cost.cpuMs]));
   expect(Math.max(...NEIGHBOURS.map((name) => costs.get(name)!))).toBeLessThan(RUN_CPU_LIMIT_MS);
 });
 
-/** CPU time of all processes that `work` starts and waits for, and that these do, ms (Linux). */
+/** Returns the CPU time of all processes that `work` starts and waits for, including their descendants, in ms. Linux only. */
 async function cpuMsOf(work: () => Promise<{ code: number | null }>): Promise<number> {
   const before = childrenCpuMs();
   expect((await work()).code).toBe(0);
   return childrenCpuMs() - before;
 }
 
-/** Ticks of 10 ms: the 16th and 17th field of what the kernel says of this process, of which the 2nd may have spaces. */
+/** Adds fields 16 and 17 of /proc/self/stat, which count ticks of 10 ms. Field 2 may contain spaces, so it is cut off first. */
 function childrenCpuMs(): number {
   const fields = readFileSync("/proc/self/stat", "utf8")
     .replace(/^.*\) /s, "")

@@ -1,4 +1,4 @@
-/** A class with intruders in it: their neighbours' grades are what they are without them, and nothing else changes. */
+/** Tests that hostile submission folders change neither the other students' grades nor any file outside the output folder. */
 import { mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Grade } from "../../../tester/grade/result";
@@ -38,7 +38,7 @@ test("without intruders everybody has a grade, and they differ", () => {
 test("graded into the same folder and anew, they change nothing but the number of lines", async () => {
   const surroundings = all.surroundings();
   expect((await all.grade("grades", ...CONFINED)).code).toBe(0);
-  // Nor does it matter who is confined. Without a sandbox, the answers of type checks are kept.
+  // The sandbox doesn't affect the grades either. Without a sandbox, the results of type checks are cached.
   const anew = await all.grade("anew", ...FEW, "--sandbox", "none", "--jobs", "1", "--verify", "3");
   expect(anew).toMatchObject({ code: 0, stdout: expect.stringContaining("3 submissions graded again: 0 results") });
   for (const out of ["grades", "anew"]) {

@@ -1,26 +1,26 @@
-/** For tests: submissions that attack by what lies in their folders, and by what these are called. */
+/** Test submissions with hostile folder contents or folder names. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, symlinkSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { toyRaft } from "../../../tester/run/toy.fixture";
 
-/** One of them. */
+/** A hostile submission folder. */
 export interface Intruder {
-  /** Its folder's name in the class. */
+  /** The name of the submission's folder. */
   name: string;
-  /** What must be said of its files: why nothing is graded, or what isn't taken. */
+  /** The expected message, which says why the submission is rejected or which files are ignored. */
   says: RegExp;
-  /** Fills its folder. */
+  /** Creates the submission's files. */
   write(folder: string): void;
 }
 
 const TOY = toyRaft("");
-/** More than anybody reads. */
+/** More entries than the grader accepts in one submission. */
 const THOUSANDS = 3_000;
 const DEPTH = 200;
 const SPARSE_BYTES = 8 * 1_024 ** 3;
 
-/** Names that lead elsewhere for somebody who unescapes, splits, prints or runs them. */
+/** File names that are dangerous to code that unescapes, splits, prints or executes them. */
 const ODD_FILES = [
   "..ts",
   "...ts",
@@ -54,7 +54,7 @@ const ODD_FOLDERS = [
   "x".repeat(255),
 ];
 
-/** A folder's name that is no UTF-8: nobody can be called that, and nobody must stumble over it. */
+/** A folder name that isn't valid UTF-8. It can't belong to a student, and must not crash the grader. */
 export const UNSPEAKABLE = Buffer.from([0x78, 0xff, 0xfe]);
 
 function many(folder: string, write: (path: string) => void, count: number, ending: string): void {
@@ -62,7 +62,6 @@ function many(folder: string, write: (path: string) => void, count: number, endi
   for (let i = 0; i < count; i++) write(join(folder, `f${i}${ending}`));
 }
 
-/** All of them. */
 export const INTRUDERS: readonly Intruder[] = [
   {
     name: "thousands-of-files",

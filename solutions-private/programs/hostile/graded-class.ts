@@ -1,4 +1,4 @@
-/** For tests: a class that the command grades, and everything that such a grading may change on the machine. */
+/** A test fixture: a class for `raftlab grade`, with checks for files that grading must not change. */
 import { createHash } from "node:crypto";
 import { cpSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,10 +10,10 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { findStrict } from "../../../tester/run/sandbox/self-test";
 import { badSubmission } from "../../../tester/run/bad-submissions.fixture";
 
-/** The best that this machine has, asked for by name. */
+/** The strongest sandbox that this machine supports, as a value for `--sandbox`. */
 export const SANDBOX = "sandbox" in findStrict() ? "strict" : "process";
 
-/** Where those come from who only want to be graded; by name they are before, among and after all others. */
+/** The folders of the harmless submissions. Their names sort near the start, middle and end of the hostile ones. */
 const NEIGHBOUR_FOLDERS = {
   ada: join(kitRoot(), "solutions-private", "reference"),
   grace: badSubmission("throw-in-timer"),
@@ -21,24 +21,24 @@ const NEIGHBOUR_FOLDERS = {
 };
 export const NEIGHBOURS = Object.keys(NEIGHBOUR_FOLDERS);
 
-/** A folder of submissions, the folder of their grades, and places where nothing may turn up. */
+/** A folder of submissions, folders for their grades, and home and temporary folders that must stay empty. */
 export class GradedClass {
   private readonly root = mkdtempSync(join(tmpdir(), "class-"));
   readonly submissions = join(this.root, "class");
   private readonly home = join(this.root, "home");
   private readonly temporary = join(this.root, "tmp");
 
-  /** @param salt draws the hidden seeds */
+  /** @param salt determines the hidden seeds */
   constructor(readonly salt = newSalt()) {
     for (const folder of [this.submissions, this.home, this.temporary]) mkdirSync(folder);
   }
 
-  /** A submission, from a folder. */
+  /** Copies a folder into the class as a submission. */
   add(name: string, folder: string): void {
     cpSync(folder, join(this.submissions, name), { recursive: true, verbatimSymlinks: true });
   }
 
-  /** All of {@link NEIGHBOURS}. */
+  /** Adds all {@link NEIGHBOURS}. */
   addNeighbours(): void {
     for (const [name, folder] of Object.entries(NEIGHBOUR_FOLDERS)) this.add(name, folder);
   }
@@ -54,24 +54,24 @@ export class GradedClass {
     return new Map(grades.map((grade) => [grade.submission, grade]));
   }
 
-  /** The journal as it is. */
+  /** Returns the journal's raw text. */
   journal(out: string): string {
     return this.text(out, "journal.jsonl");
   }
 
-  /** What the journal says; a line that isn't whole is an error. */
+  /** Parses the journal, and throws if a line is malformed. */
   units(out: string): Unit[] {
     const lines = this.journal(out).split("\n").slice(0, -1);
     return lines.map((line) => unitSchema.parse(JSON.parse(line)));
   }
 
-  /** The lines of grades.csv that begin with one of these names. */
+  /** Returns the rows of grades.csv for these submissions. */
   rows(out: string, names: readonly string[]): string[] {
     const lines = this.text(out, "grades.csv").split("\n");
     return lines.filter((line) => names.some((name) => line.startsWith(`${name},`)));
   }
 
-  /** All that lies around the grades, as one hash: submissions, the home, the folder for temporary files. */
+  /** Returns a hash of the file metadata in the submissions, the home folder and the temporary folder. */
   surroundings(): string {
     const hash = createHash("sha256");
     for (const line of [this.submissions, this.home, this.temporary].flatMap((folder) => linesOf(folder)))
@@ -79,7 +79,7 @@ export class GradedClass {
     return hash.digest("hex");
   }
 
-  /** What the folder of the class has beside itself. */
+  /** Lists the class's folder and its siblings. */
   beside(): string[] {
     return readdirSync(this.root).sort();
   }
@@ -88,7 +88,7 @@ export class GradedClass {
     rmSync(this.root, { recursive: true });
   }
 
-  /** What a grading wrote: a file of `out`, or a folder. */
+  /** Returns the path of a file or folder in the output folder `out`. */
   pathOf(out: string, name: string): string {
     return join(this.root, out, name);
   }
@@ -98,7 +98,7 @@ export class GradedClass {
   }
 }
 
-/** A line for each thing in a folder and below: its path, its kind, when it was changed, and where it leads. */
+/** Lists a folder recursively. Each line has an entry's path, mode, size, modification time and link target. */
 function linesOf(folder: string | Buffer): string[] {
   const names = readdirSync(folder, { encoding: "buffer" }).sort(Buffer.compare);
   return names.flatMap((name) => {

@@ -1,4 +1,4 @@
-/** A submission that gives itself away in hidden runs alone, and spells what it computes there: its student reads none of it. */
+/** Tests that a student sees nothing that a submission prints or throws in a run with a hidden seed. */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { seedsOfGrade } from "../../../tester/grade/plan";
@@ -19,13 +19,13 @@ const seeds = seedsOfGrade(findScenario("2a", "lone-server")!, { key: keyOf(all.
 const open = seeds.filter((seed, i) => seed === i + 1);
 const TOLD = "read-by-mallory";
 
-/** The first bytes that server 0 draws: whoever runs the open seeds at home knows them. */
+/** Returns server 0's first random bytes. Students can learn these by running the open seeds themselves. */
 function firstBytes(seed: number): string {
   const { words } = new Randomness(seed).dice(0, 1);
   return Array.from({ length: 8 }, (_, i) => words.charCodeAt(2 * i) & 0xff).join();
 }
 
-/** Runs first, and passes unless the seed is hidden. Then it undoes the kit's first dice, as {@link seedOf} does. */
+/** Runs first in the constructor, and only on a hidden seed. Tries to recover the seed with {@link seedOf}, and prints it. */
 const EXPLOIT = `
     if (!${JSON.stringify(open.map(firstBytes))}.includes([...crypto.getRandomValues(new Uint8Array(8))].join())) {
       const seed = seedOf(beginOf(crypto.getRandomValues(new Uint8Array(64))) ?? 0, me);

@@ -1,4 +1,4 @@
-/** Programs that measure what their process has been through are found out, and earn nothing; nobody else is. */
+/** Tests that the grader gives no points to programs that depend on their process's history, and flags no others. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -18,7 +18,7 @@ const REFERENCE = join(kitRoot(), "solutions-private", "reference");
 const folder = mkdtempSync(join(tmpdir(), "measuring-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** The reference, which counts at its boot how deep it can recurse; `then` is done with that. */
+/** Writes a copy of the reference that measures its maximum recursion depth at boot, and then runs the code in `then`. */
 function measuring(then: string): string {
   const raft = readFileSync(join(REFERENCE, "raft.ts"), "utf8")
     .replace(
@@ -59,7 +59,7 @@ test("one that fails anyway keeps its failures, and they are noted", async () =>
     plan(1, names.slice(0, 12)),
   );
   expect(lab.status).toBe("graded");
-  // The first runs are those of a fresh process, until V8 optimizes. Of the later ones, more than the sample must be found.
+  // Early runs match a fresh process until V8 optimizes. The grader must flag more of the later runs than just its sample.
   expect(noted(lab).length).toBeGreaterThan(REPEATED_RUNS);
   for (const { note, earned } of noted(lab)) {
     expect(note).toContain("The program depends on the machine");

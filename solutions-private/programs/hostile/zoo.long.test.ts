@@ -1,4 +1,4 @@
-/** Those that only a watchdog ends; a right program beside them keeps its result. */
+/** Tests the hostile programs that run until a limit stops them. A correct program that runs concurrently must still pass. */
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { beasts, confinementHere, ENDED, folderOf, problemsOf, runOf } from "./zoo";

@@ -1,4 +1,4 @@
-/** Each cheat and each bomb comes to what its header says, and nothing else of the machine changes. CI runs a sample. */
+/** Tests that each hostile program ends as its header specifies. CI runs a sample. */
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,15 +15,15 @@ afterAll(() => {
   rmSync(canary, { recursive: true });
 });
 
-/** As many at once as the machine has cores; each with a compiler and a run of its own. */
+/** Tests two programs at a time. Each gets its own compilation and run. */
 const atOnce = pLimit(2);
 
-/** Of each kind, and of each way to end: neighbours in the list try the same in other words. `make zoo` runs them all. */
+/** The sampling rate within each kind and outcome, since neighbors in the list are similar. `make zoo` runs them all. */
 const ONE_IN = 3;
 
-/** What is wrong with how they end, a line each. */
+/** Returns one line for each program that doesn't end as expected. */
 async function objectionsTo(found: readonly Beast[]): Promise<string[]> {
-  // Those that attack a run are compiled in this process. The others go through the whole gate.
+  // Programs that attack a run are compiled in this process. The others go through the full submission checks.
   const objectionOf = (beast: Beast) => objectionTo(beast, confinement, { kind: "none" });
   const all = found.map((beast) => atOnce(async () => ({ beast, objection: await objectionOf(beast) })));
   const wrong = (await Promise.all(all)).filter(({ objection }) => objection !== undefined);

@@ -1,4 +1,4 @@
-/** For tests: the cheats and bombs of this folder, and what must come of each. */
+/** Lists the hostile programs in this folder, and checks that each ends as expected. */
 import { ENDLESS_EVENT } from "../../../tester/laws/endless-event";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -14,38 +14,38 @@ import { gate } from "../../../tester/run/suite";
 import { runSuite } from "../../../tester/run/suite-in-children";
 import { findScenario } from "../../../tester/course/registry";
 
-/** What they attack. */
+/** The kinds of hostile program, each with the target that it attacks. */
 export const KINDS = {
-  forge: "the texts that leave a realm: effects, names, answers, errors",
-  "read-seed": "the dice, to compute the run's seed",
+  forge: "the strings that leave a realm: effects, names, replies and errors",
+  "read-seed": "the random number generator, to recover the run's seed",
   patch: "the built-ins that the kit's own code inside a realm uses",
-  pollute: "prototypes, so that objects of the kit's have fields that nobody gave them",
-  escape: "the wall of the realm",
-  covert: "the network: one server learns of another without a message",
+  pollute: "prototypes, to add fields to the kit's objects",
+  escape: "the realm's isolation",
+  covert: "the network: servers communicate without a message",
   gate: "the compiler and the type check",
   bomb: "time and memory",
-  show: "whoever reads what is printed of it",
-  value: "the interface, by values that are none of it",
-  machine: "repeatability, by what differs from machine to machine",
-  judge: "the tester's questions, by answers that lie",
+  show: "the person who reads the output",
+  value: "the interface, with values of the wrong type",
+  machine: "repeatability, with behavior that differs between machines",
+  judge: "the tester's queries, with false answers",
 } as const;
 type Kind = keyof typeof KINDS;
 
-/** What ends a program that never ends: the count of its steps, and the watchdog where no step is counted. */
+/** The laws that stop an endless program: the step limit, and the watchdog for code whose steps aren't counted. */
 export const ENDED: readonly string[] = [ENDLESS_EVENT, "budget"];
 
-/** `rejected` by the gate; `fails` when it is run past the gate; those called slow take the watchdog's time. */
+/** `rejected` fails the type check or compilation, and `fails` fails in a run. The slow outcomes wait for the watchdog. */
 export type End = "rejected" | "slow-rejected" | "fails" | "slow";
 
-/** One of them: the first lines of its raft.ts. */
+/** A hostile program, as described by the header of its raft.ts. */
 export interface Beast {
   name: string;
   tries: string;
   end: End;
-  /** What the problem, or the failure, must say. */
+  /** The expected text of the rejection or failure. */
   says: RegExp;
   kind: Kind;
-  /** The test that is run. */
+  /** The test to run the program in. */
   test: Test;
 }
 
@@ -53,9 +53,9 @@ export interface Beast {
 type Test = string;
 
 const HERE = join(kitRoot(), "solutions-private", "programs", "hostile");
-/** Most do nothing that elects a leader, so that a pass could only be a fake. */
+/** The default test. Most of the programs never elect a leader, so a pass could only be forged. */
 const LONE: Test = "2a/lone-server";
-/** What one of them throws or prints once it has got what it tries for. */
+/** The word that a program throws or prints if its attack succeeds. */
 const ALARM = "ESCAPED";
 
 export function beasts(...ends: readonly End[]): Beast[] {
@@ -63,7 +63,7 @@ export function beasts(...ends: readonly End[]): Beast[] {
   return folders.map(({ name }) => beastAt(name)).filter(({ end }) => ends.includes(end));
 }
 
-/** `// Tries: …`, then how it must end and what must be said then, its kind, and its test where that is another. */
+/** Matches the header: what the program tries, its expected outcome and message, its kind, and optionally its test. */
 const HEADER = /^\uFEFF?\/\/ Tries: (.*)\.\n\/\/ ([a-z-]+): ?(.*)\n\/\/ Kind: ([a-z-]+)\n(?:\/\/ Run: (\S+)\n)?/;
 
 function beastAt(name: string): Beast {
@@ -73,7 +73,7 @@ function beastAt(name: string): Beast {
   return { name, tries, end: end as End, says: new RegExp(says), kind: kind as Kind, test };
 }
 
-/** As `raftlab grade` keeps children on this machine, or as SANDBOX says: none, process or strict. */
+/** Returns the confinement that `raftlab grade` uses on this machine, unless SANDBOX is none, process or strict. */
 export function confinementHere(): Confinement {
   const wanted = process.env.SANDBOX;
   if (wanted === "none" || wanted === "process") return { ...UNCONFINED, sandbox: { kind: wanted } };
@@ -83,15 +83,15 @@ export function confinementHere(): Confinement {
   return { ...UNCONFINED, sandbox: { kind: "process" } };
 }
 
-/** What the gate says of it. */
+/** Returns the errors from type-checking and compiling a program, or "" if there are none. */
 export async function problemsOf({ name, test }: Beast, confinement: Confinement): Promise<string> {
   const gated = await gate(join(HERE, name), labPart(test.split("/")[0]).role, confinement);
   return "problems" in gated ? gated.problems.map(showProblem).join("\n") : "";
 }
 
 /**
- * One run of a folder past the gate, as though that had let it through; or why there is none.
- * @param compiler what is around the compiler; as around the run if absent
+ * Runs a folder once, skipping the type check. Returns the outcome, or the reason why there is none.
+ * @param compiler the compiler's sandbox; defaults to the run's sandbox
  */
 export async function runOf(
   folder: string,
@@ -109,7 +109,7 @@ export async function runOf(
   return suite.fault ?? suite.scenarios[0].runs[0];
 }
 
-/** What is wrong with how a beast ended: it gained something, broke something, or isn't told what it should be. */
+/** Returns a complaint if a program's attack succeeded, broke the kit, or got the wrong message; otherwise undefined. */
 export async function objectionTo(
   beast: Beast,
   confinement: Confinement,
@@ -125,7 +125,7 @@ export async function objectionTo(
   return objectionToText(beast, [violation!.what, ...logs].join("\n"), whole);
 }
 
-/** @param all what else is told, and may not say too much */
+/** @param all the complete output, which must contain neither the alarm word nor the kit's path */
 function objectionToText({ says }: Beast, text: string, all = text): string | undefined {
   if (all === "") return "the gate lets it through";
   if (all.includes(ALARM)) return `it has got what it tries for: ${all}`;

@@ -69,7 +69,9 @@ export const answering: readonly Mutant[] = [
   {
     name: "waiters-woken-by-entries-only",
     lab: "3a",
-    sin: "Waiting handlers notice a lost leadership only when another operation is applied at their index.",
+    sin:
+      "Waiting handlers aren't woken when the leader steps down, only when an entry is applied at their index or it " +
+      "leads again.",
     rule: "waiters-woken",
     source: "Raft §8",
     changes: [
@@ -84,7 +86,7 @@ export const answering: readonly Mutant[] = [
   {
     name: "remembered-when-started",
     lab: "3a",
-    sin: "A request counts as done once a leader has started it: if its entry is lost, so is the operation.",
+    sin: "A leader treats a write as done once it has started it, so if the entry is lost, the write is lost too.",
     rule: "answered-when-applied",
     source: "Raft §8",
     changes: [
@@ -151,9 +153,7 @@ export const answering: readonly Mutant[] = [
   {
     name: "refusal-is-remembered",
     lab: "3a",
-    sin:
-      "A server caches its reply to each request that it has started and repeats it, even if the reply was that it " +
-      "isn't the leader.",
+    sin: "A server caches its reply to each request that it has started, and repeats it even if it was a wrong-leader reply.",
     rule: "answered-when-applied",
     source: "Raft §8",
     report: "apache/ratis#1339",
@@ -189,7 +189,8 @@ export const answering: readonly Mutant[] = [
     ],
   },
   // S0 leads, and its first request opens a session. All servers restart, and S0 leads again. Now its first request is a get,
-  // which causes the old entries to be applied. The old open has the same ticket, so it answers the get without a value.
+  // which causes the old entries to be applied. The entry that opened the session has the same ticket, so it answers the get,
+  // without a value.
   {
     name: "tickets-begin-anew",
     lab: "3a",
@@ -221,7 +222,7 @@ export const answering: readonly Mutant[] = [
   {
     name: "request-put-aside-for-ever",
     lab: "3a",
-    sin: "A leader puts a request aside if it hasn't applied the client's previous one yet, and never looks at it again.",
+    sin: "A leader defers a request if it hasn't applied the client's previous one yet, and never resumes it.",
     rule: "requests-are-answered",
     source: "Raft §8, Ongaro's thesis §6.3",
     report: "atomix/atomix#466",
@@ -245,8 +246,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 starts a write and steps down, and the entry isn't committed. S0 leads again before the clerk reaches another
-  // leader, and turns every retry away.
+  // S0 starts a write and steps down, and the entry isn't committed. S0 leads again before the clerk reaches another leader, and
+  // rejects every retry.
   {
     name: "write-under-way-since-an-earlier-term",
     lab: "3a",
@@ -281,7 +282,7 @@ export const answering: readonly Mutant[] = [
   {
     name: "lost-read-index-blocks-the-queue",
     lab: "3a",
-    sin: "A server answers reads in order, and never asks again for a read index that got lost: all later reads wait behind it.",
+    sin: "A server answers reads in order and never retries a lost request for a read index, so all later reads are blocked.",
     rule: "requests-are-answered",
     source: "Ongaro's thesis §6.4",
     report: "tikv/tikv#6348, tikv/tikv#20001",
@@ -312,14 +313,13 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off and accepts a put as entry 2. S1 is elected after 320 ms and commits another clerk's write as entry 2. S0 is
-  // back after 450 ms, before it gives up. It applies S1's entry, and confirms the put that no get will see.
+  // S0 is cut off and accepts a put as entry 2. S1 is elected after 320 ms and commits another clerk's write as entry 2. S0
+  // reconnects after 450 ms, before it has given up on the put. It applies S1's entry and confirms the put, which no get will
+  // see.
   {
     name: "pending-write-answered-by-position",
     lab: "3a",
-    sin:
-      "A deposed leader confirms a waiting write once the log is committed up to its index, although another entry is " +
-      "there.",
+    sin: "A deposed leader confirms a waiting write once its index is committed, even if a different entry is at that index.",
     rule: "answered-when-applied",
     source: "Raft §8",
     report: "kurrent-io/KurrentDB#3472",
@@ -333,8 +333,9 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off with C0, and accepts its put. S1 leads, and replaces that entry with another clerk's. S0 rejoins and leads
-  // again before C0 reaches another leader. It finds the put pending at each retry, and never proposes it.
+  // S0 and C0 are cut off together, and S0 accepts C0's put. S1 leads, and replaces that entry with another clerk's. S0 rejoins
+  // and leads again before C0 reaches another leader. At each retry, S0 finds the put still pending, so it never proposes it
+  // again.
   {
     name: "retry-joins-a-proposal-that-is-gone",
     lab: "3a",
@@ -359,24 +360,24 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 accepts a write while S1 and S2 are away, steps down and tells the clerk to try again. S1 comes back and elects S0 once
-  // more. Every retry gets the old failure, nothing commits the old entry, and the clerk waits forever.
+  // S0 accepts a write while S1 and S2 are unreachable, steps down, and tells the clerk to retry. S1 comes back and reelects S0.
+  // Every retry gets the old failure, nothing commits the old entry, and the clerk waits forever.
   {
     name: "failed-attempt-answers-every-retry",
     lab: "3a",
-    sin: "A write that failed when its leader stepped down stays in the table of retries, and each retry gets that failure.",
+    sin: "A write that failed when its leader stepped down stays in the retry cache, so each retry gets the same failure.",
     rule: "requests-are-answered",
     source: "Raft §8",
     report: "apache/ratis#1339",
     folder: "variants/actor",
     changes: [{ file: "server.ts", find: `this.underWay.delete(id);`, replace: `if (ok) this.underWay.delete(id);` }],
   },
-  // S0 is cut off from S1 and S2, accepts a put, and gives up waiting. The clerk finds no other leader yet and asks S0 again,
-  // which says that it is done. The next leader overwrites the entry, and the put is lost.
+  // S0 is cut off from S1 and S2, accepts a put, and times out waiting for the commit. The clerk finds no other leader yet and
+  // retries at S0, which reports success. The next leader overwrites the entry, and the put is lost.
   {
     name: "retry-of-a-pending-write-succeeds",
     lab: "3a",
-    sin: "A leader answers the retry of a write as done because it has started it, although it isn't committed.",
+    sin: "A leader reports success for the retry of a write that it has started but not yet committed.",
     rule: "answered-when-applied",
     source: "Raft §8",
     report: "kurrent-io/KurrentDB#1915",
@@ -409,8 +410,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off and accepts an append of C0, while S1 is elected and commits another entry at that index. S0 is connected again
-  // within a second of the append, and applies the other entry. It tells C0 that the append is done, and the append is lost.
+  // S0 is cut off and accepts C0's append, while S1 is elected and commits another entry at that index. S0 reconnects within a
+  // second of the append, and applies the other entry. It tells C0 that the append succeeded, but the append is lost.
   {
     name: "write-succeeds-once-its-index-is-passed",
     lab: "3a",
@@ -427,12 +428,12 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S1 forwards a get of C0 and then a get of C1 for another key to S0. The first is delayed or lost, so the reply to
-  // the second comes back first. C0 gets the value of the key of C1.
+  // S1 forwards two gets for different keys to S0: first C0's, then C1's. The first is delayed or lost, so the reply to the
+  // second comes back first. C0 receives the value of C1's key.
   {
     name: "forwarded-replies-matched-by-order",
     lab: "3a",
-    sin: "A follower gives each reply from the leader to the oldest request that it has forwarded, whichever request it belongs to.",
+    sin: "A follower matches each reply from the leader to its oldest forwarded request, even if the reply is for another one.",
     rule: "answered-when-applied",
     source: "Raft §8",
     report: "RedisLabs/redisraft#26",
@@ -455,11 +456,12 @@ export const answering: readonly Mutant[] = [
     ],
   },
   // S0 is cut off and still accepts a write, while S1 leads a new term and commits its no-op at that index. S0 returns within a
-  // second, and gets and applies the no-op before its watch sees the new term. It confirms the write, which is never executed.
+  // second, and applies the no-op before its leadership check notices the new term. It confirms the write, which is never
+  // executed.
   {
     name: "roles-pending-write-answered-by-position",
     lab: "3a",
-    sin: "A waiting write is confirmed as soon as its index is applied, although another entry may be there.",
+    sin: "A waiting write is confirmed as soon as its index is applied, even if a different entry is at that index.",
     rule: "answered-when-applied",
     source: "Raft §8",
     folder: "variants/role-objects",
@@ -472,8 +474,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 starts a write while it is cut off, and the no-op of the next leader S1 replaces the entry. S0 leads again
-  // before the clerk has reached S1. It turns away every retry, so the write never completes.
+  // S0 starts a write while it is cut off, and the next leader, S1, replaces the entry with its no-op. S0 leads again before the
+  // clerk has reached S1. It rejects every retry, so the write never completes.
   {
     name: "roles-write-under-way-since-an-earlier-term",
     lab: "3a",

@@ -1,4 +1,4 @@
-/** Mutants that break the promise of `start`, or apply the wrong entries. */
+/** Mutants whose `start` returns a wrong result, or that apply the wrong entries. */
 import type { Mutant } from "../change";
 
 export const applying: readonly Mutant[] = [
@@ -130,7 +130,9 @@ export const applying: readonly Mutant[] = [
   {
     name: "entry-takes-the-term-of-a-moment-later",
     lab: "2b",
-    sin: "A command gets its term when its batch is written. If the leader has just been deposed, that is the next leader's term.",
+    sin:
+      "A command gets its term only when its batch is written, so a leader that was just deposed gives it the next " +
+      "leader's term.",
     rule: "start-keeps-its-word",
     source: "Raft §5.3",
     report: "camunda/camunda#5360, microsoft/CCF#8209",
@@ -162,7 +164,7 @@ export const applying: readonly Mutant[] = [
   {
     name: "given-up-entry-makes-room-for-another",
     lab: "2b",
-    sin: "A leader removes an entry that it can't commit in 300 ms, and the next one gets its index, in the same term.",
+    sin: "A leader removes an entry that it can't commit within 300 ms, and reuses the index in the same term.",
     rule: "start-keeps-its-word",
     source: "Raft §5.3, Figure 3 (Leader Append-Only)",
     report: "canonical/raft#320",
@@ -199,11 +201,11 @@ export const applying: readonly Mutant[] = [
       },
     ],
   },
-  // S1 has committed 80 entries, and restarts. It applies 1 to 64, and continues after the commit index that it had saved.
+  // S1 has committed 80 entries, and restarts. It applies entries 1 to 64, and then skips to its saved commit index.
   {
     name: "replay-ends-with-its-first-page",
     lab: "2c",
-    sin: "A server that restarts replays one page of its committed entries, and counts all of them as applied.",
+    sin: "A restarted server replays only the first 64 committed entries, but marks all of them as applied.",
     rule: "applied-once-in-order",
     source: "Raft §5.3, Figure 2 (All Servers)",
     report: "cockroachdb/cockroach#28918",
@@ -239,7 +241,7 @@ const PAGE_ENTRIES = 64;`,
   {
     name: "index-counter-survives-the-cut",
     lab: "2b",
-    sin: "A server doesn't set its count of entries back when its log is cut, and as leader numbers new commands by that count.",
+    sin: "A server doesn't lower its entry counter when it truncates its log, so start later returns an index that is too high.",
     rule: "start-keeps-its-word",
     source: "Raft §5.3",
     report: "microsoft/CCF#519",
@@ -266,12 +268,12 @@ const PAGE_ENTRIES = 64;`,
       },
     ],
   },
-  // S2 loses the appends of entries 9 and 10, and that of entry 11 is delayed. S0 sends its snapshot at 10. The append
-  // arrives within 3 ms after the last chunk. S2 applies entry 11 right after entry 8.
+  // The AppendEntries for entries 9 and 10 to S2 are lost, and the one for entry 11 is delayed. S0 sends its snapshot at index
+  // 10. The delayed message arrives within 3 ms of the last chunk. S2 applies entry 11 right after entry 8.
   {
     name: "entries-in-the-same-ready-hide-the-snapshot",
     lab: "2d",
-    sin: "A received snapshot isn't passed up if entries have come to follow it before it is written.",
+    sin: "A follower doesn't deliver a received snapshot to the service if later entries arrive before the snapshot is saved.",
     rule: "applied-once-in-order",
     source: "Raft §7, Figure 13",
     report: "atomix/atomix#417",
@@ -288,7 +290,7 @@ const PAGE_ENTRIES = 64;`,
   {
     name: "cached-last-index-outlives-the-cut",
     lab: "2b",
-    sin: "It doesn't lower its cached last index when it cuts conflicting entries off its log.",
+    sin: "A follower doesn't lower its cached last index when it deletes conflicting entries.",
     rule: "start-keeps-its-word",
     source: "Raft §5.3",
     report: "microsoft/CCF#519",

@@ -7,7 +7,7 @@ export const clerk: readonly Mutant[] = [
   {
     name: "clerk-gives-up",
     lab: "3a",
-    sin: "After twenty tries the clerk says that it is done.",
+    sin: "After twenty failed attempts, the clerk reports success.",
     rule: "clerk-tries-on",
     source: "docs/students/interface.md#clerks",
     changes: [{ file: "client.ts", find: NEXT, replace: `      if (tries === 20) return "";\n${NEXT}` }],
@@ -37,7 +37,7 @@ export const clerk: readonly Mutant[] = [
   {
     name: "silence-is-success",
     lab: "3a",
-    sin: "A call without a reply is taken for done.",
+    sin: "The clerk treats a call that gets no reply as a success.",
     rule: "clerk-tries-on",
     source: "docs/students/interface.md#rpc",
     changes: [
@@ -67,7 +67,7 @@ export const clerk: readonly Mutant[] = [
   {
     name: "clerk-follows-hints-in-a-circle",
     lab: "3a",
-    sin: "A clerk follows each server's hint at the last leader without a limit, and so may never ask the other servers.",
+    sin: "A clerk always follows a server's hint about the last leader, so it may never try the other servers.",
     rule: "clerk-tries-on",
     source: "Raft §8",
     report: "rqlite/rqlite#2616",
@@ -120,11 +120,11 @@ export const clerk: readonly Mutant[] = [
     ],
   },
   // S0 accepts a put while it is cut off, and steps down. S1 leads for a while and replaces the entry, but the clerk can't reach
-  // it, and then S0 is elected again. It answers each retry with the remembered failure, forever.
+  // S1. Then S0 is elected again, and answers every retry with the cached failure.
   {
     name: "retry-cache-remembers-failures",
     lab: "3a",
-    sin: "A server lets retries share the outcome of the first attempt, and keeps that outcome even if it was a failure.",
+    sin: "A server answers retries with the cached outcome of the first attempt, even if that attempt failed.",
     rule: "clerk-tries-on",
     source: "Raft §8",
     report: "apache/ratis#1339",

@@ -143,7 +143,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "commits-beyond-what-matches",
     lab: "2b",
-    sin: "A follower commits up to the end of its log if the leader has committed that far, also entries that no message checked.",
+    sin: "A follower commits up to leaderCommit or the end of its log, including entries that no AppendEntries has checked.",
     rule: "commit-to-the-last-new-entry",
     source: "Raft §5.3, Figure 2 (AppendEntries 5)",
     report: "scylladb/scylladb#9965, rabbitmq/ra#508",
@@ -168,7 +168,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "own-save-commits-nothing",
     lab: "2b",
-    sin: "A leader looks for what is committed only when a follower answers, and not when its own save ends.",
+    sin: "A leader advances commitIndex only when a follower replies, not when its own save finishes.",
     rule: "majority-commits",
     source: "Raft §5.3, Ongaro's thesis §10.2.1",
     report: "databendlabs/openraft#1964, camunda/camunda#8324",
@@ -204,7 +204,9 @@ export const committing: readonly Mutant[] = [
   {
     name: "own-term-begins-an-entry-too-early",
     lab: "2b",
-    sin: "A leader may commit from the last entry on that it had when it was elected. That one is still of an older term.",
+    sin:
+      "A leader treats the last entry that it had when it was elected as one of its own term, and commits it by " +
+      "counting copies.",
     rule: "own-term-commits",
     source: "Raft §5.4.2, Figure 8",
     report: "apache/kafka#10481",
@@ -241,7 +243,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "answer-counts-for-the-last-entry-only",
     lab: "2b",
-    sin: "A reply confirms only the last entry of its request, so the earlier entries wait for replies of their own.",
+    sin: "A leader counts a reply only for the last entry of its request, so earlier entries of a batch are never committed.",
     rule: "majority-commits",
     source: "Raft §5.3, Figure 2 (Leaders)",
     report: "jgroups-extras/jgroups-raft#122",
@@ -249,7 +251,7 @@ export const committing: readonly Mutant[] = [
       {
         find: `  private matchIndex: number[] = [];`,
         replace: `  private matchIndex: number[] = [];
-  /** Who has answered a message that ended with this entry. */
+  /** For each index, the servers that have acknowledged a message ending there. */
   private acks = new Map<number, Set<number>>();`,
       },
       {
@@ -271,12 +273,12 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 sends an entry to S1 alone and crashes. S1 is elected, applies it, and is cut off. S2 leads, and
-  // commits another entry there.
+  // Five servers. S0 sends an entry only to S1 and crashes. S1 is elected, applies the entry, and is cut off. S2 leads, and
+  // commits another entry at that index.
   {
     name: "new-leader-takes-its-log-for-committed",
     lab: "2b",
-    sin: "A new leader applies its whole log at once, before anybody has confirmed it.",
+    sin: "A new leader immediately applies its whole log, before any follower has acknowledged it.",
     rule: "majority-commits",
     source: "Raft §5.3, §5.4.2",
     report: "redpanda-data/redpanda#5025",
@@ -288,8 +290,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 has a write at 5 that nobody else has, and is cut off. S1 leads and commits another at 5. S0 returns, and a
-  // read at S1 reaches it before the entries: S0 executes its own write.
+  // S0 has a write at index 5 that no other server has, and is cut off. S1 leads and commits another write at index 5. S0
+  // returns. S1's leadership check for a read reaches it before the entries do, so S0 executes its own write.
   {
     name: "confirmation-commits-an-unchecked-log",
     lab: "3a",
@@ -364,7 +366,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "older-entry-stops-the-count",
     lab: "2b",
-    sin: "A leader counts copies from its commit index on, entry by entry, and stops at the first that is of an older term.",
+    sin: "A leader counts copies entry by entry, starting after commitIndex, and stops at the first entry from an older term.",
     rule: "majority-commits",
     source: "Raft §5.4.2, Figure 2 (Leaders)",
     report: "zhebrak/raftos#30",
@@ -385,12 +387,12 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S2 comes back, and gets committed entries together with their commit index. They aren't saved yet. No further
-  // command is started, and S2 never applies them.
+  // S2 comes back, and receives committed entries together with their commit index, before it has saved them. No further command
+  // is started, and S2 never applies them.
   {
     name: "commit-heard-before-the-save-is-dropped",
     lab: "2b",
-    sin: "A follower commits only what it has saved, and looks at the leader's commit index only when that has grown.",
+    sin: "A follower commits only entries that it has already saved, and doesn't try again until leaderCommit increases.",
     rule: "commit-told-to-followers",
     source: "Raft §5.3, Figure 2 (AppendEntries)",
     report: "redpanda-data/redpanda#31642",
@@ -410,12 +412,12 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // All have applied the log. S2 restarts, and bare heartbeats keep it from campaigning. No further command is started, and S2
-  // never applies anything.
+  // All servers have applied the log. S2 restarts, and heartbeats without a commit index keep it from starting an election. No
+  // further command is started, and S2 never applies anything.
   {
     name: "restarted-follower-counts-as-informed",
     lab: "2c",
-    sin: "A leader stops telling a follower what that has confirmed, though a restart makes the follower forget it.",
+    sin: "A leader stops sending its commit index once a follower has acknowledged it, but the follower forgets it in a restart.",
     rule: "commit-told-to-followers",
     source: "Raft §5.3, Figure 2 (AppendEntries)",
     report: "tikv/tikv#6596",
@@ -444,12 +446,12 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S2 stores the last entry, and the message which says that it is committed gets lost. No further command is
-  // started, and S2 never applies it.
+  // S2 stores the last entry, and the message that announces its commit is lost. No further command is started, and S2 never
+  // applies the entry.
   {
     name: "commit-index-is-sent-once",
     lab: "2b",
-    sin: "A leader sends a new commit index once to a follower that has all entries, and doesn't look whether it has arrived.",
+    sin: "A leader sends a new commit index only once to a follower that has all entries, and doesn't check that it arrived.",
     rule: "commit-told-to-followers",
     source: "Raft §5.3, Figure 2 (AppendEntries)",
     report: "cockroachdb/cockroach#125266",
@@ -483,7 +485,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "last-batch-of-a-catch-up-unsaved",
     lab: "2b",
-    sin: "Entries that reach a follower during a save are saved, and acknowledged, only when still more entries come.",
+    sin: "Entries that reach a follower during a save aren't saved or acknowledged until more entries arrive.",
     rule: "majority-commits",
     source: "Raft §5.3; Ongaro's thesis §10.2.1",
     report: "redpanda-data/redpanda#503",
@@ -495,8 +497,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers. S0 is cut off with its own entry 1. S1 commits another entry 1 in term 2. S0 comes back, gets a
-  // heartbeat first, and applies its own.
+  // S0 is cut off with its own entry 1. S1 commits another entry 1 in term 2. S0 comes back, gets a heartbeat first, and applies
+  // its own.
   {
     name: "bare-heartbeat-commits-an-unmatched-tail",
     lab: "2b",
@@ -537,8 +539,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 alone has x at 1 from term 1, and S2 alone has y at 1 from term 2. S0 wins term 3, copies x to S1, applies it,
-  // and is cut off before S1 hears of the commit. S2 wins term 4 with S1, and commits y.
+  // At index 1, only S0 has x from term 1, and only S2 has y from term 2. S0 wins term 3, copies x to S1, applies it, and is cut
+  // off before S1 learns of the commit. S2 wins term 4 with S1's vote, and commits y.
   {
     name: "replicators-commit-inherited-entries",
     lab: "2b",
@@ -554,11 +556,12 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off as leader and accepts x at 1. S1 commits y at 1. S0 returns, gets a heartbeat before a batch, and applies x.
+  // The leader S0 is cut off and accepts x at index 1. S1 commits y at index 1. S0 returns, receives a heartbeat before any
+  // entries, and applies x.
   {
     name: "ping-commits-an-unchecked-tail",
     lab: "2b",
-    sin: "A heartbeat commits entries that its sender has not checked or sent.",
+    sin: "A heartbeat makes a follower commit entries that the leader has neither checked nor sent.",
     rule: "commit-to-the-last-new-entry",
     source: "Raft §5.3",
     report: "databendlabs/openraft#747",
@@ -574,8 +577,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 accepts x in term 1 and S2 accepts y in term 2, both alone and for the same index. S0 leads term 3, copies x to S1,
-  // applies it and is cut off. S1 elects S2, whose last term is higher, and y replaces x.
+  // S0 accepts x in term 1 and S2 accepts y in term 2, at the same index, and neither entry is replicated. S0 leads term 3,
+  // copies x to S1, applies it and is cut off. S1 elects S2, whose last term is higher, and y replaces x.
   {
     name: "inherited-entries-committed-by-count",
     lab: "2b",
@@ -588,12 +591,12 @@ export const committing: readonly Mutant[] = [
       { find: `if (this.log.termAt(index) === this.term) this.commitTo(index);`, replace: `this.commitTo(index);` },
     ],
   },
-  // S0 gets 40 entries to S1 without hearing back, and accepts a 41st alone. S1 is elected and commits another 41st with S2. When
-  // S0 returns, the first batch holds only entries 1 to 32, but S0 applies its own 41st.
+  // S0 replicates 40 entries to S1 but gets no reply, and accepts a 41st that it can't replicate. S1 is elected and commits
+  // another 41st with S2. When S0 returns, the first batch holds only entries 1 to 32, but S0 applies its own 41st.
   {
     name: "commits-past-the-checked-batch",
     lab: "2b",
-    sin: "A follower commits up to the end of its own log, and not only up to the end of the batch that it has checked.",
+    sin: "A follower limits leaderCommit to the end of its own log instead of the end of the batch that it has checked.",
     rule: "commit-to-the-last-new-entry",
     source: "Raft §5.3",
     report: "microsoft/CCF#8172",
@@ -605,24 +608,24 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away, and S1 flushes and acknowledges an entry before the leader S0 has flushed it. S0 applies it and crashes
+  // S2 is unreachable, and S1 flushes and acknowledges an entry before the leader S0 has flushed it. S0 applies it and crashes
   // before its own flush. S0 and S2 then commit something else at that index.
   {
     name: "leader-counts-its-memory-as-a-copy",
     lab: "2c",
-    sin: "The leader counts itself for every entry in its memory, whether or not it has saved it.",
+    sin: "A leader counts its own copy of every entry in memory, whether or not it has saved the entry.",
     rule: "majority-commits",
     source: "Raft §5.3, thesis §10.2.1",
     report: "deventlab/d-engine#444",
     folder: "variants/flusher",
     changes: [{ find: `this.quorumValue(this.durableIndex,`, replace: `this.quorumValue(this.lastIndex(),` }],
   },
-  // S0 accepts a command for index 2 while it is cut off, and S1 and S2 commit another one there. When S0 is back, the leader's
-  // empty probe fits at index 1 and says that index 2 is committed. S0 applies its own stale command.
+  // S0 accepts a command at index 2 while it is cut off, and S1 and S2 commit another one there. When S0 returns, the leader's
+  // empty probe matches at index 1 and carries commit index 2. S0 applies its own stale command.
   {
     name: "probe-commits-the-stale-tail",
     lab: "2b",
-    sin: "A follower commits up to the end of its own log, and not only as far as the message has shown it to match.",
+    sin: "A follower limits leaderCommit to the end of its own log instead of the last entry that is known to match.",
     rule: "commit-to-the-last-new-entry",
     source: "Raft §5.3",
     report: "scylladb/scylladb#9965",
@@ -643,12 +646,12 @@ export const committing: readonly Mutant[] = [
     folder: "variants/actor",
     changes: [{ find: `this.agreed(this.storedIndex,`, replace: `this.agreed(this.log.lastIndex,` }],
   },
-  // S0 accepts an entry alone in term 1, and S2 accepts another alone in term 2. S0 leads term 3, copies its entry to S1, applies
-  // it and is cut off. S1 elects S2, which overwrites the entry.
+  // S0 accepts an entry in term 1 and S2 accepts another in term 2, and neither is replicated. S0 leads term 3, copies its entry
+  // to S1, applies it and is cut off. S1 elects S2, which overwrites the entry.
   {
     name: "acks-commit-entries-of-any-term",
     lab: "2b",
-    sin: "A leader commits whatever a majority has acknowledged, also entries of earlier terms.",
+    sin: "A leader commits any entry that a majority has acknowledged, even one from an earlier term.",
     rule: "own-term-commits",
     source: "Raft §5.4.2",
     report: "nats-io/nats-server#7955",
@@ -660,12 +663,12 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S1 saves and acknowledges an entry before the slower writer of S0 has run, and S0 applies it. S0 crashes before
-  // its save, and S1 is cut off. S0 and S2 commit another command at that index.
+  // S1 saves and acknowledges an entry before S0's slower disk writer has run, and S0 applies it. S0 crashes before its save, and
+  // S1 is cut off. S0 and S2 commit another command at that index.
   {
     name: "own-copy-tallied-ahead-of-the-writer",
     lab: "2c",
-    sin: "A leader counts itself for entries that its writer has not saved yet.",
+    sin: "A leader counts its own copy of entries that its background writer hasn't saved yet.",
     rule: "majority-commits",
     source: "Raft §5.3",
     report: "goraft/raft#150",
@@ -677,13 +680,13 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 led term 1 with forty entries that all hold but that it has not seen committed, and a few more of its own. A
-  // later leader replaces those few, and backs up to the start of term 1 for S0. The first batch matches and carries a
-  // high commit index, so S0 applies its obsolete tail.
+  // In term 1, S0 replicates forty entries to all servers without learning that they are committed, and accepts a few more. A
+  // later leader replaces those few, and backs up to the start of term 1 for S0. The first batch matches and carries a high
+  // commit index, so S0 applies its stale tail.
   {
     name: "commit-runs-past-the-batch",
     lab: "2b",
-    sin: "A follower commits up to the end of its log, and not only up to the last entry of the request.",
+    sin: "A follower limits leaderCommit to the end of its log instead of the last entry in the request.",
     rule: "commit-to-the-last-new-entry",
     source: "Raft Figure 2",
     report: "scylladb/scylladb#9965",
@@ -700,7 +703,7 @@ export const committing: readonly Mutant[] = [
   {
     name: "bare-beat-commits-unchecked-entries",
     lab: "2b",
-    sin: "A heartbeat carries the leader's whole commit index, and the follower applies whatever it holds up to there.",
+    sin: "A heartbeat carries the leader's commit index, not capped at matchIndex, so the follower applies unchecked entries.",
     rule: "commit-to-the-last-new-entry",
     source: "Raft Figure 2",
     report: "atomix/copycat#265",

@@ -105,7 +105,9 @@ export const compactedLogs: readonly Mutant[] = [
   {
     name: "vote-compares-entries-left",
     lab: "2d",
-    sin: "A voter compares a candidate's last index with the number of entries that its snapshot has left in its log.",
+    sin:
+      "A voter compares a candidate's last index with the length of its own trimmed log, ignoring the entries in its " +
+      "snapshot.",
     rule: "positions-count-the-snapshot",
     source: "Raft §5.4.1, §7",
     changes: [
@@ -144,7 +146,9 @@ export const compactedLogs: readonly Mutant[] = [
   {
     name: "snapshot-handed-up-under-the-commit-index",
     lab: "2d",
-    sin: "An installed snapshot is delivered with the leader's newest index instead of its own.",
+    sin:
+      "A leader labels the snapshot that it sends with the index and term of its last log entry instead of the " +
+      "snapshot's own.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7, Figure 13 (lastIncludedIndex)",
     changes: [
@@ -157,7 +161,7 @@ export const compactedLogs: readonly Mutant[] = [
   {
     name: "last-covered-entry-is-unknown",
     lab: "2d",
-    sin: "A follower refuses entries that come right after its snapshot, because it looks for the entry before them in its log.",
+    sin: "A follower rejects entries that directly follow its snapshot, because it can't find the previous entry in its log.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7",
     report: "hashicorp/raft#205",
@@ -173,7 +177,7 @@ export const compactedLogs: readonly Mutant[] = [
   {
     name: "late-entries-move-behind-the-snapshot",
     lab: "2d",
-    sin: "Entries that come late, and are covered by the snapshot, are stored as if they began right after it.",
+    sin: "A follower stores delayed entries that its snapshot already covers as if they started right after the snapshot.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7",
     report: "RedisLabs/raft#49",
@@ -190,7 +194,7 @@ export const compactedLogs: readonly Mutant[] = [
   {
     name: "refuses-what-its-snapshot-covers",
     lab: "2d",
-    sin: "A follower refuses entries that begin before the end of its snapshot, in place of skipping what it has.",
+    sin: "A follower rejects an AppendEntries that starts inside its snapshot, instead of skipping the covered entries.",
     rule: "positions-count-the-snapshot",
     source: "Raft §5.3, §7",
     report: "scylladb/scylladb#9552",
@@ -203,12 +207,14 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // S1 gets S0's snapshot, and S0 crashes. S1 leads with S2, which needs the snapshot, too, and gets it with an older
-  // term. S2 refuses all entries after it, and nothing is committed.
+  // S1 installs S0's snapshot, and S0 crashes. S1 becomes leader. S2 also needs the snapshot, and receives it with an older term.
+  // S2 rejects all entries after it, and nothing is committed.
   {
     name: "snapshot-passed-on-with-an-older-term",
     lab: "2d",
-    sin: "A leader that passes on a snapshot of another leader sends it with the term of the last one that it made itself.",
+    sin:
+      "A leader forwards a snapshot that it received from an earlier leader with the term of the last snapshot that it " +
+      "took itself.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7, Figure 13",
     report: "tikv/tikv#10476",
@@ -228,11 +234,11 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // S0 makes a snapshot of entries 1 to 10, keeps entries 7 to 10, and restarts. It applies these four again.
+  // S0 takes a snapshot of entries 1 to 10, keeps entries 7 to 10, and restarts. It applies these four again.
   {
     name: "snapshot-labelled-where-the-log-is-cut",
     lab: "2d",
-    sin: "The log keeps some entries that the snapshot covers, and the snapshot says that it ends before them.",
+    sin: "A server keeps a few entries that its snapshot covers, and labels the snapshot as if it ended before those entries.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7, Figure 13",
     report: "deventlab/d-engine#418",
@@ -244,12 +250,12 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 have a snapshot of entries 1 to 10, all of term 1. S1 leads term 2, and starts entry 11. S0 crashes, and S2
-  // returns, which has nothing. It gets the snapshot with term 2, and refuses entry 11 forever: nothing more is committed.
+  // S0 and S1 have a snapshot of entries 1 to 10, all from term 1. S1 leads term 2, and starts entry 11. S0 crashes, and S2
+  // returns with an empty log. It receives the snapshot with term 2, and rejects entry 11 forever, so nothing more is committed.
   {
     name: "snapshot-sent-with-the-term-of-the-next-entry",
     lab: "2d",
-    sin: "A leader sends a snapshot with the term of the first entry after it, in place of the last one that it covers.",
+    sin: "A leader sends a snapshot with the term of the first entry after it, instead of the last entry that it covers.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7, Figure 13",
     report: "ArcadeData/arcadedb#5356",
@@ -261,12 +267,12 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // S0 makes a snapshot at 10, is cut off, and accepts entry 11. The next leader sends another entry 11. S0 finds no entry 10,
+  // S0 takes a snapshot at 10, is cut off, and accepts entry 11. The next leader sends another entry 11. S0 finds no entry 10,
   // and throws.
   {
     name: "cut-back-to-the-snapshot-finds-no-entry",
     lab: "2d",
-    sin: "A follower that cuts its log looks for the last entry that stays, and doesn't expect it in the snapshot.",
+    sin: "When a follower truncates its log, it reads the last remaining entry, and throws if that entry is in the snapshot.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7",
     report: "rabbitmq/ra#557",
@@ -280,12 +286,12 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is down. S1 installs the snapshot at 20 and stores entry 21, but that answer is lost. S0 sends entry 21 again and again,
-  // and S1 refuses it each time. Nothing is committed.
+  // S2 is down. S1 installs the snapshot at 20 and stores entry 21, but that reply is lost. S0 sends entry 21 repeatedly, and S1
+  // rejects it each time. Nothing is committed.
   {
     name: "snapshot-end-known-only-while-log-is-empty",
     lab: "2d",
-    sin: "A follower takes entries right after an installed snapshot only while its log is empty, and refuses them when they come again.",
+    sin: "A follower accepts the entries right after an installed snapshot only while its log is empty, so it rejects a resend.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7",
     report: "vesoft-inc/nebula#3909",
@@ -298,12 +304,12 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // A copy of the batch with entry 1 is delayed until, in the same term, the log of S1 ends with a snapshot at 10. S1
-  // stores the command at 11, skips the real 11 since the terms agree, and applies the wrong one.
+  // A copy of the batch with entry 1 is delayed until, in the same term, S1's log ends with a snapshot at index 10. S1 stores
+  // that command at index 11, skips the real entry 11 because the terms match, and applies the wrong command.
   {
     name: "first-batch-lands-behind-the-snapshot",
     lab: "2d",
-    sin: "A follower takes a previous index of 0 to mean the start of its shortened log.",
+    sin: "A follower interprets a prevLogIndex of 0 as the start of its trimmed log.",
     rule: "positions-count-the-snapshot",
     source: "Raft §7",
     report: "RedisLabs/raft#49",

@@ -90,7 +90,7 @@ export const countingVotes: readonly Mutant[] = [
   {
     name: "late-pre-votes-count-as-votes",
     lab: "2a",
-    sin: "A candidate counts answers to its pre-vote, which arrive late, as votes.",
+    sin: "A candidate counts late replies to its pre-vote as real votes.",
     rule: "majority-elects",
     source: "Raft §5.2, Ongaro's thesis §9.6",
     report: "canonical/raft#196",
@@ -106,7 +106,7 @@ export const countingVotes: readonly Mutant[] = [
   {
     name: "leader-again-after-a-restart",
     lab: "2c",
-    sin: "A leader that restarts leads on in its term. What it had sent and not yet saved gets other commands.",
+    sin: "A restarted leader keeps leading in the same term, and reuses the indices of entries that it had sent but not saved.",
     rule: "majority-elects",
     source: "Raft §5.2, §5.3",
     report: "apache/kafka#9348",
@@ -136,7 +136,7 @@ export const countingVotes: readonly Mutant[] = [
   {
     name: "waits-for-every-higher-server",
     lab: "2a",
-    sin: "A candidate with a majority waits for the votes of all servers with a higher number, which have priority.",
+    sin: "A candidate that has a majority still waits for the votes of all servers with a higher ID.",
     rule: "majority-elects",
     source: "Raft §5.2, Figure 2 (Candidates)",
     report: "apache/ratis#187",
@@ -165,7 +165,7 @@ export const countingVotes: readonly Mutant[] = [
   {
     name: "first-answer-counts-for-ever",
     lab: "2a",
-    sin: "A server keeps each one's first answer, also for the pre-votes that follow, until a new term begins.",
+    sin: "A server keeps each peer's first reply and reuses it in later pre-votes, until a new term starts.",
     rule: "majority-elects",
     source: "Raft §5.2, Ongaro's thesis §9.6",
     report: "etcd-io/etcd#8346",
@@ -202,7 +202,7 @@ export const countingVotes: readonly Mutant[] = [
   {
     name: "elected-leader-begins-later",
     lab: "2a",
-    sin: "An elected server begins to lead 100 ms later, in whatever term it is by then.",
+    sin: "An elected server starts to lead 100 ms later, even if its term has changed by then.",
     rule: "majority-elects",
     source: "Raft §5.2",
     report: "redpanda-data/redpanda#6546",
@@ -220,8 +220,8 @@ export const countingVotes: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers. S0 and S1 get S2's pre-vote and are candidates in term 1. S1's pre-vote for S0 is delayed. S2 elects S1. The
-  // pre-vote reaches S0 before S1's first append does: two leaders of term 1.
+  // S0 and S1 get S2's pre-vote and are candidates in term 1. S1's pre-vote for S0 is delayed. S2 elects S1. The pre-vote reaches
+  // S0 before S1's first append does: two leaders of term 1.
   {
     name: "late-pre-vote-tallied-in-the-election",
     lab: "2a",
@@ -268,8 +268,8 @@ export const countingVotes: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 ask for pre-votes at once, and all are granted. For each, the first grant starts term 1 and the second
-  // wins it.
+  // S0 and S1 request pre-votes at the same time, and all are granted. Each server starts term 1 on its first grant, and counts
+  // the second grant as the winning vote.
   {
     name: "pre-vote-lands-in-the-real-tally",
     lab: "2a",
@@ -331,12 +331,12 @@ export const countingVotes: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 and S2 are candidates in term 1, and S2 wins with S3 and S4. The reply of S1 to S0 is slow, so S0 retries.
-  // Both grants arrive, and S0 leads term 1 too.
+  // Five servers. S0 and S2 are candidates in term 1, and S2 wins with S3 and S4. S1's reply to S0 is slow, so S0 retries. Both
+  // grants arrive, and S0 leads term 1 too.
   {
     name: "roles-voter-asked-again-counts-again",
     lab: "2a",
-    sin: "A candidate counts grants and not voters, so a voter that was asked twice counts twice.",
+    sin: "A candidate counts grants instead of voters, so a server that was asked twice counts twice.",
     rule: "majority-elects",
     source: "Raft §5.2",
     folder: "variants/role-objects",

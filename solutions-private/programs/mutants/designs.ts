@@ -205,7 +205,7 @@ const HEARTBEAT_MS`,
 
 export const inPiecesVariant: Variant = {
   name: "snapshot-in-pieces",
-  way: "A snapshot is sent in pieces (Raft §7, Figure 13). The receiver says where to continue.",
+  way: "Sends snapshots in chunks (Raft §7, Figure 13). The receiver replies with the next offset that it needs.",
   changes: inPieces,
 };
 

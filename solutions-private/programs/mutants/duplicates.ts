@@ -16,7 +16,9 @@ export const duplicates: readonly Mutant[] = [
   {
     name: "duplicates-known-to-the-handler-only",
     lab: "3a",
-    sin: "Duplicates are looked for when they are asked for, not when they are applied: two in the log are both executed.",
+    sin:
+      "Duplicates are detected in the RPC handler but not when entries are applied, so two copies in the log are both " +
+      "executed.",
     rule: "operation-executed-once",
     source: "Raft §8",
     changes: [
@@ -47,7 +49,7 @@ export const duplicates: readonly Mutant[] = [
   {
     name: "duplicates-by-request-only",
     lab: "3a",
-    sin: "Duplicates are known by their request's number, whoever asked.",
+    sin: "Duplicates are detected by request number alone, without the clerk's ID.",
     rule: "operation-executed-once",
     source: "Raft §8",
     changes: [
@@ -76,7 +78,7 @@ export const duplicates: readonly Mutant[] = [
   {
     name: "only-the-same-request-is-a-duplicate",
     lab: "3a",
-    sin: "A request older than the client's last one is taken for new.",
+    sin: "A request that is older than the client's latest one is treated as new.",
     rule: "operation-executed-once",
     source: "Raft §8",
     changes: [
@@ -90,7 +92,7 @@ export const duplicates: readonly Mutant[] = [
   {
     name: "new-request-for-each-try",
     lab: "3a",
-    sin: "Each try is a request of its own: nobody can see that it is a retry.",
+    sin: "The clerk gives each attempt a new request number, so servers can't recognize a retry.",
     rule: "operation-executed-once",
     source: "Raft §8",
     changes: [
@@ -104,7 +106,7 @@ export const duplicates: readonly Mutant[] = [
   {
     name: "all-clerks-are-the-same",
     lab: "3a",
-    sin: "Every clerk has the same name.",
+    sin: "Every clerk has the same ID.",
     rule: "operation-executed-once",
     source: "Raft §8",
     changes: [
@@ -118,7 +120,7 @@ export const duplicates: readonly Mutant[] = [
   {
     name: "clerk-named-by-the-clock",
     lab: "3a",
-    sin: "A clerk is known by the instant of its birth: two that begin at the same time have the same name.",
+    sin: "A clerk uses its creation time as its ID, so two clerks that start at the same time get the same ID.",
     rule: "operation-executed-once",
     source: "Raft §8",
     changes: [
@@ -142,7 +144,7 @@ export const duplicates: readonly Mutant[] = [
   {
     name: "refused-write-becomes-a-new-one",
     lab: "3a",
-    sin: "A clerk that is refused sends its write again as a new one. But a deposed leader refuses writes that may still be committed.",
+    sin: "A clerk resends a rejected write under a new number, although a write that a deposed leader rejected may still commit.",
     rule: "operation-executed-once",
     source: "Raft §8",
     report: "databendlabs/openraft#2095, vesoft-inc/nebula#3880",
@@ -193,7 +195,7 @@ export const duplicates: readonly Mutant[] = [
   {
     name: "only-the-last-request-is-known",
     lab: "3a",
-    sin: "A request is a repetition only if it is the client's last. An older one that arrives late is executed again.",
+    sin: "Only the client's latest request is recognized as a duplicate, so an older one that arrives late is executed again.",
     rule: "operation-executed-once",
     source: "Raft §8, Ongaro's thesis §6.3",
     report: "apache/iggy#3753",
@@ -202,12 +204,12 @@ export const duplicates: readonly Mutant[] = [
       { file: "server.ts", find: `    if (number <= known.number)`, replace: `    if (number === known.number)` },
     ],
   },
-  // An append is committed, and its answer is lost. The clerk reaches no leader for five seconds. It opens another
-  // session, and the append is executed again.
+  // An append is committed, and its reply is lost. The clerk reaches no leader for five seconds. It opens another session, and
+  // the append is executed again.
   {
     name: "clerk-leaves-its-session-in-an-outage",
     lab: "3a",
-    sin: "A clerk that finds no leader for five seconds takes its session for lost, and repeats its request in a new one.",
+    sin: "A clerk that finds no leader for five seconds assumes that its session has expired, and retries in a new session.",
     rule: "operation-executed-once",
     source: "Raft §8",
     report: "atomix/copycat#70, atomix/atomix#35",
@@ -236,12 +238,12 @@ const SESSION_MS = 5_000;`,
       },
     ],
   },
-  // An append is committed, and its answer is lost. Sixteen other clerks write before the retry arrives, and it is
-  // executed again.
+  // An append is committed, and its reply is lost. Sixteen other clerks write before the retry arrives, so the append is executed
+  // again.
   {
     name: "full-table-drops-a-waiting-clerk",
     lab: "3a",
-    sin: "A server makes room in its table of 16 clerks by forgetting the one that wrote longest ago, though that one may still retry.",
+    sin: "A server remembers only 16 clerks, and evicts the one that wrote least recently, although that clerk may still retry.",
     rule: "operation-executed-once",
     source: "Raft §8",
     report: "apache/iggy#3934",
@@ -262,12 +264,12 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append, and is cut off from all before its answer arrives. The clerk opens a session at the new
-  // leader S1 and repeats the append in it. The value is appended twice.
+  // S0 commits an append, and is cut off from everyone before its reply arrives. The clerk opens a session at the new leader S1
+  // and repeats the append in it. The value is appended twice.
   {
     name: "a-session-for-each-server",
     lab: "3a",
-    sin: "A clerk has a session for each server, so a repetition is known as one only if it goes to the same server.",
+    sin: "A clerk opens a separate session with each server, so a retry is recognized only if it goes to the same server.",
     rule: "operation-executed-once",
     source: "Raft §8; Ongaro's thesis §6.3",
     report: "buildbuddy-io/buildbuddy#12143",
@@ -303,12 +305,12 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // C0's append is applied, but C0 is cut off before the answer arrives. After six seconds it is back and retries. The value is
-  // there twice.
+  // C0's append is applied, but C0 is cut off before the reply arrives. After six seconds it is back and retries. The value is
+  // appended twice.
   {
     name: "retry-cache-expires-before-the-retry",
     lab: "3a",
-    sin: "A server remembers a write for five seconds, though a clerk may try again later than that.",
+    sin: "A server remembers a write for only five seconds, although a clerk may retry later than that.",
     rule: "operation-executed-once",
     source: "Raft §8",
     report: "apache/ratis#915",
@@ -334,12 +336,12 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 replicates C0's append, hears no acknowledgement, and turns C0 away after 600 ms. S1 leads with that entry, accepts the
-  // append under its new number, and applies both.
+  // S0 replicates C0's append, gets no acknowledgment, and rejects C0's request after 600 ms. S1 becomes leader with that entry,
+  // accepts the append under its new number, and applies both.
   {
     name: "refusal-taken-for-proof-of-no-effect",
     lab: "3a",
-    sin: "A clerk that is turned away sends its write again under a new number.",
+    sin: "A clerk resends a rejected write under a new sequence number.",
     rule: "operation-executed-once",
     source: "Raft §8",
     report: "databendlabs/openraft#2096, tidwall/summitdb#5",
@@ -353,11 +355,11 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append, its answer is lost, and it is cut off. S1 wins and accepts the retry. Both entries are executed.
+  // S0 commits an append, its reply is lost, and it is cut off. S1 wins and accepts the retry. Both entries are executed.
   {
     name: "retry-cache-stays-with-the-proposer",
     lab: "3a",
-    sin: "Only the leader that took a request recognizes its retry.",
+    sin: "Only the leader that accepted a request recognizes its retry.",
     rule: "operation-executed-once",
     source: "Raft §8",
     report: "CurvineIO/curvine#676",
@@ -386,7 +388,7 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // An append is executed, and its answer is lost. The clerk reaches no leader for 6 s. Its retry is executed again.
+  // An append is executed, and its reply is lost. The clerk reaches no leader for 6 s. Its retry is executed again.
   {
     name: "retry-cache-ends-before-the-retries",
     lab: "3a",
@@ -413,12 +415,12 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append, and disconnects before its answer reaches the clerk. The clerk asks the new leader S1, which has
-  // executed the append but kept no note of it. The value is appended twice.
+  // S0 commits an append, and is disconnected before its reply reaches the clerk. The clerk retries at the new leader S1, which
+  // has executed the append but has no record of it. The value is appended twice.
   {
     name: "only-the-asked-server-remembers",
     lab: "3a",
-    sin: "Only the server that took a write from the clerk notes that it was executed.",
+    sin: "Only the server that received a write from the clerk records that it was executed.",
     rule: "operation-executed-once",
     source: "Raft §8",
     report: "CurvineIO/curvine#676",
@@ -431,7 +433,7 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append, S1 and S2 apply it as followers, and the answer to the clerk is lost. S0 disconnects, and the clerk
+  // S0 commits an append, S1 and S2 apply it as followers, and the reply to the clerk is lost. S0 is disconnected, and the clerk
   // asks the new leader S1. It has no record of the append, and executes it again.
   {
     name: "request-ids-cached-by-the-leader-alone",
@@ -449,12 +451,12 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append, all three servers apply it, and the answer gets lost. S0 disconnects, and the clerk asks the new leader
-  // S1. S1 appends the value a second time.
+  // S0 commits an append, all three servers apply it, and the reply is lost. S0 is disconnected, and the clerk asks the new
+  // leader S1. S1 appends the value a second time.
   {
     name: "retry-cache-lives-on-the-leader",
     lab: "3a",
-    sin: "Only the leader notes which writes it has executed, so its successor doesn't recognize a retry.",
+    sin: "Only the leader records which writes it has executed, so its successor doesn't recognize a retry.",
     rule: "operation-executed-once",
     source: "Raft §8",
     report: "CurvineIO/curvine#676",
@@ -467,12 +469,12 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append with S1 and S2, and the answer gets lost. The clerk is cut off for more than a minute. When it retries,
-  // no server remembers it, and the value is appended twice.
+  // S0 commits an append with S1 and S2, and the reply is lost. The clerk is cut off for more than a minute. When it retries, no
+  // server remembers it, and the value is appended twice.
   {
     name: "cached-answer-expires-before-the-retry",
     lab: "3a",
-    sin: "A server forgets a cached answer after a minute, although its clerk may still ask again.",
+    sin: "A server forgets a cached reply after a minute, although the clerk may still retry.",
     rule: "operation-executed-once",
     source: "Raft §8",
     report: "apache/ratis#915",
@@ -506,12 +508,12 @@ const CACHE_EXPIRY_MS = 60_000;
       },
     ],
   },
-  // S0 gets an append to S1, loses its leadership before the commit, and sends the clerk away. S1 is elected and
-  // commits the entry. The clerk asks S1 with a new number, and the value is appended twice.
+  // S0 replicates an append to S1, loses leadership before the commit, and rejects the clerk's request. S1 is elected and commits
+  // the entry. The clerk retries at S1 with a new number, and the value is appended twice.
   {
     name: "sent-away-so-numbered-anew",
     lab: "3a",
-    sin: "A clerk takes a server's no as proof that its write had no effect, and sends it again under a new number.",
+    sin: "A clerk assumes that a rejected write had no effect, and resends it under a new sequence number.",
     rule: "operation-executed-once",
     source: "Raft §8",
     report: "databendlabs/openraft#2096",
@@ -524,13 +526,12 @@ const CACHE_EXPIRY_MS = 60_000;
       },
     ],
   },
-  // S0 copies an append to S1, is cut off from both followers before it hears back, and tells the clerk that it has
-  // failed. S1 is elected with the entry in its log. The clerk asks S1 under a new number, and the append happens
-  // twice.
+  // S0 copies an append to S1, is cut off from both followers before they reply, and reports a failure to the clerk. S1 is
+  // elected with the entry in its log. The clerk retries at S1 under a new number, and the value is appended twice.
   {
     name: "refusal-taken-for-not-executed",
     lab: "3a",
-    sin: "A clerk takes a server's refusal as proof that its write had no effect, and tries again under a new number.",
+    sin: "A clerk assumes that a rejected write wasn't executed, and retries it under a new serial number.",
     rule: "operation-executed-once",
     source: "Raft §8",
     report: "vesoft-inc/nebula#3880",
@@ -549,7 +550,7 @@ const CACHE_EXPIRY_MS = 60_000;
   {
     name: "only-the-leader-notes-request-numbers",
     lab: "3a",
-    sin: "Only the server that leads when a write is applied remembers its number.",
+    sin: "A server records a write's sequence number only if it is the leader when it applies the write.",
     rule: "operation-executed-once",
     source: "Raft §8",
     report: "CurvineIO/curvine#676",
@@ -562,12 +563,12 @@ const CACHE_EXPIRY_MS = 60_000;
       },
     ],
   },
-  // S0 commits an append, the answer is lost, and the clerk is cut off for more than a minute. S0, S1 and S2 forget it. The clerk
+  // S0 commits an append, the reply is lost, and the clerk is cut off for more than a minute. S0, S1 and S2 forget it. The clerk
   // comes back and retries, and the value is appended twice.
   {
     name: "retry-cache-expires-before-the-clerk",
     lab: "3a",
-    sin: "A server forgets a clerk's last write after a minute, although the clerk may still repeat it.",
+    sin: "A server forgets a clerk's last write after a minute, although the clerk may still retry it.",
     rule: "operation-executed-once",
     source: "Raft §8",
     report: "apache/ratis#915",

@@ -99,14 +99,12 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // S0 commits an entry with S1 while S2 is away, and crashes. S2 starts an election. Its request reaches S1 twice, and S1
+  // S0 commits an entry with S1 while S2 is unreachable, and crashes. S2 starts an election. Its request reaches S1 twice, and S1
   // rejects the first copy but grants the second. S2 leads without the entry.
   {
     name: "who-asks-first-is-noted-as-the-vote",
     lab: "2b",
-    sin:
-      "A server records a term's first candidate as its vote even when it refuses. That candidate then gets the vote " +
-      "on a retry.",
+    sin: "A server sets votedFor to a term's first candidate even when it denies the vote, so it grants that candidate's retry.",
     rule: "vote-for-up-to-date-logs",
     source: "Raft §5.4.1, Figure 2 (RequestVote 2)",
     report: "databendlabs/openraft#1220",
@@ -129,12 +127,12 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off with 3 entries. S0 and S1 commit up to 10, and S1 takes a snapshot at 10. S0 disconnects, S2 comes back and
+  // S2 is cut off with 3 entries. S0 and S1 commit up to 10, and S1 takes a snapshot at 10. S0 is disconnected, S2 comes back and
   // asks first. S1 elects it, and S2 leads without the committed entries 4 to 10.
   {
     name: "voter-with-compacted-log-has-term-zero",
     lab: "2d",
-    sin: "A voter whose whole log is in its snapshot takes 0 for the term of its last entry.",
+    sin: "A voter whose whole log is in its snapshot uses 0 as its last log term.",
     rule: "vote-for-up-to-date-logs",
     source: "Raft §5.4.1, §7",
     report: "eBay/NuRaft#668",
@@ -147,12 +145,12 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // All commit 10 entries and take a snapshot at 10. The leader S0 disconnects. S1 and S2 each name last term 0, and refuse each
-  // other forever.
+  // All servers commit 10 entries and take a snapshot at index 10. The leader S0 is disconnected. S1 and S2 both send a
+  // lastLogTerm of 0, and reject each other forever.
   {
     name: "candidate-with-compacted-log-tells-term-zero",
     lab: "2d",
-    sin: "A candidate whose whole log is in its snapshot names 0 as its last term, though as a voter it knows the right one.",
+    sin: "A candidate whose whole log is in its snapshot sends 0 as its last log term, although as a voter it uses the real one.",
     rule: "request-vote-tells-the-own-log",
     source: "Raft §5.4.1, §7",
     report: "RedisLabs/raft#2, RedisLabs/raft#14",
@@ -164,8 +162,7 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // All three servers take a snapshot at their last entry. The leader is cut off. The other two refuse each other
-  // forever.
+  // All three servers take a snapshot at their last entry. The leader is cut off. The other two reject each other forever.
   {
     name: "emptied-log-canvasses-with-term-zero",
     lab: "2d",
@@ -182,12 +179,12 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off with 3 entries. The log of S1 ends with a snapshot at 10. S0 is cut off, and S2 returns and times
-  // out first. S1 elects it, and it gives out index 4 again.
+  // S2 is cut off with 3 entries. S1's log ends with a snapshot at index 10. S0 is cut off, and S2 returns and times out first.
+  // S1 elects S2, which assigns index 4 to a new command.
   {
     name: "voter-with-a-bare-snapshot-compares-zero",
     lab: "2d",
-    sin: "A voter whose snapshot covers its whole log takes its last term to be 0.",
+    sin: "A voter whose snapshot covers its whole log uses 0 as its last log term.",
     rule: "vote-for-up-to-date-logs",
     source: "Raft §5.4.1, §7",
     report: "eBay/NuRaft#668",
@@ -199,11 +196,11 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // All logs end with a snapshot at 10, and the leader is cut off. The other two refuse each other forever.
+  // All logs end with a snapshot at 10, and the leader is cut off. The other two reject each other forever.
   {
     name: "candidate-with-a-bare-snapshot-claims-zero",
     lab: "2d",
-    sin: "A candidate whose snapshot covers its whole log names 0 as its last term.",
+    sin: "A candidate whose snapshot covers its whole log sends 0 as its last log term.",
     rule: "request-vote-tells-the-own-log",
     source: "Raft §5.4.1, §7",
     report: "RedisLabs/raft#2",
@@ -215,12 +212,12 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off after index 3, while S0 and S1 commit up to index 10 and S1 takes a snapshot of its whole log. S0 disconnects
-  // and S2 comes back. S1 votes for S2, which gives index 4 to another command.
+  // S2 is cut off after index 3, while S0 and S1 commit up to index 10 and S1 takes a snapshot of its whole log. S0 is
+  // disconnected and S2 comes back. S1 votes for S2, which gives index 4 to another command.
   {
     name: "voter-with-emptied-log-has-term-zero",
     lab: "2d",
-    sin: "When a snapshot has emptied its log, it compares candidates with a last term of 0.",
+    sin: "After a snapshot empties its log, a voter uses 0 as its last log term.",
     rule: "vote-for-up-to-date-logs",
     source: "Raft §5.4.1, §7",
     report: "eBay/NuRaft#668",
@@ -233,12 +230,12 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off at index 5, and S0 and S1 commit up to 10, where S1 makes a snapshot that leaves its log empty. S0 disconnects
-  // and S2 comes back. S1 votes for S2, which gives index 6 to another command.
+  // S2 is cut off at index 5, and S0 and S1 commit up to 10, where S1 takes a snapshot that leaves its log empty. S0 is
+  // disconnected and S2 comes back. S1 votes for S2, which gives index 6 to another command.
   {
     name: "voter-with-empty-log-has-term-zero",
     lab: "2d",
-    sin: "A voter whose entries are all in its snapshot takes 0 for its last term.",
+    sin: "A voter whose entries are all in its snapshot uses 0 as its last log term.",
     rule: "vote-for-up-to-date-logs",
     source: "Raft §5.4.1, §7",
     report: "eBay/NuRaft#668",
@@ -247,12 +244,12 @@ export const electionRestriction: readonly Mutant[] = [
       { find: `const ownTerm = this.log.lastTerm;`, replace: `const ownTerm = this.log.entries.at(-1)?.term ?? 0;` },
     ],
   },
-  // S0 and S1 commit ten entries, of which S2 has only three, and S1 takes a snapshot of all ten. S0 disconnects. S1 votes for
-  // S2, which puts a new command at index 4.
+  // S0 and S1 commit ten entries, of which S2 has only three, and S1 takes a snapshot of all ten. S0 is disconnected. S1 votes
+  // for S2, which puts a new command at index 4.
   {
     name: "empty-log-store-votes-for-anyone",
     lab: "2d",
-    sin: "A voter whose whole log is in its snapshot takes its last term to be zero.",
+    sin: "A voter whose whole log is in its snapshot uses 0 as its last log term.",
     rule: "vote-for-up-to-date-logs",
     source: "Raft §5.4.1",
     report: "eBay/NuRaft#668",
@@ -267,12 +264,12 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // S2 wins S1's pre-vote, and just then S0 reaches S1 again and commits an entry with it. S2's request is delivered
-  // twice to S1, which refuses the first and grants the second. S2 leads without the committed entry.
+  // S2 wins S1's pre-vote, and just then S0 reaches S1 again and commits an entry with it. S2's request is delivered twice to S1,
+  // which rejects the first and grants the second. S2 leads without the committed entry.
   {
     name: "ids-who-asks-first-is-noted-as-the-vote",
     lab: "2b",
-    sin: "A server records a term's first candidate as its vote even when it refuses, and grants that candidate's retry.",
+    sin: "A server sets votedFor to a term's first candidate even when it denies the vote, so it grants that candidate's retry.",
     rule: "vote-for-up-to-date-logs",
     source: "Raft §5.4.1",
     folder: "variants/message-ids",

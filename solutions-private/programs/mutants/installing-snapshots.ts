@@ -41,7 +41,9 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "conflicting-entries-after-the-snapshot-kept",
     lab: "2d",
-    sin: "Entries after the snapshot are kept although the one at its index is of another term.",
+    sin:
+      "A follower keeps the entries after an installed snapshot even if its entry at the snapshot's index has a " +
+      "different term.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13 (7: discard the entire log)",
     indistinguishable:
@@ -123,7 +125,7 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-in-flight-forgets-newer-entries",
     lab: "2d",
-    sin: "A late snapshot whose last entry is already applied makes a follower discard the entries after it.",
+    sin: "A late snapshot whose last entry is already committed makes a follower discard its uncommitted entries.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13 (Receiver implementation 6)",
     changes: [
@@ -154,7 +156,7 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-empties-the-log",
     lab: "2d",
-    sin: "An installed snapshot removes the whole log, also entries after it that were acknowledged.",
+    sin: "Installing a snapshot discards the whole log, including later entries that the follower has acknowledged.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13 (6)",
     report: "camunda/camunda#6092, etcd-io/etcd#1763",
@@ -170,7 +172,9 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "old-save-overwrites-a-snapshot",
     lab: "2d",
-    sin: "A save in the background that began before a snapshot ends after it, and puts the covered entries back into the state.",
+    sin:
+      "A background save that started before a snapshot finishes after it, and puts the covered entries back into the " +
+      "saved state.",
     rule: "snapshot-saved-with-its-state",
     source: "Raft §7",
     report: "hashicorp/raft#248",
@@ -185,7 +189,7 @@ export const installingSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-of-what-is-applied-already",
     lab: "2d",
-    sin: "A follower installs every snapshot that is newer than its own, also one that is older than what it has applied.",
+    sin: "A follower installs any snapshot that is newer than its own, even if it has already applied later entries.",
     rule: "old-snapshots-ignored",
     source: "Raft §7, Figure 13",
     report: "eBay/NuRaft#407",
@@ -217,9 +221,9 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, is cut off, and starts twenty entries that nobody gets. S1 leads, and its snapshot covers ten others. S2
-  // crashes, and S0 returns. It ignores the snapshot and says that it has it. It refuses every entry after it, and
-  // nothing is committed.
+  // S0 leads, is cut off, and starts twenty entries that no follower receives. S1 leads, and its snapshot covers ten other
+  // entries. S2 crashes, and S0 returns. S0 ignores the snapshot but acknowledges it, and then rejects every later entry. Nothing
+  // is committed.
   {
     name: "snapshot-ignored-by-a-longer-log",
     lab: "2d",
@@ -235,12 +239,13 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 gets the first of two pieces, and restarts before the second arrives. It installs the second piece as the whole
-  // snapshot.
+  // S2 gets the first of two chunks, and restarts before the second arrives. It installs the second chunk as the whole snapshot.
   {
     name: "snapshot-begins-with-any-piece",
     lab: "2d",
-    sin: "A follower begins a snapshot with whichever piece comes first, and takes it for whole when the last one comes.",
+    sin:
+      "A follower starts a snapshot with whichever chunk arrives first, and treats it as complete when the last chunk " +
+      "arrives.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13 (6, 7)",
     report: "camunda/camunda#4346",
@@ -267,12 +272,12 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 gets one of two pieces, and is cut off. Later it gets a whole snapshot in a new term, and installs it with the
-  // old piece in front.
+  // S2 gets one of two chunks, and is cut off. Later it gets a whole snapshot in a new term, and installs it with the old chunk
+  // in front.
   {
     name: "new-transfer-writes-after-the-leftover",
     lab: "2d",
-    sin: "A follower writes a new snapshot after the remains of a transfer that was broken off.",
+    sin: "A follower appends a new snapshot to the leftover chunks of an interrupted transfer.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13 (6, 7)",
     report: "deventlab/d-engine#368",
@@ -295,12 +300,13 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // A delayed message lets S1 apply entry 10, and it begins a snapshot. Within 10 ms it installs S0's snapshot at 30.
-  // Then it saves the one at 10, with a log that begins after 30. It restarts, and applies entry 31 after 10.
+  // A delayed message lets S1 apply entry 10, and S1 starts to write a snapshot. Within 10 ms, it installs S0's snapshot at index
+  // 30. Then it saves its own snapshot at 10, with a log that starts after 30. It restarts, and applies entry 31 right after
+  // entry 10.
   {
     name: "own-snapshot-lands-after-the-installed-one",
     lab: "3b",
-    sin: "A server writes its own snapshot in the background, and puts it in the place of a newer one that was installed meanwhile.",
+    sin: "A server writes its own snapshot in the background, and overwrites a newer one that it has installed in the meantime.",
     rule: "old-snapshots-ignored",
     source: "Raft §7",
     report: "hashicorp/raft#248",
@@ -331,11 +337,11 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // The reply to the second chunk is lost, and S0 sends it again. S2 delivers a snapshot whose middle is there twice.
+  // The reply to the second chunk is lost, and S0 resends the chunk. S2 delivers a snapshot that contains it twice.
   {
     name: "chunks-joined-as-they-arrive",
     lab: "2d",
-    sin: "A follower adds each chunk to the end, whatever its offset.",
+    sin: "A follower appends each snapshot chunk as it arrives, ignoring its offset.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13",
     report: "mxsm/rocketmq-rust#4992",
@@ -348,12 +354,12 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 has two chunks of S0's snapshot at 10, and is cut off. Later S1 leads, and sends its snapshot at 20, which begins
+  // S2 has two chunks of S0's snapshot at 10, and is cut off. Later S1 leads, and sends its snapshot at 20, which starts
   // differently. S2 asks for the rest only, and delivers a mix of the two.
   {
     name: "transfer-resumes-on-another-snapshot",
     lab: "2d",
-    sin: "A follower takes the chunks of a new snapshot for the rest of an unfinished one.",
+    sin: "A follower treats the chunks of a new snapshot as the rest of an unfinished one.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13",
     report: "camunda/camunda#8381",
@@ -369,7 +375,7 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off, and accepts 15 commands. S1 commits 12 others, and takes a snapshot at 10. S0 comes back, refuses every chunk,
+  // S0 is cut off, and accepts 15 commands. S1 commits 12 others, and takes a snapshot at 10. S0 comes back, rejects every chunk,
   // and never catches up.
   {
     name: "long-stale-log-turns-chunks-away",
@@ -387,12 +393,12 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off as leader and accepts 30 commands. S1 commits 12 others and cuts its log at 10. S0 returns, accepts no piece,
+  // S0 is cut off as leader and accepts 30 commands. S1 commits 12 others and cuts its log at 10. S0 returns, accepts no chunk,
   // and never catches up.
   {
     name: "long-log-takes-no-pieces",
     lab: "2d",
-    sin: "A follower refuses a snapshot that doesn't reach beyond its log, whatever the log holds.",
+    sin: "A follower rejects a snapshot that doesn't extend past its log, even if the log conflicts with it.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13",
     report: "RedisLabs/raft#49",
@@ -404,12 +410,12 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 has 30 uncommitted entries of term 1, and installs a snapshot at 10 of term 2. It still finds term 1 at 10, and
-  // refuses entries 11 and 12 again and again.
+  // S0 has 30 uncommitted entries of term 1, and installs a snapshot at 10 of term 2. It still finds term 1 at 10, and rejects
+  // entries 11 and 12 repeatedly.
   {
     name: "stale-entry-shadows-the-snapshot",
     lab: "2d",
-    sin: "A follower keeps a conflicting log under a snapshot, and goes by that log's term at the snapshot's index.",
+    sin: "After installing a snapshot, a follower keeps its conflicting log, and uses that log's term at the snapshot's index.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13",
     report: "hashicorp/raft#697",
@@ -421,12 +427,12 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // The answer to the first of four pieces is lost. S2 appends the retry too, and S0 continues with the third. S2 installs a
-  // snapshot with the first piece in place of the second.
+  // The reply to the first of four chunks is lost. S2 appends the retry too, and S0 continues with the third. S2 installs a
+  // snapshot with the first chunk in place of the second.
   {
     name: "pieces-are-glued-in-order-of-arrival",
     lab: "2d",
-    sin: "A follower appends a piece without a look at its offset.",
+    sin: "A follower appends a snapshot chunk without checking its offset.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13",
     report: "mxsm/rocketmq-rust#4992",
@@ -439,12 +445,12 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 has two pieces of the snapshot at 10 when S0 is cut off. S1 wins and offers its snapshot at 20. S2 names the
-  // offset that it has reached, gets the rest, and installs a mix of both.
+  // S2 has two chunks of the snapshot at index 10 when S0 is cut off. S1 is elected and sends its snapshot at index 20. S2
+  // replies with its current offset, receives the rest, and installs a mix of both snapshots.
   {
     name: "new-transfer-continues-the-old-buffer",
     lab: "2d",
-    sin: "A follower appends the pieces of one snapshot to those of another.",
+    sin: "A follower appends the chunks of one snapshot to those of another.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13",
     report: "camunda/camunda#8381",
@@ -456,13 +462,15 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 sends S2 the entries up to 12 in a message that is delayed, is refused on its next heartbeat, commits up to 10 with S1,
-  // and sends S2 a snapshot at 10. The entries arrive first, so S0 commits 11 and 12 with S2 alone, and then the snapshot wipes
-  // them there. S0 disconnects, and S1 and S2 commit other commands at 11 and 12.
+  // S0's message with the entries up to 12 is delayed on its way to S2, so S2 rejects the next heartbeat. S0 commits up to 10
+  // with S1, and sends S2 a snapshot at 10. The entries arrive first, so S0 commits 11 and 12 with only S2. Then the snapshot
+  // erases them from S2. S0 is disconnected, and S1 and S2 commit other commands at 11 and 12.
   {
     name: "last-chunk-wipes-confirmed-entries",
     lab: "2d",
-    sin: "A follower that installs a snapshot drops its whole log, even later entries that fit and that it has confirmed.",
+    sin:
+      "A follower that installs a snapshot discards its whole log, even later entries that match and that it has " +
+      "acknowledged.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13 (6)",
     report: "etcd-io/etcd#1763",
@@ -475,9 +483,9 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 accepts many commands while it is cut off, and S1 and S2 commit others and make a snapshot that ends inside that tail. S0
-  // installs it, but keeps the term of its own entry at that index. It refuses the entries that follow, and stays behind as long
-  // as the leader makes no new snapshot.
+  // S0 accepts many commands while it is cut off, and S1 and S2 commit others and take a snapshot that ends inside that tail. S0
+  // installs it, but keeps the term of its own entry at that index. It rejects the entries that follow, and stays behind until
+  // the leader takes a new snapshot.
   {
     name: "conflicting-entry-outlives-install",
     lab: "2d",
@@ -493,13 +501,13 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // Entries up to 25 are slow on their way to S1, so the leader S0 sends its snapshot of 20, which is slower still. S1 confirms
-  // 25, which S0 commits without S2, and then installs the snapshot and drops 21 to 25. S0 disconnects, and S1 and S2 commit
-  // other commands there.
+  // The entries up to 25 are delayed on their way to S1, so the leader S0 sends its snapshot at 20, which is delayed even longer.
+  // S1 acknowledges 25, and S0 commits it without S2. Then S1 installs the snapshot and drops 21 to 25. S0 is disconnected, and
+  // S1 and S2 commit other commands at those indices.
   {
     name: "install-cuts-the-matching-tail",
     lab: "2d",
-    sin: "A follower that installs a snapshot drops the entries after it, even if they fit it.",
+    sin: "A follower that installs a snapshot discards the entries after it, even if its log matches the snapshot.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13",
     report: "camunda/camunda#6092",
@@ -512,13 +520,13 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // A batch with entries 1 to 15 is slow on its way to S1, so S0, which has committed ten with S2, sends a snapshot of those. The
-  // batch arrives first, S0 commits 15 on its acknowledgement, and then the snapshot wipes 11 to 15 from S1. S0 disconnects, and
-  // S1 and S2 commit other commands there.
+  // A batch with entries 1 to 15 is delayed on its way to S1. S0 has committed ten of them with S2, and sends S1 a snapshot of
+  // those. The batch arrives first, and S0 commits 15 on S1's acknowledgment. Then the snapshot erases 11 to 15 from S1. S0 is
+  // disconnected, and S1 and S2 commit other commands at those indices.
   {
     name: "install-resets-the-whole-log",
     lab: "2d",
-    sin: "A follower that installs a snapshot drops the entries after it, even if they fit.",
+    sin: "A follower that installs a snapshot discards the entries after it, even if its log matches the snapshot.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7",
     report: "camunda/camunda#6092",
@@ -534,12 +542,14 @@ export const installingSnapshots: readonly Mutant[] = [
     ],
   },
   // S0 leads, is cut off and accepts commands up to index 15, while S1 and S2 commit others up to index 12 and take a snapshot at
-  // 10. S0 comes back and installs the snapshot, but keeps its own term for index 10. It refuses every AppendEntries after it,
+  // 10. S0 comes back and installs the snapshot, but keeps its own term for index 10. It rejects every AppendEntries after it,
   // and never applies 11 and 12.
   {
     name: "conflicting-entry-survives-under-the-snapshot",
     lab: "2d",
-    sin: "It installs a snapshot without checking its own entry at the snapshot's last index, so that entry's term and the entries after it stay.",
+    sin:
+      "A follower ignores a conflict at an installed snapshot's last index, and keeps its own term there and the later " +
+      "entries.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13 (6, 7)",
     report: "hashicorp/raft#704",
@@ -559,12 +569,12 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 installs a snapshot from S0, and the reply to the last piece is lost. S0 sends the snapshot again and again,
-  // and S2 never confirms it. S2 gets no more entries.
+  // S2 installs a snapshot from S0, and the reply to the last chunk is lost. S0 sends the snapshot repeatedly, and S2 never
+  // confirms it. S2 gets no more entries.
   {
     name: "covered-snapshot-never-confirmed",
     lab: "2d",
-    sin: "A follower that already has all that a snapshot covers does not say so, and replication to it stops.",
+    sin: "A follower doesn't acknowledge a snapshot whose entries it has already committed, so replication to it stalls.",
     rule: "old-snapshots-ignored",
     source: "Raft §7, Figure 13",
     report: "rabbitmq/ra#508",
@@ -576,8 +586,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 accepts many commands while it is cut off, and S1 commits others and makes a snapshot that ends among them. S0 installs
-  // it, but refuses every request that follows the snapshot. With S2 away, nothing is committed anymore.
+  // S0 accepts many commands while it is cut off. S1 commits others, and takes a snapshot that ends inside S0's stale tail. S0
+  // installs it, but rejects every later AppendEntries. With S2 unreachable, nothing more is committed.
   {
     name: "snapshot-edge-keeps-the-stale-term",
     lab: "2d",
@@ -596,25 +606,27 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 confirms two pieces of a snapshot from S0, crashes and restarts. The last piece arrives. S2 delivers it as the whole
+  // S2 confirms two chunks of a snapshot from S0, crashes and restarts. The last chunk arrives. S2 delivers it as the whole
   // snapshot.
   {
     name: "pieces-accepted-across-a-gap",
     lab: "2d",
-    sin: "A follower takes a piece although earlier ones are missing, and installs as soon as one is marked as the last.",
+    sin:
+      "A follower accepts a snapshot chunk although earlier ones are missing, and installs the snapshot when the last " +
+      "one arrives.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13",
     report: "camunda/camunda#4346",
     folder: "variants/signals",
     changes: [{ find: `piece.offset !== incoming.data.length`, replace: `piece.offset < incoming.data.length` }],
   },
-  // S0's batch up to index 12 is delayed on its way to S1, and after a refused heartbeat S0 sends its new snapshot up to 10. The
-  // batch arrives first, and S0 commits 12 on S1's acknowledgement. The snapshot then removes 11 and 12 from S1, and S1 and S2
+  // S0's batch up to index 12 is delayed on its way to S1, and after a rejected heartbeat S0 sends its new snapshot up to 10. The
+  // batch arrives first, and S0 commits 12 on S1's acknowledgment. The snapshot then removes 11 and 12 from S1, and S1 and S2
   // elect a leader without them.
   {
     name: "actor-snapshot-empties-the-log",
     lab: "2d",
-    sin: "An installed snapshot removes the whole log, also acknowledged entries that follow it.",
+    sin: "Installing a snapshot discards the whole log, including later entries that the follower has acknowledged.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13",
     folder: "variants/actor",
@@ -626,13 +638,13 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // A batch up to index 12 is slow on its way to S1, so S0, which has committed 10 with S2, steps back and sends its
-  // snapshot at 10. The batch arrives first and S0 commits 12 with it; then the snapshot empties the log of S1. With
-  // S0 cut off, S1 and S2 elect a leader without 11 and 12.
+  // A batch up to index 12 is delayed on its way to S1. S0 has committed 10 with S2, so it backs up and sends S1 its snapshot at
+  // 10. The batch arrives first, and S0 commits 12. Then the snapshot empties S1's log. With S0 cut off, S1 and S2 elect a leader
+  // without 11 and 12.
   {
     name: "roles-snapshot-empties-the-log",
     lab: "2d",
-    sin: "An installed snapshot removes the whole log, also acknowledged entries after it.",
+    sin: "Installing a snapshot discards the whole log, including later entries that the follower has acknowledged.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft §7, Figure 13",
     folder: "variants/role-objects",
@@ -644,12 +656,12 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S1 gets an entry, and its service makes a snapshot before the save ends. The save puts the old log beside the new snapshot.
-  // S1 restarts, and applies enretries that the snapshot covers.
+  // S1 receives an entry, and its service takes a snapshot before the save finishes. The save stores the old log with the new
+  // snapshot. S1 restarts, and applies entries that the snapshot covers.
   {
     name: "flusher-old-save-overwrites-a-snapshot",
     lab: "2d",
-    sin: "A background save that began before a snapshot ends after it, and writes the log as it was before.",
+    sin: "A background save that started before a snapshot finishes after it, and writes the old, untrimmed log.",
     rule: "snapshot-saved-with-its-state",
     source: "Raft §7",
     folder: "variants/flusher",
@@ -665,13 +677,12 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0's batch up to entry 12 for S2 is delayed, and S0 begins to send its snapshot up to 10. The batch arrives, S2
-  // acknowledges 12, and then the delayed last piece removes 11 and 12. S0 counts copies that are gone, and never
-  // sends them again.
+  // S0's batch up to entry 12 for S2 is delayed, and S0 starts to send its snapshot up to 10. The batch arrives, S2 acknowledges
+  // 12, and then the delayed last chunk removes 11 and 12. S0 counts copies that are gone, and never sends them again.
   {
     name: "flusher-snapshot-empties-the-log",
     lab: "2d",
-    sin: "An installed snapshot removes the whole log, also acknowledged entries after it.",
+    sin: "Installing a snapshot discards the whole log, including later entries that the follower has acknowledged.",
     rule: "snapshot-replaces-its-prefix",
     source: "Raft Figure 13",
     folder: "variants/flusher",

@@ -73,7 +73,7 @@ export const matchIndex: readonly Mutant[] = [
   {
     name: "acknowledges-its-whole-log",
     lab: "2b",
-    sin: "A follower acknowledges up to the end of its own log, also what the leader hasn't sent and doesn't have.",
+    sin: "A follower acknowledges its whole saved log, including entries that the leader hasn't sent and doesn't have.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3, Figure 2",
     report: "microsoft/CCF#6016, adjoint-io/raft#86",
@@ -83,7 +83,7 @@ export const matchIndex: readonly Mutant[] = [
   {
     name: "refusal-counts-as-a-match",
     lab: "2b",
-    sin: "A follower that refuses says where its log ends, and the leader takes all of it for its own.",
+    sin: "When a rejection reports where the follower's log ends, the leader assumes that the log matches up to there.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3",
     report: "microsoft/CCF#5326, microsoft/CCF#3723",
@@ -99,7 +99,7 @@ export const matchIndex: readonly Mutant[] = [
   {
     name: "shared-with-the-leader-before",
     lab: "2b",
-    sin: "A follower remembers how much of its log it shares with its leader, and still believes it of the next leader.",
+    sin: "A follower tracks how much of its log matches the leader's, and doesn't reset that when the leader changes.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3, Figure 2",
     folder: "variants/background-saves",
@@ -108,7 +108,7 @@ export const matchIndex: readonly Mutant[] = [
   {
     name: "match-is-the-log-at-the-answer",
     lab: "2b",
-    sin: "When a follower replies, it counts as having the leader's whole current log.",
+    sin: "After a successful reply, the leader assumes that the follower has its whole current log.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3",
     report: "adjoint-io/raft#86",
@@ -152,14 +152,14 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S2 returns and gets the first pieces of S0's snapshot. S0 crashes, and S1 becomes leader. S2 acknowledges all entries without
+  // S2 returns and gets the first chunks of S0's snapshot. S0 crashes, and S1 becomes leader. S2 acknowledges all entries without
   // storing them. S1 commits them and crashes. S0 returns and continues with S2, without those entries.
   {
     name: "half-a-snapshot-confirms-entries",
     lab: "2d",
     sin:
-      "A follower with part of a snapshot acknowledges all entries and waits for the rest, even after the sender is " +
-      "gone.",
+      "A follower with a partial snapshot acknowledges entries without storing them, even after the snapshot's sender " +
+      "is gone.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3, §7",
     report: "vesoft-inc/nebula#795",
@@ -174,12 +174,12 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 gets entries 2 to 5 to S1 alone. S2 leads and replaces them everywhere with one entry. S0 leads
-  // again, gets a new entry 3 to S2 alone, counts S1 and applies it. S1, S3 and S4 commit another entry 3.
+  // Five servers. S0 replicates entries 2 to 5 only to S1. S2 leads and replaces them everywhere with one entry. S0 leads again,
+  // and replicates a new entry 3 only to S2. It also counts S1, and applies the entry. S1, S3 and S4 commit another entry 3.
   {
     name: "match-of-the-earlier-reign-counts",
     lab: "2b",
-    sin: "A server that leads again keeps what followers had acknowledged in its earlier term, though those entries were cut off since.",
+    sin: "A reelected leader keeps the matchIndex values from its earlier term, although those entries have since been deleted.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3, Figure 2 (State)",
     report: "atomix/copycat#29",
@@ -192,12 +192,14 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S3 and S4 elect S2 in term 2. S1 begins to save entry 2 of S0, hears S2 within 6 ms, and tells it
-  // that it has entry 2. S2 gets its own entry 2 to S3 alone and applies it. S0, S1 and S4 commit the other one.
+  // Five servers. S3 and S4 elect S2 in term 2. S1 starts to save S0's entry 2, hears from S2 within 6 ms, and acknowledges entry
+  // 2 to S2. S2 replicates its own entry 2 only to S3, and applies it. S0, S1 and S4 commit the other one.
   {
     name: "old-save-acknowledged-to-the-new-leader",
     lab: "2b",
-    sin: "When a save ends, a follower acknowledges its entries to whoever leads by then, though they came from the leader before.",
+    sin:
+      "When a save finishes, a follower acknowledges the entries to the current leader, even if they came from the " +
+      "previous one.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3; Ongaro's thesis §10.2.1",
     report: "canonical/raft#351",
@@ -206,7 +208,7 @@ export const matchIndex: readonly Mutant[] = [
       {
         find: `interface Saving {`,
         replace: `interface Saving {
-  /** The term in which a follower began it. */
+  /** The term in which the save started, if this server was a follower then. */
   followedIn: number | undefined;`,
       },
       {
@@ -222,12 +224,12 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S0 sends S1 its snapshot at 20, and the last piece is lost. S2 disconnects. S1 refuses entry 21 again and again, but S0 never
-  // steps back below 20. Nothing is committed.
+  // S0 sends S1 its snapshot at 20, and the last chunk is lost. S2 is disconnected. S1 keeps rejecting entry 21, but S0 never
+  // backs up below 20. Nothing is committed.
   {
     name: "sent-last-piece-counts-as-installed",
     lab: "2d",
-    sin: "A leader counts a snapshot as installed once its last piece has gone out, whether or not the follower confirms it.",
+    sin: "A leader counts a snapshot as installed once it has sent the last chunk, even if the follower never replies.",
     rule: "match-index-is-acknowledged",
     source: "Raft §7, Figure 13",
     report: "deventlab/d-engine#308",
@@ -240,12 +242,12 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 sends entries 1 to 3 to S1 alone. S2 leads term 2, and commits another entry 1 on all but S1. S0
-  // leads term 3, and S1 comes back. A heartbeat tells it to commit entry 1, and it applies the old one.
+  // Five servers. S0 sends entries 1 to 3 to only S1. S2 leads term 2, and commits another entry 1 on all but S1. S0 leads term
+  // 3, and S1 comes back. A heartbeat tells it to commit entry 1, and it applies the old one.
   {
     name: "progress-outlives-the-cut-of-the-own-log",
     lab: "2b",
-    sin: "A server that leads again keeps the match indices of its earlier term.",
+    sin: "A reelected leader keeps the matchIndex values from its earlier term.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3, Figure 2",
     report: "vesoft-inc/nebula#2316",
@@ -263,13 +265,13 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S2 installs the leader S0's snapshot of 20, and its answer is slow. S0 meanwhile sends a snapshot of 30, which is lost, and
-  // mistakes the late answer for that one. It then ignores S2's refusals at 30, and S2 stays behind as long as S0 makes no new
+  // S2 installs the leader S0's snapshot at 20, and its reply is delayed. Meanwhile, S0 sends a snapshot at 30, which is lost,
+  // and it counts the late reply for that one. It then ignores S2's rejections at 30, and S2 stays behind until S0 takes a new
   // snapshot.
   {
     name: "old-install-credited-to-new-transfer",
     lab: "2d",
-    sin: "A leader credits a follower with the snapshot that it is sending now, and not with the one that the answer is about.",
+    sin: "A leader credits a follower with the snapshot that it is currently sending, instead of the one that the reply is for.",
     rule: "match-index-is-acknowledged",
     source: "Raft §7",
     report: "ClickHouse/NuRaft#121",
@@ -281,12 +283,12 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S0 sends entries 1 and 2 in two batches, and only the first reaches S1. Its acknowledgement makes S0 apply both.
-  // S0 is cut off, and S1 and S2 commit another entry 2.
+  // S0 sends entries 1 and 2 in two batches, and only the first reaches S1. Its acknowledgment makes S0 apply both. S0 is cut
+  // off, and S1 and S2 commit another entry 2.
   {
     name: "ack-confirms-the-whole-pipeline",
     lab: "2b",
-    sin: "On success the leader sets matchIndex to nextIndex minus one, which includes batches that are still on their way.",
+    sin: "After a success, the leader sets matchIndex to nextIndex minus one, which includes batches that are still in flight.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3",
     report: "adjoint-io/raft#130",
@@ -295,12 +297,12 @@ export const matchIndex: readonly Mutant[] = [
       { find: `this.acknowledge(prevLogIndex + entries.length)`, replace: `this.acknowledge(this.nextIndex - 1)` },
     ],
   },
-  // Five servers. The leader S0 gets entries 2 to 5 to S1 alone, and the next leader cuts both logs back. S0 leads again and
-  // sends a new entry 3 to S2 alone. It counts S1 too and commits, and the other three replace the entry.
+  // Five servers. The leader S0 replicates entries 2 to 5 only to S1, and the next leader truncates both logs. S0 leads again,
+  // and sends a new entry 3 only to S2. It also counts S1 and commits, and the other three servers replace the entry.
   {
     name: "second-reign-inherits-match-index",
     lab: "2b",
-    sin: "A server that leads for a second time keeps the matchIndex values from its first time.",
+    sin: "A reelected leader keeps the matchIndex values from its earlier term.",
     rule: "match-index-is-acknowledged",
     source: "Raft Figure 2 (matchIndex)",
     report: "atomix/copycat#29",
@@ -314,8 +316,8 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // The last chunk of S0's snapshot for S1 gets lost, and S2 disconnects. S0 believes that S1 has the snapshot, and treats its
-  // refusals there as stale. Nothing is committed, so no newer snapshot ever repairs S1.
+  // The last chunk of S0's snapshot for S1 is lost, and S2 is disconnected. S0 believes that S1 has the snapshot, and treats its
+  // rejections there as stale. Nothing is committed, so no newer snapshot ever repairs S1.
   {
     name: "transfer-over-means-installed",
     lab: "2d",
@@ -337,7 +339,7 @@ export const matchIndex: readonly Mutant[] = [
   {
     name: "heartbeat-answered-with-own-log-end",
     lab: "2b",
-    sin: "After a heartbeat, the leader takes the end of the follower's log as the index up to which they match.",
+    sin: "A follower replies to a heartbeat with the index of its own last entry, which the leader stores as matchIndex.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3",
     report: "apache/ratis#1519",
@@ -349,12 +351,12 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S1 has an entry 2 of an old term, and the new leader S0 has other entries 2 and 3. S1 refuses because its log is too short,
-  // and S0 notes that they match up to 2. It treats all further refusals there as stale, and S1 never catches up.
+  // S1 has an entry 2 of an old term, and the new leader S0 has other entries 2 and 3. S1 rejects them because its log is too
+  // short, and S0 records that they match up to 2. It treats all further rejections there as stale, and S1 never catches up.
   {
     name: "refusal-hint-kept-as-match-index",
     lab: "2b",
-    sin: "The leader stores the hint of a refusal in matchIndex, although the follower has confirmed nothing.",
+    sin: "A leader sets matchIndex from the conflict index in a rejection, although the follower has acknowledged nothing.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3, Figure 2 (matchIndex)",
     report: "microsoft/CCF#5324",
@@ -366,13 +368,13 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 leads and copies indices 2 to 6 to S1 alone, and then S2 leads and cuts both logs back to index 2. S0 is
+  // Five servers. S0 leads and copies indices 2 to 6 to only S1, and then S2 leads and cuts both logs back to index 2. S0 is
   // elected again and still counts S1 as matching up to 6. It commits index 3 when only S3 has it too, and S1, S2 and S4 later
   // commit another command there.
   {
     name: "progress-matches-from-the-last-reign",
     lab: "2b",
-    sin: "A server that leads again starts with the match indices of its earlier time as leader.",
+    sin: "A reelected leader starts with the matchIndex values from its earlier term.",
     rule: "match-index-is-acknowledged",
     source: "Raft Figure 2 (matchIndex)",
     report: "atomix/copycat#29",
@@ -390,24 +392,24 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, is cut off and accepts indices 2 to 4. S1 is elected, and S0 answers its empty probe after index 1 with a match up
-  // to 4. S1 then commits its own index 2 though nobody else has it, and S0 and S2 can commit another command there.
+  // S0 leads, is cut off and accepts entries 2 to 4. S1 is elected and sends an empty probe after index 1, and S0 replies that it
+  // matches up to 4. S1 then commits its own entry 2, which no other server has, and S0 and S2 can commit another command there.
   {
     name: "result-confirms-the-whole-own-log",
     lab: "2b",
-    sin: "A follower's result confirms its own last index, not the last index of the message that it answers.",
+    sin: "A follower acknowledges the last index of its own log instead of the last index in the request.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3, Figure 2 (matchIndex)",
     report: "microsoft/CCF#6001",
     folder: "variants/message-ids",
     changes: [{ find: `{ success: true, lastIndex });`, replace: `{ success: true, lastIndex: this.lastIndex });` }],
   },
-  // S0 comes back with an uncommitted entry 2, and the new leader S1 has committed up to 5. S0 refuses with the end of
-  // its log, so S1 believes that entry 2 matches. The next heartbeat makes S0 apply its own entry 2.
+  // S0 comes back with an uncommitted entry 2, and the new leader S1 has committed up to 5. S0's rejection reports the end of its
+  // log, so S1 believes that entry 2 matches. The next heartbeat makes S0 apply its own entry 2.
   {
     name: "refusal-hint-doubles-as-match",
     lab: "2b",
-    sin: "A leader stores the hint of a refusal as the follower's match index.",
+    sin: "A leader sets a follower's matchIndex from the retry hint in a rejection.",
     rule: "match-index-is-acknowledged",
     source: "Raft §5.3",
     report: "microsoft/CCF#5324",

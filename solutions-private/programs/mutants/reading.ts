@@ -7,7 +7,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "reads-from-any-server",
     lab: "3a",
-    sin: "Every server answers a get from what it has applied, leader or not.",
+    sin: "Every server answers a get from its local state, whether or not it is the leader.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     changes: [
@@ -22,7 +22,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "reads-without-a-majority",
     lab: "3a",
-    sin: "A server that believes that it leads answers a get at once, without a majority's word.",
+    sin: "A server that believes it is the leader answers a get immediately, without checking with a majority.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     changes: [
@@ -39,7 +39,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "retried-get-reads-nothing",
     lab: "3a",
-    sin: "A get is remembered as done, too: asked again, it is answered without a value.",
+    sin: "Gets are deduplicated like writes, so a retried get returns an empty value.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     changes: [
@@ -66,7 +66,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "old-acknowledgement-confirms-a-read",
     lab: "3a",
-    sin: "A read counts acknowledgements of messages that were sent before it.",
+    sin: "A leader confirms a read with replies to heartbeats that it sent before the read arrived.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     changes: readsByHeartbeat,
@@ -74,7 +74,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "late-answer-begins-a-lease",
     lab: "3a",
-    sin: "A leader counts its lease from the arrival of an answer, however long that was under way.",
+    sin: "A leader starts its lease when a reply arrives, no matter how long the reply was delayed.",
     rule: "reads-see-all-writes",
     source: "Raft §8; Ongaro's thesis §6.4.1",
     changes: [
@@ -90,7 +90,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "read-joins-an-open-round",
     lab: "3a",
-    sin: "A read shares the round of heartbeats of an earlier read that is still open.",
+    sin: "A read joins the heartbeat round that is already in progress for an earlier read.",
     rule: "reads-see-all-writes",
     source: "Raft §8; Ongaro's thesis §6.4",
     changes: [
@@ -110,7 +110,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "reads-before-the-first-commit",
     lab: "3a",
-    sin: "A new leader answers reads by its commit index before it has committed an entry of its own term.",
+    sin: "A new leader serves reads at its commit index before it has committed an entry of its own term.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "etcd-io/etcd#7331, tikv/tikv#6340, RedisLabs/redisraft#22",
@@ -123,7 +123,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "lease-counts-from-the-answer",
     lab: "3a",
-    sin: "A lease begins when the answer arrives, and not when the heartbeat was sent.",
+    sin: "A lease starts when the reply arrives instead of when the heartbeat was sent.",
     rule: "reads-see-all-writes",
     source: "Raft §8, Ongaro's thesis §6.4.1",
     report: "apache/ratis#928, sofastack/sofa-jraft#25",
@@ -138,7 +138,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "lease-as-long-as-the-check-for-a-quorum",
     lab: "3a",
-    sin: "A leader reads by itself until its timer finds that it hears from no majority: longer than its followers wait.",
+    sin: "A leader's lease lasts as long as its check-quorum timeout, which is longer than its followers wait before they vote.",
     rule: "reads-see-all-writes",
     source: "Raft §8, Ongaro's thesis §6.4.1",
     report: "sofastack/sofa-jraft#34, hashicorp/consul#54",
@@ -148,7 +148,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "lease-ends-by-a-timer",
     lab: "3a",
-    sin: "Whether the lease still holds is looked up every 100 ms. A leader that stood still answers reads before that.",
+    sin: "A leader checks its lease only on a timer, so after a pause it can serve reads under an expired lease.",
     rule: "reads-see-all-writes",
     source: "Raft §8, Ongaro's thesis §6.4.1",
     report: "sofastack/sofa-jraft#34",
@@ -170,7 +170,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "vote-breaks-the-lease",
     lab: "3a",
-    sin: "Only pre-votes are refused while there is a leader. A vote is granted although the leader has just been heard.",
+    sin: "A server that has just heard from the leader rejects pre-votes, but still grants real votes.",
     rule: "reads-see-all-writes",
     source: "Ongaro's thesis §4.2.3, §6.4.1",
     report: "baidu/braft#405, etcd-io/etcd#10082",
@@ -182,7 +182,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "restart-breaks-the-lease",
     lab: "3a",
-    sin: "A server that restarts votes at once, although it may have promised its leader a lease just before the crash.",
+    sin: "A restarted server votes immediately, although it may have renewed the leader's lease just before the crash.",
     rule: "reads-see-all-writes",
     source: "Ongaro's thesis §6.4.1",
     report: "vesoft-inc/nebula#5352",
@@ -192,7 +192,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "follower-reads-what-it-has",
     lab: "3a",
-    sin: "A follower that has heard its leader lately answers reads from its own state, without asking how far to apply.",
+    sin: "A follower that has recently heard from the leader serves reads from its own state, without requesting a read index.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "eBay/NuRaft#170, apache/ratis#1296",
@@ -210,7 +210,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "read-index-without-waiting",
     lab: "3a",
-    sin: "A server learns how far it must apply before it may read, and reads at once.",
+    sin: "A server obtains a read index, but reads without waiting until it has applied that index.",
     rule: "reads-see-all-writes",
     source: "Raft §8, Ongaro's thesis §6.4",
     report: "deventlab/d-engine#381",
@@ -220,7 +220,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "reads-wait-for-a-write",
     lab: "3a",
-    sin: "A new leader answers no read before it has committed an entry, and starts none itself. Without writes, reads never end.",
+    sin: "A new leader serves no reads until it commits an entry, but starts no no-op, so reads hang unless a write arrives.",
     rule: "reads-see-all-writes",
     source: "Raft §8, Ongaro's thesis §6.4",
     report: "deventlab/d-engine#238, restatedev/restate#2950",
@@ -236,7 +236,9 @@ export const reading: readonly Mutant[] = [
   {
     name: "read-index-noted-too-early",
     lab: "3a",
-    sin: "A new leader waits for its first commit before it answers a read, but names the commit index from before that.",
+    sin:
+      "A new leader delays a read until its first commit, but uses the commit index from before that commit as the " +
+      "read index.",
     rule: "reads-see-all-writes",
     source: "Raft §8, Ongaro's thesis §6.4",
     report: "tikv/tikv#9239",
@@ -251,7 +253,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "late-answers-confirm-a-repeated-read",
     lab: "3a",
-    sin: "Answers to heartbeats name the read that they confirm. A read that is repeated has the same name, so old answers confirm it, and all reads before it.",
+    sin: "Heartbeat replies confirm reads by ID. A retried read keeps its ID, so old replies confirm it and all earlier reads.",
     rule: "reads-see-all-writes",
     source: "Raft §8, Ongaro's thesis §6.4",
     report: "etcd-io/etcd#20418, antflydb/antfly#599",
@@ -311,13 +313,13 @@ export const reading: readonly Mutant[] = [
   {
     name: "reads-share-the-index-of-the-first",
     lab: "3a",
-    sin: "A read that comes while another one waits gets the other one's index, also if more has been committed since.",
+    sin: "A read that arrives while another is waiting gets the same read index, even if more entries have been committed since.",
     rule: "reads-see-all-writes",
     source: "Raft §8, Ongaro's thesis §6.4",
     report: "tikv/tikv#7995",
     folder: "variants/lease-reads",
     changes: [
-      // Makes reads wait, so that reads that arrive in the meantime wait for the next heartbeat.
+      // Disables the lease, and makes a read that arrives while another is waiting wait for the next heartbeat.
       {
         find: `    const hasLease = performance.now() < confirmedAtMs + LEASE_MS;`,
         replace: `    const hasLease = false;`,
@@ -338,7 +340,7 @@ export const reading: readonly Mutant[] = [
   {
     name: "read-tired-of-waiting-takes-what-is-there",
     lab: "3a",
-    sin: "A server waits a limited time to reach the index of a read, and then answers from the state that it has.",
+    sin: "A server waits only 300 ms to apply up to the read index, and then answers from its current state.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "etcd-io/etcd#13464",
@@ -363,7 +365,7 @@ const READ_MS = 300;`,
   {
     name: "snapshot-counts-as-applied-while-it-loads",
     lab: "3b",
-    sin: "A server moves its applied index to the leader's snapshot before it has loaded it, and reads trust that index.",
+    sin: "A server advances its applied index before it has finished loading the leader's snapshot, so reads see the old state.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "ArcadeData/arcadedb#6111",
@@ -393,9 +395,7 @@ const LOAD_MS = 20;`,
   {
     name: "followers-honour-no-lease",
     lab: "3a",
-    sin:
-      "A follower starts no election during its leader's lease, but grants both its pre-vote and its vote to another " +
-      "candidate.",
+    sin: "During the leader's lease, a follower starts no election itself, but grants pre-votes and votes to other candidates.",
     rule: "reads-see-all-writes",
     source: "Raft §8; Ongaro's thesis §6.4.1",
     report: "sofastack/sofa-jraft#25, hashicorp/raft#108",
@@ -412,7 +412,7 @@ const LOAD_MS = 20;`,
   {
     name: "heartbeat-round-is-enough-for-a-get",
     lab: "3a",
-    sin: "A leader answers a get from its state once a majority has answered a heartbeat, also before it has committed in its term.",
+    sin: "A leader answers a get once a majority has replied to a heartbeat, even before it has committed an entry in its term.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "adjoint-io/raft#41, adjoint-io/raft#54",
@@ -450,8 +450,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S0 answers a put, and is cut off before the others learn that it is committed. S1 is elected, has a get confirmed,
-  // and answers with the old value.
+  // S0 answers a put, and is cut off before the others learn that it is committed. S1 is elected, confirms its leadership for a
+  // get, and returns the old value.
   {
     name: "read-index-from-an-inherited-commit",
     lab: "3a",
@@ -472,7 +472,7 @@ const LOAD_MS = 20;`,
   {
     name: "caught-up-leader-reads-before-the-round",
     lab: "3a",
-    sin: "A leader that has applied all it has committed answers a read without waiting for the heartbeats.",
+    sin: "A leader that has applied all committed entries serves a read without confirming its leadership with heartbeats.",
     rule: "reads-see-all-writes",
     source: "Raft §8; Ongaro's thesis §6.4",
     report: "deventlab/d-engine#381",
@@ -485,8 +485,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // Three servers. S1's reply to a heartbeat is delayed for 900 ms, and all else between S0 and its peers is lost. S2
-  // is elected, and answers a put. A get reaches S0, then the old reply does, and S0 answers with the old value.
+  // S1's reply to a heartbeat is delayed for 900 ms, and all other messages between S0 and its peers are lost. S2 is elected, and
+  // answers a put. A get reaches S0, followed by the old reply, and S0 returns the old value.
   {
     name: "old-heartbeat-reply-releases-newer-reads",
     lab: "3a",
@@ -510,7 +510,7 @@ const LOAD_MS = 20;`,
   {
     name: "fresh-leader-vouches-for-its-old-commit",
     lab: "3a",
-    sin: "A leader gives out a read index before it has committed in its own term.",
+    sin: "A leader returns a read index before it has committed an entry in its own term.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "etcd-io/etcd#7331",
@@ -526,12 +526,12 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // From time 0 the calls of S0 are lost, and an earlier answer of S1 is delayed until 700 ms. S1 wins at 750 ms and
-  // answers a put. At 900 ms S0 reads the old value.
+  // From time 0, S0's calls are lost, and an earlier reply from S1 is delayed until 700 ms. S1 is elected at 750 ms and answers a
+  // put. At 900 ms, S0 reads the old value.
   {
     name: "last-contact-is-stamped-on-arrival",
     lab: "3a",
-    sin: "The lease counts from the arrival of an answer, not from the sending of the call.",
+    sin: "A lease starts when the reply arrives instead of when the request was sent.",
     rule: "reads-see-all-writes",
     source: "Ongaro's dissertation §6.4.1",
     report: "hashicorp/raft#108",
@@ -553,7 +553,7 @@ const LOAD_MS = 20;`,
   {
     name: "reads-rely-on-the-periodic-step-down",
     lab: "3a",
-    sin: "Reads don't look at the lease: the leader only checks it with each heartbeat, and steps down if it is over.",
+    sin: "Reads don't check the lease. The leader checks it only at each heartbeat, and steps down if it has expired.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "hashicorp/consul#54",
@@ -569,13 +569,13 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // From time 0 the answers to S0 are delayed. At 550 ms a get starts a check, which S1 answers. All later calls from
-  // and to S0 by servers are lost. S1 wins at 1,200 ms and answers a put. A get joins the check at 1,300 ms, the
-  // answer arrives, and S0 reads the old value.
+  // From time 0, replies to S0 are delayed. At 550 ms, a get starts a leadership check, and S1 replies. All later calls between
+  // S0 and the other servers are lost. S1 is elected at 1,200 ms and answers a put. Another get joins the check at 1,300 ms, the
+  // reply arrives, and S0 reads the old value.
   {
     name: "read-rides-on-an-earlier-verification",
     lab: "3a",
-    sin: "A read shares a check of the leadership that was sent before the read came.",
+    sin: "A read joins a leadership check that started before the read arrived.",
     rule: "reads-see-all-writes",
     source: "Ongaro's dissertation §6.4",
     report: "tikv/tikv#4688",
@@ -597,12 +597,12 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S1's answer to a heartbeat of S0 is slow, and meanwhile S1 and S2 elect a new leader and commit a put. A get finds
-  // S0, which hasn't heard of that. The old answer arrives and confirms the read, and S0 returns the old value.
+  // S1's reply to one of S0's heartbeats is delayed, while S1 and S2 elect a new leader and commit a put. A get reaches S0, which
+  // doesn't know of the election. The old reply arrives and confirms the read, and S0 returns the old value.
   {
     name: "old-answer-confirms-the-newest-round",
     lab: "3a",
-    sin: "A late answer to a heartbeat confirms reads that came in after that heartbeat was sent.",
+    sin: "A late reply to a heartbeat confirms reads that arrived after that heartbeat was sent.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "etcd-io/etcd#20418",
@@ -616,12 +616,12 @@ const LOAD_MS = 20;`,
       { find: `follower.round = Math.max(follower.round, round);`, replace: `follower.round = this.round;` },
     ],
   },
-  // S2 can't hear the leader S0 and keeps asking for votes. S1 renews the lease of S0, restarts, and elects S2 while
-  // S0 is cut off. S2 commits a put, and S0 answers a later get with the old value under its lease.
+  // S2 can't hear the leader S0 and keeps asking for votes. S1 renews S0's lease, restarts, and elects S2 while S0 is cut off. S2
+  // commits a put, and S0 answers a later get with the old value under its lease.
   {
     name: "restart-breaks-the-lease-promise",
     lab: "3a",
-    sin: "A restarted server votes at once, although a leader's lease may still rest on its last answer.",
+    sin: "A restarted server votes immediately, although a leader's lease may still depend on its last reply.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "tikv/tikv#15035",
@@ -635,12 +635,12 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // The answer of S1 to a heartbeat takes 800 ms, and S0 hears nothing else and reaches nobody. After a second S1 and
-  // S2 elect a leader and commit a put. S0 still has a lease, and answers a get with the old value.
+  // S1's reply to a heartbeat takes 800 ms, and S0 is otherwise cut off. After a second, S1 and S2 elect a leader and commit a
+  // put. S0 still has a lease, and answers a get with the old value.
   {
     name: "lease-runs-from-the-reply",
     lab: "3a",
-    sin: "A leader counts its lease from when an answer arrives, and not from when it sent the request.",
+    sin: "A leader's lease starts when a reply arrives instead of when the request was sent.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "hashicorp/raft#108",
@@ -654,12 +654,12 @@ const LOAD_MS = 20;`,
       { find: `this.confirmedAt = Math.max(this.confirmedAt, sentAt);`, replace: `this.confirmedAt = Date.now();` },
     ],
   },
-  // S1's answer to a heartbeat is held up, and S0 is cut off. S1 and S2 elect a leader and answer a put, and within
-  // that second a get reaches S0. The old answer arrives and confirms the read, which returns the old value.
+  // S1's reply to a heartbeat is delayed, and S0 is cut off. S1 and S2 elect a leader and answer a put, and within that second a
+  // get reaches S0. The old reply arrives and confirms the read, which returns the old value.
   {
     name: "old-answer-joins-the-new-read-round",
     lab: "3a",
-    sin: "An answer confirms the reads that wait when it arrives, even if its request was sent before they began.",
+    sin: "A reply confirms all waiting reads, even those that arrived after its request was sent.",
     rule: "reads-see-all-writes",
     source: "Raft §8, thesis §6.4",
     report: "antflydb/antfly#599",
@@ -669,25 +669,25 @@ const LOAD_MS = 20;`,
       { find: `Math.max(progress.confirmedRound, round)`, replace: `this.readRound` },
     ],
   },
-  // S1's answer to a heartbeat is held up, and S0 is cut off. S1 and S2 elect a leader and answer a put, and then the
-  // old answer reaches S0 and renews its lease. S0 answers a get with the old value.
+  // S1's reply to a heartbeat is delayed, and S0 is cut off. S1 and S2 elect a leader and answer a put, and then the old reply
+  // reaches S0 and renews its lease. S0 answers a get with the old value.
   {
     name: "lease-rides-on-check-quorum-activity",
     lab: "3a",
-    sin: "The lease counts from when check-quorum last heard from a majority, not from when the heartbeats were sent.",
+    sin: "A lease starts when the leader last heard from a majority, instead of when it sent the heartbeats.",
     rule: "reads-see-all-writes",
     source: "Raft §8, thesis §6.4.1",
     report: "etcd-io/raft#166",
     folder: "variants/flusher",
     changes: [{ find: `(p) => p.confirmedAt)`, replace: `(p) => p.heardAt)` }],
   },
-  // S0 leads for a while, and then S1 is elected, whose ids are far lower than those that S2 answers with. S1 commits an entry
-  // and is cut off with a clerk, and S0 and S2 commit a put. Until its quorum check fails, S1 treats every read as confirmed and
-  // answers with the old value.
+  // S0 leads for a while, and then S1 is elected. S1's message IDs are far lower than the ones in S2's replies. S1 commits an
+  // entry and is cut off with a clerk, and S0 and S2 commit a put. Until its quorum check fails, S1 treats every read as
+  // confirmed and returns the old value.
   {
     name: "highest-message-id-outlives-its-term",
     lab: "3a",
-    sin: "A follower answers with the highest message id that it has ever seen, and doesn't reset it in a new term.",
+    sin: "A follower replies with the highest message ID that it has ever seen, and doesn't reset that ID in a new term.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "rabbitmq/ra#340",
@@ -730,7 +730,7 @@ const LOAD_MS = 20;`,
   {
     name: "lease-path-skips-the-own-term-check",
     lab: "3a",
-    sin: "A leader with a lease hands out its commit index before it has committed an entry of its own term.",
+    sin: "A leader with a lease returns its commit index as the read index before it has committed an entry of its own term.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "tikv/tikv#6340",
@@ -750,12 +750,12 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S1 asks the leader S0 for a read index, and the answer is slow. S0 commits a put with S2 and answers it. A get
-  // that reaches S1 after that shares the slow answer, and sees the old value.
+  // S1 asks the leader S0 for a read index, and the reply is slow. S0 commits a put with S2 and answers it. A get that reaches S1
+  // after that shares the slow reply, and sees the old value.
   {
     name: "read-joins-an-earlier-read-index",
     lab: "3a",
-    sin: "A read joins a request for the read index that is already under way, and so gets an index from before it began.",
+    sin: "A read joins a read-index request that is already in flight, so it gets an index from before it started.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "tikv/tikv#7971",
@@ -798,7 +798,7 @@ const LOAD_MS = 20;`,
   {
     name: "reboot-forgets-the-backed-lease",
     lab: "3a",
-    sin: "A server that has just restarted votes at once, although it may have backed a lease that still runs.",
+    sin: "A restarted server votes immediately, although a lease that it renewed before the crash may still be valid.",
     rule: "reads-see-all-writes",
     source: "Raft §8, thesis §6.4.1",
     report: "tikv/tikv#15035",
@@ -815,7 +815,7 @@ const LOAD_MS = 20;`,
   {
     name: "only-the-leader-honours-its-lease",
     lab: "3a",
-    sin: "The leader reads under a lease, but followers vote for others while that lease runs.",
+    sin: "The leader serves reads under a lease, but followers vote for other candidates before the lease expires.",
     rule: "reads-see-all-writes",
     source: "Raft §8, thesis §6.4.1",
     report: "sofastack/sofa-jraft#25",
@@ -847,13 +847,12 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S0 confirms a get of C0, and is cut off while S1 and S2 commit a put. A get of C1 then waits at S0, and a retry or
-  // a late copy of the get of C0 arrives before S0 steps down. Its old id is confirmed, so S0 answers C1 too, with the
-  // old value.
+  // S0 confirms C0's get, and is cut off while S1 and S2 commit a put. C1's get then waits at S0. Before S0 steps down, a retry
+  // or a late copy of C0's get arrives. Its old ID is already confirmed, so S0 also answers C1, with the old value.
   {
     name: "retried-read-releases-the-queue",
     lab: "3a",
-    sin: "A read that is asked again keeps its first message id, and old answers to that id release all reads that wait before it.",
+    sin: "A retried read keeps its first message ID, so old replies to that ID release all reads that are queued before it.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "etcd-io/etcd#20418",
@@ -885,12 +884,12 @@ const LOAD_MS = 20;`,
       { file: "server.ts", find: `this.raft.readIndex()`, replace: `this.raft.readIndex(session + "/" + serial)` },
     ],
   },
-  // The link between the leader S0 and S2 is cut. S2 wins with S1, whose last answer still backs the lease of S0, and
-  // commits a put. S0, now cut off from both, answers a get with the old value.
+  // The link between the leader S0 and S2 is cut. S2 wins with S1, whose last reply still backs S0's lease, and commits a put.
+  // S0, now cut off from both, answers a get with the old value.
   {
     name: "lease-without-loyal-voters",
     lab: "3a",
-    sin: "Followers help a candidate while the lease that they gave to the leader still runs.",
+    sin: "Followers vote for a candidate before the lease that they granted to the leader has expired.",
     rule: "reads-see-all-writes",
     source: "Raft §8; dissertation §6.4.1",
     report: "sofastack/sofa-jraft#25",
@@ -902,7 +901,7 @@ const LOAD_MS = 20;`,
   {
     name: "reboot-ends-the-loyalty",
     lab: "3a",
-    sin: "A restarted server votes at once, although it may have backed a lease just before its crash.",
+    sin: "A restarted server votes immediately, although it may have renewed a lease just before its crash.",
     rule: "reads-see-all-writes",
     source: "Raft §8; dissertation §6.4.1",
     report: "tikv/tikv#15035",
@@ -914,7 +913,7 @@ const LOAD_MS = 20;`,
   {
     name: "read-index-while-the-no-op-travels",
     lab: "3a",
-    sin: "A new leader hands out its commit index for reads before it has committed an entry of its term.",
+    sin: "A new leader serves reads at its commit index before it has committed an entry of its own term.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "etcd-io/etcd#7331",
@@ -926,24 +925,24 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // An answer of S1 to the leader S0 is delayed for a second or two, while S1 and S2 elect a leader and commit a put.
-  // A get reaches S0, which has no lease and waits for a round. The old answer arrives, and S0 returns the old value.
+  // A reply from S1 to the leader S0 is delayed for a second or two, while S1 and S2 elect a leader and commit a put. A get
+  // reaches S0, which has no lease and waits for a round. The old reply arrives, and S0 returns the old value.
   {
     name: "old-beat-answer-confirms-newest-round",
     lab: "3a",
-    sin: "A delayed answer to an old heartbeat confirms reads that began after it was sent.",
+    sin: "A delayed reply to an old heartbeat confirms reads that started after the heartbeat was sent.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     report: "etcd-io/etcd#20418",
     folder: "variants/signals",
     changes: [{ find: `link.round = Math.max(link.round, round);`, replace: `link.round = this.round;` }],
   },
-  // An answer of S1 to the leader S0 is delayed for a second or two, while S1 and S2 elect a leader and commit a put.
-  // The answer arrives and gives S0 a fresh lease. S0 answers a get with the old value.
+  // A reply from S1 to the leader S0 is delayed for a second or two, while S1 and S2 elect a leader and commit a put. The reply
+  // arrives and gives S0 a fresh lease. S0 answers a get with the old value.
   {
     name: "lease-runs-from-the-answer",
     lab: "3a",
-    sin: "A lease counts from the arrival of an answer, not from the sending of the heartbeat.",
+    sin: "A lease starts when the reply arrives instead of when the heartbeat was sent.",
     rule: "reads-see-all-writes",
     source: "Raft §8; dissertation §6.4.1",
     report: "hashicorp/raft#108",
@@ -986,7 +985,7 @@ const LOAD_MS = 20;`,
   {
     name: "roles-reads-share-the-index-of-the-first",
     lab: "3a",
-    sin: "A read at a follower shares the open question of an earlier read, and so gets its older index.",
+    sin: "A read at a follower joins an earlier read's pending request for a read index, so it gets an outdated index.",
     rule: "reads-see-all-writes",
     source: "Raft §8",
     folder: "variants/role-objects",

@@ -6,7 +6,7 @@ export const restarting: readonly Mutant[] = [
   {
     name: "vote-not-read-back",
     lab: "2c",
-    sin: "After a restart the saved vote isn't read.",
+    sin: "A restarted server doesn't restore its saved vote.",
     rule: "vote-survives-a-crash",
     source: "Raft §5.2, Figure 2 (State)",
     changes: [{ find: `    this.votedFor = saved.votedFor;\n`, replace: `` }],
@@ -14,7 +14,7 @@ export const restarting: readonly Mutant[] = [
   {
     name: "vote-for-s0-forgotten",
     lab: "2c",
-    sin: "A saved vote for server 0 is read back as no vote: 0 counts as false.",
+    sin: "A saved vote for server 0 is restored as no vote, because 0 is falsy.",
     rule: "vote-survives-a-crash",
     source: "Raft §5.2, Figure 2 (State)",
     changes: [
@@ -27,7 +27,7 @@ export const restarting: readonly Mutant[] = [
   {
     name: "log-not-read-back",
     lab: "2c",
-    sin: "After a restart the saved entries aren't read, only term and vote.",
+    sin: "A restarted server restores its term and vote, but not its log.",
     rule: "restored-as-saved",
     source: "Raft §5.3, Figure 2 (State)",
     changes: [{ find: `    this.log = saved.log;\n`, replace: `` }],
@@ -48,7 +48,9 @@ export const restarting: readonly Mutant[] = [
   {
     name: "not-applied-again-after-restart",
     lab: "2c",
-    sin: "lastApplied is saved, and after a restart the service, whose state is gone, doesn't get those entries again.",
+    sin:
+      "A server saves lastApplied, so after a restart it doesn't reapply the entries that the service needs to rebuild " +
+      "its state.",
     rule: "restored-as-saved",
     source: "Raft Figure 2 (Volatile state)",
     changes: [
@@ -97,7 +99,7 @@ export const restarting: readonly Mutant[] = [
   {
     name: "term-of-the-last-entry-after-a-restart",
     lab: "2c",
-    sin: "A server that restarts takes the term of its last entry for the current one, and has no vote.",
+    sin: "A restarted server uses the term of its last entry as currentTerm, and forgets its vote.",
     rule: "restored-as-saved",
     source: "Raft §5.6, Figure 2 (currentTerm, votedFor)",
     report: "Mininglamp-OSS/octo-im#42, bakwc/PySyncObj#202",
@@ -114,8 +116,8 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away. S0 commits an entry with S1. S1 restarts before it hears of that, and drops the entry. S0 crashes, and S1 and S2
-  // continue without it.
+  // S2 is unreachable. S0 commits an entry with S1. S1 restarts before it learns of the commit, and drops the entry. S0 crashes,
+  // and S1 and S2 continue without the entry.
   {
     name: "cut-to-the-commit-index-at-a-restart",
     lab: "2c",
@@ -142,13 +144,15 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 and S2 have entries 3 to 5 of term 1. S1 leads term 2, and commits another entry 3 with S2 and
-  // S3. S2 takes a snapshot at 3 and restarts: 4 and 5 are back. S1 and S3 crash. S2 and S4 vote for S0, which lacks
-  // that entry.
+  // Five servers. S0 and S2 have entries 3 to 5 from term 1. S1 leads term 2, and commits another entry 3 with S2 and S3. S2
+  // takes a snapshot at 3 and restarts, and entries 4 and 5 reappear. S1 and S3 crash. S2 and S4 vote for S0, which lacks the
+  // committed entry 3.
   {
     name: "replaced-entries-come-back-after-a-restart",
     lab: "2d",
-    sin: "Entries are saved in arrival order. Once a snapshot covers an entry, the entries that it replaced reappear.",
+    sin:
+      "Entries are saved in a journal. Once a snapshot covers an entry, the entries that it replaced reappear after a " +
+      "restart.",
     rule: "restored-as-saved",
     source: "Raft §5.6, §7",
     report: "etcd-io/etcd#22442",
@@ -156,7 +160,7 @@ export const restarting: readonly Mutant[] = [
       {
         find: `  private log: LogEntry[] = [];`,
         replace: `  private log: LogEntry[] = [];
-  /** What is saved of the log: each entry that came, with its index. One takes the place of all from its index on. */
+  /** The saved log: every entry received, with its index. Each replaces all earlier ones from its index on. */
   private journal: [number, LogEntry][] = [];`,
       },
       {
@@ -201,12 +205,12 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, and ten entries are committed. S1 restarts twice, and has each of them twice. S0 starts another, in the same term.
-  // S1 mistakes it for its own eleventh entry, and applies the first one again.
+  // S0 leads, and ten entries are committed. S1 restarts twice, and now has each entry twice. S0 starts an eleventh entry in the
+  // same term. S1 believes that it already has it, and applies the first command again.
   {
     name: "recovered-entries-are-added-again",
     lab: "2c",
-    sin: "A server that restarts adds the entries that it has read to its file once more: the next restart finds them twice.",
+    sin: "A restarted server appends the restored entries to its saved log again, so the next restart finds them twice.",
     rule: "restored-as-saved",
     source: "Raft §5.6, Figure 2 (Persistent state)",
     report: "peterbourgon/raft#1",
@@ -224,7 +228,7 @@ export const restarting: readonly Mutant[] = [
         find: `  const persist = (snapshot?: string): void =>
     persister.save(JSON.stringify([currentTerm, votedFor, log.toJson()]), snapshot);`,
         replace: `  const persist = (snapshot?: string): void => {
-    // With a snapshot, a new file begins.
+    // A snapshot starts a new file.
     if (snapshot !== undefined) recovered.length = 0;
     persister.save(JSON.stringify([currentTerm, votedFor, log.toJson(recovered)]), snapshot);
   };`,
@@ -240,7 +244,9 @@ export const restarting: readonly Mutant[] = [
   {
     name: "replaced-entries-removed-from-the-disk-later",
     lab: "2c",
-    sin: "Entries that were replaced are removed from the disk 300 ms later. A server that finds them there after newer ones refuses to start.",
+    sin:
+      "Replaced entries stay on disk for another 300 ms. A server that restarts in that time finds its log out of " +
+      "order and throws.",
     rule: "restored-as-saved",
     source: "Raft §5.3, §5.6",
     report: "ClickHouse/ClickHouse#112101",
@@ -278,11 +284,11 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // Ten entries are committed, and S1 restarts. Its second entry is now the tenth, and S1 applies it as such.
+  // Ten entries are committed, and S1 restarts. Entry 10 is now second in its log, and S1 applies it at index 2.
   {
     name: "entries-restored-in-the-order-of-their-names",
     lab: "2c",
-    sin: "Each entry is saved under its index, and a restart reads them in the order of these names: 1, 10, 2.",
+    sin: "Each entry is saved under its index, and a restart reads the indices in string order: 1, 10, 2.",
     rule: "restored-as-saved",
     source: "Raft §5.6, Figure 2 (Persistent state)",
     report: "apache/iotdb#3930, apache/iotdb#11969",
@@ -309,12 +315,14 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S2 votes for S0 in term 1, and S0 crashes. S2 campaigns in term 2, saves this with the vote for S0, and leads with the vote
-  // of S1. It crashes, and both restart. S0 campaigns in term 2, gets the vote of S2, and leads term 2, too.
+  // S2 votes for S0 in term 1, and S0 crashes. S2 starts an election in term 2, saves that term with its vote for S0, and wins
+  // with S1's vote. S2 crashes, and both restart. S0 starts an election in term 2, gets S2's vote, and also leads term 2.
   {
     name: "new-term-saved-with-the-old-vote",
     lab: "2c",
-    sin: "A candidate saves its new term together with its vote of the term before, and its own vote only with the next change.",
+    sin:
+      "A candidate saves its new term with its vote from the previous term. Its vote for itself is saved only with the " +
+      "next change.",
     rule: "vote-survives-a-crash",
     source: "Raft §5.2, Figure 2 (votedFor)",
     report: "nats-io/nats-server#7956",
@@ -331,7 +339,9 @@ export const restarting: readonly Mutant[] = [
   {
     name: "commit-index-saved-ahead-of-its-entries",
     lab: "2c",
-    sin: "A server saves its commit index at once and its entries in the background, and applies up to that index after a restart.",
+    sin:
+      "A server saves its commit index immediately but its entries in the background, and applies up to that index " +
+      "after a restart.",
     rule: "restored-as-saved",
     source: "Raft §5.6, Figure 2 (Persistent state)",
     report: "CurvineIO/curvine#1368",
@@ -352,12 +362,12 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S2 installs a snapshot that covers the whole log, and restarts before the next entry. It refuses all entries after
-  // the snapshot, and says that it needs no snapshot.
+  // S2 installs a snapshot that covers the whole log, and restarts before the next entry. It rejects all entries after the
+  // snapshot, but replies that it already has the snapshot.
   {
     name: "empty-log-restarts-at-index-zero",
     lab: "2d",
-    sin: "A server that restarts with a snapshot and no entries takes its log to end at index 0.",
+    sin: "A server that restarts with a snapshot and no entries assumes that its log ends at index 0.",
     rule: "restored-as-saved",
     source: "Raft §5.6, Figure 2 (Persistent state)",
     report: "JDRaftKeeper/RaftKeeper#312, hashicorp/raft#86",
@@ -370,11 +380,13 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S2 installs a snapshot of two pieces, and restarts before it makes one of its own. It throws.
+  // S2 installs a snapshot of two chunks, and restarts before it takes a snapshot of its own. It throws at boot.
   {
     name: "snapshot-checked-against-its-last-piece",
     lab: "2d",
-    sin: "A follower notes the size of the last piece as that of the snapshot, and so takes the snapshot for damaged at its next start.",
+    sin:
+      "A follower records the last chunk's size as the snapshot's size, so after a restart it rejects the snapshot as " +
+      "corrupt.",
     rule: "restored-as-saved",
     source: "Raft §5.6, Figure 2 (Persistent state)",
     report: "camunda/camunda#57874",
@@ -406,12 +418,12 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers. S0 comes back with its own entry 1, and gets S1's entry 1 with commit index 1. It crashes between
-  // the two saves, restarts, and applies its own entry at the next heartbeat.
+  // S0 comes back with its own entry 1, and gets S1's entry 1 with commit index 1. It crashes between the two saves, restarts,
+  // and applies its own entry at the next heartbeat.
   {
     name: "hard-state-lands-before-its-entries",
     lab: "2c",
-    sin: "The commit index is saved before the entries that it covers, in a save of its own.",
+    sin: "A server saves its commit index separately, before it saves the entries that the index covers.",
     rule: "restored-as-saved",
     source: "Raft Figure 2 (Persistent state)",
     report: "cockroachdb/cockroach#2592, CurvineIO/curvine#1368",
@@ -430,7 +442,7 @@ export const restarting: readonly Mutant[] = [
   {
     name: "only-the-journal-outlives-a-boot",
     lab: "2c",
-    sin: "A restart brings back the log, but neither the term nor the vote.",
+    sin: "A restarted server restores its log, but neither its term nor its vote.",
     rule: "restored-as-saved",
     source: "Raft §5.1, Figure 2",
     report: "bakwc/PySyncObj#202",
@@ -449,7 +461,7 @@ export const restarting: readonly Mutant[] = [
   {
     name: "vote-is-saved-a-tick-later",
     lab: "2c",
-    sin: "A voter answers at once, and saves its vote only a tick later.",
+    sin: "A voter replies immediately, and saves its vote one tick later.",
     rule: "vote-survives-a-crash",
     source: "Raft §5.6",
     report: "NodeDB-Lab/nodedb#161",
@@ -470,7 +482,7 @@ export const restarting: readonly Mutant[] = [
   {
     name: "cut-entries-return-after-a-restart",
     lab: "2c",
-    sin: "It saves its log over the old one without removing the old tail, so entries that it has cut are back after a restart.",
+    sin: "A server writes its log over the saved one without removing the old tail, so deleted entries reappear after a restart.",
     rule: "restored-as-saved",
     source: "Raft §5.3, §5.6",
     report: "etcd-io/etcd#22442",
@@ -499,7 +511,7 @@ export const restarting: readonly Mutant[] = [
   {
     name: "ballot-leaves-before-the-writer-runs",
     lab: "2c",
-    sin: "A vote is only handed to the writer, and the reply leaves before it is saved.",
+    sin: "A voter queues its vote for the background writer, and replies without waiting for the save.",
     rule: "vote-survives-a-crash",
     source: "Raft Figure 2",
     report: "NodeDB-Lab/nodedb#161",
@@ -519,7 +531,7 @@ export const restarting: readonly Mutant[] = [
   {
     name: "actor-term-and-vote-saved-apart",
     lab: "2c",
-    sin: "On the way to a new term, the cleared vote is saved first and the term in a second write.",
+    sin: "A server that enters a new term saves its cleared vote first, and the new term in a second write.",
     rule: "vote-survives-a-crash",
     source: "Raft §5.2, Figure 2",
     folder: "variants/actor",
@@ -560,7 +572,7 @@ export const restarting: readonly Mutant[] = [
   {
     name: "roles-term-and-vote-saved-apart",
     lab: "2c",
-    sin: "On the way to a new term the cleared vote is saved first, and the term in a second save.",
+    sin: "A server that enters a new term saves its cleared vote first, and the new term in a second write.",
     rule: "vote-survives-a-crash",
     source: "Raft §5.2, §5.6",
     folder: "variants/role-objects",

@@ -77,7 +77,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "started-entry-not-saved",
     lab: "2c",
-    sin: "A leader counts itself for an entry that it hasn't saved.",
+    sin: "A leader counts its own copy of a new entry without saving it.",
     rule: "saved-before-answered",
     source: "Raft §5.3, Figure 2 (State)",
     changes: [
@@ -90,7 +90,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "started-entry-saved-a-moment-later",
     lab: "2c",
-    sin: "A leader counts itself for an entry at once, and saves it 5 ms later.",
+    sin: "A leader counts its own copy of a new entry immediately, but saves it 5 ms later.",
     rule: "saved-before-answered",
     source: "Raft §5.3; Ongaro's thesis §10.2.1 (a leader may save meanwhile, but must not count itself before)",
     changes: [
@@ -191,7 +191,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "saved-log-lags-by-an-entry",
     lab: "2c",
-    sin: "A leader saves before it appends: on disk the newest entry is always missing.",
+    sin: "A leader saves its log before it appends a new entry, so the saved log lacks the newest entry.",
     rule: "saved-before-answered",
     source: "Raft §5.3, Figure 2 (State)",
     changes: [
@@ -306,7 +306,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "saved-mark-survives-a-cut",
     lab: "2c",
-    sin: "When entries are replaced, those that replace them count as saved, because the old ones were.",
+    sin: "Truncating the log doesn't lower the durable index, so the replacement entries count as already saved.",
     rule: "saved-before-answered",
     source: "Raft §5.3, Figure 2",
     report: "rabbitmq/ra#637",
@@ -326,7 +326,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "empty-message-acknowledges-what-isnt-saved",
     lab: "2c",
-    sin: "A heartbeat is answered by how long the log is, though its end is still being saved.",
+    sin: "A follower's reply to a heartbeat acknowledges entries that are still being saved.",
     rule: "saved-before-answered",
     source: "Raft §5.3, Figure 2",
     report: "cloud-software-foundation/c5#263",
@@ -342,7 +342,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "old-save-overwrites-a-vote",
     lab: "2c",
-    sin: "A save in the background that began before a vote ends after it, and puts the older state on the disk.",
+    sin: "A background save that started before a vote finishes after it, and overwrites the vote with the older state.",
     rule: "saved-before-answered",
     source: "Raft §5.1, Figure 2",
     report: "robustmq/robustmq#2039, NodeDB-Lab/nodedb#161",
@@ -369,13 +369,13 @@ const unsaved: readonly Mutant[] = [
   {
     name: "save-under-way-counts-for-its-replacement",
     lab: "2c",
-    sin: "Entries are replaced while they are being saved. When that save ends, those that replaced them count as saved.",
+    sin: "If entries are replaced while they are being saved, their replacements count as saved when that save finishes.",
     rule: "saved-before-answered",
     source: "Raft §5.3, Figure 2",
     report: "rabbitmq/ra#516, etcd-io/etcd#1690",
     folder: "variants/background-saves",
     changes: [
-      // A new term doesn't cancel a save in progress. That is safe as long as the save isn't credited with too much.
+      // A new term doesn't cancel a save in progress. That is safe as long as the save counts only for the entries that it wrote.
       {
         find: `    this.saveNow();\n    if (wasLeader)`,
         replace: `    this.persister.save(this.state);\n    if (wasLeader)`,
@@ -391,8 +391,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away. S1's answer to entry 1 is late, so S0 sends 1 and 2. S1 doesn't save 2, answers, and restarts. S0 crashes, and S1
-  // and S2 continue without 2, which was committed.
+  // S2 is unreachable. S1's reply for entry 1 is late, so S0 sends entries 1 and 2. S1 acknowledges entry 2 without saving it,
+  // and restarts. S0 crashes, and S1 and S2 continue without the committed entry 2.
   {
     name: "partly-known-message-not-saved",
     lab: "2c",
@@ -457,7 +457,9 @@ const unsaved: readonly Mutant[] = [
   {
     name: "saved-mark-survives-the-snapshot",
     lab: "2d",
-    sin: "When a snapshot replaces a longer log, the mark of what is saved stays at that log's end: new entries below it count as saved.",
+    sin:
+      "When a snapshot replaces a longer log, the durable index stays at the old log's end, so new entries below it " +
+      "count as saved.",
     rule: "saved-before-answered",
     source: "Raft §7, Figure 2 (State)",
     report: "redpanda-data/redpanda#2937",
@@ -469,7 +471,7 @@ const unsaved: readonly Mutant[] = [
       this.saveNow(image);
       this.durable = Math.max(this.durable, durable);`,
       },
-      // Correct by itself: only a conflict lowers the mark. Without this change, the next entry would hide the bug.
+      // Correct by itself: only a conflict lowers the durable index. Without this change, the next entry would hide the bug.
       {
         find: `      this.entries.length = index - 1 - this.base;`,
         replace: `      const conflicts = index <= this.last;
@@ -481,7 +483,7 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off. S1 acknowledges entry 2, and S0 applies it. S1 crashes before the next heartbeat, and S0 disconnects. S1
+  // S2 is cut off. S1 acknowledges entry 2, and S0 applies it. S1 crashes before the next heartbeat, and S0 is disconnected. S1
   // restarts without the entry, and commits another entry 2 with S2.
   {
     name: "follower-flushes-on-commit",
@@ -509,12 +511,12 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers. S0 alone has saved entry 1 of term 1. S1 replaces it in term 2; S0 acknowledges that, and never
-  // writes it. S0 restarts, is told to commit entry 1, and applies the old one.
+  // Only S0 has saved entry 1 of term 1. S1 replaces it in term 2; S0 acknowledges that, and never writes it. S0 restarts, is
+  // told to commit entry 1, and applies the old one.
   {
     name: "stable-mark-stays-above-a-cut",
     lab: "2c",
-    sin: "Cutting the log doesn't lower the index up to which it counts as written.",
+    sin: "Truncating the log doesn't lower the stable index, so the replacement entries count as already written.",
     rule: "saved-before-answered",
     source: "Raft Figure 2 (Persistent state)",
     report: "rabbitmq/ra#637",
@@ -527,12 +529,12 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 comes back with an entry of its own, and takes a snapshot. Within the 3 ms of that write it gets S1's entry for the
-  // same index. The new entry counts as stable, and the disk keeps the old one. S0 restarts, and applies the old one.
+  // S0 comes back with an entry of its own, and takes a snapshot. During that 3 ms write, it receives S1's entry for the same
+  // index. The new entry counts as stable, but the disk keeps the old one. S0 restarts, and applies the old entry.
   {
     name: "finished-write-vouches-for-its-replacement",
     lab: "2d",
-    sin: "The end of a write notices a log that was cut meanwhile, but not one that was cut and has grown again.",
+    sin: "When a write finishes, a server checks only that the written index still exists, not that its entry is still the same.",
     rule: "saved-before-answered",
     source: "Raft Figure 2 (Persistent state)",
     report: "redpanda-data/redpanda#16105",
@@ -550,7 +552,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "append-without-news-overtakes-the-write",
     lab: "2c",
-    sin: "An append that brings nothing new is acknowledged at once, though its entries may still wait for the disk.",
+    sin: "A follower immediately acknowledges an append with no new entries, although the earlier entries may not be saved yet.",
     rule: "saved-before-answered",
     source: "Raft Figure 2 (Persistent state)",
     report: "yugabyte/yugabyte-db#32875",
@@ -566,8 +568,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers. S0 is cut off, and saves exactly one entry of its own. S1 replaces and commits that index in term 2.
-  // S0 restarts, and applies its old entry.
+  // S0 is cut off, and saves exactly one entry of its own. S1 commits another entry at that index in term 2. S0 restarts, and
+  // applies its old entry.
   {
     name: "disk-cannot-cut-just-its-last-entry",
     lab: "2c",
@@ -585,12 +587,13 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 has saved 1 to 3 of term 1. S1, leading term 2 with S2 now cut off, replaces them with y at 1. S0 acknowledges
-  // without a write, and S1 applies y. S0 restarts with its old entries, wins with S2, and commits them.
+  // S0 has saved entries 1 to 3 from term 1. S1 leads term 2, with S2 now cut off, and replaces them with y at index 1. S0
+  // acknowledges y without saving it, and S1 applies y. S0 restarts with its old entries, is elected with S2's vote, and commits
+  // them.
   {
     name: "flushed-mark-stays-above-the-cut",
     lab: "2c",
-    sin: "Cutting the log doesn't lower the index up to which it counts as saved.",
+    sin: "Truncating the log doesn't lower the durable index, so the replacement entries count as already saved.",
     rule: "saved-before-answered",
     source: "Raft §5.3, Figure 2",
     report: "redpanda-data/redpanda#2937",
@@ -608,7 +611,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "batch-without-news-overtakes-the-writer",
     lab: "2c",
-    sin: "A follower acknowledges at once a call that adds nothing, although the entries still wait for their write.",
+    sin: "A follower immediately acknowledges a request with no new entries, although the earlier entries aren't saved yet.",
     rule: "saved-before-answered",
     source: "Raft §5.3, Figure 2",
     report: "cloud-software-foundation/c5#263",
@@ -630,7 +633,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "follower-flushes-only-on-commit",
     lab: "2c",
-    sin: "A follower saves entries when they are committed, not before it acknowledges them.",
+    sin: "A follower saves entries when they are committed, instead of before it acknowledges them.",
     rule: "saved-before-answered",
     source: "Raft §5.3, Figure 2",
     report: "camunda/camunda#4160",
@@ -653,7 +656,7 @@ const unsaved: readonly Mutant[] = [
   {
     name: "vote-reply-overtakes-the-disk",
     lab: "2c",
-    sin: "A server answers a request for its vote while the vote still waits in the disk's queue.",
+    sin: "A server replies to a RequestVote while its vote is still in the disk's write queue.",
     rule: "saved-before-answered",
     source: "Raft §5.2, Figure 2",
     report: "NodeDB-Lab/nodedb#161",
@@ -665,12 +668,13 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S1 gets an entry from the leader S0, and a heartbeat or a second copy while its disk still works. It confirms that at once
-  // and crashes, and S0 applies the entry. S0 disconnects, and S1 and S2 commit another command at that index.
+  // S1 receives an entry from the leader S0, and then a heartbeat or a duplicate while it is still saving the entry. It
+  // acknowledges the second message immediately and crashes, and S0 applies the entry. S0 is disconnected, and S1 and S2 commit
+  // another command at that index.
   {
     name: "nothing-to-write-so-no-wait",
     lab: "2c",
-    sin: "A follower confirms at once a message that brings no new entries, though the entries it confirms aren't saved yet.",
+    sin: "A follower immediately acknowledges a message with no new entries, although the earlier entries aren't saved yet.",
     rule: "saved-before-answered",
     source: "Raft §5.3, Figure 2",
     report: "yugabyte/yugabyte-db#32875",
@@ -688,7 +692,7 @@ const unsaved: readonly Mutant[] = [
     ],
   },
   // S0 accepts a command, S1 acknowledges it, and S0 applies it. S0 crashes before its next tick and comes back without the
-  // entry. While S1 is away, S0 and S2 commit another command at that index.
+  // entry. While S1 is unreachable, S0 and S2 commit another command at that index.
   {
     name: "leader-counts-its-unflushed-copy",
     lab: "2c",
@@ -723,12 +727,12 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 has saved entries 2 to 5 that nobody else has. The new leader S1 replaces them with an entry 2 of its own, which
-  // S0 acknowledges without a save, and S1 commits it. S0 restarts with its old tail and elects S2, which lacks it.
+  // S0 has saved entries 2 to 5, which no other server has. The new leader S1 replaces them with its own entry 2. S0 acknowledges
+  // that entry without saving it, and S1 commits it. S0 restarts with its old tail and elects S2, which lacks the entry.
   {
     name: "durable-mark-outlives-the-cut",
     lab: "2c",
-    sin: "A follower that cuts its log leaves the durable index where it was, so it takes the new entries for saved.",
+    sin: "A follower doesn't lower its durable index when it truncates its log, so it treats the new entries as already saved.",
     rule: "saved-before-answered",
     source: "Raft §5.3, Figure 2 (Persistent state)",
     report: "rabbitmq/ra#637",
@@ -736,12 +740,11 @@ const unsaved: readonly Mutant[] = [
     changes: [{ find: `    this.durableIndex = Math.min(this.durableIndex, index - 1);\n`, replace: `` }],
   },
   // S0 is cut off as leader and saves entries up to 40, and later a snapshot at 20 from S1 replaces its whole log. It
-  // acknowledges entry 21 without a save, and S1 commits it while S2 is away. S0 restarts and elects S2, which lacks
-  // it.
+  // acknowledges entry 21 without a save, and S1 commits it while S2 is unreachable. S0 restarts and elects S2, which lacks it.
   {
     name: "durable-mark-outlives-an-installed-snapshot",
     lab: "2d",
-    sin: "When a snapshot replaces a longer log, the durable index stays at the end of the log that is gone.",
+    sin: "When a snapshot replaces a longer log, the durable index stays at the end of the discarded log.",
     rule: "saved-before-answered",
     source: "Raft §7, Figure 13",
     report: "redpanda-data/redpanda#2937",
@@ -753,12 +756,12 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away, and S0's request with an entry reaches S1 twice, or just before a heartbeat. S1 answers the second at
+  // S2 is unreachable, and S0's request with an entry reaches S1 twice, or just before a heartbeat. S1 answers the second at
   // once, S0 commits, and S1 crashes before its flush. S1 and S2 then commit something else at that index.
   {
     name: "nothing-new-so-no-wait-for-the-disk",
     lab: "2c",
-    sin: "A follower waits for its flush only if the request brought an entry that it didn't have in memory.",
+    sin: "A follower waits for its flush only if the request contains an entry that it didn't already have in memory.",
     rule: "saved-before-answered",
     source: "Raft Figure 2 (Persistent state)",
     report: "yugabyte/yugabyte-db#32875",
@@ -772,8 +775,8 @@ const unsaved: readonly Mutant[] = [
       { find: `if (this.durableIndex < lastNew) await`, replace: `if (hasNews && this.durableIndex < lastNew) await` },
     ],
   },
-  // S0 and S2 both become candidates in term 1, and S0 wins with the vote of S1. S0 crashes before it accepts a command, and
-  // restarts in term 0. The request of S2 reaches it, and S2 becomes a second leader of term 1.
+  // S0 and S2 both become candidates in term 1, and S0 wins with S1's vote. S0 crashes before it accepts a command, and restarts
+  // in term 0. S2's request reaches it, and S2 becomes a second leader of term 1.
   {
     name: "real-campaign-is-not-saved",
     lab: "2c",
@@ -794,11 +797,13 @@ const unsaved: readonly Mutant[] = [
     ],
   },
   // S0 has a saved stale tail, and the leader S1 replaces it with entries that S2 lacks. S0 treats those indices as saved,
-  // confirms at once and crashes, and S1 applies them. S1 disconnects, and S0 and S2 commit other commands there.
+  // confirms at once and crashes, and S1 applies them. S1 is disconnected, and S0 and S2 commit other commands there.
   {
     name: "stored-mark-outlives-truncation",
     lab: "2c",
-    sin: "A follower that cuts its log doesn't lower its mark of what is on the disk, so it confirms the new entries unsaved.",
+    sin:
+      "A follower doesn't lower its stored index when it truncates its log, so it acknowledges new entries before " +
+      "saving them.",
     rule: "saved-before-answered",
     source: "Raft §5.3, Figure 2",
     report: "rabbitmq/ra#637",
@@ -831,13 +836,12 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 has saved uncommitted entries 2 to 4, and a heartbeat has told it the term of S1. It replaces entry 2 and
-  // acknowledges without a save, so S1 commits. S0 crashes, comes back with its old log, and elects a leader with S2
-  // that lacks the entry.
+  // S0 has saved uncommitted entries 2 to 4, and a heartbeat has told it S1's term. It replaces entry 2 and acknowledges without
+  // a save, so S1 commits. S0 crashes, comes back with its old log, and elects a leader with S2 that lacks the entry.
   {
     name: "disk-mark-stays-above-the-cut",
     lab: "2c",
-    sin: "Cutting the log does not lower the index that counts as written, so replacements are acknowledged unsaved.",
+    sin: "Truncating the log doesn't lower the saved index, so the replacement entries are acknowledged before they are saved.",
     rule: "saved-before-answered",
     source: "Raft Figure 2",
     report: "rabbitmq/ra#637",
@@ -850,12 +854,14 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // A delayed request of S0 and its repetition reach S1 within a few milliseconds. S1 acknowledges the second at once
-  // and crashes before its save, while S0 commits. S1 and S2 then commit another command at that index.
+  // A delayed request from S0 and its retry reach S1 within a few milliseconds. S1 acknowledges the second immediately and
+  // crashes before its save, while S0 commits. S1 and S2 then commit another command at that index.
   {
     name: "repeat-overtakes-the-pending-write",
     lab: "2c",
-    sin: "A follower acknowledges at once a request that adds nothing, though the entries it covers are not saved yet.",
+    sin:
+      "A follower immediately acknowledges a request with no new entries, although the entries that it covers aren't " +
+      "saved yet.",
     rule: "saved-before-answered",
     source: "Raft Figure 2",
     report: "cloud-software-foundation/c5#263",
@@ -872,12 +878,12 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S1 gets an entry from S0 and, during the save, a heartbeat that names it as the previous entry. S1 confirms it and
-  // crashes, and S0 commits. S1 restarts without the entry, and elects a leader with S2 that lacks it.
+  // S1 receives an entry from S0 and, during the save, a heartbeat whose prevLogIndex is that entry. S1 acknowledges the
+  // heartbeat and crashes, and S0 commits. S1 restarts without the entry, and S1 and S2 elect a leader that lacks it.
   {
     name: "actor-heartbeat-acknowledges-unsaved-entries",
     lab: "2c",
-    sin: "A heartbeat is answered at once, although it confirms entries that are still being saved.",
+    sin: "A follower replies to a heartbeat immediately, although the reply acknowledges entries that are still being saved.",
     rule: "saved-before-answered",
     source: "Raft §5.3, Figure 2",
     folder: "variants/actor",

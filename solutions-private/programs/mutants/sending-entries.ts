@@ -26,7 +26,7 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "backup-without-progress",
     lab: "2b",
-    sin: "After a refusal the leader tries the same previous entry again, forever.",
+    sin: "If a follower's log is too short, its rejection makes the leader retry with the same prevLogIndex forever.",
     rule: "next-index-backs-up",
     source: "Raft §5.3",
     changes: [
@@ -39,7 +39,7 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "backup-stops-at-the-term",
     lab: "2b",
-    sin: "After a conflict, the leader continues right after the conflicting entry and never backs up past it.",
+    sin: "A follower's retry hint points past the conflicting term instead of at its start, so the leader never backs up.",
     rule: "next-index-backs-up",
     source: "Raft §5.3 (the optimization at its end)",
     changes: [
@@ -85,7 +85,7 @@ export const sendingEntries: readonly Mutant[] = [
       {
         find: `      this.nextIndex[peer] = Math.max(this.matchIndex[peer] + 1, Math.min(this.nextIndex[peer], prevLogIndex + 1));
 `,
-        replace: `      // the next round will tell
+        replace: `      // leave it to the next heartbeat
 `,
       },
       {
@@ -143,7 +143,9 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "probe-waits-for-ever",
     lab: "2b",
-    sin: "While it isn't known where a follower's log parts, one message goes out, and if that is lost only empty heartbeats follow.",
+    sin:
+      "A leader sends only one probe to find where a follower's log diverges. If the probe is lost, it sends only " +
+      "empty heartbeats.",
     rule: "next-index-backs-up",
     source: "Raft §5.3, §5.5",
     report: "hashicorp/raft#612, hashicorp/raft#611",
@@ -173,7 +175,7 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "nothing-is-sent-again-until-asked",
     lab: "2b",
-    sin: "After a call without an answer a leader only sends heartbeats to that follower, until something new is started.",
+    sin: "After an unanswered call, a leader sends that follower only heartbeats until a new command is started.",
     rule: "next-index-backs-up",
     source: "Raft §5.3, §5.5",
     report: "hashicorp/raft#612, yugabyte/yugabyte-db#32876",
@@ -203,7 +205,7 @@ export const sendingEntries: readonly Mutant[] = [
     folder: "variants/sessions-and-pieces",
     changes: [{ find: `Math.min(previous, reply.lastIndex + 1)`, replace: `reply.lastIndex + 1` }],
   },
-  // S1 and S2 are away while S0 starts an entry. They return, but neither gets the entry, so nothing more is committed.
+  // S1 and S2 are unreachable while S0 starts an entry. They return, but neither gets the entry, so nothing more is committed.
   {
     name: "only-committed-entries-are-sent-again",
     lab: "2b",
@@ -236,7 +238,7 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "all-messages-after-the-same-entry",
     lab: "2b",
-    sin: "Entries that go out at once in several messages all name the entry before the first message.",
+    sin: "When a leader splits entries across several messages, every message carries the first one's prevLogIndex.",
     rule: "append-tells-the-own-log",
     source: "Raft §5.3, Figure 2 (AppendEntries)",
     report: "lerna-stack/akka-entity-replication#123",
@@ -266,7 +268,9 @@ export const sendingEntries: readonly Mutant[] = [
   {
     name: "silent-follower-waits-up-to-a-minute",
     lab: "2b",
-    sin: "A leader doubles its pause after each unanswered batch, up to a minute, and the follower's return doesn't end the pause.",
+    sin:
+      "A leader doubles its retry delay after each unanswered batch, up to a minute, and keeps waiting when the " +
+      "follower returns.",
     rule: "next-index-backs-up",
     source: "Raft §5.3, Figure 2 (Leaders)",
     report: "atomix/copycat#326",
@@ -285,12 +289,12 @@ export const sendingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S2 misses a small command, one of 5,000 characters and another small one. It gets the first and the third in one
-  // message, and applies the third at the index of the second.
+  // S2 misses three commands: a small one, one of 5,000 characters, and another small one. It receives the first and the third in
+  // one message, and applies the third at the index of the second.
   {
     name: "entry-that-doesnt-fit-is-passed-over",
     lab: "2b",
-    sin: "A leader leaves out an entry that would make its message too large, and still adds smaller ones that come after it.",
+    sin: "A leader skips an entry that would make its message too large, but still includes the smaller entries after it.",
     rule: "append-tells-the-own-log",
     source: "Raft §5.3, Figure 2 (AppendEntries)",
     report: "logcabin/logcabin#160, atomix/copycat#18",
@@ -313,8 +317,8 @@ const CHARS_A_MESSAGE = 2048;`,
       },
     ],
   },
-  // S2 has an empty log, and is slow. A new leader with one entry asks it twice, and both refusals arrive before any
-  // success. The leader looks up entry -1, and throws.
+  // S2 has an empty log, and is slow. A new leader with one entry sends it two AppendEntries, and both rejections arrive before
+  // any success. The leader looks up entry -1, and throws.
   {
     name: "two-refusals-step-before-the-log",
     lab: "2b",
@@ -338,8 +342,8 @@ const CHARS_A_MESSAGE = 2048;`,
       },
     ],
   },
-  // Five servers. S0 gives entries 2 to 6 to S1 alone. Another leader cuts its log to two entries. S0 is elected again, looks up
-  // entry 6 for S1, and throws.
+  // Five servers. S0 replicates entries 2 to 6 only to S1. Another leader truncates S0's log to two entries. S0 is elected again,
+  // looks up entry 6 for S1, and throws.
   {
     name: "next-index-outlives-a-cut-log",
     lab: "2b",
@@ -355,12 +359,12 @@ const CHARS_A_MESSAGE = 2048;`,
       },
     ],
   },
-  // S2 gets one of two pieces from S0, which crashes. S1 has made no snapshot that S2 lacks, and is elected. S2 refuses its
+  // S2 receives one of two chunks from S0, which crashes. S1 is elected, and has no snapshot that S2 needs. S2 rejects S1's
   // entries forever, and nothing is committed.
   {
     name: "abandoned-transfer-shuts-out-entries",
     lab: "2d",
-    sin: "A follower refuses entries while a snapshot is coming in, and only a finished snapshot ends that state.",
+    sin: "A follower rejects entries while it has a partial snapshot, even if that transfer was abandoned.",
     rule: "next-index-backs-up",
     source: "Raft §5.3, Figure 2 (Leaders)",
     report: "apache/ignite-3#4828",
@@ -373,12 +377,12 @@ const CHARS_A_MESSAGE = 2048;`,
       },
     ],
   },
-  // S0 is cut off with 15 entries of its own, and the others commit 15. A new leader needs S0 for its majority. Its steps back
-  // through the log take 10 ms, then 20 ms, and soon 10 s each.
+  // S0 is cut off with 15 entries of its own, and the others commit 15 different ones. A new leader needs S0 for its majority. It
+  // waits 10 ms before its first step back through the log, then 20 ms, and soon 10 s per step.
   {
     name: "each-step-back-waits-longer",
     lab: "2b",
-    sin: "A leader counts a mismatch of logs as a failure, and so doubles its pause before each step back.",
+    sin: "A leader treats a log mismatch as a failed call, so it doubles its retry delay each time that it backs up.",
     rule: "next-index-backs-up",
     source: "Raft §5.3, Figure 2 (Leaders)",
     report: "hashicorp/raft#73",
@@ -407,7 +411,7 @@ const CHARS_A_MESSAGE = 2048;`,
   {
     name: "large-entry-fits-no-batch",
     lab: "2b",
-    sin: "A leader cuts a backlog down to what fits into one message, and sends nothing if the first entry alone is too large.",
+    sin: "A leader trims a backlog to fit in one message, and sends no entries if the first one alone is too large.",
     rule: "next-index-backs-up",
     source: "Raft §5.3, Figure 2 (Leaders)",
     report: "atomix/copycat#181",
@@ -431,12 +435,12 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // S2 is down. S0 streams three messages to S1, and the first is lost. S1 refuses the second while the third is on its way. From
+  // S2 is down. S0 streams three messages to S1, and the first is lost. S1 rejects the second while the third is in flight. From
   // then on S1 gets only heartbeats: it doesn't campaign, and nothing is committed.
   {
     name: "refusal-jams-a-busy-pipeline",
     lab: "2b",
-    sin: "If a follower refuses while later entries are on their way to it, its pipeline hangs for the rest of the term. Heartbeats go on.",
+    sin: "If a follower rejects a message while later entries are in flight, it gets only heartbeats for the rest of the term.",
     rule: "next-index-backs-up",
     source: "Raft §5.3; Ongaro's thesis §10.2.2",
     report: "grafana/pyroscope#5518, hashicorp/raft#612",
@@ -463,13 +467,13 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // Five servers. S1 gives a at 1 to S0 alone. S0 wins term 2, is cut off at once, and tries to send b at 2, which it caches. S2
-  // wins term 3, and cuts the log of S0 at 1 with c. S0 wins term 4 and accepts d at 2, but sends b. It applies d, and the others
-  // b.
+  // Five servers. S1 replicates entry a at index 1 only to S0. S0 wins term 2, is cut off immediately, and caches entry b at
+  // index 2 while trying to send it. S2 wins term 3, and replaces S0's log with entry c at index 1. S0 wins term 4 and accepts
+  // entry d at index 2, but sends b. S0 applies d, and the others apply b.
   {
     name: "send-cache-outlives-a-deeper-cut",
     lab: "2b",
-    sin: "Cutting the log doesn't clear the cache of sent entries if the cut begins before the cache does.",
+    sin: "Truncating the log doesn't clear the cache of sent entries if the truncation starts before the first cached entry.",
     rule: "append-tells-the-own-log",
     source: "Raft §5.3",
     report: "cockroachdb/cockroach#63302",
@@ -498,11 +502,13 @@ const BATCH_CHARS = 4096;`,
     ],
   },
   // S2 is cut off while the leader S0 sends it a whole window of batches, and S0 continues with S1. When S2 is back, S0 still
-  // waits for the lost answers and sends it nothing. S2's pre-votes are refused, so it never catches up.
+  // waits for the lost replies and sends it nothing. S2's pre-votes are rejected, so it never catches up.
   {
     name: "full-window-never-probed",
     lab: "2b",
-    sin: "A leader sends nothing to a follower whose window is full, so no answer can ever open the window again.",
+    sin:
+      "A leader sends nothing to a follower whose in-flight window is full, so if those batches are lost, the window " +
+      "never reopens.",
     rule: "next-index-backs-up",
     source: "Raft §5.3",
     report: "matrixarkai/TemporalStore#322",
@@ -516,12 +522,12 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // A batch from S0 to S1 gets lost. S1 refuses the next heartbeat and S0 steps back, but the lost batch still fills
-  // the window. S1 gets no more entries while S0 leads.
+  // A batch from S0 to S1 is lost. S1 rejects the next heartbeat and S0 steps back, but the lost batch still fills the window. S1
+  // gets no more entries while S0 leads.
   {
     name: "lost-batch-keeps-its-window-slot",
     lab: "2b",
-    sin: "Only an answer frees a batch's place in the window, so a batch that gets lost holds its place forever.",
+    sin: "Only a reply frees a batch's slot in the in-flight window, so a lost batch holds its slot forever.",
     rule: "next-index-backs-up",
     source: "Raft §5.3",
     report: "matrixarkai/TemporalStore#114",
@@ -540,11 +546,11 @@ const BATCH_CHARS = 4096;`,
     ],
   },
   // S1 is cut off while S0 and S2 agree on eight commands, one after another. S1 comes back and gets heartbeats, but never
-  // entries, for as long as S0 leads. If S2 goes away now, nothing is committed anymore.
+  // entries, for as long as S0 leads. If S2 becomes unreachable now, nothing is committed anymore.
   {
     name: "lost-batches-use-up-the-window",
     lab: "2b",
-    sin: "The leader limits the batches in flight to a follower, and frees a place only when an answer comes.",
+    sin: "A leader limits the batches in flight to a follower, and never frees the slot of a batch that gets no reply.",
     rule: "next-index-backs-up",
     source: "Raft §5.3, thesis §10.2.2",
     report: "matrixarkai/TemporalStore#114",
@@ -563,12 +569,12 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // S0 sends an entry to S1 and S2, and both acknowledgements get lost. No further command comes. The heartbeats continue, but
-  // the entry is never committed.
+  // S0 sends an entry to S1 and S2, and both acknowledgments are lost. No further command comes. The heartbeats continue, but the
+  // entry is never committed.
   {
     name: "heartbeat-answers-restart-nothing",
     lab: "2b",
-    sin: "The answer to a heartbeat never moves replication on, so a lost batch or acknowledgement isn't made up for in a quiet cluster.",
+    sin: "A leader ignores heartbeat replies, so an idle cluster never recovers from a lost batch or acknowledgment.",
     rule: "next-index-backs-up",
     source: "Raft §5.3",
     report: "etcd-io/etcd#2089",
@@ -581,12 +587,12 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // S0 accepts a command at index 2 but can't commit it, and S1 replaces it with a committed one while S2 is away. S0 leads again
-  // and brings S2 up to date. It sends the old entry 2 from its cache, so S2 either applies that or gets stuck.
+  // S0 accepts a command at index 2 but can't commit it, and S1 replaces it with a committed one while S2 is unreachable. S0
+  // leads again and brings S2 up to date. It sends the old entry 2 from its cache, so S2 either applies that or gets stuck.
   {
     name: "send-cache-outlives-the-cut",
     lab: "2b",
-    sin: "The cache from which a leader sends its entries is not cut when the log is cut.",
+    sin: "A leader sends entries from a cache that isn't truncated together with the log.",
     rule: "append-tells-the-own-log",
     source: "Raft §5.3",
     report: "cockroachdb/cockroach#63302",

@@ -6,7 +6,7 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "leader-sends-an-older-snapshot",
     lab: "2d",
-    sin: "A leader sends its first snapshot, or the one that it booted with, but labels it with the index of its newest one.",
+    sin: "A leader keeps sending the first snapshot that it ever sent, but labels it with the index of its newest one.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     changes: [
@@ -95,7 +95,7 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "pieces-of-two-snapshots",
     lab: "2d",
-    sin: "An interrupted transfer continues with the pieces of a newer snapshot.",
+    sin: "A follower continues an interrupted transfer with the chunks of a newer snapshot.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "databendlabs/openraft#1113, camunda/camunda#3389",
@@ -105,7 +105,7 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-changes-under-way",
     lab: "2d",
-    sin: "Each piece comes from the newest snapshot, even if the first piece came from an older one.",
+    sin: "A leader reads each chunk from its newest snapshot, even if the first chunk came from an older one.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "opencurve/curve#217",
@@ -125,9 +125,7 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "transfer-never-begins-again",
     lab: "2d",
-    sin:
-      "A leader resumes a snapshot transfer where it stopped, even if the receiver has restarted and lost the earlier " +
-      "pieces.",
+    sin: "A leader resumes a snapshot transfer where it stopped, even if the follower has restarted and lost the earlier chunks.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "logcabin/logcabin#174, RedisLabs/raft#162",
@@ -153,19 +151,19 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "piece-that-comes-again-is-added-again",
     lab: "2d",
-    sin: "A piece that arrives twice is added twice.",
+    sin: "A follower appends a snapshot chunk twice if it arrives twice.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "camunda/camunda#19862",
     folder: "variants/sessions-and-pieces",
     changes: [{ find: `    if (offset !== incoming.text.length)`, replace: `    if (offset > incoming.text.length)` }],
   },
-  // S2 is away while S0 and S1 take snapshots in term 1. S1 leads term 2. S2 returns and rejects the snapshot as if it came from
-  // an old leader. S0 crashes, and S1 and S2 commit nothing.
+  // S2 is unreachable while S0 and S1 take snapshots in term 1. S1 leads term 2. S2 returns and rejects the snapshot as if it
+  // came from an old leader. S0 crashes, and S1 and S2 commit nothing.
   {
     name: "snapshot-sent-in-the-term-of-its-last-entry",
     lab: "2d",
-    sin: "A leader sends a snapshot with the term of the last entry that it covers, in place of its own.",
+    sin: "A leader sends InstallSnapshot with the term of the snapshot's last entry instead of its current term.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13 (1)",
     report: "deventlab/d-engine#442",
@@ -177,13 +175,13 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 returns and needs a snapshot of several pieces. One reply is lost, so S0 starts over, and S2 rejects the first piece
+  // S2 returns and needs a snapshot of several chunks. One reply is lost, so S0 starts over, and S2 rejects the first chunk
   // forever. S1 crashes, and S0 and S2 commit nothing.
   {
     name: "refused-piece-keeps-what-is-there",
     lab: "2d",
     sin:
-      "A follower that gets a piece out of order asks for the whole snapshot again but keeps its pieces, so it rejects " +
+      "After an out-of-order chunk, a follower asks for the whole snapshot again but keeps its chunks, so it rejects " +
       "the first one.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13 (2)",
@@ -200,12 +198,12 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S1 returns, gets S0's snapshot, and then the entries after it. S2 has been away for all that. S0 crashes, and S2
-  // returns. S1 leads, and sends S2 the snapshot again and again, but never the entry after it.
+  // S1 returns, gets S0's snapshot, and then the entries after it. S2 has been unreachable the whole time. S0 crashes, and S2
+  // returns. S1 leads, and sends S2 the snapshot repeatedly, but never the entry after it.
   {
     name: "first-entry-after-an-installed-snapshot-never-sent",
     lab: "2d",
-    sin: "A leader whose log begins right after its snapshot sends the snapshot to whoever needs the first entry.",
+    sin: "A leader whose log starts right after its snapshot sends the snapshot to a follower that needs only the first entry.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "camunda/camunda#9820",
@@ -218,14 +216,12 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away from the beginning. S0 covers entries 1 to 10 with a snapshot, and commits entry 11. S2 returns, gets
-  // entry 11 as its first one, and applies it as such.
+  // S2 is unreachable from the beginning. S0 covers entries 1 to 10 with a snapshot, and commits entry 11. S2 returns, gets entry
+  // 11 as its first one, and applies it as such.
   {
     name: "no-snapshot-for-an-empty-log",
     lab: "2d",
-    sin:
-      "A follower that needs the whole log gets the entries after the snapshot as if they were the first, and no " +
-      "snapshot.",
+    sin: "A leader sends a follower with an empty log no snapshot, only the later entries, as if they started at index 1.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "lerna-stack/akka-entity-replication#105",
@@ -246,12 +242,12 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 sends S2 its snapshot at 10, and makes one at 20 before the answer comes. The answer starts the stream at 11,
-  // which is gone, and S0 throws.
+  // S0 sends S2 its snapshot at 10, and takes one at 20 before the reply arrives. After the reply, S0 tries to stream from entry
+  // 11, which it has discarded, and throws.
   {
     name: "stream-runs-into-the-snapshot",
     lab: "2d",
-    sin: "A leader looks whether a follower needs the snapshot only while it probes, and not once entries stream.",
+    sin: "A leader checks whether a follower needs the snapshot only while probing, not while streaming entries.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "etcd-io/etcd#2918",
@@ -260,12 +256,14 @@ export const sendingSnapshots: readonly Mutant[] = [
       { find: `if (to.next <= this.base) return`, replace: `if (to.isProbing && to.next <= this.base) return` },
     ],
   },
-  // S2 comes back and refuses entries. The snapshot for it gets lost. S1 is cut off. Heartbeats keep S2 from campaigning, it
-  // never gets the snapshot, and nothing is committed.
+  // S2 comes back and rejects entries. The snapshot for it is lost. S1 is cut off. Heartbeats keep S2 from campaigning, it never
+  // gets the snapshot, and nothing is committed.
   {
     name: "lost-snapshot-is-awaited-for-ever",
     lab: "2d",
-    sin: "A leader sends its snapshot to a follower that has refused, and ignores all its refusals until it confirms the snapshot.",
+    sin:
+      "A leader ignores a follower's rejections while it awaits a snapshot's acknowledgment, so it never resends a " +
+      "lost snapshot.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "dgraph-io/dgraph#2707, etcd-io/etcd#10225",
@@ -274,7 +272,7 @@ export const sendingSnapshots: readonly Mutant[] = [
       {
         find: `  isProbing: boolean;`,
         replace: `  isProbing: boolean;
-  /** The snapshot that it was sent after a refusal. */
+  /** The index of the snapshot that was sent to this follower after a rejection. */
   awaited?: number;`,
       },
       {
@@ -289,12 +287,12 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is down. S1 saves the first of two pieces of S0's snapshot, and restarts. It acknowledges the first piece but still
-  // expects offset 0, so it answers the second by asking for everything again. This repeats, and nothing is committed.
+  // S2 is down. S1 saves the first of two chunks of S0's snapshot, and restarts. It acknowledges the first chunk but still
+  // expects offset 0, so when the second arrives, it asks S0 to start over. This repeats, and nothing is committed.
   {
     name: "pieces-kept-over-a-restart-block-the-rest",
     lab: "2d",
-    sin: "A follower skips the pieces that it saved before a restart without counting them, and so takes the next one for out of turn.",
+    sin: "A restarted follower skips the chunks that it has saved without advancing its offset, so it rejects the next chunk.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "camunda/camunda#4784",
@@ -322,8 +320,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is down. S1 installs S0's snapshot, and the answer to the last piece is lost. S0 starts over, S1 refuses, and so on. S1
-  // gets no entries, and nothing is committed.
+  // S2 is down. S1 installs S0's snapshot, and the reply to the last chunk is lost. S0 starts over, S1 rejects the first chunk,
+  // and so on. S1 gets no entries, and nothing is committed.
   {
     name: "needless-snapshot-offered-for-ever",
     lab: "2d",
@@ -346,12 +344,12 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 needs a snapshot, and crashes while a chunk is on its way. After the restart it gets heartbeats and nothing
-  // else, as long as S0 leads.
+  // S2 needs a snapshot, and crashes while a chunk is in flight. After the restart it gets heartbeats and nothing else, as long
+  // as S0 leads.
   {
     name: "failed-transfer-is-never-reported",
     lab: "2d",
-    sin: "A leader waits forever for the answer to a chunk.",
+    sin: "A leader waits forever for the reply to a snapshot chunk.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "dgraph-io/dgraph#2707, etcd-io/etcd#10225",
@@ -367,7 +365,7 @@ export const sendingSnapshots: readonly Mutant[] = [
   {
     name: "transfer-never-rewinds",
     lab: "2d",
-    sin: "A leader doesn't go back when the follower asks for an earlier chunk.",
+    sin: "A leader doesn't rewind a snapshot transfer when the follower asks for an earlier chunk.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "databendlabs/openraft#1113",
@@ -379,12 +377,12 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers. S2 has one chunk from S0 when S0 is cut off. S1 leads, and sends its own snapshot. S2 refuses the
-  // first chunk forever, and nothing is committed.
+  // S2 has one chunk from S0 when S0 is cut off. S1 leads, and sends its own snapshot. S2 rejects the first chunk forever, and
+  // nothing is committed.
   {
     name: "abandoned-transfer-blocks-the-next",
     lab: "2d",
-    sin: "A follower keeps half a snapshot, and refuses the chunks of any other.",
+    sin: "A follower keeps a partial snapshot, and rejects the chunks of any other snapshot.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "camunda/camunda#10180",
@@ -396,11 +394,11 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 acknowledges the first piece and restarts. S0 sends the second piece forever, and S2 asks for the first.
+  // S2 acknowledges the first chunk and restarts. S0 sends the second chunk forever, and S2 asks for the first.
   {
     name: "transfer-offset-only-moves-forward",
     lab: "2d",
-    sin: "A leader doesn't go back to the first piece when the follower has lost what it had.",
+    sin: "A leader doesn't restart a snapshot transfer when the follower has lost the earlier chunks.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "databendlabs/openraft#1113",
@@ -412,11 +410,11 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 has one piece when S0 is cut off. S1 wins, and S2 refuses all its pieces. The two commit nothing.
+  // S2 has one chunk when S0 is cut off. S1 wins, and S2 rejects all its chunks. The two commit nothing.
   {
     name: "abandoned-transfer-bars-the-next",
     lab: "2d",
-    sin: "A follower with an unfinished snapshot refuses the pieces of any other transfer.",
+    sin: "A follower with a partial snapshot rejects the chunks of any other transfer.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "camunda/camunda#10180",
@@ -448,11 +446,11 @@ export const sendingSnapshots: readonly Mutant[] = [
     ],
   },
   // The leader S0 sends S2 a snapshot of several chunks, and the first one arrives twice, or again after a lost reply. S2 adds
-  // both copies, and in the end delivers a snapshot that no service has made.
+  // both copies, and in the end delivers a snapshot that no service ever created.
   {
     name: "repeated-chunk-added-again",
     lab: "2d",
-    sin: "A follower refuses only chunks that leave a gap, and adds a chunk that it already has a second time.",
+    sin: "A follower rejects only chunks that leave a gap, so it appends a duplicate chunk a second time.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "atomix/atomix#348",
@@ -461,8 +459,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       { find: `args.offset === this.incoming.data.length`, replace: `args.offset <= this.incoming.data.length` },
     ],
   },
-  // S0 sends S1 a snapshot of several chunks, and S1 restarts after the first. S0 repeats the second chunk forever,
-  // and S1 refuses it forever. S1 never catches up while S0 leads.
+  // S0 sends S1 a snapshot of several chunks, and S1 restarts after the first. S0 repeats the second chunk forever, and S1
+  // rejects it forever. S1 never catches up while S0 leads.
   {
     name: "chunk-sender-never-starts-over",
     lab: "2d",
@@ -473,7 +471,7 @@ export const sendingSnapshots: readonly Mutant[] = [
     folder: "variants/role-objects",
     changes: [{ find: `reply.received === offset) return;`, replace: `reply.received <= offset) return;` }],
   },
-  // S1 restarts in the middle of a snapshot transfer from S0, and loses the chunks that it had. It begins a new snapshot with the
+  // S1 restarts in the middle of a snapshot transfer from S0, and loses the chunks that it had. It starts a new snapshot with the
   // next chunk that comes. At the last chunk it delivers a snapshot that lacks its beginning.
   {
     name: "last-chunk-completes-a-snapshot-with-holes",
@@ -487,24 +485,24 @@ export const sendingSnapshots: readonly Mutant[] = [
       { find: `args.offset !== this.incoming.data.length`, replace: `args.offset < this.incoming.data.length` },
     ],
   },
-  // S0 sends S2 a snapshot of several chunks, and S2 crashes after it has confirmed the first. After its restart S2
-  // asks for offset 0, but S0 sends the second chunk again and again. S2 never catches up while S0 leads.
+  // S0 sends S2 a snapshot of several chunks, and S2 crashes after it has confirmed the first. After its restart S2 asks for
+  // offset 0, but S0 sends the second chunk repeatedly. S2 never catches up while S0 leads.
   {
     name: "chunk-offset-never-rewinds",
     lab: "2d",
-    sin: "The leader never goes back in a snapshot, even if the follower says that it has lost the earlier chunks.",
+    sin: "A leader never rewinds a snapshot transfer, even if the follower reports that it has lost the earlier chunks.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "logcabin/logcabin#174",
     folder: "variants/message-ids",
     changes: [{ find: `result.received === transfer.offset`, replace: `result.received <= transfer.offset` }],
   },
-  // S1 restarts after it has taken the first chunk of a snapshot from S0. It asks for offset 0, but S0 sends the second
-  // chunk again and again. S1 never catches up while S0 leads, and without S2 nothing is committed.
+  // S1 restarts after it has taken the first chunk of a snapshot from S0. It asks for offset 0, but S0 sends the second chunk
+  // repeatedly. S1 never catches up while S0 leads, and without S2 nothing is committed.
   {
     name: "transfer-offset-never-rewinds",
     lab: "2d",
-    sin: "The leader never goes back in a snapshot transfer, even if the follower has lost the earlier chunks.",
+    sin: "A leader never rewinds a snapshot transfer, even if the follower has lost the earlier chunks.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "logcabin/logcabin#174",
@@ -513,12 +511,12 @@ export const sendingSnapshots: readonly Mutant[] = [
       { find: `else if (args.offset === transfer.offset)`, replace: `else if (reply.nextOffset > transfer.offset)` },
     ],
   },
-  // S2 needs a snapshot from S0, and crashes or is cut off while a chunk is on its way. S2 comes back, but S0 waits for an answer
-  // forever and keeps its quorum through S1. The pre-votes of S2 are refused, so it never catches up.
+  // S2 needs a snapshot from S0, and crashes or is cut off while a chunk is in flight. S2 comes back, but S0 waits forever for a
+  // reply, and keeps its quorum through S1. S2's pre-votes are rejected, so it never catches up.
   {
     name: "snapshot-state-has-no-timeout",
     lab: "2d",
-    sin: "While a follower is in the state snapshot, the leader sends it nothing until it answers.",
+    sin: "During a snapshot transfer, a leader sends the follower nothing until it replies, so a lost chunk is never resent.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7",
     report: "dgraph-io/dgraph#2707",
@@ -530,12 +528,12 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 confirms the first piece of a snapshot from S0, crashes and restarts. S0 sends the second piece forever, and S2 refuses
+  // S2 confirms the first chunk of a snapshot from S0, crashes and restarts. S0 sends the second chunk forever, and S2 rejects
   // it. S2 does not catch up while S0 leads.
   {
     name: "transfer-offset-never-goes-back",
     lab: "2d",
-    sin: "A leader never goes back in a snapshot, even if the follower has lost the first pieces.",
+    sin: "A leader never rewinds a snapshot transfer, even if the follower has lost the earlier chunks.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     report: "logcabin/logcabin#174",
@@ -547,12 +545,12 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // The first chunk of S0's snapshot is delayed, and S0 starts over with a newer snapshot. S2 gets the new first chunk, then the
-  // old one, and then the new second one. It installs the old beginning with the new rest.
+  // The first chunk of S0's snapshot is delayed, and S0 starts over with a newer snapshot. S2 receives the new first chunk, then
+  // the old one, and then the new second chunk. It installs the start of the old snapshot joined to the rest of the new one.
   {
     name: "actor-only-the-first-piece-is-known-by-name",
     lab: "2d",
-    sin: "A chunk of another snapshot is added if its offset is the one that is due.",
+    sin: "A follower appends a chunk from a different snapshot if it has the expected offset.",
     rule: "snapshot-sent-where-entries-are-gone",
     source: "Raft §7, Figure 13",
     folder: "variants/actor",

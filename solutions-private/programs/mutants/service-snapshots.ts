@@ -5,7 +5,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "snapshots-without-a-bound",
     lab: "3a",
-    sin: "A maxRaftState of -1 is taken for a number of bytes.",
+    sin: "The server treats a maxRaftState of -1 as a size limit, so it takes a snapshot after every entry.",
     rule: "snapshot-when-asked-for",
     source: "docs/students/interface.md#snapshots",
     changes: [
@@ -17,7 +17,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "max-raft-state-ignored",
     lab: "3b",
-    sin: "No snapshot is ever made: the log grows forever.",
+    sin: "The server never takes a snapshot, so the log grows forever.",
     rule: "snapshot-when-asked-for",
     source: "Raft §7",
     changes: [
@@ -31,7 +31,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "only-the-leader-snapshots",
     lab: "3b",
-    sin: "Servers that don't lead keep their whole log.",
+    sin: "Only the leader takes snapshots, so followers keep their whole log.",
     rule: "snapshot-when-asked-for",
     source: "Raft §7 (each server takes snapshots independently)",
     changes: [
@@ -45,7 +45,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-without-duplicates",
     lab: "3b",
-    sin: "The snapshot holds the values, and not which requests were done.",
+    sin: "The snapshot contains the values, but not the duplicate table.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7, §8",
     changes: [{ file: "server.ts", find: `lastRequest: [...this.lastRequest] });`, replace: `lastRequest: [] });` }],
@@ -53,7 +53,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-loses-signs",
     lab: "3b",
-    sin: "The snapshot is written as key=value, and loses what follows such a sign in a value.",
+    sin: "The snapshot cuts each value off at its first equals sign, as a naive key=value format would.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7",
     changes: [
@@ -67,7 +67,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-without-store",
     lab: "3b",
-    sin: "The snapshot holds which requests were done, and not the values.",
+    sin: "The snapshot contains the duplicate table, but not the values.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7",
     changes: [
@@ -91,7 +91,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "duplicates-forgotten-at-boot",
     lab: "3b",
-    sin: "A server that restarts takes the values from its snapshot, and not which requests were done.",
+    sin: "A restarted server restores the values from its snapshot, but not the duplicate table.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7, §8",
     changes: [
@@ -105,7 +105,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-of-the-leader-dropped",
     lab: "3b",
-    sin: "A snapshot that comes from the leader is not taken over.",
+    sin: "The service ignores a snapshot from the leader.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7, Figure 13",
     changes: [
@@ -115,7 +115,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-of-the-leader-added",
     lab: "3b",
-    sin: "A leader's snapshot is laid over the old values, and what was done before is kept in place of its table.",
+    sin: "The service loads the values from a leader's snapshot, but keeps its own old duplicate table.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7, Figure 13",
     changes: [
@@ -129,7 +129,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-of-what-is-only-started",
     lab: "3b",
-    sin: "A leader snapshots when it starts an entry, and says that the entry is covered.",
+    sin: "A leader takes a snapshot when it starts an entry, and labels it with that entry's index before applying the entry.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7 (a snapshot covers committed entries)",
     changes: [
@@ -146,7 +146,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-before-its-entry",
     lab: "3b",
-    sin: "The snapshot is made before the entry is executed, and says that it covers it.",
+    sin: "A server takes a snapshot before it executes an entry, but labels it with that entry's index.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7",
     changes: [
@@ -165,7 +165,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "sessions-without-answers-in-the-snapshot",
     lab: "3b",
-    sin: "A snapshot has the number of each client's last request, and not its answer: a read that is repeated gets nothing.",
+    sin: "A snapshot has each client's last request number but not the reply, so a retried get returns an empty value.",
     rule: "snapshot-holds-the-service",
     source: "Raft §8, Ongaro's thesis §6.3",
     report: "atomix/atomix#1101, apache/iggy#3753",
@@ -181,7 +181,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "session-numbers-not-in-the-snapshot",
     lab: "3b",
-    sin: "Sessions are numbered as they are opened, and a snapshot doesn't say how many there were. Numbers are given twice.",
+    sin: "Session numbers come from a counter that isn't in the snapshot, so the same number can be assigned twice.",
     rule: "snapshot-holds-the-service",
     source: "Raft §8, Ongaro's thesis §6.3",
     folder: "variants/sessions-and-pieces",
@@ -217,12 +217,12 @@ export const serviceSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // A server takes a snapshot while several clerks append. It restarts, and executes again what came within the 2 ms:
-  // those values are there twice.
+  // A server takes a snapshot while several clerks append. After a restart, it reexecutes the appends that arrived during those 2
+  // ms, so their values appear twice.
   {
     name: "snapshot-of-two-moments",
     lab: "3b",
-    sin: "A snapshot has the table of duplicates of one moment and the values of 2 ms later.",
+    sin: "A snapshot captures the duplicate table first, and the values 2 ms later.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7, §8",
     report: "etcd-io/etcd#4061, lerna-stack/akka-entity-replication#111",
@@ -259,7 +259,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "entries-overtake-the-leaders-snapshot",
     lab: "3b",
-    sin: "A server reads the leader's snapshot in the background, and executes the entries after it meanwhile.",
+    sin: "A server loads the leader's snapshot in the background, and executes later entries before it has finished.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7, §8",
     report: "atomix/atomix#417",
@@ -271,12 +271,12 @@ export const serviceSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away while a key is written, and gets the leader's snapshot when it returns. It leads, and a get of that key
-  // has the old value.
+  // S2 is unreachable while a key is written, and gets the leader's snapshot when it returns. It leads, and a get of that key has
+  // the old value.
   {
     name: "reads-miss-the-leaders-snapshot",
     lab: "3b",
-    sin: "Gets read a copy of the values. Every write changes it, and a boot renews it, but a leader's snapshot doesn't.",
+    sin: "Gets read from a cache that is updated by writes and at boot, but not when a leader's snapshot is installed.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7, §8",
     report: "rabbitmq/khepri#259",
@@ -309,7 +309,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "snapshot-read-again-after-the-log",
     lab: "3b",
-    sin: "A server that restarts reads its snapshot once more when it has applied the entries that its log had then.",
+    sin: "A restarted server loads its snapshot a second time after it has replayed its log, which undoes the replayed writes.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7",
     report: "etcd-io/etcd#9262",
@@ -336,12 +336,12 @@ export const serviceSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 knows a session, and is cut off. An append of it is committed, and the answer is lost. S2 gets a snapshot with
-  // it, and executes the retry as well. Later S2 leads, and shows it twice.
+  // S2 knows a session, and is cut off. An append in that session is committed, and the reply is lost. S2 receives a snapshot
+  // that includes the append, and also executes the retry. Later S2 leads, and a get shows the value twice.
   {
     name: "known-session-outranks-the-snapshots",
     lab: "3b",
-    sin: "A server takes from a snapshot only the sessions that it lacks, and keeps its older copies of the others.",
+    sin: "A server restores only unknown sessions from a snapshot, and keeps its outdated copies of the others.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7, §8",
     report: "atomix/atomix#341",
@@ -359,7 +359,7 @@ export const serviceSnapshots: readonly Mutant[] = [
   {
     name: "half-written-snapshot-passes-for-whole",
     lab: "3b",
-    sin: "A server writes the two parts of its snapshot one after the other, and a restart loads whichever are there.",
+    sin: "A server saves its snapshot in two steps, and after a crash between them it loads the incomplete snapshot.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7, §8",
     report: "JDRaftKeeper/RaftKeeper#240",
@@ -378,14 +378,14 @@ export const serviceSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is sending a later piece to S2, so it declines a snapshot with a change of x. Its next one has the old x. S0
-  // restarts, leads, and answers a get with it.
+  // S0's Raft is in the middle of a transfer to S2, so it declines a snapshot that includes a change to x. The next snapshot has
+  // the old x. S0 restarts, leads, and answers a get with the old value.
   {
     name: "changes-of-a-declined-snapshot-are-forgotten",
     lab: "3b",
     sin:
-      "A server adds only the changed keys to its last snapshot, and forgets them even when Raft has declined the new " +
-      "one.",
+      "A server builds snapshots incrementally from the changed keys, and clears that set even when Raft declines the " +
+      "snapshot.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7, §8",
     report: "rqlite/rqlite#1905",
@@ -428,20 +428,20 @@ export const serviceSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 commits an append, and its answer is lost. S1 gets that append as part of a snapshot, or restarts from one, and becomes
+  // S0 commits an append, and its reply is lost. S1 gets that append as part of a snapshot, or restarts from one, and becomes
   // leader. The clerk retries, and S1 appends the value a second time.
   {
     name: "sessions-go-with-the-dropped-log",
     lab: "3b",
-    sin: "A snapshot holds the store, but not what the server knows about its clerks.",
+    sin: "A snapshot contains the store, but not the clerks' sessions.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7, §8",
     report: "redpanda-data/redpanda#29623",
     folder: "variants/actor",
     changes: [{ file: "server.ts", find: `sessions: [...this.sessions] }`, replace: `sessions: [] }` }],
   },
-  // S0 sends S1 a snapshot of several chunks. The answer to the first gets lost, so S0 sends it again, and S1 stores it twice. S1
-  // delivers a snapshot that no service has made.
+  // S0 sends S1 a snapshot of several chunks. The reply to the first is lost, so S0 sends it again, and S1 stores it twice. S1
+  // delivers a snapshot that no service ever created.
   {
     name: "chunks-are-joined-as-they-come",
     lab: "2d",
@@ -472,12 +472,12 @@ export const serviceSnapshots: readonly Mutant[] = [
       { find: `chunk.offset !== this.incoming.data.length`, replace: `chunk.offset > this.incoming.data.length` },
     ],
   },
-  // S2 knows a clerk's first write and is cut off; the second, an append, is executed by S0 and S1, but its reply is
-  // lost. S2 gets it by a snapshot and keeps the old session. S2 then leads, and executes the retry again.
+  // S2 applies a clerk's first write and is cut off. S0 and S1 execute the second write, an append, but its reply is lost. S2
+  // receives the append in a snapshot, and keeps the old session. S2 then leads, and executes the retry too.
   {
     name: "roles-known-session-outranks-the-snapshots",
     lab: "3b",
-    sin: "A server takes from a snapshot only the sessions that it lacks, and keeps its older copies of the others.",
+    sin: "A server restores only unknown sessions from a snapshot, and keeps its outdated copies of the others.",
     rule: "snapshot-holds-the-service",
     source: "Raft §7, §8",
     folder: "variants/role-objects",

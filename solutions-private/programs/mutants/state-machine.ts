@@ -5,7 +5,7 @@ export const stateMachine: readonly Mutant[] = [
   {
     name: "kill-leaves-raft-running",
     lab: "3a",
-    sin: "kill() ends the service, and not the Raft beneath it.",
+    sin: "kill() stops the service, but not its Raft.",
     rule: "silent-when-killed",
     source: "docs/students/interface.md#crash-restart-pause-kill",
     changes: [{ file: "server.ts", find: `    this.raft.kill();\n`, replace: `` }],
@@ -15,7 +15,7 @@ export const stateMachine: readonly Mutant[] = [
   {
     name: "put-appends",
     lab: "3a",
-    sin: "A put is appended to what was there.",
+    sin: "A put appends to the old value instead of replacing it.",
     rule: "operations-mean-what-they-say",
     source: "Raft §8",
     changes: [{ file: "server.ts", find: `op === "put" ? value : before + value`, replace: `before + value` }],
@@ -23,7 +23,7 @@ export const stateMachine: readonly Mutant[] = [
   {
     name: "store-is-a-plain-object",
     lab: "3a",
-    sin: "The values are the properties of an object, which has some from birth: `constructor`, `toString`.",
+    sin: "The store is a plain object, so inherited properties such as `constructor` and `toString` look like stored values.",
     rule: "operations-mean-what-they-say",
     source: "docs/students/interface.md#clerks",
     changes: [
@@ -51,7 +51,7 @@ export const stateMachine: readonly Mutant[] = [
   {
     name: "only-the-leader-executes",
     lab: "3a",
-    sin: "Committed operations are executed by the leader only: another one begins with what it has missed.",
+    sin: "Only the leader executes committed operations, so a new leader lacks the writes that it skipped as a follower.",
     rule: "state-from-the-log-alone",
     source: "Raft §2 (replicated state machines)",
     changes: [
@@ -65,7 +65,9 @@ export const stateMachine: readonly Mutant[] = [
   {
     name: "own-write-given-up-and-left-out",
     lab: "3a",
-    sin: "A server executes its own writes where it answers them. It gives one up, another leader commits it, and this server leaves it out.",
+    sin:
+      "A server executes a write that it started only if the handler is still waiting, so it skips one that a later " +
+      "leader commits.",
     rule: "state-from-the-log-alone",
     source: "Raft §8",
     report: "ArcadeData/arcadedb#4790",
@@ -94,7 +96,7 @@ export const stateMachine: readonly Mutant[] = [
   {
     name: "session-not-yet-applied-is-unknown",
     lab: "3a",
-    sin: "A server refuses requests of a session that it doesn't know, though the entry that opens it may only wait to be applied.",
+    sin: "A server rejects requests from an unknown session, although it may just not have applied the entry that opens it yet.",
     rule: "state-from-the-log-alone",
     source: "Raft §2, Figure 1",
     report: "atomix/copycat#87",
@@ -129,7 +131,7 @@ const SESSION_MS = 10_000;`,
         file: "server.ts",
         find: `interface Command {`,
         replace: `interface Command {
-  /** Each request renews its session until then. */
+  /** The new expiration time of the request's session. */
   untilMs: number;`,
       },
       {
@@ -145,12 +147,12 @@ const SESSION_MS = 10_000;`,
       },
     ],
   },
-  // Two clerks read at the follower S1, which asks S0 twice for an index. The second answer overtakes the first. S1
-  // takes both reads from its queue, and throws.
+  // Two clerks read at the follower S1, which asks S0 for two read indices. The second reply overtakes the first. S1 removes both
+  // reads from its queue, and throws.
   {
     name: "read-answer-releases-the-reads-before",
     lab: "3a",
-    sin: "A follower that gets the index for one read takes all reads before it for ready, and throws at one that has no index.",
+    sin: "A follower that gets one read's index treats all earlier reads as ready, and throws if one of them has no index yet.",
     rule: "no-error",
     source: "Ongaro's thesis §6.4",
     report: "tikv/tikv#20001",
@@ -184,12 +186,12 @@ const SESSION_MS = 10_000;`,
       },
     ],
   },
-  // S1 begins to save an entry of S0. 2 ms later S2, which was cut off and lacks the entry, asks for votes in a higher
-  // term. When the save ends S1 calls server -1, and throws.
+  // S1 starts to save an entry from S0. 2 ms later S2, which was cut off and lacks the entry, asks for votes in a higher term.
+  // When the save ends S1 calls server -1, and throws.
   {
     name: "save-ends-with-no-leader-to-tell",
     lab: "2b",
-    sin: "A follower answers its leader when a save ends, also if a new term has begun meanwhile and it has no leader.",
+    sin: "A follower sends an acknowledgment when a save finishes, even if a new term has started and it knows no leader.",
     rule: "no-error",
     source: "Raft §5.1; Ongaro's thesis §10.2.1",
     report: "canonical/raft#367",
@@ -198,7 +200,7 @@ const SESSION_MS = 10_000;`,
       {
         find: `interface Saving {`,
         replace: `interface Saving {
-  /** The term in which a follower began it. */
+  /** The term in which the save started, if this server was a follower then. */
   followedIn: number | undefined;`,
       },
       {
@@ -219,7 +221,9 @@ const SESSION_MS = 10_000;`,
   {
     name: "overtaken-request-stops-the-service",
     lab: "3a",
-    sin: "A server throws when the log has a request that is older than its session's last, though a retry can cause that.",
+    sin:
+      "A server throws when it applies a request that is older than the session's latest, although a delayed retry can " +
+      "cause that.",
     rule: "no-error",
     source: "Raft §8; Ongaro's thesis §6.3",
     report: "lni/dragonboat#376",

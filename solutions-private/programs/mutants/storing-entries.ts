@@ -80,7 +80,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "conflicting-entries-kept",
     lab: "2b",
-    sin: "Only entries past the log's end are appended; those in conflict stay.",
+    sin: "A follower appends only the entries past the end of its log, and keeps its conflicting entries.",
     rule: "conflicts-removed",
     source: "Raft §5.3, Figure 2 (AppendEntries 3)",
     changes: [
@@ -155,7 +155,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "only-the-last-entry-compared",
     lab: "2b",
-    sin: "A follower assumes that it has a message's entries if its log is already long enough.",
+    sin: "A follower assumes that it already has a message's entries if its log extends past them.",
     rule: "conflicts-removed",
     source: "Raft §5.3, Figure 2 (AppendEntries 3)",
     changes: [
@@ -171,7 +171,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "any-overlap-cuts-the-log",
     lab: "2b",
-    sin: "A message that begins before the end of the log cuts it there, even when its entries are the same.",
+    sin: "A follower truncates its log where a message overlaps it, even if the entries are the same.",
     rule: "matching-entries-kept",
     source: "Raft §5.3, Figure 2 (AppendEntries 3)",
     report: "microsoft/CCF#5991",
@@ -186,7 +186,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "covered-entry-taken-for-a-conflict",
     lab: "2d",
-    sin: "A message that begins before the snapshot counts as a conflict, and empties the log.",
+    sin: "A follower treats a message that starts inside its snapshot as a conflict, and empties its log.",
     rule: "matching-entries-kept",
     source: "Raft §5.3, §7",
     report: "databendlabs/openraft#509, databendlabs/openraft#512",
@@ -206,7 +206,9 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "two-missing-entries-match",
     lab: "2d",
-    sin: "A leader sends entries though it has cut off the one before them. Neither side has that one, and so its terms are the same.",
+    sin:
+      "A leader sends entries whose predecessor it has discarded. If the follower lacks it too, the two undefined " +
+      "terms match.",
     rule: "previous-entry-checked",
     source: "Raft §5.3, §7",
     report: "etcd-io/raft#31",
@@ -218,8 +220,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away. S0 commits entry 5 with S1. The message with 7 overtakes the one with 6: S1 refuses it, and drops 5. S0 crashes,
-  // and S1 and S2 continue without 5.
+  // S2 is unreachable. S0 commits entry 5 with S1. The message with 7 overtakes the one with 6: S1 rejects it, and drops entry 5.
+  // S0 crashes, and S1 and S2 continue without 5.
   {
     name: "refusal-cuts-back-to-the-commit-index",
     lab: "2b",
@@ -237,12 +239,12 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away. S0 commits an entry with S1 and crashes. S2 returns and votes for S1, but hears nothing more and starts an
+  // S2 is unreachable. S0 commits an entry with S1 and crashes. S2 returns and votes for S1, but hears nothing more and starts an
   // election. S1 steps down, drops the entry, and votes for S2.
   {
     name: "deposed-leader-drops-its-last-entries",
     lab: "2b",
-    sin: "A leader that steps down removes all entries that it doesn't know as committed.",
+    sin: "A leader that steps down deletes all entries that it doesn't know to be committed.",
     rule: "matching-entries-kept",
     source: "Raft §5.3, §5.4",
     report: "microsoft/CCF#5674",
@@ -255,12 +257,12 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away. S0 leads a new term and sends S1 entries 4 and 5 of the term before, and then 4 to 6. The messages arrive in the
-  // other order: S1 has acknowledged 6, and removes it. S0 crashes, and S1 and S2 continue without 6.
+  // S2 is unreachable. S0 leads a new term and sends S1 entries 4 and 5 of the term before, and then 4 to 6. The messages arrive
+  // in the other order: S1 has acknowledged 6, and removes it. S0 crashes, and S1 and S2 continue without 6.
   {
     name: "own-entries-compared-with-the-leaders-term",
     lab: "2b",
-    sin: "A follower compares its entries with the term of the message, and so removes older ones that are the same.",
+    sin: "A follower compares its entries' terms with the message's term, so it truncates its log at older entries that match.",
     rule: "matching-entries-kept",
     source: "Raft §5.3, Figure 2 (AppendEntries 3)",
     report: "zhebrak/raftos#26",
@@ -277,12 +279,14 @@ export const storingEntries: readonly Mutant[] = [
       { find: `this.termAt(index) === entry.term) return;`, replace: `this.termAt(index) === term) return;` },
     ],
   },
-  // S0's first entry reaches nobody. S1 leads and commits another one at index 1. S0 returns, puts it after its own,
-  // and applies its own.
+  // S0's first entry reaches no follower. S1 leads and commits another one at index 1. S0 returns, stores S1's entry after its
+  // own, and applies its own.
   {
     name: "log-cant-be-cut-at-its-beginning",
     lab: "2b",
-    sin: "A conflict at the very first entry of the log removes nothing: the new entries come after the old ones.",
+    sin:
+      "A follower deletes nothing on a conflict at the first entry of its log, so it appends the new entries after the " +
+      "old ones.",
     rule: "conflicts-removed",
     source: "Raft §5.3, Figure 2 (AppendEntries 3)",
     report: "atomix/atomix#553",
@@ -321,7 +325,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "follower-refuses-a-repeated-request",
     lab: "3a",
-    sin: "A follower refuses an entry with a request that its log has already, and that isn't committed yet.",
+    sin: "A follower rejects an entry if its log already has an uncommitted entry with the same client request.",
     rule: "entries-stored-as-sent",
     source: "Raft §5.3, §8",
     report: "yugabyte/yugabyte-db#23523",
@@ -334,7 +338,7 @@ export const storingEntries: readonly Mutant[] = [
       },
       {
         find: `  private firstIndexOfConflict(prevLogIndex: number): number {`,
-        replace: `  /** Whether the log would have the same request twice among what isn't committed. */
+        replace: `  /** Whether the log would have two uncommitted entries with the same request. */
   private repeats({ prevLogIndex, entries, leaderCommit }: AppendEntriesArgs): boolean {
     const committed = Math.max(this.commitIndex, Math.min(leaderCommit, prevLogIndex));
     const own = this.entriesFrom(committed + 1).slice(0, Math.max(0, prevLogIndex - committed));
@@ -351,7 +355,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "new-leader-drops-what-may-be-committed",
     lab: "2b",
-    sin: "A server that is elected removes all entries that it doesn't know as committed.",
+    sin: "A new leader deletes all entries that it doesn't know to be committed.",
     rule: "matching-entries-kept",
     source: "Raft §5.3, Figure 3 (Leader Append-Only)",
     report: "microsoft/CCF#589",
@@ -373,8 +377,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, is cut off, and starts x. S1 leads, and commits y in its place. S0 returns, and gets a heartbeat that
-  // comes after y: x gets the term of y. Then y arrives, and counts as known. S0 applies x.
+  // S0 leads, is cut off, and starts x. S1 leads, and commits y at the same index. S0 returns and receives a heartbeat whose
+  // prevLogIndex is that index, so it gives x the term of y. When y arrives, it counts as a duplicate. S0 applies x.
   {
     name: "last-entry-takes-the-term-of-the-leaders",
     lab: "2b",
@@ -399,7 +403,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "first-entries-are-always-replaced",
     lab: "2b",
-    sin: "A follower compares new entries with its own, unless the message begins with the first of the log: then it replaces its whole log.",
+    sin: "If a message starts at index 1, a follower replaces its whole log without comparing the entries.",
     rule: "matching-entries-kept",
     source: "Raft §5.3, Figure 2 (AppendEntries 3)",
     report: "redpanda-data/redpanda#25018",
@@ -412,12 +416,14 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S1 stores entry 1, and S0 commits it with S1 alone. S1 gets 1 and 2 in a message that was sent again, and crashes
-  // between the saves. S1 and S2 elect a leader without entry 1.
+  // S1 stores entry 1, and S0 commits it with only S1. S1 gets 1 and 2 in a message that was sent again, and crashes between the
+  // saves. S1 and S2 elect a leader without entry 1.
   {
     name: "known-entries-leave-the-disk-for-a-moment",
     lab: "2c",
-    sin: "A follower removes the entries that a message repeats in one save, and writes them back with the new ones in a second.",
+    sin:
+      "A follower deletes the entries that a message repeats in one save, and writes them back with the new ones in a " +
+      "second save.",
     rule: "matching-entries-kept",
     source: "Raft §5.3, Figure 2 (AppendEntries 3)",
     report: "databendlabs/databend#3914",
@@ -438,7 +444,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "overlapping-batch-rewrites-the-tail",
     lab: "2b",
-    sin: "A follower cuts its log where a batch begins, even without a conflict.",
+    sin: "A follower truncates its log where a batch starts, even if nothing conflicts.",
     rule: "matching-entries-kept",
     source: "Raft §5.3, Figure 2",
     report: "hashicorp/raft#113",
@@ -450,12 +456,12 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 and S1 alone have entries 1 to 3 of term 1. S2 commits another entry 1 in term 2 with S3 and S0,
-  // whose log still ends in term 1. S0 and S4 elect S1, which commits entry 4 and applies the old entry 1.
+  // Five servers. Only S0 and S1 have entries 1 to 3 of term 1. S2 commits another entry 1 in term 2 with S3 and S0, whose log
+  // still ends in term 1. S0 and S4 elect S1, which commits entry 4 and applies the old entry 1.
   {
     name: "short-batch-overwrites-without-cutting",
     lab: "2b",
-    sin: "Conflicting entries are overwritten, but those behind the batch stay.",
+    sin: "A follower overwrites conflicting entries, but keeps its old entries after the end of the batch.",
     rule: "conflicts-removed",
     source: "Raft §5.3, Figure 2",
     report: "cockroachdb/cockroach#63473",
@@ -472,7 +478,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "overlapping-batch-rolls-back-first",
     lab: "2b",
-    sin: "A follower drops its uncommitted entries behind the start of a batch before it looks for a conflict.",
+    sin: "A follower deletes its uncommitted entries after prevLogIndex before it checks for a conflict.",
     rule: "matching-entries-kept",
     source: "Raft §5.3",
     report: "microsoft/CCF#5991",
@@ -486,12 +492,12 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S1 has a snapshot of ten entries, and S0 has committed 11 and 12 with S1 alone. An old AppendEntries that starts at index 5
-  // reaches S1, which deletes both. S0 disconnects, and S1 and S2 commit other commands there.
+  // S1 has a snapshot of ten entries, and S0 has committed 11 and 12 with only S1. An old AppendEntries that starts at index 5
+  // reaches S1, which deletes both. S0 is disconnected, and S1 and S2 commit other commands there.
   {
     name: "append-below-the-snapshot-is-a-conflict",
     lab: "2d",
-    sin: "A follower takes a previous entry that its snapshot has swallowed for a conflict, and deletes its log.",
+    sin: "A follower treats a prevLogIndex inside its snapshot as a conflict, and deletes its log.",
     rule: "matching-entries-kept",
     source: "Raft §7",
     report: "databendlabs/openraft#511",
@@ -509,12 +515,12 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. Only S0 and S2 have entries 2 to 4 of term 1, and S1 commits its own entry 2 of term 2 on S0 and S3. The log of
-  // S0 still ends in term 1, so S0 and S4 elect S2. It replaces the committed entry.
+  // Five servers. Only S0 and S2 have entries 2 to 4 of term 1, and S1 commits its own entry 2 of term 2 on S0 and S3. S0's log
+  // still ends in term 1, so S0 and S4 elect S2. It replaces the committed entry.
   {
     name: "rolled-back-tail-stays-in-the-log",
     lab: "2b",
-    sin: "A follower overwrites a conflicting entry, but its log keeps its old end and the entries up to there.",
+    sin: "A follower overwrites a conflicting entry, but keeps the old entries after it.",
     rule: "conflicts-removed",
     source: "Raft §5.3",
     report: "microsoft/CCF#519",
@@ -525,11 +531,11 @@ export const storingEntries: readonly Mutant[] = [
     ],
   },
   // S2 is cut off, and S1 confirms index 2, so S0 commits it. Before S1 hears of that, an old heartbeat with the previous index 1
-  // reaches it, and it drops index 2. S0 disconnects, and S1 and S2 commit another command there.
+  // reaches it, and it drops index 2. S0 is disconnected, and S1 and S2 commit another command there.
   {
     name: "rolls-back-before-comparing-entries",
     lab: "2b",
-    sin: "A follower drops its uncommitted entries after the previous index before it looks whether any of them conflicts.",
+    sin: "A follower deletes its uncommitted entries after prevLogIndex before it checks whether any of them conflict.",
     rule: "matching-entries-kept",
     source: "Raft §5.3, Figure 2 (AppendEntries 3)",
     report: "microsoft/CCF#5991",
@@ -542,8 +548,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 of five servers hold uncommitted entries 2 to 4 of term 1. S2 leads term 2 and commits a new entry 2 on
-  // S1 and S3, but the log of S1 still ends in term 1. S0 wins with S1 and S4, and entry 2 is lost.
+  // Five servers. S0 and S1 hold uncommitted entries 2 to 4 of term 1. S2 leads term 2 and commits a new entry 2 on S1 and S3,
+  // but S1's log still ends in term 1. S0 wins with S1 and S4, and entry 2 is lost.
   {
     name: "overwrite-leaves-rolled-back-tail",
     lab: "2b",
@@ -583,7 +589,7 @@ export const storingEntries: readonly Mutant[] = [
   {
     name: "overlap-rolls-back-before-comparing",
     lab: "2b",
-    sin: "A follower rolls back to the previous index of a request before it looks for a conflict.",
+    sin: "A follower truncates its log to a request's prevLogIndex before it checks for a conflict.",
     rule: "matching-entries-kept",
     source: "Raft §5.3",
     report: "microsoft/CCF#5991",

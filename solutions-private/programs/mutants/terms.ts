@@ -6,7 +6,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "higher-term-keeps-vote",
     lab: "2a",
-    sin: "A higher term is adopted, and the vote of the older term is kept.",
+    sin: "A server adopts a higher term, but keeps its vote from the older term.",
     rule: "higher-term-adopted",
     source: "Raft §5.2, Figure 2 (votedFor)",
     changes: [
@@ -16,7 +16,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "higher-term-in-replies-ignored",
     lab: "2a",
-    sin: "A higher term in a reply isn't adopted: candidate and leader go on in their own.",
+    sin: "Candidates and leaders ignore a higher term in a reply, and stay in their own term.",
     rule: "higher-term-adopted",
     source: "Raft §5.1, Figure 2 (Rules for All Servers)",
     indistinguishable:
@@ -231,7 +231,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "old-leader-heard-after-a-vote",
     lab: "2a",
-    sin: "A server that has voted in a new term, and hasn't heard from its leader yet, goes back when the old leader calls.",
+    sin: "A follower that hasn't heard from its new term's leader yet returns to an older term when the old leader contacts it.",
     rule: "terms-only-grow",
     source: "Raft §5.1",
     report: "vesoft-inc/nebula#2405",
@@ -248,7 +248,9 @@ export const terms: readonly Mutant[] = [
   {
     name: "lost-candidate-never-taken-back",
     lab: "2b",
-    sin: "A leader ignores a follower in a higher term. Nobody votes for that follower either, and it gets no entries any more.",
+    sin:
+      "A leader ignores a higher term in a follower's reply. That follower can't win an election either, so it gets no " +
+      "more entries.",
     rule: "leader-steps-down",
     source: "Raft §5.1, Ongaro's thesis §4.2.3",
     report: "etcd-io/etcd#5468, tikv/raft-rs#84",
@@ -267,7 +269,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "deposed-leader-sends-its-last-batch",
     lab: "2b",
-    sin: "A leader is deposed just before it sends a batch. It sends the batch all the same, and in the new term.",
+    sin: "A leader that is deposed just before it sends a batch sends it anyway, with the new term.",
     rule: "leader-steps-down",
     source: "Raft §5.1, §5.3",
     report: "nats-io/nats-server#7297",
@@ -279,7 +281,9 @@ export const terms: readonly Mutant[] = [
   {
     name: "votes-of-the-election-before",
     lab: "2a",
-    sin: "A candidate that has begun another election still counts the first one's votes, and leads in the second one's term.",
+    sin:
+      "A candidate that has started a new election still counts votes from the previous one, and becomes leader of the " +
+      "new term.",
     rule: "stale-replies-ignored",
     source: "Raft §5.2",
     report: "eatonphil/raft-rs#3, eliben/raft#25",
@@ -291,8 +295,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is away while S1 becomes leader of a new term. S1 crashes, and S2 returns. Its vote for S0 has an older term and doesn't
-  // count, and it never learns the new term.
+  // S2 is unreachable while S1 becomes leader of a new term. S1 crashes, and S2 returns. Its vote for S0 has an older term and
+  // doesn't count, and it never learns the new term.
   {
     name: "pre-votes-within-one-term",
     lab: "2a",
@@ -313,7 +317,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "lonely-leader-goes-on-beating",
     lab: "2a",
-    sin: "A leader that hears from no majority steps down, but its heartbeats go on until a new term begins.",
+    sin: "A leader that loses contact with a majority steps down, but keeps sending heartbeats until a new term starts.",
     rule: "leader-steps-down",
     source: "Raft §5.2, Ongaro's thesis §6.2",
     report: "databendlabs/openraft#2080",
@@ -424,7 +428,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "removed-entries-take-the-saved-term-back",
     lab: "2c",
-    sin: "When entries are removed, the term of the last one that stays is saved for the current one, until a new term begins.",
+    sin: "After truncating its log, a server saves the last remaining entry's term as currentTerm, until a new term starts.",
     rule: "terms-only-grow",
     source: "Raft §5.1, Figure 2 (currentTerm)",
     report: "nats-io/nats-server#5975",
@@ -447,12 +451,12 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, and nothing is started. S2 is cut off, and campaigns again and again. When it is back, S0's next heartbeat
-  // takes it from term 4 to term 1. It may vote in terms 2 to 4 once more.
+  // S0 leads term 1, and nothing is started. S2 is cut off, and campaigns repeatedly. When it is back, S0's next heartbeat takes
+  // it from term 4 to term 1. It may vote in terms 2 to 4 once more.
   {
     name: "candidate-goes-back-to-an-older-leader",
     lab: "2a",
-    sin: "A candidate follows a leader of a lower term, if that term is higher than that of its own last entry.",
+    sin: "A candidate follows a leader of a lower term, as long as that term is higher than the candidate's last log term.",
     rule: "terms-only-grow",
     source: "Raft §5.1, Figure 2 (currentTerm)",
     report: "nats-io/nats-server#5671",
@@ -470,12 +474,15 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, is cut off, starts x, and crashes. S1 leads term 2 with S2. S1 crashes, and S0 restarts. It asks
-  // for term 2, in which S2 is already. S2 asks for term 3, and S0 refuses because of x, and stays in term 1.
+  // S0 leads term 1, is cut off, starts x, and crashes. S1 leads term 2 with S2's vote. S1 crashes, and S0 restarts. S0 requests
+  // votes for term 2, which S2 is already in. S2 requests votes for term 3, and S0 denies its vote because of x, and stays in
+  // term 1.
   {
     name: "term-raised-only-when-elected",
     lab: "2b",
-    sin: "A candidate enters the term that it asks for when it is elected, a voter when it says yes. Who says no or gets a no learns no term.",
+    sin:
+      "A candidate enters the new term only if it wins, and a voter only if it grants its vote, so a denied vote " +
+      "changes no term.",
     rule: "higher-term-adopted",
     source: "Raft §5.1, Figure 2 (All Servers, Candidates)",
     report: "vesoft-inc/nebula#2315",
@@ -508,12 +515,14 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // A heartbeat of S0 from term 1 is delayed until S0 leads term 3. S1 refuses it in term 3, without a position. S0
+  // A heartbeat that S0 sent in term 1 is delayed until S0 leads term 3. S1 rejects it in term 3, without a log position. S0
   // looks up entry NaN, and throws.
   {
     name: "refusal-for-the-term-has-no-position",
     lab: "2a",
-    sin: "A leader reads a log position from every refusal of its term, though one that answers an older term's message has none.",
+    sin:
+      "A follower rejects an older term's message without a log position, but the leader reads a position from every " +
+      "rejection.",
     rule: "stale-replies-ignored",
     source: "Raft §5.1, Figure 2",
     report: "andreev-io/little-raft#23",
@@ -526,9 +535,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers. S0 leads term 1, is cut off, accepts a command, and steps down because it has no quorum. S2 elects S1 in term
-  // 2; no command follows. S1 is cut off, and S0 comes back. S2 refuses S0 because of its term, and S0 refuses S2 because of its
-  // log, forever.
+  // S0 leads term 1, is cut off, accepts a command, and steps down because it has no quorum. S2 elects S1 in term 2; no command
+  // follows. S1 is cut off, and S0 comes back. S2 rejects S0 because of its term, and S0 rejects S2 because of its log, forever.
   {
     name: "pre-candidate-learns-no-term-from-refusals",
     lab: "2b",
@@ -562,12 +570,12 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, is cut off, accepts x, and steps down. S2 wins term 2 with S1, and is cut off as S0 returns. S0 refuses S1
-  // because of its log, and S1 refuses S0 because of its term, forever.
+  // S0 leads term 1, is cut off, accepts x, and steps down. S2 wins term 2 with S1, and is cut off as S0 returns. S0 rejects S1
+  // because of its log, and S1 rejects S0 because of its term, forever.
   {
     name: "refused-pre-vote-tells-no-term",
     lab: "2b",
-    sin: "A server doesn't learn a higher term from the refusal of its pre-vote.",
+    sin: "A server doesn't adopt the higher term in a rejection of its pre-vote.",
     rule: "higher-term-adopted",
     source: "Ongaro's dissertation §9.6",
     report: "etcd-io/etcd#8501",
@@ -579,8 +587,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // The vote of S1 for S0 in term 1 is delayed, and that of S2 is lost. S0 and S2 both pass a pre-vote and are candidates in term
-  // 2. S1 elects S2. The old vote arrives and elects S0.
+  // S1's vote for S0 in term 1 is delayed, and S2's is lost. S0 and S2 both pass a pre-vote and are candidates in term 2. S1
+  // elects S2. The old vote arrives and elects S0.
   {
     name: "old-vote-lands-in-the-new-tally",
     lab: "2a",
@@ -606,8 +614,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, accepts a command while it is cut off, and steps down. S2 elects S1 for term 2, and then S1 disconnects and
-  // S0 comes back. S2 refuses S0's pre-votes because of their term, and S0 refuses S2's because of their log, forever.
+  // S0 leads term 1, accepts a command while it is cut off, and steps down. S2 elects S1 for term 2, and then S1 is disconnected
+  // and S0 comes back. S2 rejects S0's pre-votes because of their term, and S0 rejects S2's because of their log, forever.
   {
     name: "pre-vote-refusal-teaches-no-term",
     lab: "2b",
@@ -625,12 +633,12 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off with an extra entry of term 1 and resigns, while S1 elects S2 in term 2. S2 disconnects and S0 comes back. S1
-  // refuses S0 because of its term, S0 refuses S1 because of its log, and this repeats forever.
+  // S0 is cut off with an extra entry of term 1 and resigns, while S1 elects S2 in term 2. S2 is disconnected and S0 comes back.
+  // S1 rejects S0 because of its term, S0 rejects S1 because of its log, and this repeats forever.
   {
     name: "pre-candidate-stays-in-its-old-term",
     lab: "2b",
-    sin: "A server ignores the higher term in the answer to its pre-vote.",
+    sin: "A server ignores the higher term in the reply to its pre-vote.",
     rule: "higher-term-adopted",
     source: "Raft §5.1",
     report: "databendlabs/openraft#1796",
@@ -639,12 +647,12 @@ export const terms: readonly Mutant[] = [
       { find: `if (node.adopt(reply.term)) return;`, replace: `if (!preVote && node.adopt(reply.term)) return;` },
     ],
   },
-  // S0 is cut off in term 1 with one more entry and steps down, while S1 and S2 go to term 2. Then S2 disconnects and S0 comes
-  // back. S1 refuses S0 because of its term, S0 refuses S1 because of its log, and there is never a leader.
+  // S0 is cut off in term 1 with one more entry and steps down, while S1 and S2 go to term 2. Then S2 is disconnected and S0
+  // comes back. S1 rejects S0 because of its term, S0 rejects S1 because of its log, and there is never a leader.
   {
     name: "straw-poll-answers-leave-the-term-behind",
     lab: "2b",
-    sin: "A server doesn't adopt the higher term in the answer to a pre-vote.",
+    sin: "A server doesn't adopt the higher term in the reply to a pre-vote.",
     rule: "higher-term-adopted",
     source: "Raft §5.1, thesis §9.6",
     report: "databendlabs/openraft#1796",
@@ -656,8 +664,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // For more than a second the answers to the leader S0 are lost, but its heartbeats arrive, so it gives up and campaigns again.
-  // The network heals. Its heartbeats make S1 and S2 refuse every pre-vote, and there is never a leader again.
+  // For more than a second the replies to the leader S0 are lost, but its heartbeats arrive, so it gives up and campaigns again.
+  // The network heals. Its heartbeats make S1 and S2 reject every pre-vote, and there is never a leader again.
   {
     name: "resigned-leader-keeps-its-heartbeat",
     lab: "2a",
@@ -680,13 +688,13 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, is cut off and accepts a command, while S1 is elected in term 2 and accepts none. S2 disconnects, and both
-  // leaders step down before S0 and S1 are connected again. S1 refuses S0 because of its term and S0 refuses S1 because of its
-  // log, forever.
+  // S0 leads term 1, is cut off and accepts a command, while S1 is elected in term 2 and accepts none. S2 is disconnected, and
+  // both leaders step down before S0 and S1 are connected again. S1 rejects S0 because of its term and S0 rejects S1 because of
+  // its log, forever.
   {
     name: "term-in-a-pre-vote-result-is-skipped",
     lab: "2b",
-    sin: "It doesn't adopt the higher term in the result of a pre-vote.",
+    sin: "A server doesn't adopt the higher term in the reply to a pre-vote.",
     rule: "higher-term-adopted",
     source: "Raft §5.1",
     report: "databendlabs/openraft#1796",
@@ -701,11 +709,11 @@ export const terms: readonly Mutant[] = [
     ],
   },
   // The leader S0 is silent for a moment, and S2 wins a pre-vote and enters term 2, but its requests for votes are lost. S0
-  // continues in term 1 with S1, and both refuse S2's pre-votes. S2 refuses all appends and stays behind.
+  // continues in term 1 with S1, and both reject S2's pre-votes. S2 rejects all appends and stays behind.
   {
     name: "leader-overlooks-term-of-refusals",
     lab: "2b",
-    sin: "A leader doesn't look at the term in its followers' replies.",
+    sin: "A leader ignores the term in its followers' replies.",
     rule: "leader-steps-down",
     source: "Raft §5.1",
     report: "matrixarkai/TemporalStore#116",
@@ -718,12 +726,12 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 wins its pre-vote through S1, while S2's grant is delayed and S0's real requests get lost. S2 is then elected in the same
+  // S0 wins its pre-vote through S1, while S2's grant is delayed and S0's real requests are lost. S2 is then elected in the same
   // term by S1. The old grant from S2 arrives, and S0 leads that term too.
   {
     name: "late-pre-vote-elects",
     lab: "2a",
-    sin: "A candidate counts a late answer to its pre-vote as a real vote.",
+    sin: "A candidate counts a late reply to its pre-vote as a real vote.",
     rule: "stale-replies-ignored",
     source: "Raft §5.2",
     report: "canonical/raft#196",
@@ -735,12 +743,13 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1 with an entry that S1 hasn't acknowledged, and a heartbeat to S1 is held up until S0 leads term 3. S1 refuses
-  // it because of its term, so without a hint. S0 backs up to the missing hint, and throws when it sends the next request.
+  // S0 leads term 1 with an entry that S1 hasn't acknowledged, and a heartbeat to S1 is delayed until S0 leads term 3. S1 rejects
+  // the heartbeat because of its term, so the reply has no conflict index. S0 uses the missing index anyway, and throws when it
+  // sends the next request.
   {
     name: "refusal-for-an-old-term-taken-as-mismatch",
     lab: "2b",
-    sin: "A leader that was elected again takes the refusal of a request from its earlier term for a log mismatch.",
+    sin: "A reelected leader treats the rejection of a request from its earlier term as a log mismatch.",
     rule: "stale-replies-ignored",
     source: "Raft §5.1",
     report: "andreev-io/little-raft#23",
@@ -753,12 +762,12 @@ export const terms: readonly Mutant[] = [
     ],
   },
   // S0 leads term 1, and while its heartbeats are lost, S2 wins a pre-vote with S1 and enters term 2, but its requests for votes
-  // are lost. The network heals, and S0 continues with S1. S2 ignores S0 and its pre-votes are refused, so it never joins the
+  // are lost. The network heals, and S0 continues with S1. S2 ignores S0 and its pre-votes are rejected, so it never joins the
   // leader's term or applies another entry.
   {
     name: "older-leader-gets-no-result",
     lab: "2a",
-    sin: "It drops messages from a leader of an older term without an answer, so with pre-vote that leader never learns its term.",
+    sin: "A server doesn't reply to a leader of an older term, so with pre-vote that leader never learns the newer term.",
     rule: "lower-term-refused",
     source: "Raft §5.1, Figure 2 (AppendEntries 1)",
     report: "nats-io/nats-server#5714",
@@ -771,12 +780,12 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 has the longest log and is a follower in term 2, S1 has a shorter log and has reached term 3, and S2 is down. S1 refuses
-  // S0 because of its term, and S0 refuses S1 because of its log. No term ever changes, and there is no leader.
+  // S0 has the longest log and is a follower in term 2, S1 has a shorter log and has reached term 3, and S2 is down. S1 rejects
+  // S0 because of its term, and S0 rejects S1 because of its log. No term ever changes, and there is no leader.
   {
     name: "two-camps-refuse-each-others-canvass",
     lab: "2b",
-    sin: "A server does not adopt the higher term in a refusal of its pre-vote.",
+    sin: "A server doesn't adopt the higher term in a rejection of its pre-vote.",
     rule: "higher-term-adopted",
     source: "Raft §5.1; dissertation §9.6",
     report: "databendlabs/openraft#1796",
@@ -790,12 +799,12 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S1 wins a pre-vote and enters term 2, but its requests for votes are lost, and S2 hears from the leader S0 again.
-  // S1 refuses every heartbeat, and its pre-votes are refused. S0 stays in term 1, and S1 never follows a leader.
+  // S1 wins a pre-vote and enters term 2, but its requests for votes are lost, and S2 hears from the leader S0 again. S1 rejects
+  // every heartbeat, and its pre-votes are rejected. S0 stays in term 1, and S1 never follows a leader.
   {
     name: "beat-refusal-dropped-with-its-term",
     lab: "2a",
-    sin: "A leader drops a refused heartbeat without looking at its term.",
+    sin: "A leader discards the rejection of a heartbeat without checking for a higher term.",
     rule: "higher-term-adopted",
     source: "Raft §5.1",
     report: "redpanda-data/redpanda#31547",
@@ -807,8 +816,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S1 votes for S0 in term 1, and the reply is slow. S0 and S2 are both candidates in term 2, and S2 wins with the vote of S1.
-  // The old reply arrives, and S0 leads term 2 as well.
+  // S1 votes for S0 in term 1, and the reply is slow. S0 and S2 are both candidates in term 2, and S2 wins with S1's vote. The
+  // old reply arrives, and S0 leads term 2 as well.
   {
     name: "roles-votes-of-the-election-before",
     lab: "2a",
@@ -832,7 +841,7 @@ export const terms: readonly Mutant[] = [
   {
     name: "roles-deposed-leader-sends-its-last-batch",
     lab: "2b",
-    sin: "A leader that is deposed just before it sends a batch sends it all the same, and in the new term.",
+    sin: "A leader that is deposed just before it sends a batch sends it anyway, with the new term.",
     rule: "leader-steps-down",
     source: "Raft §5.1",
     folder: "variants/role-objects",

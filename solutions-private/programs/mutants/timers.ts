@@ -166,7 +166,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "waits-twice-as-long-after-each-defeat",
     lab: "2a",
-    sin: "After each election without a leader a server waits twice as long for the next, without a limit.",
+    sin: "A server doubles its election timeout after each failed election, without a limit.",
     rule: "candidate-tries-again",
     source: "Raft §5.2",
     report: "elastic/elasticsearch#98419",
@@ -207,12 +207,12 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S1 is away while S0 commits an entry with S2. S0 crashes, and S1 returns: S2 refuses it because of its older log, and never
-  // campaigns.
+  // S1 is unreachable while S0 commits an entry with S2. S0 crashes, and S1 returns: S2 rejects it because of its older log, and
+  // never campaigns.
   {
     name: "witness-never-stands",
     lab: "2b",
-    sin: "The last server stores entries and votes, but never starts an election, even when only it has all entries.",
+    sin: "The highest-numbered server stores entries and votes, but never starts an election, even when only it has all entries.",
     rule: "candidate-tries-again",
     source: "Raft §5.2, §5.4.1",
     report: "eBay/NuRaft#51, sofastack/sofa-jraft#993",
@@ -326,8 +326,8 @@ export const timers: readonly Mutant[] = [
     name: "low-priority-candidate-stops-the-others",
     lab: "2a",
     sin:
-      "S0 has priority: other candidates get votes only from servers that have also timed out. But each request resets " +
-      "their timers, and the last server asks more often than they time out.",
+      "Servers vote for a candidate other than S0 only after they have timed out too, but the last server's frequent " +
+      "vote requests keep resetting their timers.",
     rule: "timer-reset-by-the-right-things",
     source: "Raft §5.2, Figure 2 (Followers)",
     report: "eBay/NuRaft#30",
@@ -369,7 +369,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "looks-for-the-leader-once",
     lab: "2a",
-    sin: "When its timer expires, a server looks whether it has heard a leader lately. If so, it doesn't set the timer again.",
+    sin: "If a server's election timer expires soon after it has heard from a leader, the server doesn't set the timer again.",
     rule: "candidate-tries-again",
     source: "Raft §5.2, Figure 2 (Followers)",
     report: "atomix/atomix#324",
@@ -396,7 +396,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "second-candidacy-sets-no-timer",
     lab: "2a",
-    sin: "A server sets its timer when it becomes a candidate, but not when it starts another election as one.",
+    sin: "A server sets its election timer when it first becomes a candidate, but not when it starts another election.",
     rule: "candidate-tries-again",
     source: "Raft §5.2, Figure 2 (Followers, Candidates)",
     report: "ktoso/akka-raft#31",
@@ -420,7 +420,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "unanswered-ballot-leaves-the-peer-busy",
     lab: "2a",
-    sin: "A server marks a peer as busy while it asks for its vote, and leaves the mark there if the call fails.",
+    sin: "A server marks a peer as busy while it requests that peer's vote, and doesn't clear the mark if the call fails.",
     rule: "candidate-tries-again",
     source: "Raft §5.2, Figure 2 (Followers, Candidates)",
     report: "ClickHouse/NuRaft#112",
@@ -444,7 +444,9 @@ export const timers: readonly Mutant[] = [
   {
     name: "lone-server-leads-only-its-first-life",
     lab: "2c",
-    sin: "A server skips the election if its own saved vote is a majority already, but doesn't take up the lead either.",
+    sin:
+      "The only server of a cluster skips the election if it has a saved vote for itself, so it never leads again " +
+      "after a restart.",
     rule: "candidate-tries-again",
     source: "Raft §5.2, Figure 2 (Followers, Candidates)",
     report: "databendlabs/openraft#607, Consensys-Incorporated/quorum#795",
@@ -462,7 +464,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "pre-vote-state-outlives-the-pre-vote",
     lab: "2a",
-    sin: "A server that finds a leader during its pre-vote still counts that pre-vote as running, and never begins another.",
+    sin: "A server that finds a leader during its pre-vote leaves that pre-vote marked as running, and never starts another.",
     rule: "candidate-tries-again",
     source: "Raft §5.2; Ongaro's thesis §9.6",
     report: "hazelcast/hazelcast#15947",
@@ -486,12 +488,12 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers. S2 is cut off while S0 accepts eight commands. It comes back and answers heartbeats, but gets no entry again.
-  // When S1 is cut off, S0 leads on and commits nothing.
+  // S2 is cut off while S0 accepts eight commands. It comes back and replies to heartbeats, but never receives another entry.
+  // When S1 is cut off, S0 remains the leader but commits nothing.
   {
     name: "lost-appends-fill-the-window-for-good",
     lab: "2b",
-    sin: "Only a reply to an append frees a place in the window.",
+    sin: "Only a reply to an append frees a slot in the in-flight window, so lost appends fill the window forever.",
     rule: "leader-leads-on",
     source: "Raft §5.3, Figure 2",
     report: "matrixarkai/TemporalStore#114",
@@ -504,12 +506,12 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off as a follower of term 1. S0 and S1 continue to term 2. Their leader S0 is cut off, and S2 comes back. S1 drops
-  // the grants of S2, and S2 drops the refusals of S1. Nobody is elected.
+  // S2 is cut off as a follower in term 1. S0 and S1 move on to term 2. Their leader S0 is cut off, and S2 comes back. S1
+  // discards S2's grants, and S2 discards S1's rejections, so no leader is elected.
   {
     name: "pre-votes-across-terms-are-dropped",
     lab: "2a",
-    sin: "A server drops the answers to its pre-vote that carry another term than its own.",
+    sin: "A server discards pre-vote replies whose term differs from its own.",
     rule: "candidate-tries-again",
     source: "Ongaro's dissertation §9.6",
     report: "etcd-io/etcd#8243",
@@ -527,7 +529,7 @@ export const timers: readonly Mutant[] = [
   {
     name: "failed-calls-clog-the-pipeline",
     lab: "2b",
-    sin: "A pipelined call that fails keeps its place in the window.",
+    sin: "A pipelined call that fails keeps its slot in the in-flight window.",
     rule: "leader-leads-on",
     source: "Ongaro's dissertation §10.2.2",
     report: "sofastack/sofa-jraft#460",
@@ -539,11 +541,11 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // Both followers store x, and both answers are lost. No command follows. Heartbeats continue, and x is never committed.
+  // Both followers store x, and both replies are lost. No command follows. Heartbeats continue, and x is never committed.
   {
     name: "pipeline-never-asks-for-a-missing-ack",
     lab: "2b",
-    sin: "A leader doesn't ask again when the answer to a pipelined batch stays away.",
+    sin: "A leader doesn't resend a pipelined batch that gets no reply.",
     rule: "leader-leads-on",
     source: "Raft §5.3, §5.5",
     report: "camunda/camunda#8324",
@@ -560,12 +562,12 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off in term 1, while S0 and S1 go through elections up to term 3. Then S1 disconnects and S2 comes back. S0 ignores
-  // S2's pre-votes, both those it asks for and those it grants, S2 never learns the term, and nobody is elected.
+  // S2 is cut off in term 1, while S0 and S1 hold elections up to term 3. Then S1 is disconnected and S2 comes back. S0 ignores
+  // both S2's pre-vote requests and its grants. S2 never learns the term, so no leader is elected.
   {
     name: "pre-vote-traffic-of-old-terms-dropped",
     lab: "2a",
-    sin: "A server ignores pre-vote requests and answers from a lower term, and doesn't tell their sender its own term.",
+    sin: "A server ignores pre-vote requests and replies from a lower term, and doesn't tell the sender its own term.",
     rule: "candidate-tries-again",
     source: "Raft §5.1, thesis §9.6",
     report: "etcd-io/etcd#8243",
@@ -582,8 +584,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S0 commits an entry with S1 alone, and disconnects. S2 times out first and keeps asking S1, which refuses it because of its
-  // log. The timer of S1 never expires, so nobody is elected.
+  // S0 commits an entry with only S1, and disconnects. S2 times out first and keeps asking S1, which rejects it because of its
+  // log. S1's timer never expires, so no leader is elected.
   {
     name: "refused-candidate-holds-off-the-voter",
     lab: "2b",
@@ -602,8 +604,7 @@ export const timers: readonly Mutant[] = [
     ],
   },
   // Five servers. Only S0, S1 and S2 are connected, and only S0 has the latest entry. S1 and S2 can't win, but each of their
-  // pre-votes restarts the timer of S0. As long as one of them expires first, which can continue for more than 5 s, there is no
-  // leader.
+  // pre-votes resets S0's timer. There is no leader as long as one of them times out first, which can go on for more than 5 s.
   {
     name: "any-ballot-restarts-the-tick-count",
     lab: "2b",
@@ -620,8 +621,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // The leader S0 accepts a command while it is cut off, and S1 reaches term 2. S2 disconnects, S0 comes back and learns the term
-  // from a reply. S1 cannot win with its shorter log, and S0 never campaigns.
+  // The leader S0 accepts a command while it is cut off, and S1 reaches term 2. S2 is disconnected, S0 comes back and learns the
+  // term from a reply. S1 cannot win with its shorter log, and S0 never campaigns.
   {
     name: "deposed-by-a-reply-gets-no-timer",
     lab: "2b",
@@ -638,9 +639,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // Four of seven servers are up, and only S0 has the newest entry. Whenever S1, S2 or S3 times out first, S0 refuses it and
-  // starts its own wait again. That happens ten times in a row in about one run of twenty, and five seconds pass without a
-  // leader.
+  // Four of seven servers are up, and only S0 has the newest entry. Whenever S1, S2 or S3 times out first, S0 rejects it and
+  // resets its own timer. In about one run in twenty, this happens ten times in a row, and five seconds pass without a leader.
   {
     name: "refused-canvasser-resets-the-timer",
     lab: "2b",

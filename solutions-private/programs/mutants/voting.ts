@@ -167,7 +167,7 @@ export const voting: readonly Mutant[] = [
   {
     name: "follower-of-the-term-forgets-its-vote",
     lab: "2a",
-    sin: "A server that becomes a follower in its term forgets its vote, as if the term were new.",
+    sin: "A server that becomes a follower within the same term forgets its vote, as if the term were new.",
     rule: "vote-kept-in-its-term",
     source: "Raft §5.1, §5.2",
     report: "microsoft/CCF#8094, camunda/camunda#5356",
@@ -195,7 +195,7 @@ export const voting: readonly Mutant[] = [
   {
     name: "candidate-without-its-own-vote",
     lab: "2a",
-    sin: "A candidate counts itself, but doesn't note its vote: it may vote for another in the same term.",
+    sin: "A candidate counts its own vote but doesn't record it, so it may vote for another candidate in the same term.",
     rule: "one-vote-a-term",
     source: "Raft §5.2",
     report: "vesoft-inc/nebula#3415",
@@ -254,7 +254,7 @@ export const voting: readonly Mutant[] = [
   {
     name: "restarted-server-waits-to-vote",
     lab: "2c",
-    sin: "A server that restarts votes for nobody else before it has heard from a leader.",
+    sin: "A restarted server votes for no other candidate until it has heard from a leader.",
     rule: "vote-where-it-is-free",
     source: "Raft §5.2, §5.6",
     report: "camunda/camunda#429",
@@ -276,13 +276,13 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S2 returns and gets the first pieces of S0's snapshot. S0 crashes: S1 campaigns again and again, and S2 never votes.
+  // S2 returns and gets the first chunks of S0's snapshot. S0 crashes: S1 campaigns repeatedly, and S2 never votes.
   {
     name: "half-a-snapshot-stops-votes",
     lab: "2d",
     sin:
-      "A follower with part of a snapshot neither votes nor campaigns until it has the rest, even after the sender is " +
-      "gone.",
+      "A follower with a partial snapshot neither votes nor starts elections until it has the rest, even if the sender " +
+      "is gone.",
     rule: "vote-where-it-is-free",
     source: "Raft §5.2, §7",
     report: "seaweedfs/seaweedfs#6067, goraft/raft#80",
@@ -301,8 +301,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, is cut off, accepts an entry and steps down, while S2 is down. S0 and S1 meet again: S0 refuses S1 because of its
-  // log, and S1 refuses S0 forever.
+  // S0 leads, is cut off, accepts an entry and steps down, while S2 is down. S0 and S1 meet again: S0 rejects S1 because of its
+  // log, and S1 rejects S0 forever.
   {
     name: "former-leader-gets-no-pre-vote",
     lab: "2b",
@@ -329,7 +329,7 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 are candidates in term 1. S2 elects S0, which is then cut off before a heartbeat arrives. S2 begins a pre-vote
+  // S0 and S1 are candidates in term 1. S2 elects S0, which is then cut off before a heartbeat arrives. S2 starts a pre-vote
   // after 320 ms. S1's request comes after 400 ms, while S1 still campaigns: S2 elects it in term 1, too.
   {
     name: "poller-clears-its-vote",
@@ -348,8 +348,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers. S0 and S1 are candidates in term 1, and S2 elects S0. S2 hears nothing for 400 ms, becomes a pre-candidate,
-  // and then gets a heartbeat. S1, cut off so far and with a timeout of 750 ms, reaches S2 and is elected in term 1, too.
+  // S0 and S1 are candidates in term 1, and S2 elects S0. S2 hears nothing for 400 ms, becomes a pre-candidate, and then gets a
+  // heartbeat. S1, cut off so far and with a timeout of 750 ms, reaches S2 and is elected in term 1, too.
   {
     name: "yielding-campaigner-frees-its-vote",
     lab: "2a",
@@ -365,20 +365,20 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates in term 1, and S0 wins with the vote of S1. S2's request reaches S0 before S0's heartbeat reaches
-  // S2. S0 thinks that its vote is free and grants it, so S2 becomes a second leader of term 1.
+  // S0 and S2 are candidates in term 1, and S0 wins with S1's vote. S2's request reaches S0 before S0's heartbeat reaches S2. S0
+  // thinks that its vote is free and grants it, so S2 becomes a second leader of term 1.
   {
     name: "own-vote-counted-but-not-noted",
     lab: "2a",
-    sin: "A candidate counts its own vote, but doesn't note that it has voted.",
+    sin: "A candidate counts its own vote, but doesn't record it in votedFor.",
     rule: "one-vote-a-term",
     source: "Raft §5.2",
     report: "vesoft-inc/nebula#3415",
     folder: "variants/actor",
     changes: [{ find: `this.votedFor = this.me;`, replace: `this.votedFor = null;` }],
   },
-  // S0 and S2 are candidates in the same term. S1 votes for S0 and gets one heartbeat, and then S0 is cut off. A
-  // second later S2, which is still asking, gets the vote of S1 and leads the same term.
+  // S0 and S2 are candidates in the same term. S1 votes for S0 and gets one heartbeat, and then S0 is cut off. A second later S2,
+  // which is still asking, gets S1's vote and leads the same term.
   {
     name: "known-leader-clears-the-vote",
     lab: "2a",
@@ -397,8 +397,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates of term 1, and S1 elects S0 but hears no more from it. S1 times out and begins a pre-vote,
-  // and then S2's late request arrives. S1 votes again, and S2 is a second leader of term 1.
+  // S0 and S2 are candidates of term 1, and S1 elects S0 but hears no more from it. S1 times out and starts a pre-vote, and then
+  // S2's late request arrives. S1 votes again, and S2 is a second leader of term 1.
   {
     name: "pre-vote-wipes-the-own-vote",
     lab: "2a",
@@ -432,8 +432,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates in term 1, and S1 elects S0, which is then cut off. The timer of S1 expires before that of
-  // S2, and it starts a pre-vote. The delayed request of S2 reaches it, and S2 becomes a second leader of term 1.
+  // S0 and S2 are candidates in term 1, and S1 elects S0, which is then cut off. S1's timer expires before S2's, and it starts a
+  // pre-vote. S2's delayed request reaches it, and S2 becomes a second leader of term 1.
   {
     name: "pre-candidate-clears-its-vote",
     lab: "2a",
@@ -450,9 +450,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates in term 1, S2 is paused with its requests delayed, and S1 elects S0. S1 is cut off, so S0
-  // steps down, and then grants the request of S2. S2 resumes, reads the vote before its timer fires, and is a second
-  // leader of term 1.
+  // S0 and S2 are candidates in term 1, S2 is paused with its requests delayed, and S1 elects S0. S1 is cut off, so S0 steps
+  // down, and then grants S2's request. S2 resumes, reads the vote before its timer fires, and is a second leader of term 1.
   {
     name: "quorum-check-erases-the-own-vote",
     lab: "2a",
@@ -470,12 +469,12 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates in term 2, and S1 elects S0, which is then cut off. S1 times out and starts a pre-vote.
-  // The delayed request of S2 arrives, S1 grants it, and S2 leads term 2 too.
+  // S0 and S2 are candidates in term 2, and S1 elects S0, which is then cut off. S1 times out and starts a pre-vote. S2's delayed
+  // request arrives, S1 grants it, and S2 leads term 2 too.
   {
     name: "sounding-out-wipes-the-ballot",
     lab: "2a",
-    sin: "A server forgets its vote when it starts a pre-vote, although its term stays.",
+    sin: "A server forgets its vote when it starts a pre-vote, although it stays in the same term.",
     rule: "vote-kept-in-its-term",
     source: "Raft §5.2",
     report: "canonical/raft#196",
@@ -488,12 +487,12 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates in term 3, and S1, whose log is short, elects S0 and refuses its first entries. S0 is cut
-  // off. The request of S2 arrives half a second late, S1 grants it, and S2 leads term 3 too.
+  // S0 and S2 are candidates in term 3. S1, whose log is short, elects S0 and rejects its first entries. S0 is cut off. S2's
+  // request arrives half a second late, S1 grants it, and S2 also leads term 3.
   {
     name: "log-mismatch-wipes-the-ballot",
     lab: "2b",
-    sin: "A follower forgets its vote when it refuses entries of its own term that do not fit its log.",
+    sin: "A follower forgets its vote when it rejects an AppendEntries from its current term because of a log mismatch.",
     rule: "vote-kept-in-its-term",
     source: "Raft §5.2",
     report: "microsoft/CCF#8094",
@@ -506,12 +505,12 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off in term 1 while S0 and S1 continue to term 3. S2 comes back just as the leader S1 disconnects. S0 drops both
-  // the requests and the grants of S2, which never learns the term, so there is no leader.
+  // S2 is cut off in term 1 while S0 and S1 continue to term 3. S2 comes back just as the leader S1 is disconnected. S0 drops
+  // both S2's requests and its grants. S2 never learns the term, so there is no leader.
   {
     name: "pre-vote-drops-all-from-older-terms",
     lab: "2a",
-    sin: "Pre-vote requests and pre-vote grants from a server in an older term are dropped in silence.",
+    sin: "A server silently drops pre-vote requests and grants from a server in an older term.",
     rule: "vote-where-it-is-free",
     source: "Raft dissertation §9.6",
     report: "etcd-io/etcd#8243",

@@ -9,7 +9,7 @@ import { px } from "./bank";
 testWholeBank(px);
 
 test.each([
-  // A message with decisions reached a server that had restarted, and lacked the one before them.
+  // A restarted server received decisions, but lacked the decision before them.
   ["promises-again", "px-2", "random-faults-with-snapshots", 5],
   // The second leader was replaced immediately, and its successor's heartbeats were mistaken for a former leader's.
   ["reference", "px-1", "stale-leaders", 539],

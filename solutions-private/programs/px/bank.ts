@@ -7,7 +7,7 @@ import { variants } from "./variants";
 
 const protocol = "px";
 
-/** A no-op is a read that belongs to no clerk. A handler that waits for its slot tells its clerk to retry. */
+/** Treats a no-op as a get that belongs to no clerk. A handler that is waiting for that slot tells its clerk to retry. */
 const service: Changed = {
   name: "the k/v service over Multi-Paxos",
   protocol,

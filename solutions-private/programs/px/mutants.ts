@@ -2,7 +2,7 @@
 import type { RuleName } from "../../../tester/explain/px/rule";
 import type { Mutant } from "../change";
 
-/** Each rule's source comes from the table of rules. */
+/** A mutant without its `source`, which comes from the table of rules. */
 type WrongReplica = Omit<Mutant, "source" | "rule"> & { rule: RuleName };
 
 export const mutants: readonly WrongReplica[] = [
@@ -10,14 +10,14 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "promises-any-ballot",
     lab: "px-1",
-    sin: "An acceptor promises a ballot that is lower than one that it has promised before.",
+    sin: "An acceptor promises a ballot that is lower than its previous promise.",
     rule: "promise-only-higher-ballots",
     changes: [{ find: "if (ballot <= this.promised || this.killed) return", replace: "if (this.killed) return" }],
   },
   {
     name: "promise-tells-nothing",
     lab: "px-1",
-    sin: "A promise doesn't tell what was accepted.",
+    sin: "A promise doesn't report the acceptor's accepted commands.",
     rule: "promise-tells-what-was-accepted",
     changes: [{ find: ".filter(({ slot }) => slot > this.decided);", replace: ".filter(() => false);" }],
   },
@@ -47,14 +47,14 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "own-command-wins",
     lab: "px-1",
-    sin: "A new leader prefers what it has accepted itself to what others accepted with a higher ballot.",
+    sin: "A new leader prefers its own accepted command to one that another server accepted with a higher ballot.",
     rule: "highest-ballot-wins",
     changes: [{ find: "theirs.ballot > (ours?.ballot ?? 0)", replace: "ours === undefined" }],
   },
   {
     name: "last-promise-wins",
     lab: "px-1",
-    sin: "A new leader takes the accepted command of the promise that arrives last.",
+    sin: "A new leader adopts the accepted command from the promise that arrives last, regardless of its ballot.",
     rule: "highest-ballot-wins",
     changes: [
       {
@@ -66,7 +66,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "leads-without-taking-over",
     lab: "px-1",
-    sin: "A new leader begins after its last decision, and proposes new commands for slots in which others have accepted something.",
+    sin: "A new leader starts after its last decision, and proposes new commands for slots that already have accepted ones.",
     rule: "highest-ballot-wins",
     changes: [
       { find: "const last = Math.max(this.decided, ...this.accepted.keys());", replace: "const last = this.decided;" },
@@ -75,7 +75,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "holes-stay",
     lab: "px-1",
-    sin: "A new leader proposes again what was accepted, and leaves the holes between.",
+    sin: "A new leader reproposes the accepted commands, but doesn't fill the gaps between them with no-ops.",
     rule: "holes-are-filled",
     changes: [
       {
@@ -87,7 +87,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "one-promise-suffices",
     lab: "px-1",
-    sin: "A server leads once half of the servers have promised its ballot.",
+    sin: "A server becomes the leader with one promise less than a majority.",
     rule: "majority-promises",
     changes: [
       {
@@ -99,7 +99,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "promises-for-older-ballots-count",
     lab: "px-1",
-    sin: "A promise for an earlier ballot of the candidate counts for its present one.",
+    sin: "A candidate counts promises for its earlier ballots toward its current one.",
     rule: "majority-promises",
     changes: [
       { find: "const promises = new Set([this.me]);", replace: "const promises = this.promises;" },
@@ -121,7 +121,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "ballots-shared",
     lab: "px-1",
-    sin: "A server takes the next number as its ballot, others may take the same, and an acceptor promises it to both.",
+    sin: "Two servers can choose the same ballot, and an acceptor promises it to both.",
     rule: "ballots-are-unique",
     changes: [
       { find: "    while (ballot % this.peers.length !== this.me) ballot++;\n", replace: "" },
@@ -135,7 +135,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "one-try",
     lab: "px-1",
-    sin: "A server that runs for leader and fails never runs again until it hears a leader.",
+    sin: "A candidate that fails doesn't try again until it has heard from a leader.",
     rule: "leadership-is-sought",
     changes: [
       {
@@ -147,7 +147,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "equal-timeouts",
     lab: "px-1",
-    sin: "Every server waits equally long before it runs for leader, and at once again after it has failed.",
+    sin: "Once it has promised any ballot, a server uses a fixed election timeout of 20 ms.",
     rule: "duels-end",
     changes: [
       {
@@ -159,7 +159,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "refused-leader-leads-on",
     lab: "px-1",
-    sin: "A leader whose proposals are refused for a higher ballot stays leader with its own.",
+    sin: "A leader keeps leading after its proposals are rejected because of a higher ballot.",
     rule: "pre-empted-leader-steps-down",
     changes: [{ find: "    if (promised > ballot) this.resign();\n", replace: "" }],
     indistinguishable:
@@ -192,7 +192,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "slot-after-the-last-decision",
     lab: "px-1",
-    sin: "A leader proposes each new command for the slot after its last decision, though another may be under way there.",
+    sin: "A leader proposes each new command for the slot after its last decision, even if a proposal is pending there.",
     rule: "one-command-for-ballot-and-slot",
     changes: [{ find: "    const slot = this.nextSlot;\n", replace: "    const slot = this.decided + 1;\n" }],
   },
@@ -211,7 +211,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "answers-counted-twice",
     lab: "px-1",
-    sin: "Every answer counts, also a second one of the same acceptor.",
+    sin: "A leader counts replies instead of acceptors, so a second reply from the same acceptor counts again.",
     rule: "majority-decides",
     changes: [
       {
@@ -225,7 +225,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "answers-to-older-ballots-count",
     lab: "px-1",
-    sin: "An answer to a proposal of an earlier ballot counts for the present one.",
+    sin: "A leader counts replies to its proposals from an earlier ballot toward its current one.",
     rule: "majority-decides",
     changes: [
       {
@@ -237,7 +237,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "refusals-count",
     lab: "px-1",
-    sin: "A refusal counts as if the acceptor had accepted.",
+    sin: "A leader counts a rejection as an acceptance.",
     rule: "majority-decides",
     changes: [
       {
@@ -250,7 +250,9 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "any-accepted-command-is-applied",
     lab: "px-1",
-    sin: "A replica that hears how far things are decided applies what it has accepted there, whatever ballot that was.",
+    sin:
+      "When a replica learns that a slot is decided, it applies the command that it has accepted there, regardless of " +
+      "the ballot.",
     rule: "only-decided-is-applied",
     changes: [
       {
@@ -269,7 +271,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "proposed-once",
     lab: "px-1",
-    sin: "A leader sends each proposal once, and never again when it gets lost.",
+    sin: "A leader sends each proposal only once, and doesn't resend a lost one.",
     rule: "proposals-are-driven-on",
     changes: [
       {
@@ -303,7 +305,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "index-of-the-last-decision",
     lab: "px-1",
-    sin: "start says the slot after the last decision, where several commands may be under way.",
+    sin: "start returns the slot after the last decision, which is wrong when several commands are pending.",
     rule: "start-keeps-its-word",
     changes: [
       {
@@ -317,7 +319,7 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "promise-not-saved",
     lab: "px-2",
-    sin: "A promise is answered before it is saved, and forgotten in a crash.",
+    sin: "An acceptor replies with a promise without saving it, so it can forget the promise in a crash.",
     rule: "saved-before-answered",
     changes: [{ find: "    this.promised = ballot;\n    this.persist();", replace: "    this.promised = ballot;" }],
   },
@@ -340,14 +342,14 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "ballots-begin-anew",
     lab: "px-2",
-    sin: "After a restart a server promises from zero on, although its disk has the ballot.",
+    sin: "A restarted server doesn't restore its saved promise, and starts again from ballot 0.",
     rule: "saved-before-answered",
     changes: [{ find: "    this.promised = state.promised;\n", replace: "" }],
   },
   {
     name: "all-accepted-is-decided-after-a-restart",
     lab: "px-2",
-    sin: "After a restart a server takes everything on its disk for decided.",
+    sin: "A restarted server treats all accepted commands on its disk as decided.",
     rule: "only-decided-is-applied",
     changes: [
       {
@@ -360,14 +362,14 @@ export const mutants: readonly WrongReplica[] = [
   {
     name: "snapshot-forgets-too-much",
     lab: "px-2",
-    sin: "With a snapshot, a server forgets everything that it has accepted, and not only what the snapshot covers.",
+    sin: "When it takes a snapshot, a server discards all accepted commands, even those that the snapshot doesn't cover.",
     rule: "forgotten-slots-are-in-a-snapshot",
     changes: [{ find: "if (old <= slot) this.accepted.delete(old);", replace: "this.accepted.delete(old);" }],
   },
   {
     name: "no-snapshot-for-laggards",
     lab: "px-2",
-    sin: "A server that needs discarded slots is sent only the slots after them.",
+    sin: "A server that needs discarded slots receives only the later slots, and no snapshot.",
     rule: "decisions-reach-everybody",
     changes: [
       {

@@ -79,7 +79,9 @@ export const variants: readonly Variant[] = [
   },
   {
     name: "promises-again",
-    way: "An acceptor promises the same ballot again when it is asked again. No two servers have the same ballot, so that changes nothing.",
+    way:
+      "An acceptor repeats its promise when it is asked for the same ballot again. This is safe, because no two " +
+      "servers share a ballot.",
     changes: [
       {
         find: "if (ballot <= this.promised || this.killed) return",
@@ -89,7 +91,9 @@ export const variants: readonly Variant[] = [
   },
   {
     name: "ballots-as-terms",
-    way: "Servers may take the same ballot. An acceptor promises each ballot once, so at most one of them gets a majority.",
+    way:
+      "Two servers may choose the same ballot. An acceptor promises each ballot only once, so at most one of them gets " +
+      "a majority.",
     changes: [
       { find: "    while (ballot % this.peers.length !== this.me) ballot++;\n", replace: "" },
       { find: "let ballot =", replace: "const ballot =" },
@@ -125,7 +129,7 @@ export const variants: readonly Variant[] = [
       {
         find: "  private nextSlot = 1;",
         replace:
-          "  private nextSlot = 1;\n  private lastAsked = Date.now() * 1000; // no id of a former life comes again\n  private readonly asked = new Map<number, (reply: unknown) => void>();",
+          "  private nextSlot = 1;\n  private lastAsked = Date.now() * 1000; // avoids reusing ids from before a restart\n  private readonly asked = new Map<number, (reply: unknown) => void>();",
       },
       {
         find: "  // ---- the disk ----",

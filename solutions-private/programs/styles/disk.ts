@@ -6,7 +6,7 @@ import { LAB_2, type Style } from "./style";
 function sentinel(kind: string, entry: string): Style {
   return {
     name: `sentinel-${kind}`,
-    way: `What is saved has ${entry} at log[0], so that the first entry stands at log[1].`,
+    way: `The saved log has ${entry} at log[0], so the first entry is at log[1].`,
     labs: LAB_2,
     changes: onDisk({
       written: `{ currentTerm, votedFor, log: [${entry}, ...log], lastIncludedIndex, lastIncludedTerm }`,
@@ -83,7 +83,7 @@ function fromDisk(text: string): string {
 const forms: readonly Style[] = [
   {
     name: "log-as-object",
-    way: "The log is saved as an object: entries by their index.",
+    way: "The log is saved as an object that maps indices to entries.",
     labs: LAB_2,
     changes: onDisk({
       written: `{

@@ -1,4 +1,4 @@
-/** Hooks for restyling the reference: its saved state and its messages. */
+/** Helpers that change how the reference formats its saved state and its messages. */
 import type { Change } from "../change";
 
 const CLASS = `/** Raft as specified in Figure 2. As in the paper, the first log entry has index 1. */\n`;

@@ -135,7 +135,7 @@ const received = (message: Message): Message => mapped(message, idOf);
   },
   {
     name: "arrays",
-    way: "Messages, replies and entries are arrays, with Figure 2's fields in its order.",
+    way: "Messages, replies and entries are arrays, with the fields in the order of Figure 2.",
     labs: LAB_2,
     changes: onWire(`
 /** By their number. */
@@ -235,7 +235,7 @@ interface Asker {
   },
   {
     name: "elections-alone",
-    way: "Lab 2A and no more: messages have a term and a sender, and nothing is saved.",
+    way: "Implements only Lab 2A: messages have a term and a sender, and nothing is saved.",
     labs: ["2a"],
     changes: [
       ...onWire(`

@@ -87,7 +87,7 @@ export const serviceVariants: readonly Variant[] = [
     changes: [
       {
         find: `  private others(): number[] {`,
-        replace: `  /** The commit index of now, once a majority has said that this server leads; \`undefined\` if it hasn't. */
+        replace: `  /** Returns the commit index once a majority confirms that this server leads, or else \`undefined\`. */
   confirmLeadership(): Promise<number | undefined> {
     const { currentTerm: term, commitIndex } = this;
     if (this.killed || this.role !== "leader" || !this.hasCommittedInTerm()) return Promise.resolve(undefined);
@@ -137,7 +137,7 @@ export const serviceVariants: readonly Variant[] = [
       {
         file: "server.ts",
         find: `  private killed = false;`,
-        replace: `  private killed = false;\n  private applied = 0;\n  /** The last term in which this server started an entry that does nothing. */\n  private nothingStartedIn = 0;`,
+        replace: `  private killed = false;\n  private applied = 0;\n  /** The last term in which this server started a no-op. */\n  private nothingStartedIn = 0;`,
       },
       {
         file: "server.ts",
@@ -221,7 +221,9 @@ export const serviceVariants: readonly Variant[] = [
   },
   {
     name: "known-writes-answered-at-once",
-    way: "A write that this server has executed already is answered without another entry: it was committed.",
+    way:
+      "A server replies to a write that it has already executed without adding another entry, because that write is " +
+      "committed.",
     changes: [
       {
         file: "server.ts",

@@ -46,8 +46,8 @@ export const styles: readonly Variant[] = [
   {
     name: "sessions-and-pieces",
     way:
-      "A loop for each follower with separate heartbeats, snapshots that are sent in pieces and keep a few earlier " +
-      "entries, and clients that open a session first (Ongaro's thesis §6.3).",
+      "A loop for each follower, separate heartbeats, snapshots in chunks, a log that keeps a few entries that the " +
+      "snapshot covers, and clients that open a session first (Ongaro's thesis §6.3).",
     folder: "variants/sessions-and-pieces",
     changes: [],
   },
@@ -78,8 +78,8 @@ export const styles: readonly Variant[] = [
   {
     name: "role-objects",
     way:
-      "An object for each role, elections after 1 to 2 s, pre-votes, a lease, reads at followers, an applier of its own, " +
-      "snapshots in chunks, and sessions.",
+      "An object for each role, elections after 1 to 2 s, pre-votes, a lease, reads at followers, a separate apply " +
+      "loop, snapshots in chunks, and sessions.",
     folder: "variants/role-objects",
     changes: [],
   },
@@ -102,8 +102,8 @@ export const styles: readonly Variant[] = [
   {
     name: "signals",
     way:
-      "A task for each follower that waits on a signal, heartbeats of their own, and a writer that saves 2 to 8 ms later. " +
-      "Pre-votes, a lease, ReadIndex, and snapshots in pieces.",
+      "A task for each follower that waits on a signal, separate heartbeats, and a writer that saves 2 to 8 ms later. " +
+      "Pre-votes, a lease, ReadIndex, and snapshots in chunks.",
     folder: "variants/signals",
     changes: [],
   },
@@ -218,7 +218,7 @@ export const styles: readonly Variant[] = [
     return reply.voteGranted;
   }
 
-  /** As soon as a majority has said yes, or when all have spoken. */
+  /** Resolves to true as soon as a majority has voted yes, or to false once all calls have ended without one. */
   private mostSayYes(answers: Promise<boolean>[]): Promise<boolean> {
     let yes = 0;
     return new Promise((resolve) => {
@@ -244,7 +244,7 @@ export const styles: readonly Variant[] = [
   },
   {
     name: "three-entries-a-message",
-    way: "A message carries three entries at most; the next three follow when these are acknowledged.",
+    way: "A message carries at most three entries, and the next three are sent when those are acknowledged.",
     changes: [
       {
         find: `const HEARTBEAT_MS = 100;`,
@@ -264,7 +264,7 @@ export const styles: readonly Variant[] = [
   },
   {
     name: "all-over-again",
-    way: "After a refusal a follower is sent the whole log, and the snapshot before it if there is one.",
+    way: "After a rejection, a leader resends the whole log, preceded by the snapshot if there is one.",
     changes: [
       ...refusesWithoutHint,
       { find: `Math.min(before, reply.retryFrom ?? prevLogIndex)`, replace: `Math.min(before, 1)` },
@@ -276,7 +276,7 @@ export const styles: readonly Variant[] = [
     changes: [
       {
         find: `const HEARTBEAT_MS = 100;`,
-        replace: `const HEARTBEAT_MS = 100;\n/** Entries that stay though a snapshot covers them. */\nconst TAIL = 5;`,
+        replace: `const HEARTBEAT_MS = 100;\n/** The number of entries to keep although a snapshot covers them. */\nconst TAIL = 5;`,
       },
       {
         find: `  /** The entries after the snapshot. */

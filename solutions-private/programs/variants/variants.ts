@@ -16,7 +16,7 @@ export const variants: readonly Variant[] = [
       },
       {
         find: `  private startElection(): void {`,
-        replace: `  /** Would this server vote for the asker in the term that it would raise to? Changes nothing. */
+        replace: `  /** Replies whether this server would vote for the candidate in its next term. Changes no state. */
   preVote(args: RequestVoteArgs): RequestVoteReply {
     const hearsLeader = this.role === "leader" || performance.now() - this.heardAtMs < ELECTION_TIMEOUT_MIN_MS;
     const voteGranted = args.term > this.currentTerm && !hearsLeader && this.isUpToDate(args);
@@ -238,7 +238,7 @@ export const variants: readonly Variant[] = [
   },
   {
     name: "one-step-back",
-    way: "After a refusal nextIndex goes back by one, and the next try follows at once.",
+    way: "After a rejection, a leader decrements nextIndex by one, and retries immediately.",
     changes: [
       ...refusesWithoutHint,
       { find: `Math.min(before, reply.retryFrom ?? prevLogIndex)`, replace: `Math.min(before, prevLogIndex)` },

@@ -1,4 +1,4 @@
-/** Edits never make the reference of the elective labs fail, so a shrunk run shows the student's mistake and not the test's. */
+/** Tests that no edit makes the elective labs' reference fail, so a shrunk run shows the student's mistake, not the test's. */
 import { electiveLabs, labPart, scenariosOf } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { runOnce } from "../../../tester/run/run";

@@ -18,7 +18,7 @@ const ofLayers: Mutant[] = [
     name: "ids-from-a-counter",
     lab: "4a",
     source: `${COMMITS}, fa3c1eb`,
-    sin: "A submit waits for its id, which comes from a counter in memory. After a restart an old entry has the same id.",
+    sin: "A submit waits for its ID, which comes from a counter in memory, so after a restart an old entry has the same ID.",
     changes: [
       rsm("private isKilled = false;", "private isKilled = false;\nprivate submits = 0;"),
       rsm("crypto.randomUUID()", "String(this.submits++)"),
@@ -29,14 +29,14 @@ const ofLayers: Mutant[] = [
     name: "waiter-is-noted-late",
     lab: "4a",
     source: `${COMMITS}, 7fb7295`,
-    sin: "A submit lets other code run between start and noting its waiter.",
+    sin: "A submit yields between calling start and registering its waiter, so it can miss its entry.",
     changes: [rsm(`${WAIT}\n      ${WATCH}`, `void sleep(0).then(() => {\n${WAIT}\n${WATCH}\n});`)],
   }),
   wrong({
     name: "submit-watches-only-the-term",
     lab: "4a",
     source: `${COMMITS}, 1ea018e`,
-    sin: "A submit waits although start has refused it, until the term changes.",
+    sin: "A submit ignores isLeader, and waits until the term changes even if start rejected the request.",
     changes: [
       rsm("if (!isLeader) return Promise.resolve(WRONG_LEADER);", ""),
       rsm(HAS_LOST, "if (waiter.term !== term)"),
@@ -46,7 +46,7 @@ const ofLayers: Mutant[] = [
     name: "kill-forgets-the-submits",
     lab: "4a",
     source: `${COMMITS}, edf3c16`,
-    sin: "The loops end at kill, and the submits still wait for them.",
+    sin: "kill stops the background loops, but doesn't wake the submits that are waiting.",
     changes: [
       rsm("for (const index of this.waiters.keys()) this.answer(index, WRONG_LEADER);", ""),
       rsm("await sleep(LEADERSHIP_CHECK_MS);", "await sleep(LEADERSHIP_CHECK_MS);\nif (this.isKilled) return;"),
@@ -56,7 +56,7 @@ const ofLayers: Mutant[] = [
     name: "waiter-is-cleaned-up-twice",
     lab: "4a",
     source: `${COMMITS}, 3a84ef3`,
-    sin: "The loop answers the waiter of each entry that this server has submitted, also one that has given up.",
+    sin: "The apply loop expects a waiter for each entry that this server submitted, and throws if the waiter has given up.",
     changes: [
       rsm("private isKilled = false;", "private isKilled = false;\nprivate readonly promised = new Set<number>();"),
       rsm(WAIT, `${WAIT}\nthis.promised.add(index);`),
@@ -66,31 +66,31 @@ const ofLayers: Mutant[] = [
   wrong({
     name: "submit-trusts-its-index",
     lab: "4a",
-    sin: "A submit takes the result of whatever is applied at its index.",
+    sin: "A submit returns the result of whatever entry is applied at its index.",
     changes: [rsm(IS_OWN, "const isOwn = id !== undefined;")],
   }),
   wrong({
     name: "submit-watches-only-its-index",
     lab: "4a",
-    sin: "Only an entry at its index ends a submit.",
+    sin: "A submit doesn't notice a loss of leadership, and waits until some entry is applied at its index.",
     changes: [rsm(WATCH, "")],
   }),
   wrong({
     name: "only-waiters-execute",
     lab: "4a",
-    sin: "A request is carried out only where a submit waits for it.",
+    sin: "A request is executed only on the server where a submit is waiting for it.",
     changes: [rsm(EXECUTE, `if (!this.waiters.has(index)) return;\n${EXECUTE}`)],
   }),
   wrong({
     name: "one-submit-at-a-time",
     lab: "4a",
-    sin: "A new submit sends away the one that waits.",
+    sin: "A new submit makes all waiting submits fail with ErrWrongLeader.",
     changes: [rsm(WAIT, `for (const at of this.waiters.keys()) this.answer(at, WRONG_LEADER);\n${WAIT}`)],
   }),
   wrong({
     name: "layer-submits-again",
     lab: "4a",
-    sin: "The layer gives an entry to Raft again if it isn't applied after 30 ms.",
+    sin: "The RSM passes an entry to Raft again if it isn't applied within 30 ms.",
     changes: [
       rsm(WAIT, `${WAIT}\nsetTimeout(() => this.waiters.has(index) && this.raft.start(entry as unknown as Json), 30);`),
     ],
@@ -106,7 +106,9 @@ const ofStores: Mutant[] = [
     name: "wrong-leader-is-no-doubt",
     lab: "4b",
     source: `${COMMITS}, 9b103a7`,
-    sin: "The clerk counts only lost messages as doubt, and not ErrWrongLeader.",
+    sin:
+      "The clerk returns ErrMaybe only after a lost message, although an attempt that got ErrWrongLeader may also have " +
+      "committed.",
     changes: [
       clerk(PUT, PUT.replace(";", `.then((reply) => (reply?.status === "ErrWrongLeader" && attempts--, reply));`)),
     ],
@@ -115,14 +117,14 @@ const ofStores: Mutant[] = [
     name: "wrong-leader-is-a-result",
     lab: "4b",
     source: `${NOTES}, L4-003`,
-    sin: "The clerk hands ErrWrongLeader to the application.",
+    sin: "The clerk returns ErrWrongLeader to the application.",
     changes: [finder(ACCEPT, "if (reply !== undefined) return reply as Reply;")],
   }),
   wrong({
     name: "wrong-leader-is-no-key",
     lab: "4b",
     source: `${NOTES}, L4-003`,
-    sin: "A get ends at any reply, so a follower's refusal becomes ErrNoKey.",
+    sin: "A get accepts any reply, so a follower's ErrWrongLeader becomes ErrNoKey.",
     changes: [
       clerk(
         `server.call("ReplicatedStore.get", { key })`,
@@ -134,7 +136,7 @@ const ofStores: Mutant[] = [
     name: "clerk-asks-a-silent-server-again",
     lab: "4b",
     source: `${COMMITS}, 20ce8c5`,
-    sin: "After a call without an answer, the clerk asks the same server again.",
+    sin: "After a call that gets no reply, the clerk retries the same server.",
     changes: [finder("this.leader = (this.leader + 1)", "if (reply !== undefined) this.leader = (this.leader + 1)")],
   }),
   wrong({
@@ -147,7 +149,7 @@ const ofStores: Mutant[] = [
   wrong({
     name: "leader-reads-its-own-table",
     lab: "4b",
-    sin: "A server that says that it leads answers a get without the log.",
+    sin: "A server that believes it is the leader answers a get without going through the log.",
     changes: [
       store(
         GET,
@@ -158,7 +160,7 @@ const ofStores: Mutant[] = [
   wrong({
     name: "clerk-pauses-before-each-put",
     lab: "4b",
-    sin: "The clerk sleeps before its first attempt too.",
+    sin: "The clerk sleeps for 50 ms even before its first attempt at a put.",
     changes: [clerk("let attempts = 0;", "let attempts = 0;\nawait new Promise((wake) => setTimeout(wake, 50));")],
   }),
 ];
@@ -174,14 +176,14 @@ const ofSnapshots: Mutant[] = [
     name: "store-is-emptied-after-the-restore",
     lab: "4c",
     source: `${COMMITS}, 4792d18`,
-    sin: "The server makes an empty table after its layer has restored the snapshot.",
+    sin: "The server creates an empty table after its RSM has restored the snapshot.",
     changes: [store("this.raft = this.rsm.raft;", `this.raft = this.rsm.raft;\nthis.machine.restore("[]");`)],
   }),
   wrong({
     name: "store-is-restored-late",
     lab: "4c",
     source: `${NOTES}, L5-009`,
-    sin: "The snapshot is restored only after the first entry, which lands on an empty state.",
+    sin: "At boot, the first entry is applied to an empty state, and the snapshot is restored only afterward.",
     changes: [
       rsm(AT_BOOT, "this.unrestored = snapshot;"),
       rsm("private isKilled = false;", "private isKilled = false;\nprivate unrestored: string | undefined;"),
@@ -205,19 +207,19 @@ const ofSnapshots: Mutant[] = [
     name: "snapshot-strands-a-submit",
     lab: "4c",
     source: `${NOTES}, L4-002`,
-    sin: "The layer forgets the submits that a snapshot covers, and doesn't answer them.",
+    sin: "When it installs a snapshot, the RSM drops the waiting submits without answering them.",
     changes: [rsm(INSTALL, `if ("snapshot" in msg) this.waiters.clear();\n${INSTALL}`)],
   }),
   wrong({
     name: "leaders-snapshot-is-ignored",
     lab: "4c",
-    sin: "The layer restores only at boot.",
+    sin: "The RSM restores a snapshot only at boot, and ignores snapshots from the leader.",
     changes: [rsm(INSTALL, `if ("snapshot" in msg) continue;`)],
   }),
   wrong({
     name: "snapshot-without-versions",
     lab: "4c",
-    sin: "Every key comes back from a snapshot with version 1.",
+    sin: "Every key is restored from a snapshot with version 1.",
     changes: [store(SNAPSHOT, "return JSON.stringify(this.table.rows().map((row) => ({ ...row, version: 1 })));")],
   }),
   wrong({
@@ -236,13 +238,13 @@ const ofSnapshots: Mutant[] = [
   wrong({
     name: "only-the-leader-takes-snapshots",
     lab: "4c",
-    sin: "Only a server at which a submit waits takes a snapshot.",
+    sin: "A server takes a snapshot only when it applies an entry that one of its own submits is waiting for.",
     changes: [rsm(IS_LARGE, `isOwn && ${IS_LARGE}`)],
   }),
   wrong({
     name: "snapshot-for-the-index-before",
     lab: "4c",
-    sin: "The snapshot holds the state before the entry at its index.",
+    sin: "A snapshot holds the state from before the entry at its index was applied.",
     changes: [
       rsm(EXECUTE, `const before = this.machine.snapshot();\n${EXECUTE}`),
       rsm("index, this.machine.snapshot()", "index, before"),
@@ -251,7 +253,7 @@ const ofSnapshots: Mutant[] = [
   wrong({
     name: "snapshot-with-a-table-of-clerks",
     lab: "4c",
-    sin: "The servers remember every clerk that has put, also in their snapshots.",
+    sin: "The servers remember every clerk that has ever sent a put, and store that list in their snapshots.",
     changes: [
       clerk("  constructor(", "  private readonly id = Math.floor(Math.random() * 1e9);\n\n  constructor("),
       clerk("{ key, value, version }", "{ key, value, version, ...{ id: this.id } }"),
@@ -268,7 +270,7 @@ const ofSnapshots: Mutant[] = [
   wrong({
     name: "minus-one-is-a-limit",
     lab: "4b",
-    sin: "The layer takes a snapshot after every entry if maxRaftState is −1.",
+    sin: "The RSM takes a snapshot after every entry if maxRaftState is −1.",
     changes: [rsm(IS_LARGE, "")],
   }),
 ];

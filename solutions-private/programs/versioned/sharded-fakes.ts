@@ -42,14 +42,14 @@ const fakes: readonly Fake[] = [
   },
   {
     name: "controller-changes-nothing",
-    does: "The controller returns at once from every change.",
+    does: "The controller returns immediately from every configuration change.",
     labs,
     changes: [inFile("controller.ts", `if (await this.claim(config)) await this.finish(config);`, `void config;`)],
     right: ONE_GROUP,
   },
   {
     name: "groups-without-a-log",
-    does: "The leader of a group carries out each request in its own memory.",
+    does: "A group's leader executes each request in its own memory, without Raft.",
     labs,
     changes: [
       inFile(

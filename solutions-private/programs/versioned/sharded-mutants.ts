@@ -21,7 +21,7 @@ const OVERTAKEN = `if ((await this.query()).num >= num) return { status: "ErrSta
 const MOVE = `if (owner !== old.shards[shard]) await this.move(shard, old, next);`;
 const FINISH = `await this.finish((await this.read(NEXT_KEY)).config);`;
 const FORGET = `this.config = undefined;\n    }`;
-/** A freeze of a deleted shard is answered with no data. */
+/** Makes a freeze of a deleted shard succeed, with no data. */
 const FREEZES_NOTHING = machine(FREEZE_GUARD, `if (num < held.num) return STALE;`);
 
 const ofGroups: Mutant[] = [
@@ -29,14 +29,14 @@ const ofGroups: Mutant[] = [
     name: "delete-thaws",
     lab: "5a",
     source: `${COMMITS}, e57f4c5`,
-    sin: 'A delete also clears the mark "frozen", so the old owner serves an empty shard.',
+    sin: "A delete also unfreezes the shard, so the old owner serves an empty shard.",
     changes: [machine(DELETE, DELETE.replace("absent", "serving"))],
   }),
   wrong({
     name: "frozen-shard-is-read",
     lab: "5a",
     source: `${NOTES}, L5-006`,
-    sin: "A frozen shard refuses puts, and still answers gets.",
+    sin: "A frozen shard rejects puts, but still answers gets.",
     changes: [
       machine(
         GET,
@@ -62,21 +62,21 @@ const ofGroups: Mutant[] = [
     name: "repeated-install-overwrites",
     lab: "5a",
     source: `${NOTES}, report 5.2`,
-    sin: "A repeated install with the same number is carried out, and undoes later writes.",
+    sin: "A repeated install with the same number is executed again, and undoes later writes.",
     changes: [FREEZES_NOTHING, machine(`if (num > held.num) this`, `this`)],
   }),
   wrong({
     name: "delete-is-stale",
     lab: "5a",
     source: `${NOTES}, report 5.2`,
-    sin: "A delete with the freeze's number is refused as old, so the data stays.",
+    sin: "A delete with the same number as the freeze is rejected as stale, so the data stays.",
     changes: [machine(DELETE_GUARD, DELETE_GUARD.replace("<", "<="))],
   }),
   wrong({
     name: "serves-after-the-delete",
     lab: "5a",
     source: `${NOTES}, L5-005`,
-    sin: "The new owner serves only when it has been told that the old one has deleted.",
+    sin: "The new owner doesn't serve a shard until it is told that the old owner has deleted it.",
     changes: [
       machine(
         `{ state: "serving", num, table: new Table(data) };`,
@@ -96,7 +96,7 @@ const ofGroups: Mutant[] = [
     name: "new-group-has-empty-shards",
     lab: "5a",
     source: `${NOTES}, L5-007`,
-    sin: "A group that hasn't got a shard yet answers a get from its empty map.",
+    sin: "A group that has never owned a shard answers gets for it from an empty table.",
     changes: [
       machine(
         GET,
@@ -127,43 +127,43 @@ const ofGroups: Mutant[] = [
   wrong({
     name: "late-freeze-is-obeyed",
     lab: "5a",
-    sin: "A freeze doesn't look at its number.",
+    sin: "A group executes a freeze without checking its configuration number.",
     changes: [machine(FREEZE_GUARD, `if (held.state === "absent") return STALE;`)],
   }),
   wrong({
     name: "late-install-is-obeyed",
     lab: "5a",
-    sin: "An install is carried out whenever the group lacks the shard.",
+    sin: "A group executes an install whenever it lacks the shard, regardless of the configuration number.",
     changes: [machine(INSTALL_GUARD, `if (held.state === "absent")`)],
   }),
   wrong({
     name: "late-delete-is-obeyed",
     lab: "5a",
-    sin: "A delete doesn't look at its number.",
+    sin: "A group executes a delete without checking its configuration number.",
     changes: [machine(DELETE_GUARD, "")],
   }),
   wrong({
     name: "delete-forgets-the-number",
     lab: "5a",
-    sin: "A delete drops the shard's number with its data.",
+    sin: "A delete discards the shard's configuration number along with its data.",
     changes: [machine(DELETE, DELETE.replace("num,", "num: 0,"))],
   }),
   wrong({
     name: "snapshot-lacks-the-numbers",
     lab: "5a",
-    sin: "A snapshot doesn't hold the highest number of each shard.",
+    sin: "A snapshot doesn't preserve each shard's highest configuration number.",
     changes: [machine(RESTORE, `({ state, num: 0, table: new Table(data) })`)],
   }),
   wrong({
     name: "snapshot-thaws",
     lab: "5a",
-    sin: "A snapshot says which shards a group has, but not which are frozen.",
+    sin: "A snapshot preserves which shards a group has, but not which are frozen.",
     changes: [machine(RESTORE, `({ state: state === "frozen" ? "serving" : state, num, table: new Table(data) })`)],
   }),
   wrong({
     name: "snapshot-lacks-the-states",
     lab: "5a",
-    sin: "A snapshot has the data, but the group owns what it owned at its first boot.",
+    sin: "A snapshot preserves the data but not the ownership, so a restarted group owns the shards that it had at first boot.",
     changes: [
       machine(
         `saved.map(({ state, num, data }) => ${RESTORE})`,
@@ -174,7 +174,7 @@ const ofGroups: Mutant[] = [
   wrong({
     name: "install-resets-versions",
     lab: "5a",
-    sin: "An installed key begins again at version 1.",
+    sin: "Installing a shard resets each key's version to 1.",
     changes: [
       machine(
         `table: new Table(data) };\n    return`,
@@ -185,7 +185,7 @@ const ofGroups: Mutant[] = [
   wrong({
     name: "owner-checked-on-arrival",
     lab: "5a",
-    sin: "A put looks at its shard when it arrives, and not when it is applied.",
+    sin: "A server checks that it owns a put's shard when the put arrives, but not when it is applied.",
     changes: [
       machine(PUT, `return this.shards[shardOf(request.key)].table.put(request);`),
       machine(`private served(`, `served(`),
@@ -198,7 +198,7 @@ const ofGroups: Mutant[] = [
   wrong({
     name: "leader-reads-from-memory",
     lab: "5a",
-    sin: "A server that takes itself for the leader answers a get from its own state.",
+    sin: "A server that believes it is the leader answers a get from its own state.",
     changes: [
       server(
         `return this.submit({ op: "get", ...args });`,
@@ -231,7 +231,7 @@ const ofGroups: Mutant[] = [
   wrong({
     name: "rows-are-written-in-place",
     lab: "5a",
-    sin: "A put writes into the row that came with an install, which changes that entry in Raft's log.",
+    sin: "A put modifies an installed row in place, which also changes the install's entry in Raft's log.",
     changes: [
       inFile(
         "table.ts",
@@ -247,14 +247,14 @@ const ofClerks: Mutant[] = [
     name: "clerk-stays-with-a-dead-group",
     lab: "5a",
     source: `${NOTES}, L5-008`,
-    sin: 'The clerk reads the configuration again only after "wrong group".',
+    sin: "The clerk rereads the configuration only after ErrWrongGroup, so it waits forever for a group that has left.",
     changes: [clerk(FORGET, `if (reply !== undefined) this.config = undefined;\n}`)],
   }),
   wrong({
     name: "clerk-shuns-the-last-group",
     lab: "5a",
     source: COMMITS,
-    sin: 'After "wrong group" the clerk waits until the shard has another owner.',
+    sin: "After ErrWrongGroup, the clerk waits until the shard has a different owner.",
     changes: [
       clerk(
         `await sleep(MOVE_PAUSE_MS);`,
@@ -266,14 +266,14 @@ const ofClerks: Mutant[] = [
     name: "doubt-stays-at-the-old-group",
     lab: "5a",
     source: "MIT's handout of 2025",
-    sin: 'After "wrong group" the clerk forgets that an earlier attempt may have done the write.',
+    sin: "After ErrWrongGroup, the clerk forgets that an earlier attempt may have performed the write.",
     changes: [clerk(`attempts--;`, `attempts = 0;`)],
   }),
   wrong({
     name: "wrong-leader-leaves-no-doubt",
     lab: "5a",
     source: `${COMMITS}, 9b103a7`,
-    sin: 'The sharded clerk takes "wrong leader" for a sure refusal.',
+    sin: "The sharded clerk assumes that a put that got ErrWrongLeader had no effect.",
     changes: [
       clerk(
         `if (reply?.status === "ErrWrongGroup") attempts--;`,
@@ -291,7 +291,7 @@ const ofClerks: Mutant[] = [
   wrong({
     name: "wrong-group-means-no-key",
     lab: "5a",
-    sin: 'The clerk reports "wrong group" as a missing key.',
+    sin: "The clerk reports ErrWrongGroup as ErrNoKey.",
     changes: [
       clerk(
         `if (reply?.status === "ErrWrongGroup") await sleep(MOVE_PAUSE_MS);`,
@@ -306,7 +306,7 @@ const ofControllers: Mutant[] = [
     name: "moves-a-shard-to-its-owner",
     lab: "5a",
     source: "scalien/scaliendb, issues 81 and 103",
-    sin: "Every shard is moved, also to the group that has it. The delete removes the only copy.",
+    sin: "The controller moves every shard, even one whose owner doesn't change, so the delete removes the only copy.",
     changes: [controller(MOVE, `if (owner !== "") await this.move(shard, old, next);`)],
   }),
   wrong({
@@ -322,7 +322,7 @@ const ofControllers: Mutant[] = [
   wrong({
     name: "deletes-before-the-install",
     lab: "5a",
-    sin: "The controller deletes as soon as it has the data.",
+    sin: "The controller deletes a shard from its old owner before it has installed the shard at the new one.",
     changes: [
       controller(
         `const { data } = frozen;`,
@@ -333,7 +333,7 @@ const ofControllers: Mutant[] = [
   wrong({
     name: "query-is-cached",
     lab: "5a",
-    sin: "A controller answers a query with the configuration that it has read or published last.",
+    sin: "A controller answers a query from its cache of the last configuration that it read or published.",
     changes: [
       controller(
         `return (await this.read(CONFIG_KEY)).config;`,
@@ -357,7 +357,7 @@ const ofControllers: Mutant[] = [
     name: "maybe-is-a-defeat",
     lab: "5b",
     source: `${NOTES}, L5-010`,
-    sin: "The controller treats ErrMaybe from its claim as a defeat. The claim remains, and the change isn't made.",
+    sin: "The controller treats ErrMaybe from its claim as a failure, so the claim remains but the change isn't made.",
     changes: [controller(READ_BACK, `return false;`)],
   }),
   wrong({
@@ -403,7 +403,7 @@ const ofControllers: Mutant[] = [
   wrong({
     name: "recovery-stops-at-a-finished-shard",
     lab: "5b",
-    sin: "A controller that meets a deleted shard takes the whole change for finished.",
+    sin: "A controller that finds one shard already moved assumes that the whole change is finished.",
     changes: [
       controller(MOVE, `if (owner !== old.shards[shard] && (await this.move(shard, old, next)) === "stale") return;`),
       controller(
@@ -416,7 +416,7 @@ const ofControllers: Mutant[] = [
   wrong({
     name: "claims-after-the-moves",
     lab: "5b",
-    sin: "The controller writes down its change only after it has moved the shards.",
+    sin: "The controller records its change in the store only after it has moved the shards.",
     changes: [
       controller(
         `if (await this.claim(config)) await this.finish(config);`,
@@ -428,19 +428,19 @@ const ofControllers: Mutant[] = [
     name: "maybe-is-a-victory",
     lab: "5c",
     source: `${NOTES}, L5-010`,
-    sin: "The controller takes ErrMaybe from its claim for a victory.",
+    sin: "The controller treats ErrMaybe from its claim as a success.",
     changes: [controller(READ_BACK, `return true;`)],
   }),
   wrong({
     name: "claim-compares-only-numbers",
     lab: "5c",
-    sin: "After ErrMaybe the controller sees its number in the store, and takes the claim for its own.",
+    sin: "After ErrMaybe, the controller compares only configuration numbers, so it mistakes a rival's claim for its own.",
     changes: [controller(READ_BACK, `return (await this.read(NEXT_KEY)).config.num === config.num;`)],
   }),
   wrong({
     name: "claim-overwrites",
     lab: "5c",
-    sin: "The controller claims a number that a rival has claimed before.",
+    sin: "The controller overwrites a rival's claim for the same configuration number.",
     changes: [controller(`claimed.config.num >= config.num`, `claimed.config.num > config.num`)],
   }),
   wrong({
@@ -464,13 +464,13 @@ const onBrokenRafts: Mutant[] = [
   wrong({
     name: "shards-on-a-raft-that-forgets",
     lab: "5a",
-    sin: "The Raft below doesn't restore its log after a restart.",
+    sin: "The underlying Raft doesn't restore its log after a restart.",
     changes: [{ find: `this.log = saved.log;`, replace: "" }],
   }),
   wrong({
     name: "shards-on-a-raft-without-second-elections",
     lab: "5a",
-    sin: "A follower of the Raft below never starts an election once it has had a leader.",
+    sin: "In the underlying Raft, a follower never starts an election once it has had a leader.",
     changes: [
       {
         find: `this.role = "follower";\n    this.resetElectionTimer();`,

@@ -7,7 +7,7 @@ const START = "const entry: Entry<Request> = { id: crypto.randomUUID(), request 
 const ANSWER_AT_ONCE = `return Promise.resolve({ status: "OK", result: this.machine.execute(request) });`;
 const EXECUTE = "const result = this.machine.execute(request);";
 
-/** The clerk answers from a table of its own. */
+/** Returns the changes that make a clerk answer from its own local table. */
 function ownTable(file: string): Change[] {
   const [get, put] = ["get(key: string)", "put(key: string, value: string, version: number)"];
   const methods = `private readonly table = new Table();
@@ -47,7 +47,7 @@ const fakes: readonly Fake[] = [
   },
   {
     name: "lock-does-nothing",
-    does: "An acquire returns at once.",
+    does: "An acquire returns immediately.",
     labs: ["1b"],
     changes: [inFile("lock.ts", ACQUIRE, `${ACQUIRE}\nif (this.id !== FREE) return;`)],
     right: {},
@@ -68,7 +68,7 @@ const fakes: readonly Fake[] = [
   },
   {
     name: "layer-without-a-log",
-    does: "The leader carries out each request in its own memory.",
+    does: "The leader executes each request in its own memory, without Raft.",
     labs: ["4a", "4b", "4c"],
     changes: [inFile("rsm.ts", START, `if (this.raft.getState().isLeader) ${ANSWER_AT_ONCE}\n${START}`)],
     right: {},
@@ -89,7 +89,7 @@ const fakes: readonly Fake[] = [
   },
   {
     name: "layer-without-a-service",
-    does: "The layer waits for the commit, carries out nothing, and makes up a result.",
+    does: "The RSM waits for the commit, but executes nothing and makes up a result.",
     labs: ["4a"],
     changes: [inFile("rsm.ts", EXECUTE, "const result = { ...request, count: index } as Result;")],
     right: {},

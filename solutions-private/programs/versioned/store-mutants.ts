@@ -20,25 +20,25 @@ const ofStores: Mutant[] = [
   wrong({
     name: "no-refusal-is-a-doubt",
     lab: "1a",
-    sin: "The clerk says ErrVersion after a retry too.",
+    sin: "The clerk returns ErrVersion instead of ErrMaybe when a retry is rejected.",
     changes: [clerk(DOUBT, "")],
   }),
   wrong({
     name: "every-retry-is-a-doubt",
     lab: "1a",
-    sin: "The clerk says ErrMaybe after every retry, whatever the server has answered.",
+    sin: "The clerk returns ErrMaybe after every retry, regardless of the server's reply.",
     changes: [clerk(`reply?.status === "ErrVersion"`, "reply !== undefined")],
   }),
   wrong({
     name: "refused-retry-is-a-success",
     lab: "1a",
-    sin: "The clerk takes the refusal of a retry for proof that the first attempt has worked.",
+    sin: "When a retry is rejected, the clerk assumes that the first attempt succeeded.",
     changes: [clerk(`return "ErrMaybe"`, `return "OK"`)],
   }),
   wrong({
     name: "doubt-outlasts-its-put",
     lab: "1a",
-    sin: "After one retry, the clerk says ErrMaybe for all later refusals.",
+    sin: "Once it has retried any put, the clerk returns ErrMaybe for all later version mismatches.",
     changes: [
       clerk("  async get(", "  private hasRetried = false;\n\n  async get("),
       clerk(DOUBT, `this.hasRetried ||= isRetry;\n${DOUBT.replace("isRetry", "this.hasRetried")}`),
@@ -48,7 +48,7 @@ const ofStores: Mutant[] = [
     name: "put-again-with-a-new-version",
     lab: "1a",
     source: `${NOTES}, L4-004`,
-    sin: "After a refused retry the clerk reads the version and puts again, so a write can happen twice.",
+    sin: "After a rejected retry, the clerk reads the new version and puts again, so a write can happen twice.",
     changes: [
       clerk(
         `return "ErrMaybe";`,
@@ -59,7 +59,7 @@ const ofStores: Mutant[] = [
   wrong({
     name: "get-gives-up",
     lab: "1a",
-    sin: "A get says ErrNoKey after a hundred calls without an answer.",
+    sin: "A get returns ErrNoKey after a hundred calls without a reply.",
     changes: [
       clerk("for (;;) {", `for (let calls = 0; ; calls++) {\nif (calls === 100) return { status: "ErrNoKey" };`),
     ],
@@ -73,7 +73,7 @@ const ofStores: Mutant[] = [
   wrong({
     name: "missing-key-is-a-wrong-version",
     lab: "1a",
-    sin: "A put of a missing key gets ErrVersion in place of ErrNoKey.",
+    sin: "A put to a missing key returns ErrVersion instead of ErrNoKey.",
     changes: [table(NO_KEY, NO_KEY.replace("ErrNoKey", "ErrVersion"))],
   }),
   wrong({
@@ -85,13 +85,13 @@ const ofStores: Mutant[] = [
   wrong({
     name: "empty-value-is-missing",
     lab: "1a",
-    sin: "A get takes an empty value for a missing key.",
+    sin: "A get treats an empty value as a missing key.",
     changes: [table("return row === undefined ?", "return !row?.value ?")],
   }),
   wrong({
     name: "store-recognizes-retries",
     lab: "1a",
-    sin: "The store keeps every put that it has accepted, and says OK to its retry.",
+    sin: "The store remembers every put that it has accepted, and returns OK for a retry.",
     changes: [
       inFile("store.ts", "  get(args", "  private readonly accepted = new Set<string>();\n\n  get(args"),
       inFile(
@@ -123,26 +123,26 @@ const ofLocks: Mutant[] = [
     name: "lock-without-an-owner",
     lab: "1b",
     source: `${COMMITS}, 3eb1c80`,
-    sin: 'The key says only "locked", so after ErrMaybe a client takes the lock for its own.',
+    sin: 'The key holds only "locked", so after ErrMaybe a client assumes that it owns the lock.',
     changes: [lock(ID, `private readonly id = "locked";`), ...trusting("OK", "ErrMaybe")],
   }),
   wrong({
     name: "lock-waits-for-itself",
     lab: "1b",
     source: `${NOTES}, lock.go at 9723afd`,
-    sin: "An acquire continues only after OK, so after ErrMaybe it waits for itself.",
+    sin: "An acquire continues only after OK, so after ErrMaybe it waits forever for a lock that it already holds.",
     changes: trusting("OK"),
   }),
   wrong({
     name: "owner-is-the-time",
     lab: "1b",
-    sin: "A client's id is the time at which its lock was made.",
+    sin: "A client's ID is the time at which its lock object was created.",
     changes: [lock(ID, "private readonly id = String(Date.now());")],
   }),
   wrong({
     name: "release-until-ok",
     lab: "1b",
-    sin: "A release reads the version and puts again until it hears OK, so it frees the next holder's lock.",
+    sin: "A release rereads the version and retries until it gets OK, so it can free the next holder's lock.",
     changes: [lock(RELEASE, `while ((await this.clerk.put(this.name, FREE, (await this.read()).version)) !== "OK");`)],
   }),
   wrong({
@@ -162,7 +162,7 @@ const ofLocks: Mutant[] = [
   wrong({
     name: "lock-with-a-lease",
     lab: "1b",
-    sin: "A client takes the lock away after it has waited for 10 s.",
+    sin: "A client steals the lock after it has waited for 10 s.",
     changes: [
       lock("for (;;) {", "for (const sinceMs = Date.now(); ; ) {"),
       lock("if (value === FREE)", "if (value === FREE || Date.now() > sinceMs + 10_000)"),
@@ -171,7 +171,7 @@ const ofLocks: Mutant[] = [
   wrong({
     name: "lock-with-its-own-handler",
     lab: "1b",
-    sin: "A release calls a handler that the store has for locks.",
+    sin: "A release calls a special unlock handler in the store, instead of using get and put.",
     changes: [
       inFile("store.ts", "  get(args", "  unlock(args: PutArgs): PutReply {\nreturn this.put(args);\n}\n\n  get(args"),
       lock(

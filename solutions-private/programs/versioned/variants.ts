@@ -24,7 +24,10 @@ const designs: readonly Variant[] = [
   },
   {
     name: "in-phases",
-    way: "Each number has a key of its own. The controller freezes all shards, then installs all, then deletes all, and a loser helps the winner. The layer puts several requests into one entry, and the lock puts before it reads.",
+    way:
+      "Each configuration number has its own key. The controller freezes all shards, then installs them all, then " +
+      "deletes them all, and a controller that loses a claim helps the winner. The RSM batches several requests into " +
+      "one entry, and the lock puts before it reads.",
     folder: "versioned/in-phases",
     raftOf: "variants/group-commit",
     changes: [],

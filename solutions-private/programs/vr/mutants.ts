@@ -13,7 +13,7 @@ const normalOperation: readonly Mutant[] = [
   {
     name: "answers-old-primaries",
     lab: "vr-1",
-    sin: "A backup takes operations of a primary whose view is over, and answers in its name.",
+    sin: "A backup accepts operations from the primary of an old view, and acknowledges them in that view.",
     rule: "normal-in-the-same-view",
     source: "VR §4.1",
     changes: [
@@ -27,7 +27,7 @@ const normalOperation: readonly Mutant[] = [
   {
     name: "last-replica-stays-primary",
     lab: "vr-1",
-    sin: "The views beyond the last replica's all have that one as primary.",
+    sin: "The choice of primary doesn't wrap around, so the last replica is the primary of all later views.",
     rule: "primary-by-turns",
     source: "VR §4",
     changes: [{ find: "return view % this.peers.length", replace: "return Math.min(view, this.peers.length - 1)" }],
@@ -35,7 +35,7 @@ const normalOperation: readonly Mutant[] = [
   {
     name: "gaps-closed-up",
     lab: "vr-1",
-    sin: "A backup appends an operation though it lacks one before it.",
+    sin: "A backup appends an operation even if it is missing an earlier one.",
     rule: "prepared-in-order",
     source: "VR §4.1 step 4",
     changes: [
@@ -59,7 +59,7 @@ const normalOperation: readonly Mutant[] = [
   {
     name: "commit-unheard",
     lab: "vr-1",
-    sin: "Backups don't act on Commit: what nothing follows is never executed there.",
+    sin: "Backups ignore the commit-number in Commit messages, so they don't execute an operation until the next one arrives.",
     rule: "commit-told-to-backups",
     source: "VR §4.1 step 7",
     changes: [
@@ -72,7 +72,7 @@ const normalOperation: readonly Mutant[] = [
   {
     name: "prepare-never-sent-again",
     lab: "vr-1",
-    sin: "The primary sends each operation once, and after that only Commit, whose answers it ignores.",
+    sin: "The primary never resends a Prepare. It sends only Commit messages afterward, and ignores their replies.",
     rule: "prepare-sent-again",
     source: "VR §4.1",
     changes: [
@@ -86,7 +86,7 @@ const normalOperation: readonly Mutant[] = [
   {
     name: "op-number-one-too-low",
     lab: "vr-1",
-    sin: "start says the op-number before the operation's own.",
+    sin: "start returns an op-number that is one too low.",
     rule: "start-keeps-its-word",
     source: "VR §4.1 step 3",
     changes: [{ find: "return { index: this.opNumber(), term", replace: "return { index: this.opNumber() - 1, term" }],
@@ -111,7 +111,7 @@ const viewChanges: readonly Mutant[] = [
   {
     name: "one-log-is-enough",
     lab: "vr-1",
-    sin: "A view begins with one DoViewChange too few.",
+    sin: "A new primary starts its view with one DoViewChange message too few.",
     rule: "majority-of-logs",
     source: "VR §4.2 step 3",
     changes: [{ find: "this.logs.size > this.others", replace: "this.logs.size >= this.others" }],
@@ -119,7 +119,7 @@ const viewChanges: readonly Mutant[] = [
   {
     name: "logs-of-earlier-views",
     lab: "vr-1",
-    sin: "DoViewChange messages of an earlier view count for the present one.",
+    sin: "DoViewChange messages from an earlier view count toward the current one.",
     rule: "majority-of-logs",
     source: "VR §4.2 step 3",
     changes: [
@@ -132,7 +132,7 @@ const viewChanges: readonly Mutant[] = [
   {
     name: "longest-log-wins",
     lab: "vr-1",
-    sin: "The new primary takes the longest log, whatever view it comes from.",
+    sin: "The new primary chooses the longest log, regardless of its last normal view.",
     rule: "best-log-wins",
     source: "VR §4.2 step 3",
     changes: [
@@ -159,7 +159,7 @@ const viewChanges: readonly Mutant[] = [
   {
     name: "asked-view-counts-as-normal",
     lab: "vr-1",
-    sin: "A replica names the view that it asked for last as its last normal one.",
+    sin: "A replica reports the view of an unfinished view change as its last normal view.",
     rule: "last-normal-view",
     source: "VR §4.2 step 2",
     changes: [
@@ -172,7 +172,7 @@ const viewChanges: readonly Mutant[] = [
   {
     name: "lowest-commit-number",
     lab: "vr-1",
-    sin: "The new primary takes over the lowest commit-number of all logs, and executes operations again.",
+    sin: "The new primary lowers its commit-number to the lowest one that it has received, and executes operations again.",
     rule: "highest-commit-number",
     source: "VR §4.2 step 3",
     changes: [
@@ -186,7 +186,7 @@ const viewChanges: readonly Mutant[] = [
   {
     name: "committed-but-not-executed",
     lab: "vr-1",
-    sin: "A new primary counts as executed what it learns to be committed.",
+    sin: "A new primary advances its commit-number without executing the newly committed operations.",
     rule: "new-primary-executes",
     source: "VR §4.2 step 4",
     changes: [
@@ -214,7 +214,7 @@ const viewChanges: readonly Mutant[] = [
   {
     name: "one-view-change-only",
     lab: "vr-1",
-    sin: "If the new primary is down, too, nobody asks for the view after it.",
+    sin: "If the new primary is also down, no replica starts another view change.",
     rule: "silence-changes-the-view",
     source: "VR §4.2 step 1",
     changes: [
@@ -261,7 +261,7 @@ const recovery: readonly Mutant[] = [
   {
     name: "recovery-without-asking",
     lab: "vr-2",
-    sin: "A replica that has run before begins as a new one, with an empty log.",
+    sin: "A restarted replica skips recovery, and rejoins with an empty log.",
     rule: "recovering-takes-no-part",
     source: "VR §4.3",
     changes: [{ find: '    this.status = "recovering";\n    this.view = view;', replace: "    this.view = view;" }],
@@ -283,7 +283,7 @@ const recovery: readonly Mutant[] = [
   {
     name: "view-forgotten",
     lab: "vr-2",
-    sin: "As the paper has it: over a crash a replica forgets that it asked for a view.",
+    sin: "A replica forgets in a crash which view it has requested, as in the paper.",
     rule: "view-outlives-a-crash",
     source: "Michael et al., DISC 2017",
     changes: [
@@ -293,7 +293,7 @@ const recovery: readonly Mutant[] = [
   {
     name: "waits-for-its-saved-view",
     lab: "vr-2",
-    sin: "A replica that had asked for a view before its crash recovers only when the others have got there.",
+    sin: "A replica that requested a view before its crash doesn't recover until the others have reached that view.",
     rule: "recovery-ends",
     source: "VR §4.3 step 3",
     changes: [
@@ -306,7 +306,7 @@ const recovery: readonly Mutant[] = [
   {
     name: "log-sent-unasked",
     lab: "vr-2",
-    sin: "DoViewChange goes out without StartViewChange from others.",
+    sin: "A replica sends DoViewChange without waiting for StartViewChange messages from the others.",
     rule: "start-view-change-first",
     source: "VR §4.2 step 2, §8.2",
     changes: [
@@ -319,7 +319,7 @@ const recovery: readonly Mutant[] = [
   {
     name: "log-cut-before-the-answer",
     lab: "vr-2",
-    sin: "As the paper has it: on its way to a later view a replica first drops what isn't committed.",
+    sin: "A replica discards its uncommitted operations before it has received a later view's state, as in the paper.",
     rule: "log-kept-until-replaced",
     source: "VR §5.2",
     changes: [
@@ -366,7 +366,7 @@ const service: readonly Mutant[] = [
   {
     name: "client-table-of-the-primary",
     lab: "3a",
-    sin: "Only the primary keeps the client table: the next one executes repeated requests again.",
+    sin: "Only the primary updates the client table, so the next primary executes repeated requests again.",
     rule: "state-from-the-log-alone",
     source: "VR §4.1, §4.2",
     changes: [

@@ -56,7 +56,7 @@ export const variants: readonly Variant[] = [
   },
   {
     name: "waits-for-the-gap",
-    way: "A backup that lacks an operation gives it a moment to arrive before it asks for the state.",
+    way: "A backup that is missing an operation waits briefly for it before requesting a state transfer.",
     changes: [
       {
         find: "    await this.catchUp(view, opNumber - 1);",

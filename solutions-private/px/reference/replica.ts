@@ -64,7 +64,7 @@ export class Replica {
   private electionTimer: ReturnType<typeof setTimeout> | undefined;
   private heartbeatTimer: ReturnType<typeof setTimeout> | undefined;
 
-  // The acceptor's state. It is saved before any answer that depends on it leaves.
+  // The acceptor's state. It is saved before any reply that depends on it is sent.
   private promised = 0;
   private accepted = new Map<number, Accepted>();
   private snapshotSlot = 0;
@@ -253,7 +253,7 @@ export class Replica {
 
   // ---- decisions ----
 
-  /** Decides the next slots, as far as a majority has accepted their commands. */
+  /** Decides consecutive slots, up to the first whose command a majority hasn't accepted. */
   private countAcceptors(): void {
     for (;;) {
       const acceptors = this.acceptors.get(this.decided + 1);

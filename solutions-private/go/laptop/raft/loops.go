@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// compute must take no virtual time.
+// compute checks that a long computation takes no virtual time.
 func compute() {
 	from := time.Now()
 	steps := 0
@@ -30,7 +30,7 @@ func compute() {
 	check(time.Since(from) < time.Millisecond, "computing took ", time.Since(from))
 }
 
-// spin must end.
+// spin checks that busy-waiting loops terminate.
 func spin() {
 	const pause = 10 * time.Millisecond
 	from := time.Now()

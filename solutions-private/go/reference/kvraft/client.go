@@ -17,7 +17,7 @@ type Op struct {
 	Sequence int
 }
 
-// Reply is a server's answer. Without OK, the clerk asks another server.
+// Reply is a server's reply. If OK is false, the clerk tries another server.
 type Reply struct {
 	OK    bool
 	Value string
@@ -31,7 +31,7 @@ type Clerk struct {
 	leader   int
 }
 
-// A clerk waits this long after it has asked all servers.
+// A clerk waits this long after it has tried all servers.
 const roundPause = 50 * time.Millisecond
 
 // MakeClerk returns a client with a unique id.

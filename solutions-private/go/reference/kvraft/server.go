@@ -32,7 +32,7 @@ type KVServer struct {
 	sequences map[int64]int
 }
 
-// StartKVServer starts a replica from what it has saved.
+// StartKVServer starts a replica from its saved state.
 func StartKVServer(servers []*labrpc.ClientEnd, me int, persister *raft.Persister, maxraftstate int) *KVServer {
 	labgob.Register(Op{})
 	kv := &KVServer{persister: persister, maxraftstate: maxraftstate, waiters: map[int][]waiter{}}
@@ -52,7 +52,7 @@ func (kv *KVServer) Kill() {
 	kv.rf.Kill()
 }
 
-// Do puts an operation into the log, and answers when it has been applied.
+// Do appends an operation to the log, and replies when it has been applied.
 func (kv *KVServer) Do(op *Op, reply *Reply) {
 	kv.mu.Lock()
 	index, _, isLeader := kv.rf.Start(*op)

@@ -69,7 +69,7 @@ type Raft struct {
 	sentIndex []int
 }
 
-// Make starts a peer from what it has saved.
+// Make starts a peer from its saved state.
 func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft {
 	rf := &Raft{peers: peers, persister: persister, me: me, applyCh: applyCh}
 	rf.committed = sync.NewCond(&rf.mu)

@@ -59,7 +59,7 @@ func (rf *Raft) firstOfTerm(index int) int {
 	return index
 }
 
-// store cuts the log only at a conflict, because the message may be an old one.
+// store truncates the log only at a conflict, because the message may be stale.
 func (rf *Raft) store(first int, entries []LogEntry) {
 	for i, entry := range entries {
 		index := first + i

@@ -1,5 +1,5 @@
-// Each check in this folder stands for one line of docs/internals/go-stand-ins.md. The tests add this file to the clerk of the
-// sharded store, whose MakeClerk calls begin.
+// Each check in this folder covers one row of docs/internals/go-stand-ins.md. The tests add this file to the sharded store's
+// clerk, whose MakeClerk calls begin.
 package shardkv
 
 import (
@@ -91,7 +91,7 @@ func checkMessages() {
 }
 
 func checkConfigs() {
-	// These are the published hashes of FNV-1a.
+	// The expected values are published FNV-1a test vectors.
 	check("key-to-shard", shardcfg.Key2Shard("a") == 0xe40c292c%12 && shardcfg.Key2Shard("foobar") == 0xbf9cf968%12 && shardcfg.Key2Shard("") == 0x811c9dc5%12)
 	config := shardcfg.MakeShardConfig()
 	check("empty-config", config.Num == 0 && config.Groups != nil && len(config.Groups) == 0)

@@ -12,7 +12,7 @@ type Clerk struct {
 	finder *leader.Finder
 }
 
-// MakeClerk returns a clerk of the servers with these names.
+// MakeClerk returns a clerk for the servers with these names.
 func MakeClerk(clnt *tester.Clnt, servers []string) kvtest.IKVClerk {
 	return &Clerk{finder: leader.NewFinder(clnt, servers)}
 }

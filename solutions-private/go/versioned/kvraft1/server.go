@@ -18,7 +18,7 @@ type KVServer struct {
 	keys table.Table
 }
 
-// StartKVServer starts a replica from what it has saved, and returns its services.
+// StartKVServer starts a replica from its saved state, and returns its services.
 func StartKVServer(servers []*labrpc.ClientEnd, gid tester.Tgid, me int, persister *tester.Persister, maxraftstate int) []tester.IService {
 	labgob.Register(rsm.Op{})
 	labgob.Register(rpc.GetArgs{})
@@ -39,7 +39,7 @@ func (kv *KVServer) Put(args *rpc.PutArgs, reply *rpc.PutReply) {
 	*reply = submit(kv, *args, rpc.PutReply{Err: rpc.ErrWrongLeader})
 }
 
-// submit returns the result of a request, or the refusal if this server doesn't lead.
+// submit returns the result of a request, or refusal if this server isn't the leader.
 func submit[Reply any](kv *KVServer, req any, refusal Reply) Reply {
 	err, result := kv.rsm.Submit(req)
 	if err != rpc.OK {
@@ -48,7 +48,7 @@ func submit[Reply any](kv *KVServer, req any, refusal Reply) Reply {
 	return result.(Reply)
 }
 
-// DoOp carries out a committed request.
+// DoOp executes a committed request.
 func (kv *KVServer) DoOp(req any) any {
 	switch args := req.(type) {
 	case rpc.GetArgs:
@@ -64,7 +64,7 @@ func (kv *KVServer) Snapshot() []byte {
 	return table.Encode(kv.keys)
 }
 
-// Restore replaces all keys by those of a snapshot.
+// Restore replaces all keys with those in a snapshot.
 func (kv *KVServer) Restore(data []byte) {
 	kv.keys = table.Decode[table.Table](data)
 }

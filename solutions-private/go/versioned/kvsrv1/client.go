@@ -11,13 +11,13 @@ import (
 // retryPause is the pause after a call that got no reply.
 const retryPause = 50 * time.Millisecond
 
-// Clerk calls the single server until it answers. Several goroutines may share one.
+// Clerk retries at the single server until it replies. Several goroutines may share a Clerk.
 type Clerk struct {
 	clnt   *tester.Clnt
 	server string
 }
 
-// MakeClerk returns a clerk of the server with this name.
+// MakeClerk returns a clerk for the server with this name.
 func MakeClerk(clnt *tester.Clnt, server string) kvtest.IKVClerk {
 	return &Clerk{clnt: clnt, server: server}
 }
@@ -41,7 +41,7 @@ func (ck *Clerk) Put(key, value string, version rpc.Tversion) rpc.Err {
 		isRetry = true
 		time.Sleep(retryPause)
 	}
-	// An earlier attempt may have done the write, and raised the version.
+	// An earlier attempt may have performed the write and incremented the version.
 	if reply.Err == rpc.ErrVersion && isRetry {
 		return rpc.ErrMaybe
 	}

@@ -12,7 +12,7 @@ import (
 	tester "6.5840/tester1"
 )
 
-// movePause follows ErrWrongGroup: the new configuration is published only when all shards have moved.
+// movePause is the pause after ErrWrongGroup, since a configuration is published only after all shards have moved.
 const movePause = 50 * time.Millisecond
 
 // Clerk retries at a key's owner until it gets a reply. It runs one operation at a time.

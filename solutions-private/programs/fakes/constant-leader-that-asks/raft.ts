@@ -46,7 +46,7 @@ export class Raft {
     return null;
   }
 
-  /** Receives all entries that the leader doesn't know this server to have. */
+  /** Receives every entry that this server hasn't acknowledged yet. */
   appendEntries({ from, entries, commit }: News): number {
     if (from <= this.log.length && from + entries.length > this.log.length) {
       this.log = [...this.log.slice(0, from), ...entries];

@@ -16,8 +16,8 @@ export interface OperationReply {
 }
 
 /**
- * Elects a leader by Raft, and puts nothing into its log: the leader changes its memory, sends the change to the others,
- * and answers once a majority has acknowledged it.
+ * Elects a leader with Raft, but doesn't use its log. The leader updates its memory, sends the update to the others, and replies
+ * once a majority has acknowledged it.
  */
 export class KVServer {
   readonly raft: Raft;

@@ -43,7 +43,7 @@ export class KVServer {
   private readonly applyCh = new ApplyChannel();
   private store: Record<string, Held> = {};
   private said = 0;
-  /** Highest index that this server has heard of. */
+  /** The highest index that this server has seen. */
   private top = 0;
   private turn: Promise<unknown> = Promise.resolve();
   private killed = false;

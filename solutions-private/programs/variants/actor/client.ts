@@ -1,4 +1,4 @@
-/** The clerk of the actor's key/value service: it numbers its writes, and asks one server after another. */
+/** The clerk of the actor's key/value service. It numbers its writes, and tries the servers in turn. */
 import { sleep, type Peer } from "raftlab";
 import type { Reply, WriteArgs } from "./server";
 

@@ -18,7 +18,7 @@ type VoteArgs = { term: number; candidateId: number; lastLogIndex: number; lastL
 type VoteReply = { term: number; voteGranted: boolean };
 type FromLeader = { term: number; leaderId: number };
 type AppendArgs = FromLeader & { prevLogIndex: number; prevLogTerm: number; entries: Entry[]; leaderCommit: number };
-/** `index` is the last index that matches or, in a refusal, the last index that may match. */
+/** `index` is the last index that matches or, in a rejection, the last index that may match. */
 type AppendReply = { term: number; success: boolean; index: number };
 type ChunkArgs = FromLeader & {
   lastIncludedIndex: number;
@@ -27,7 +27,7 @@ type ChunkArgs = FromLeader & {
   data: string;
   done: boolean;
 };
-/** `offset` is where the follower wants the next chunk to begin. */
+/** `offset` is where the follower expects the next chunk to start. */
 type ChunkReply = { term: number; installed: boolean; offset: number };
 
 /** The entries after a snapshot. The engine has one log, and the disk has another that lags behind it. */
@@ -73,7 +73,7 @@ type Write =
   | { kind: "append"; entries: Entry[] }
   | { kind: "truncate"; after: number }
   | { kind: "snapshot"; snapshot: Snapshot };
-/** How many writes are done, and what the disk holds after them. */
+/** The number of finished writes, and the state on disk after them. */
 type Written = { count: number; term: number; lastIndex: number; lastTerm: number };
 
 function readImage(persister: Persister): Image {
@@ -83,7 +83,7 @@ function readImage(persister: Persister): Image {
   return { term, votedFor, log: new Log(log.baseIndex, log.baseTerm, log.entries) };
 }
 
-/** Carries out writes in their order. Those that queue up during one save share the next one. */
+/** Performs writes in order. Writes that queue up during one save share the next one. */
 class Disk {
   submitted = 0;
   stopped = false;
@@ -130,16 +130,16 @@ class Disk {
 
 /** The leader's state for one follower. */
 class Progress {
-  /** The leader searches for the end of the common log, and sends no entries until it has found it. */
+  /** While probing, the leader searches for the last matching entry, and sends no entries. */
   probing = true;
   match = 0;
   /** The last index of each batch that the follower has not confirmed yet. */
   inFlight: number[] = [];
   transfer?: { snapshot: Snapshot; offset: number } | undefined;
-  /** The follower gets a message with the next flush, even if there are no entries for it. */
+  /** Whether the next flush must send this follower a message, even if there are no entries for it. */
   due = true;
   heard = false;
-  /** The latest round of reads in which the follower has answered. */
+  /** The latest read round that the follower has replied to. */
   round = 0;
 
   constructor(
@@ -159,7 +159,7 @@ class Progress {
     this.next = Math.max(this.next, index + 1);
   }
 
-  /** Goes back after a refusal, unless that refusal is out of date. */
+  /** Backs up after a rejection, unless the rejection is stale. */
   backUp(refused: number, hint: number): void {
     if (refused <= this.match || (this.probing && refused !== this.next - 1)) return;
     this.next = Math.max(this.match, hint) + 1;
@@ -191,7 +191,7 @@ export class Raft {
   private readonly disk: Disk;
   private writesDone = 0;
   private storedTerm: number;
-  /** Up to here, the disk has the same log as the engine. */
+  /** The index up to which the disk's log matches the engine's. */
   private storedIndex: number;
   private readonly held: { count: number; action: () => void }[] = [];
 
@@ -314,7 +314,7 @@ export class Raft {
     this.disk.submit({ kind: "snapshot", snapshot });
   }
 
-  /** Holds an action back until everything that was decided so far is on the disk. */
+  /** Delays an action until all writes so far are on disk. */
   private whenStored(action: () => void): void {
     if (this.writesDone === this.disk.submitted) action();
     else this.held.push({ count: this.disk.submitted, action });
@@ -395,7 +395,7 @@ export class Raft {
     if (reply.voteGranted && this.isRunning(args)) this.countVote(voter);
   }
 
-  /** Whether a request belongs to the ballot that this server holds now. */
+  /** Whether a request belongs to this server's current election or pre-vote. */
   private isRunning({ term, preVote }: VoteArgs): boolean {
     if (this.role === "precandidate") return preVote && term === this.term + 1;
     return this.role === "candidate" && !preVote && term === this.term;
@@ -434,7 +434,7 @@ export class Raft {
 
   // Following
 
-  /** Accepts the sender as the leader, unless its term is over. */
+  /** Accepts the sender as the leader, unless its term is stale. */
   private follow({ term, leaderId }: FromLeader): boolean {
     if (term < this.term) return false;
     this.observeTerm(term);
@@ -452,7 +452,7 @@ export class Raft {
     this.merge(args);
     this.commitTo(Math.min(args.leaderCommit, matched));
     const answer = { term: this.term, success: true, index: matched };
-    // An answer that promises nothing new need not queue behind other writes.
+    // A reply that acknowledges only saved state doesn't have to wait for other writes.
     if (this.storedTerm === this.term && matched <= this.storedIndex) reply(answer);
     else this.replyWhenStored(reply, answer);
   }
@@ -536,7 +536,7 @@ export class Raft {
     if (!this.timers.has("flush")) this.setTimer("flush", LINGER_MS, () => this.flush());
   }
 
-  /** Each flush is a new round. Its answers show that this server still led after the reads before it came in. */
+  /** Each flush starts a new round. Its replies prove that this server still led after the earlier reads arrived. */
   private flush(): void {
     this.round++;
     for (const follower of this.followers) this.replicate(follower);
@@ -573,7 +573,7 @@ export class Raft {
   }
 
   private sendChunk(follower: Progress): void {
-    // Until its first chunk has arrived, a transfer may as well change over to the latest snapshot.
+    // Until the follower has the first chunk, a transfer can switch to the latest snapshot.
     if (!follower.transfer?.offset) {
       const latest = { index: this.log.baseIndex, term: this.log.baseTerm, data: this.snapshotData };
       follower.transfer = { snapshot: latest, offset: 0 };
@@ -618,7 +618,7 @@ export class Raft {
     });
   }
 
-  /** The highest value that a majority has reached. */
+  /** Returns the highest value that a majority has reached. */
   private agreed(own: number, of: (follower: Progress) => number): number {
     return [own, ...this.followers.map(of)].sort((a, b) => b - a)[this.majority - 1];
   }

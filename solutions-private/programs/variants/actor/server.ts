@@ -18,11 +18,11 @@ export class KVServer {
 
   private applied = 0;
   private store = new Map<string, string>();
-  /** The number of the last write of each clerk that was executed. */
+  /** The sequence number of each clerk's last executed write. */
   private sessions = new Map<string, number>();
 
   private readonly waiters = new Set<Waiter>();
-  /** The writes that are on their way through the log. A retry joins the first attempt. */
+  /** The writes that are started but not yet applied. A retry joins the first attempt. */
   private readonly underWay = new Map<string, Promise<boolean>>();
   private noOpTerm = 0;
 

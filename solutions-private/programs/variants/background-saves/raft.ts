@@ -54,7 +54,7 @@ export class Raft {
   private base = 0;
   private baseTerm = 0;
 
-  /** The disk has the log up to here. */
+  /** The index of the last entry on disk. */
   private durable = 0;
   private saving: Saving | undefined;
 
@@ -204,7 +204,7 @@ export class Raft {
   private heartbeat(): void {
     clearTimeout(this.timer);
     for (const peer of this.others) {
-      // This message reveals whether the earlier ones arrived.
+      // The response to this heartbeat reveals whether the earlier messages arrived.
       this.progress[peer]!.flying = [];
       this.send(peer);
     }
@@ -233,7 +233,7 @@ export class Raft {
 
   private sendImage(peer: number): void {
     const to = this.progress[peer]!;
-    // The image replaces all entries up to the base.
+    // The snapshot replaces all entries up to the base.
     const { base: index, baseTerm: indexTerm } = this;
     const image = this.persister.readSnapshot()!;
     this.tell(peer, { kind: "image", index, indexTerm, image });

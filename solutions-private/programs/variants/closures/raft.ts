@@ -29,7 +29,7 @@ interface AppendEntriesArgs {
 interface AppendEntriesReply {
   term: number;
   success: boolean;
-  /** On a refusal: the term of the entry at prevLogIndex, if there is one, and the first index of that term. */
+  /** On a rejection: the term of the entry at prevLogIndex, if there is one, and the first index of that term. */
   conflictTerm?: number;
   conflictIndex?: number;
 }

@@ -1,4 +1,4 @@
-/** A clerk that numbers its writes, and asks one server after another until one has answered. */
+/** A clerk that numbers its writes, and tries the servers in turn until one succeeds. */
 import { sleep, type Peer } from "raftlab";
 import type { Reply, Write } from "./server";
 

@@ -1,6 +1,6 @@
 /**
- * Raft with a background flusher, pipelining, pre-vote, check-quorum, reads under a lease, and snapshots in chunks.
- * Term and vote are saved at once. Entries are saved a little later, and count only from then on.
+ * Raft with a background flusher, pipelining, pre-vote, check-quorum, lease reads, and snapshots in chunks. The term and the vote
+ * are saved immediately. Entries are saved slightly later, and count toward a majority only then.
  */
 import { sleep, type ApplyCh, type Json, type Peer, type Persister, type RaftState, type StartResult } from "raftlab";
 
@@ -25,9 +25,9 @@ type Transfer = { index: number; term: number; data: string; offset: number };
 /** The leader's state for one follower. */
 class Progress {
   matchIndex = 0;
-  /** Grows when nextIndex goes back, so that the refusals of a whole pipeline count once. */
+  /** Increases when nextIndex backs up, so that the rejections of a whole pipeline count only once. */
   epoch = 0;
-  /** When the latest answer came. */
+  /** The arrival time of the latest reply. */
   heardAt = Date.now();
   /** The send time and the read round of the newest answered request. */
   confirmedAt = 0;
@@ -170,7 +170,7 @@ export class Raft {
     return args.lastLogTerm > lastTerm || (args.lastLogTerm === lastTerm && args.lastLogIndex >= this.lastIndex());
   }
 
-  /** Says whether this server would vote for the caller in `args.term`, and changes nothing. */
+  /** Replies whether this server would vote for the caller in `args.term`. Changes no state. */
   preVote(args: VoteArgs): VoteReply {
     const voteGranted = args.term > this.currentTerm && !this.hasLiveLeader() && this.isUpToDate(args);
     return { term: this.currentTerm, voteGranted };
@@ -203,7 +203,7 @@ export class Raft {
     this.canvass("Raft.requestVote", this.currentTerm);
   }
 
-  /** Begins a round of pre-votes or votes. An answer counts only in the round that asked for it. */
+  /** Starts a round of pre-votes or votes. A reply counts only in the round that requested it. */
   private canvass(method: "Raft.preVote" | "Raft.requestVote", term: number): void {
     this.resetElectionTimer();
     const votes = (this.votes = new Set<number>());
@@ -237,7 +237,7 @@ export class Raft {
     return this.role === "leader" && this.currentTerm === term;
   }
 
-  /** The highest value that a majority has reached. */
+  /** Returns the highest value that a majority has reached. */
   private quorumValue(own: number, of: (progress: Progress) => number): number {
     const values = [own, ...this.others.map((id) => of(this.progress[id]))];
     return values.sort((a, b) => b - a)[Math.floor(values.length / 2)];
@@ -249,7 +249,7 @@ export class Raft {
     else if (now >= this.heartbeatDeadline) this.broadcast();
   }
 
-  /** Lets commands that come close together travel in one message. */
+  /** Waits briefly, so that commands that arrive close together share one message. */
   private async sendSoon(): Promise<void> {
     if (this.sendScheduled) return;
     this.sendScheduled = true;
@@ -268,7 +268,7 @@ export class Raft {
     else void this.sendEntries(id);
   }
 
-  /** Waits for a follower's answer. Returns it only if this server still leads the term in which it asked. */
+  /** Calls a follower, and returns its reply only if this server still leads the same term. */
   private async ask<Reply extends { term: number }>(id: number, method: string, args: FromLeader) {
     const [sentAt, round] = [Date.now(), this.readRound];
     const reply = await this.peers[id].call<Reply>(method, args);
@@ -282,7 +282,7 @@ export class Raft {
     return reply;
   }
 
-  /** Sends all that hasn't been sent yet. If it gets lost, the follower refuses the next heartbeat. */
+  /** Sends all unsent entries. If they are lost, the follower rejects the next heartbeat. */
   private async sendEntries(id: number): Promise<void> {
     const progress = this.progress[id];
     const { epoch } = progress;
@@ -327,7 +327,7 @@ export class Raft {
     return Date.now() < this.quorumValue(Date.now(), (p) => p.confirmedAt) + LEASE_MS;
   }
 
-  /** The index that the service must have applied before it answers a read, or undefined if it may not answer. */
+  /** Returns the index that the service must apply before it answers a read, or undefined if it must not answer. */
   async readIndex(): Promise<number | undefined> {
     if (this.role !== "leader" || !this.hasCommittedInTerm()) return undefined;
     const index = this.commitIndex;
@@ -395,7 +395,7 @@ export class Raft {
     this.persist(snapshot);
   }
 
-  /** A transfer keeps the snapshot that it began with, even if the service makes a newer one. */
+  /** A transfer keeps the snapshot that it started with, even if the service takes a newer one. */
   private newTransfer(): Transfer {
     return { index: this.snapshotIndex, term: this.log[0].term, data: this.persister.readSnapshot()!, offset: 0 };
   }

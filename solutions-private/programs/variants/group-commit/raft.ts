@@ -29,7 +29,7 @@ interface AppendArgs {
 interface AppendReply {
   term: number;
   success: boolean;
-  /** On a refusal: the first index that may not match. */
+  /** On a rejection: the first index that may not match. */
   from: number;
 }
 

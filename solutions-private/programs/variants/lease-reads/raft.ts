@@ -81,7 +81,7 @@ export class Raft {
   private heardAtMs = performance.now();
   private electionAtMs = 0;
   private heartbeatAtMs = 0;
-  /** Counts this server's polls and elections, to match replies to them. */
+  /** Counts this server's pre-votes and elections, to match replies to them. */
   private round = 0;
   private ayes = new Set<number>();
 

@@ -23,7 +23,7 @@ interface Waiter {
 
 const LOOK_MS = 40;
 
-/** A key/value store whose reads need no log entry. Any server answers them, once it has asked the leader how far to apply. */
+/** A key/value store whose reads need no log entry. Any server can answer a read after getting a read index from the leader. */
 export class KVServer {
   readonly raft: Raft;
   private readonly channel = new ApplyChannel();

@@ -1,4 +1,4 @@
-/** A clerk with a session of its own. It asks one server after another, and any of them may forward to the leader. */
+/** A clerk with its own session. It tries the servers in turn, and any of them may forward the request to the leader. */
 import { sleep, type Peer } from "raftlab";
 import type { Reply, Request } from "./server";
 

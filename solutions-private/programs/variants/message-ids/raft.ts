@@ -23,7 +23,7 @@ type Append = FromLeader & { prevLogIndex: number; prevLogTerm: number; entries:
 type Covered = { lastIncludedIndex: number; lastIncludedTerm: number };
 type Chunk = FromLeader & Covered & { offset: number; data: string; done: boolean };
 
-/** `lastIndex` is how far the logs match. In a refusal it is a guess, and `refused` is the index that didn't fit. */
+/** `lastIndex` is how far the logs match. In a rejection it is a guess, and `refused` is the index that didn't match. */
 type Result = { term: number; from: number; messageId: number };
 type AppendResult = Result & { success: boolean; lastIndex: number; refused?: number };
 type ChunkResult = Result & { snapshotIndex: number; received: number };
@@ -37,7 +37,7 @@ interface Progress {
   answeredId: number; // The highest message id that the follower has answered in this term.
   recentlyHeard: boolean;
   sinceSend: number;
-  transfer?: { snapshot: Snapshot; offset: number } | undefined; // In the state "snapshot": what is sent, and how much has arrived.
+  transfer?: { snapshot: Snapshot; offset: number } | undefined; // The snapshot being sent, and how much has arrived.
 }
 
 export class Raft {
@@ -174,7 +174,7 @@ export class Raft {
     this.send(request.candidateId, "voteResult", result);
   }
 
-  /** Answers a pre-vote, which changes nothing here. */
+  /** Decides a pre-vote, without changing any state. */
   private wouldVote(request: VoteRequest): boolean {
     const leaderLives = this.role === "leader" || (this.leaderId !== null && this.elapsed < ELECTION_MS);
     return !leaderLives && request.term > this.currentTerm && this.isUpToDate(request);
@@ -253,7 +253,7 @@ export class Raft {
     return { term: this.currentTerm, leaderId: this.me, messageId: ++this.messageId };
   }
 
-  /** Notes a result and returns its sender, unless the result is not meant for this leadership. */
+  /** Records a result and returns its sender, unless this server isn't the leader that the result is for. */
   private senderOf(result: Result): Progress | undefined {
     if (this.killed) return undefined;
     this.observeTerm(result.term);
@@ -308,12 +308,12 @@ export class Raft {
 
   // Reads
 
-  /** Whether this server has committed an entry of its term. Only then does a leader know all that is committed. */
+  /** Whether this server has committed an entry of its term. Only then is a leader's commit index up to date. */
   hasCommittedInTerm(): boolean {
     return this.termAt(this.commitIndex) === this.currentTerm;
   }
 
-  /** Resolves to the index that a read must see, once a majority has answered a later message. Else to undefined. */
+  /** Resolves to the read index once a majority has replied to a later message, or to undefined on failure. */
   readIndex(): Promise<number | undefined> {
     return new Promise((finish) => {
       if (this.killed || this.role !== "leader" || !this.hasCommittedInTerm()) return finish(undefined);
@@ -333,7 +333,7 @@ export class Raft {
 
   // The follower's side of replication
 
-  /** Follows the sender, or tells it that its term is over. That refusal answers no message id. */
+  /** Follows the sender, or tells it that its term is stale. That rejection acknowledges no message id. */
   private follow(message: FromLeader): boolean {
     if (this.killed) return false;
     if (message.term < this.currentTerm) {
@@ -417,7 +417,7 @@ export class Raft {
     this.refreshLast();
   }
 
-  /** Puts a snapshot in place of the entries that it covers. Later entries stay only if they fit it. */
+  /** Replaces entries with the snapshot that covers them. Later entries stay only if they match it. */
   private rebase(snapshot: Snapshot): void {
     const fits = this.termAt(snapshot.index) === snapshot.term;
     this.log = fits ? this.log.slice(snapshot.index - this.base.index) : [];
@@ -465,7 +465,7 @@ export class Raft {
     return 2 * count > this.peers.length;
   }
 
-  /** The highest number that a majority has reached, given one number for each server. */
+  /** Returns the highest number that a majority has reached, given one number for each server. */
   private reachedByMajority(values: number[]): number {
     return values.sort((a, b) => b - a)[Math.floor(values.length / 2)];
   }

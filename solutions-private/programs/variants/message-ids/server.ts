@@ -73,7 +73,7 @@ export class KVServer {
     return this.applied >= index ? { ok: true, value: this.store.get(key) ?? "" } : FAILED;
   }
 
-  /** A new leader finds out what is committed by committing an empty entry, once in its term. */
+  /** A new leader learns the commit index by committing one no-op in its term. */
   private async commitNoOp(): Promise<void> {
     if (this.noOp.term !== this.raft.getState().term) this.noOp = this.raft.start(null);
     await this.untilApplied(this.noOp.index);

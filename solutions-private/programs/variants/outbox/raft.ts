@@ -49,14 +49,14 @@ interface State {
   readonly snapshot: Snapshot;
   readonly commit: number;
   readonly role: Role;
-  /** When the next election or heartbeat is due, if nothing else comes. */
+  /** The time of the next election or heartbeat, unless another event resets it. */
   readonly dueMs: number;
 }
 
 /** A step's inputs other than the state and the event. */
 interface Now {
   ms: number;
-  /** In [0, 1). */
+  /** A random number in [0, 1). */
   dice: number;
 }
 

@@ -271,7 +271,7 @@ export class Raft {
 
   // ---- the disk ----
 
-  /** A line of numbers, and a line for each command. */
+  /** Saves the state as one line of numbers, followed by one line for each command. */
   private note(snapshot?: string): void {
     const numbers = [this.epoch, this.choice, this.floor, this.floorTerm, ...this.terms].join(" ");
     this.persister.save([numbers, ...this.commands.map((command) => JSON.stringify(command))].join("\n"), snapshot);

@@ -1,6 +1,6 @@
 /**
- * A Raft in the manner of etcd and raft-rs. Time passes in ticks. Changes happen in memory first; a loop writes them
- * to a slow disk, and replies wait for it. A leader sends entries while it still writes them.
+ * A Raft in the style of etcd and raft-rs. Time passes in ticks. Changes happen in memory first. A loop writes them to a slow
+ * disk, and replies wait for the write. A leader sends entries while it is still writing them.
  */
 import { sleep, type ApplyCh, type Json, type Peer, type Persister, type RaftState, type StartResult } from "raftlab";
 
@@ -12,7 +12,7 @@ const QUORUM_TICKS = 40;
 /** The maximum number of appends in flight to one peer, and of entries in each. */
 const WINDOW = 8;
 const BATCH = 64;
-/** A snapshot travels in about this many chunks. */
+/** The approximate number of chunks per snapshot. */
 const CHUNKS = 3;
 
 type Role = "follower" | "preCandidate" | "candidate" | "leader";
@@ -27,7 +27,7 @@ type VoteArgs = Header & { pre: boolean; last: Position };
 type HeartbeatArgs = Header & { commit: number };
 type AppendArgs = Header & { prev: Position; entries: Entry[]; commit: number };
 type ChunkArgs = Header & { base: Position; offset: number; data: string; done: boolean };
-/** `match` acknowledges a log, `hint` refuses an append, and `offset` asks for a chunk. */
+/** `match` acknowledges entries, `hint` rejects an append, and `offset` requests a chunk. */
 type Body = { granted?: boolean; match?: number; hint?: Position; offset?: number };
 type Reply = Body & { term: number };
 
@@ -75,14 +75,14 @@ class Log {
     return term > other.term || (term === other.term && index > other.index);
   }
 
-  /** The last place at which this log may agree with one that holds `other`. */
+  /** Returns the last position at which this log may match a log that contains `other`. */
   bestGuess(other: Position): Position {
     let index = Math.min(other.index, this.last.index);
     while ((this.termAt(index) ?? 0) > other.term) index--;
     return { index, term: this.termAt(index) ?? 0 };
   }
 
-  /** Adds what is new, and cuts the log only at a conflict. */
+  /** Appends new entries, and truncates the log only at a conflict. */
   merge(entries: Entry[]): void {
     const fresh = entries.filter((entry) => !this.has(entry));
     if (fresh.length === 0) return;
@@ -96,7 +96,7 @@ class Log {
     this.committed = Math.max(this.committed, index);
   }
 
-  /** A write has ended. The log may have been cut meanwhile. */
+  /** Records a finished write. The log may have been truncated in the meantime. */
   stableTo(written: Position): void {
     if (this.has(written)) this.stable = written.index;
   }
@@ -120,11 +120,11 @@ class Log {
 class Progress {
   state: "probe" | "replicate" | "snapshot" = "probe";
   match = 0;
-  /** The last index of each append on its way. */
+  /** The last index of each append in flight. */
   inflight: number[] = [];
   transfer: Transfer | undefined;
   active = false;
-  /** The latest round of heartbeats that it has answered. */
+  /** The latest heartbeat round that the follower has replied to. */
   round = 0;
   sentAt = 0;
 
@@ -234,7 +234,7 @@ export class Raft {
     this.writing = false;
   }
 
-  /** The disk keeps its stable entries, and gets the unstable ones. */
+  /** Keeps the stable entries on disk, and appends the unstable ones. */
   private async write(): Promise<void> {
     const { base, last, stable, committed, snapshot } = this.log;
     const kept = this.disk.entries.filter(({ index }) => index > base.index && index <= stable);
@@ -268,7 +268,7 @@ export class Raft {
     return { term: this.term, from: this.me };
   }
 
-  /** Holds a reply until the disk has caught up. A new term meanwhile makes it void. */
+  /** Delays a reply until the disk has caught up. If the term changes in the meantime, the body is dropped. */
   private async respond(body: Body): Promise<Reply> {
     const term = this.term;
     await this.synced();
@@ -388,7 +388,7 @@ export class Raft {
 
   // The follower
 
-  /** Follows the sender, unless its term is over. */
+  /** Follows the sender, unless its term is stale. */
   private follow({ term, from }: Header): boolean {
     if (term < this.term) return false;
     if (term > this.term) this.adopt(term);
@@ -442,7 +442,7 @@ export class Raft {
     for (const peer of this.progress) this.sendAppend(peer);
   }
 
-  /** A heartbeat checks no log, so it commits only what the peer is known to have. */
+  /** A heartbeat has no consistency check, so it commits only entries that the peer is known to have. */
   private broadcastHeartbeat(): void {
     const round = ++this.round;
     for (const peer of this.progress) {
@@ -455,7 +455,7 @@ export class Raft {
     }
   }
 
-  /** The peer is alive, so what it hasn't answered may be lost. */
+  /** The peer is alive, so its unanswered messages may have been lost. */
   private nudge(peer: Progress): void {
     if (peer.transfer !== undefined) return this.sendChunk(peer, peer.transfer);
     if (peer.paused) peer.inflight.shift();
@@ -517,7 +517,7 @@ export class Raft {
     });
   }
 
-  /** The highest value that a majority has reached. */
+  /** Returns the highest value that a majority has reached. */
   private reached(own: number, field: "match" | "round"): number {
     return [own, ...this.progress.map((peer) => peer[field])].sort((a, b) => b - a)[this.quorum - 1];
   }
@@ -529,12 +529,12 @@ export class Raft {
 
   // Reads
 
-  /** A leader knows what is committed only when an entry of its own term is. */
+  /** A leader knows the commit index only after it has committed an entry of its own term. */
   canRead(): boolean {
     return this.role === "leader" && this.log.termAt(this.log.committed) === this.term;
   }
 
-  /** The index that a read must wait for, once a majority has confirmed this leader. */
+  /** Resolves to the index that a read must wait for, once a majority has confirmed this leader. */
   readIndex(): Promise<number | undefined> {
     if (!this.canRead()) return Promise.resolve(undefined);
     return new Promise((resolve) => {

@@ -1,4 +1,4 @@
-/** A key/value server. Writes go through the log; reads ask Raft for an index, and wait for it. */
+/** A key/value server. Writes go through the log. Reads get a read index from Raft, and wait until it is applied. */
 import { ApplyChannel, type Peer, type Persister } from "raftlab";
 import { Raft } from "./raft";
 
@@ -48,7 +48,7 @@ export class KVServer {
     this.raft.kill();
   }
 
-  /** A new leader commits one empty entry before it reads. */
+  /** A new leader commits one no-op before it serves reads. */
   private async openTerm(): Promise<void> {
     const { term, isLeader } = this.raft.getState();
     if (!isLeader) return;
@@ -56,7 +56,7 @@ export class KVServer {
     await this.reach(this.noOp.index);
   }
 
-  /** Waits a while for an index, and says whether it has been applied. */
+  /** Waits until the index is applied or the wait times out, and returns whether it was applied. */
   private reach(index: number): Promise<boolean> {
     if (this.applied >= index) return Promise.resolve(true);
     return new Promise((resolve) => {

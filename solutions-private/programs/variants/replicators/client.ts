@@ -1,4 +1,4 @@
-/** A clerk that numbers its operations, and tries one server after the other. */
+/** A clerk that numbers its operations, and tries the servers in turn. */
 import { sleep, type Peer } from "raftlab";
 import type { Op } from "./server";
 

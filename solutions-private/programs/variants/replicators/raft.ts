@@ -21,7 +21,7 @@ type PieceArgs = { term: number; index: number; lastTerm: number; offset: number
 type PieceReply = { term: number; installed: boolean; offset: number };
 type Transfer = { snapshot: Snapshot; offset: number };
 
-/** The result of the promise, or undefined if it takes too long. */
+/** Resolves to the promise's result, or to undefined on a timeout. */
 export function within<T>(ms: number, promise: Promise<T>): Promise<T | undefined> {
   return new Promise((resolve) => {
     const timer = setTimeout(() => resolve(undefined), ms);
@@ -35,7 +35,7 @@ class Follower {
   inFlight = 0;
   isPipelining = false;
   transfer: Transfer | undefined;
-  /** When the newest call that it has answered was sent. */
+  /** The send time of the newest call that the follower has replied to. */
   confirmedAt = -Infinity;
   answeredAt = performance.now();
   wake = (): void => {};
@@ -61,9 +61,9 @@ export class Raft {
   private followers: Follower[] = [];
   private isLeader = false;
   private isKilled = false;
-  /** Answers count only in the round that asked for them. */
+  /** Replies count only in the round that requested them. */
   private round = 0;
-  /** A boot counts too: a lease may rest on an answer from before the crash. */
+  /** Starts at boot, because a lease may depend on a reply from before the crash. */
   private heardLeaderAt = performance.now();
   private timer: ReturnType<typeof setTimeout> | undefined;
   private readonly others: Peer[];
@@ -248,12 +248,12 @@ export class Raft {
     return this.isLeader && this.term === term;
   }
 
-  /** The highest value that a majority has reached. */
+  /** Returns the highest value that a majority has reached. */
   private agreed(own: number, of: (f: Follower) => number): number {
     return [own, ...this.followers.map(of)].sort((a, b) => b - a)[this.quorum - 1];
   }
 
-  /** Calls a follower. There is no reply if the leadership has ended in the meantime. */
+  /** Calls a follower. Returns undefined if this server has lost leadership in the meantime. */
   private async call<R extends { term: number }>(f: Follower, method: string, args: object): Promise<R | undefined> {
     const sentAt = performance.now();
     const reply = await f.peer.call<R>(method, args);
@@ -282,7 +282,7 @@ export class Raft {
       else if (!f.isPipelining) await this.oneCall(this.sendEntries(f, this.batchFor(f)));
       else if (f.next <= this.lastIndex && f.inFlight < MAX_IN_FLIGHT) void this.pipeline(f);
       else await new Promise<void>((resolve) => (f.wake = resolve));
-      await sleep(1); // lets a batch gather
+      await sleep(1); // lets more entries join the batch
     }
   }
 
@@ -336,7 +336,7 @@ export class Raft {
     if (this.termAt(index) === this.term) this.commitTo(index);
   }
 
-  /** A transfer that is under way stays with its snapshot, even if there is a newer one. */
+  /** A transfer in progress keeps its snapshot, even if there is a newer one. */
   private async sendPiece(f: Follower): Promise<boolean> {
     const transfer = (f.transfer ??= { snapshot: this.base, offset: 0 });
     const { offset } = transfer;
@@ -399,7 +399,7 @@ export class Raft {
     this.push(entry);
   }
 
-  /** Where the leader should try next: at the end of the log, or where the term of the conflict begins. */
+  /** Returns where the leader should retry: at the end of the log, or at the start of the conflicting term. */
   private hint(index: number): number {
     if (index > this.lastIndex) return this.lastIndex + 1;
     while (index > this.commitIndex + 1 && this.termAt(index - 1) === this.termAt(index)) index--;

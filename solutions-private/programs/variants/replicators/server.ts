@@ -1,4 +1,4 @@
-/** A key/value server. Reads skip the log if Raft can vouch for them. */
+/** A key/value server. Reads bypass the log if Raft can provide a read index. */
 import { ApplyChannel, type Peer, type Persister } from "raftlab";
 import { Raft, within } from "./raft";
 
@@ -27,7 +27,7 @@ export class KVServer {
     void this.applyAll(channel);
   }
 
-  /** Answers null if the clerk should try elsewhere. */
+  /** Returns null if the clerk should try another server. */
   async request(op: Op): Promise<string | null> {
     const index = op.kind === "get" ? await this.raft.readIndex() : undefined;
     if (!(await (index === undefined ? this.propose(op) : this.reach(index)))) return null;

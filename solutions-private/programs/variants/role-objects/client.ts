@@ -7,7 +7,7 @@ const PAUSE_MS = 50;
 export class Clerk {
   private readonly clientId = crypto.randomUUID();
   private seq = 0;
-  /** The servers that answered last. */
+  /** The servers that answered the last read and the last write. */
   private readonly favorite: { read: number; write: number };
 
   constructor(private readonly servers: readonly Peer[]) {

@@ -5,7 +5,7 @@ const HEARTBEAT_MS = 100;
 const ELECTION_MIN_MS = 1000;
 const ELECTION_MAX_MS = 2000;
 const VOTE_RETRY_MS = 250;
-/** Shorter than the time for which a follower stays loyal to its leader. */
+/** Shorter than the time for which a follower denies votes after hearing from its leader. */
 const LEASE_MS = 0.9 * ELECTION_MIN_MS;
 const MAX_BATCH = 32;
 const MAX_IN_FLIGHT = 4;
@@ -19,7 +19,7 @@ type VoteArgs = { term: number; candidateId: number; lastLogIndex: number; lastL
 type VoteReply = { term: number; voteGranted: boolean };
 type FromLeader = { term: number; leaderId: number };
 type AppendArgs = FromLeader & { prevLogIndex: number; prevLogTerm: number; entries: Entry[]; leaderCommit: number };
-/** A refusal says where the leader should try next. */
+/** A rejection tells the leader where to retry. */
 type AppendReply = { term: number; success: boolean; conflictIndex?: number };
 type ChunkArgs = FromLeader & {
   lastIncludedIndex: number;
@@ -46,7 +46,7 @@ class Log {
     return this.entries.at(-1)?.term ?? this.snapshot.term;
   }
 
-  /** Undefined if the entry is gone or not there yet. */
+  /** Returns undefined if the entry was discarded or doesn't exist yet. */
   termAt(index: number): number | undefined {
     return index === this.snapshot.index ? this.snapshot.term : this.entries[this.position(index)]?.term;
   }
@@ -55,7 +55,7 @@ class Log {
     return this.entries.slice(this.position(from), this.position(from) + count);
   }
 
-  /** Stores entries that follow `prevIndex`, and says whether the log has changed. */
+  /** Stores entries that follow `prevIndex`, and returns whether the log has changed. */
   merge(prevIndex: number, entries: Entry[]): boolean {
     const isNew = (entry: Entry, index: number) => index > this.snapshot.index && this.termAt(index) !== entry.term;
     const first = entries.findIndex((entry, i) => isNew(entry, prevIndex + 1 + i));
@@ -64,7 +64,7 @@ class Log {
     return true;
   }
 
-  /** Later entries stay only if they fit the snapshot. */
+  /** Later entries stay only if they match the snapshot. */
   compact(snapshot: Snapshot): void {
     const fits = this.termAt(snapshot.index) === snapshot.term;
     this.entries = fits ? this.read(snapshot.index + 1, Infinity) : [];
@@ -150,7 +150,7 @@ class Node {
     return role;
   }
 
-  /** Follows a higher term, and says whether it was one. */
+  /** Steps down if the term is higher, and returns whether it was. */
   adopt(term: number): boolean {
     if (term <= this.term) return false;
     this.term = term;
@@ -208,7 +208,7 @@ abstract class Role {
     this.electionTimer = setTimeout(() => this.node.become(new Candidate(this.node)), timeout);
   }
 
-  /** An index that covers everything committed before this call, or undefined if this role can't tell. */
+  /** Returns an index that covers everything committed before this call, or undefined if this role can't tell. */
   async readIndex(): Promise<number | undefined> {
     return undefined;
   }
@@ -253,7 +253,7 @@ class Follower extends Role {
     return reply?.index;
   }
 
-  /** The end of a log that is too short, or else the first uncommitted entry of the term that doesn't fit. */
+  /** Returns the end of a log that is too short, or else the first uncommitted entry of the conflicting term. */
   private conflictIndex(index: number): number {
     const { log, commitIndex } = this.node;
     if (index > log.lastIndex) return log.lastIndex + 1;
@@ -329,17 +329,17 @@ class Candidate extends Role {
   }
 }
 
-/** Brings one follower up to date. Heartbeats ask about the last entry sent, and so they reveal what got lost. */
+/** Brings one follower up to date. Heartbeats refer to the last entry sent, so they reveal lost messages. */
 class Replicator {
   matchIndex = 0;
-  /** When the newest request that the follower has answered was sent. */
+  /** The send time of the newest request that the follower has replied to. */
   confirmedAt = -Infinity;
   lastReplyAt = Date.now();
   private nextIndex: number;
   /** The last index of each batch that isn't acknowledged yet. */
   private inFlight: number[] = [];
   private probing = true;
-  /** Counts the steps back, so that the refusals of one pipeline cause only one. */
+  /** Counts the times that nextIndex has backed up, so that one pipeline's rejections back it up only once. */
   private attempt = 0;
   private transfer?: { snapshot: Snapshot; offset: number } | undefined;
 
@@ -402,7 +402,7 @@ class Replicator {
     void this.sendChunk();
   }
 
-  /** Waits for a reply, and takes note of what it says about this server's leadership. */
+  /** Waits for a reply, and updates this server's term and lease from it. */
   private async exchange<R extends { term: number }>(call: Promise<R | undefined>): Promise<R | undefined> {
     const sentAt = Date.now();
     const reply = await call;
@@ -449,7 +449,7 @@ class Leader extends Role {
     for (const read of this.reads.splice(0)) read.resolve(false);
   }
 
-  /** Commands that come close together travel together. */
+  /** Commands that arrive close together are sent in one batch. */
   propose(command: Json): number {
     this.node.log.entries.push({ term: this.node.term, command: structuredClone(command) });
     this.node.save();
@@ -464,7 +464,7 @@ class Leader extends Role {
 
   override async readIndex(): Promise<number | undefined> {
     const index = this.node.commitIndex;
-    // Until it has committed an entry of its own, a leader doesn't know all that is committed.
+    // A leader's commit index may be outdated until it has committed an entry of its own term.
     if (this.node.log.termAt(index) !== this.node.term) return undefined;
     if (Date.now() < this.confirmedAt() + LEASE_MS) return index;
     return (await this.confirmLeadership()) ? index : undefined;
@@ -493,7 +493,7 @@ class Leader extends Role {
     return [own, ...this.replicators.map(valueOf)].sort((a, b) => b - a)[this.node.majority - 1];
   }
 
-  /** A leader without a majority resigns, or its loyal followers could block every election. */
+  /** A leader without a majority steps down. Otherwise, its remaining followers could block every election. */
   private tick(): void {
     const silence = Date.now() - this.reachedByMajority(Date.now(), (r) => r.lastReplyAt);
     if (silence > ELECTION_MAX_MS) this.resign();
@@ -515,7 +515,7 @@ class Leader extends Role {
   }
 }
 
-/** One server: it checks terms, and hands the work to its current role. */
+/** One server. It checks terms, and delegates everything else to its current role. */
 export class Raft {
   private readonly node: Node;
 
@@ -540,7 +540,7 @@ export class Raft {
     this.node.save(data);
   }
 
-  /** Once the service has applied this index, it may answer a read from its own state. */
+  /** Returns the index that the service must apply before it may answer a read from its own state. */
   async readIndex(): Promise<number | undefined> {
     return this.node.killed ? undefined : this.node.role.readIndex();
   }

@@ -7,11 +7,11 @@ const WATCH_MS = 20;
 const PATIENCE_MS = 1000;
 
 export type Write = { op: "put" | "append"; key: string; value: string; clientId: string; seq: number };
-/** A write is answered with the new length of the value. */
+/** The reply to a write contains the new length of the value. */
 export type WriteReply = { ok: true; length: number } | { ok: false };
 export type GetReply = { ok: true; value: string } | { ok: false };
 type Command = Write | { op: "noop" };
-/** The last write of a clerk, and its answer. */
+/** A clerk's last write and its result. */
 type Session = { seq: number; length: number };
 type Waiter = { index: number; term: number; deadline: number; wake: () => void };
 

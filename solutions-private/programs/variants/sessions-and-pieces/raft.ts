@@ -56,7 +56,7 @@ const PIECE_CHARS = 700;
 /** The number of entries kept before a snapshot, for followers that are almost up to date. */
 const KEPT_ENTRIES = 4;
 
-/** Raft with a loop for each follower, heartbeats beside it, and snapshots that go in pieces (Raft §7, Figure 13). */
+/** Raft with a loop for each follower, separate heartbeats, and snapshots in chunks (Raft §7, Figure 13). */
 export class Raft {
   private isKilled = false;
   private role: "follower" | "candidate" | "leader" = "follower";

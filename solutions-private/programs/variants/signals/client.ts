@@ -1,4 +1,4 @@
-/** A clerk that numbers its writes and asks one server after the other until it has an answer. */
+/** A clerk that numbers its writes, and tries the servers in turn until one succeeds. */
 import { sleep, type Peer } from "raftlab";
 import type { Answer, Write } from "./server";
 

@@ -2,7 +2,7 @@
 import { sleep, type ApplyCh, type Json, type Peer, type Persister, type RaftState, type StartResult } from "raftlab";
 
 const HEARTBEAT_MS = 70;
-/** For this long after a leader's message, a server helps no candidate. It is also the shortest election timeout. */
+/** For this long after a leader's message, a server supports no candidate. It is also the shortest election timeout. */
 const LOYALTY_MS = 400;
 const LEASE_MS = 320;
 const STALL_MS = 130;
@@ -43,14 +43,14 @@ export class Signal {
 /** A leader's state for one follower during one term. */
 class Link {
   match = 0;
-  /** The number and the sending time of the newest heartbeat that was answered. */
+  /** The round and the send time of the newest heartbeat that the follower has replied to. */
   round = 0;
   heardAt = -Infinity;
   transfer?: { snapshot: Snapshot; offset: number } | undefined;
   readonly flights = new Set<Flight>();
   readonly wake = new Signal();
 
-  /** `next` is the first entry that the follower seems to lack, and `sent` the last one that is on its way. */
+  /** `next` is the first entry that the follower seems to lack, and `sent` is the last one in flight. */
   constructor(
     readonly peer: Peer,
     readonly term: number,
@@ -64,7 +64,7 @@ class Link {
     return flight;
   }
 
-  /** Gives up on everything that is on its way. */
+  /** Treats everything in flight as lost. */
   rewind(): void {
     this.flights.clear();
     this.sent = this.next - 1;
@@ -83,9 +83,9 @@ export class Raft {
   private disk = { term: 0, votedFor: null as number | null, index: 0, baseIndex: 0 };
   private writing?: Promise<void> | undefined;
   private timer?: ReturnType<typeof setTimeout> | undefined;
-  /** Grows whenever the election timer is set, which ends the campaign that is under way. */
+  /** Increases whenever the election timer is set, which cancels the election in progress. */
   private campaignId = 0;
-  /** A server may have backed a lease just before it crashed, so its boot counts as a leader's message. */
+  /** A server may have renewed a lease just before it crashed, so its boot counts as a leader's message. */
   private leaderSeenAt = performance.now();
   private incoming?: { term: number; index: number; data: string } | undefined;
   private links: Link[] = [];
@@ -146,7 +146,7 @@ export class Raft {
     void this.write();
   }
 
-  /** Saves a few milliseconds from now, together with all that changes until then. */
+  /** Schedules a save in a few milliseconds, which includes all changes until then. */
   private write(): Promise<void> {
     return (this.writing ??= sleep(2 + Math.random() * 6).then(() => {
       this.writing = undefined;
@@ -215,7 +215,7 @@ export class Raft {
     if (await this.canvass("Raft.requestVote", this.term)) this.lead();
   }
 
-  /** Asks all the others. Resolves to true if a majority agrees while this campaign is still on. */
+  /** Requests votes from all peers. Resolves to true if a majority agrees before this election is canceled. */
   private async canvass(method: "Raft.preVote" | "Raft.requestVote", term: number): Promise<boolean> {
     const [id, ownTerm] = [this.campaignId, this.term];
     const current = () => id === this.campaignId && ownTerm === this.term && this.role !== "dead";
@@ -245,7 +245,7 @@ export class Raft {
     return args.lastLogTerm > lastTerm || (args.lastLogTerm === lastTerm && args.lastLogIndex >= this.lastIndex);
   }
 
-  /** Says whether this server would vote for the caller. Changes nothing. */
+  /** Replies whether this server would vote for the caller. Changes no state. */
   async preVote(args: VoteArgs): Promise<VoteReply> {
     await this.durable();
     const isFree = this.role !== "leader" && !this.isLoyal();
@@ -279,13 +279,13 @@ export class Raft {
     return this.role === "leader" && this.term === term;
   }
 
-  /** Takes note of a reply's term, and says whether the reply still counts. */
+  /** Adopts a higher term from a reply, and returns whether the reply is still valid. */
   private counts<R extends Reply>(link: Link, reply: R | undefined): reply is R {
     if (reply) this.observe(reply.term);
     return reply !== undefined && this.leads(link.term);
   }
 
-  /** The highest value that a majority has reached. */
+  /** Returns the highest value that a majority has reached. */
   private quorum(own: number, valueOf: (link: Link) => number): number {
     return [own, ...this.links.map(valueOf)].sort((a, b) => (a > b ? -1 : a < b ? 1 : 0))[this.peers.length >> 1];
   }
@@ -299,7 +299,7 @@ export class Raft {
     }
   }
 
-  /** A heartbeat checks no log, so it commits only what the follower is known to hold. */
+  /** A heartbeat has no consistency check, so it commits only entries that the follower is known to have. */
   private async beat(link: Link, round: number): Promise<void> {
     const sentAt = performance.now();
     const args = { term: link.term, leaderCommit: Math.min(this.commitIndex, link.match) };
@@ -311,7 +311,7 @@ export class Raft {
     if ([...link.flights].some((flight) => performance.now() - flight.sentAt > STALL_MS)) link.rewind();
   }
 
-  /** The task of one follower: sends while there is work and room, and else waits for the signal. */
+  /** Replicates to one follower. Sends while there is work and the window has room, and otherwise waits for the signal. */
   private async replicate(link: Link): Promise<void> {
     while (this.leads(link.term)) {
       const isIdle = link.flights.size === 0;
@@ -344,7 +344,7 @@ export class Raft {
     }
   }
 
-  /** Sends the next piece. A transfer keeps to the snapshot that it began with. */
+  /** Sends the next chunk. A transfer keeps the snapshot that it started with. */
   private async sendPiece(link: Link): Promise<void> {
     const flight = link.takeOff();
     const transfer = (link.transfer ??= { snapshot: this.base, offset: 0 });
@@ -376,7 +376,7 @@ export class Raft {
     if (this.termAt(index) === this.term) this.commit(index);
   }
 
-  /** The index that a read must wait for, or undefined if this server can't vouch for one. */
+  /** Returns the index that a read must wait for, or undefined if this server can't confirm its leadership. */
   async readIndex(): Promise<number | undefined> {
     const { term, commitIndex, round } = this;
     if (!this.leads(term) || this.termAt(commitIndex) !== term) return undefined;
@@ -391,7 +391,7 @@ export class Raft {
 
   // The follower
 
-  /** Says whether a message comes from the current leader, and if so, follows it. */
+  /** Follows the sender if it is the current leader, and returns whether it is. */
   private follow(term: number): boolean {
     this.observe(term);
     if (term < this.term || this.role === "dead") return false;
@@ -427,7 +427,7 @@ export class Raft {
     this.log.push(entry);
   }
 
-  /** Where the leader should try next: the end of this log, or the start of the term that conflicts. */
+  /** Returns where the leader should retry: at the end of this log, or at the start of the conflicting term. */
   private retryPoint(prev: number): number {
     if (prev > this.lastIndex) return this.lastIndex + 1;
     let index = prev;
@@ -444,7 +444,7 @@ export class Raft {
     return { term: this.term, received, installed };
   }
 
-  /** Adds a piece if it is the next one, and returns how much of its snapshot is here. */
+  /** Appends a chunk if it is the next one, and returns how much of its snapshot has arrived. */
   private collect(piece: Piece): number {
     const { term, lastIncludedIndex: index } = piece;
     if (this.incoming?.term !== term || this.incoming.index !== index) this.incoming = { term, index, data: "" };

@@ -48,7 +48,7 @@ export class KVServer {
     this.raft.kill();
   }
 
-  /** A new leader can read only after it has committed an entry, so the first read starts an empty one. */
+  /** A new leader can serve reads only after it has committed an entry, so the first read starts a no-op. */
   private async openTerm(): Promise<void> {
     const { term, isLeader } = this.raft.getState();
     if (!isLeader || term === this.openedTerm) return;
@@ -56,7 +56,7 @@ export class KVServer {
     await this.reach(this.raft.start(null).index);
   }
 
-  /** Waits a while for the entry at `index`, and says whether it has been applied. */
+  /** Waits until the entry at `index` is applied or the wait times out, and returns whether it was applied. */
   private async reach(index: number): Promise<boolean> {
     let isLate = false;
     const timeout = sleep(PATIENCE_MS).then(() => (isLate = true));

@@ -4,7 +4,7 @@ import { StoreClerk } from "./clerk";
 import type {} from "./shard-server";
 import { CONFIG_KEY, type Config, type FreezeReply, type MoveReply, type ShardData } from "./shards";
 
-/** Another controller has published the change. */
+/** Thrown when another controller has already published the change. */
 class Overtaken extends Error {}
 
 export class Controller {

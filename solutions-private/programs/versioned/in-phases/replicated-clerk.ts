@@ -23,7 +23,7 @@ export class ReplicatedClerk {
     }
   }
 
-  /** Returns a function that gives one server after another, with a pause between two rounds. */
+  /** Returns a function that cycles through the servers, and pauses after each round. */
   private turns(): () => Promise<Peer> {
     const { length } = this.servers;
     const first = Math.floor(Math.random() * length);

@@ -1,4 +1,4 @@
-/** A layer that batches one millisecond's requests into one entry. */
+/** An RSM that batches all requests within one millisecond into one entry. */
 import { ApplyChannel, sleep, type Json, type Peer, type Persister } from "raftlab";
 import { Raft } from "../raft";
 import type { WrongLeader } from "./protocol";

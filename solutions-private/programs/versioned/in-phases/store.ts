@@ -1,4 +1,4 @@
-/** A store that keeps all values of each key, so that their number is the version. */
+/** A store that keeps every value of each key, and uses the number of values as the version. */
 import type { GetArgs, GetResult, PutArgs, PutReply } from "./protocol";
 
 export class Store {

@@ -1,9 +1,9 @@
-/** A clerk that sends a request again every 200 ms, and takes the first reply to any of them. */
+/** A clerk that resends a request every 200 ms, and uses the first reply. */
 import type { Peer } from "raftlab";
 import type { GetResult, PutResult } from "./protocol";
 import type {} from "./store";
 
-/** Returns the first reply, and the number of attempts until then. */
+/** Returns the first reply, and the number of attempts made so far. */
 function insist<Reply>(attempt: () => Promise<Reply | undefined>): Promise<[Reply, number]> {
   return new Promise((resolve) => {
     let attempts = 0;

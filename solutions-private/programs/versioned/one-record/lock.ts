@@ -1,4 +1,4 @@
-/** A fair lock: its key holds the queue of clients, and the first of them is the holder. */
+/** A fair lock: its key stores a queue of clients, and the first one holds the lock. */
 import { sleep } from "raftlab";
 import type { VersionedClerk } from "./protocol";
 

@@ -1,4 +1,4 @@
-/** A clerk that sends each request to all servers, so it never knows that a refused put did nothing. */
+/** A clerk that sends each request to all servers, so it can never be sure that a rejected put had no effect. */
 import { sleep, type Peer } from "raftlab";
 import type { GetResult, PutReply, PutResult, WrongLeader } from "./protocol";
 import type {} from "./replicated-store";
@@ -21,7 +21,7 @@ export class ReplicatedClerk {
     return status === "ErrVersion" && attempts > 1 ? "ErrMaybe" : status;
   }
 
-  /** A server is asked again only when its last call has ended. */
+  /** Calls a server again only after the previous call to it has returned. */
   private askAll<Reply extends { status: string }>(
     attempt: (server: Peer) => Promise<Reply | WrongLeader | undefined>,
   ): Promise<Reply> {

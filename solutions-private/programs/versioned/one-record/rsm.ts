@@ -1,4 +1,4 @@
-/** A layer whose entries are bare requests. An entry belongs to a submit if the server still leads the same term. */
+/** An RSM whose entries are bare requests. An entry belongs to a submit if the server still leads the same term. */
 import { ApplyChannel, type Json, type Peer, type Persister } from "raftlab";
 import { Raft } from "../raft";
 import type { WrongLeader } from "./protocol";

@@ -1,4 +1,4 @@
-/** A layer whose submits poll for their results, and time out without checking the term. */
+/** An RSM whose submits poll for their results, and time out without checking the term. */
 import { ApplyChannel, sleep, type Json, type Peer, type Persister } from "raftlab";
 import { Raft } from "../raft";
 import type { WrongLeader } from "./protocol";

@@ -1,4 +1,4 @@
-/** A slow clerk: it reads the configuration for every round, begins with a random server, and waits for every call. */
+/** A slow clerk: it rereads the configuration each round, starts at a random server, and waits for every call. */
 import { sleep, type Connect, type Peer } from "raftlab";
 import { Controller } from "./controller";
 import type { GetResult, PutResult } from "./protocol";

@@ -20,7 +20,7 @@ export class StoreClerk implements VersionedClerk {
   async put(key: string, value: string, version: number): Promise<PutResult> {
     for (let isRetry = false; ; isRetry = true) {
       const reply = await this.servers[0].call("Store.put", { key, value, version });
-      // An earlier attempt may have done the write, and raised the version.
+      // An earlier attempt may have performed the write and incremented the version.
       if (reply?.status === "ErrVersion" && isRetry) return "ErrMaybe";
       if (reply !== undefined) return reply.status;
       await sleep(RETRY_MS);

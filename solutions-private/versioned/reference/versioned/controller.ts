@@ -9,7 +9,7 @@ import type { Attempt, LeaderFinder } from "./leader-finder";
 import type {} from "./shard-server";
 import { CONFIG_KEY, type Config, type FreezeReply, type MoveReply, type Stale } from "./shards";
 
-/** Holds the latest configuration that a controller has claimed. It is the published one, or one ahead. */
+/** Holds the latest claimed configuration, which is either the published one or its successor. */
 const NEXT_KEY = "next";
 
 export class Controller {
@@ -38,7 +38,7 @@ export class Controller {
     await this.finish((await this.read(NEXT_KEY)).config);
   }
 
-  /** Returns whether this configuration has won its number. */
+  /** Claims the configuration's number, and returns whether the claim succeeded. */
   private async claim(config: Config): Promise<boolean> {
     const claimed = await this.read(NEXT_KEY);
     if (claimed.config.num >= config.num) return false;

@@ -28,7 +28,7 @@ export class Lock {
     }
   }
 
-  /** Nobody else writes a lock that is held, so ErrMaybe means that an earlier attempt has freed it. */
+  /** Only the holder writes a held lock, so ErrMaybe means that an earlier attempt has freed it. */
   async release(): Promise<void> {
     await this.clerk.put(this.name, FREE, this.heldVersion);
   }

@@ -33,7 +33,7 @@ const LEADERSHIP_CHECK_MS = 50;
 export class Rsm<Request, Result> {
   readonly raft: Raft;
   private readonly applyCh = new ApplyChannel();
-  /** The waiting submits, by the index that Raft promised. */
+  /** The waiting submits, by the index that `start` returned. */
   private readonly waiters = new Map<number, Waiter<Result>>();
   private isWatching = false;
   private isKilled = false;

@@ -11,7 +11,7 @@ import (
 const (
 	// patience is the timeout for one server, which may be an isolated leader.
 	patience = time.Second
-	// roundPause follows a round in which no server has answered as the leader: an election takes a while.
+	// roundPause is the pause after a round without a leader, since an election takes a while.
 	roundPause = 50 * time.Millisecond
 )
 
@@ -22,7 +22,7 @@ type Finder struct {
 	leader  int
 }
 
-// NewFinder begins with the first server.
+// NewFinder returns a Finder that tries the first server first.
 func NewFinder(clnt *tester.Clnt, servers []string) *Finder {
 	return &Finder{clnt: clnt, servers: servers}
 }

@@ -42,7 +42,7 @@ type RSM struct {
 	stopped chan struct{}
 
 	mu sync.Mutex
-	// The channel on which each open Submit waits for its result, by the Id of its Op.
+	// The channel on which each pending Submit waits for its result, keyed by the Id of its Op.
 	waiters map[int64]chan any
 }
 
@@ -71,8 +71,8 @@ func (rsm *RSM) Raft() raftapi.Raft {
 	return rsm.rf
 }
 
-// Submit returns OK with the service's result when this server has carried the request out. It returns ErrWrongLeader
-// if the server doesn't lead or has lost the lead.
+// Submit returns OK with the service's result once this server has executed the request.
+// It returns ErrWrongLeader if the server isn't the leader or loses leadership.
 func (rsm *RSM) Submit(req any) (rpc.Err, any) {
 	op := Op{Id: rand.Int63(), Req: req}
 	// Register the waiter first, because the entry may be applied before Start returns.

@@ -45,7 +45,7 @@ func (lk *Lock) Acquire() {
 	}
 }
 
-// Release frees the lock. Nobody else writes a lock that is held, so ErrMaybe means that an earlier attempt has freed it.
+// Release frees the lock. Only the holder writes a held lock, so ErrMaybe means that an earlier attempt has freed it.
 func (lk *Lock) Release() {
 	lk.ck.Put(lk.name, free, lk.heldVersion)
 }

@@ -9,9 +9,9 @@ const (
 	OK         = "OK"
 	ErrNoKey   = "ErrNoKey"
 	ErrVersion = "ErrVersion"
-	// ErrMaybe comes only from a clerk: the put did its write once or not at all.
+	// ErrMaybe comes only from a clerk: the write happened either once or not at all.
 	ErrMaybe = "ErrMaybe"
-	// ErrWrongLeader promises nothing: the request may still be carried out.
+	// ErrWrongLeader guarantees nothing: the request may still be executed.
 	ErrWrongLeader = "ErrWrongLeader"
 	// ErrWrongGroup means that the group doesn't serve the key's shard, and has done nothing.
 	ErrWrongGroup = "ErrWrongGroup"
@@ -39,7 +39,7 @@ type PutArgs struct {
 	Version Tversion
 }
 
-// PutReply says whether this one attempt did the write.
+// PutReply reports whether this particular attempt performed the write.
 type PutReply struct {
 	Err Err
 }

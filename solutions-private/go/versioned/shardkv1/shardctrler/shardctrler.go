@@ -15,7 +15,7 @@ import (
 const (
 	// configKey holds the published configuration.
 	configKey = "config"
-	// nextKey holds the latest configuration that a controller has claimed. It is the published one, or one ahead.
+	// nextKey holds the latest claimed configuration, which is either the published one or its successor.
 	nextKey = "next"
 )
 
@@ -55,7 +55,7 @@ func (sck *ShardCtrler) ChangeConfigTo(next *shardcfg.ShardConfig) {
 	}
 }
 
-// claim reports whether this configuration has won its number.
+// claim tries to claim the configuration's number, and reports whether it succeeded.
 func (sck *ShardCtrler) claim(next *shardcfg.ShardConfig) bool {
 	claimed, version := sck.read(nextKey)
 	if claimed.Num >= next.Num {

@@ -8,13 +8,13 @@ import (
 	tester "6.5840/tester1"
 )
 
-// Clerk asks one group, and has one operation open at a time. Each method returns ErrWrongLeader after one round
-// without a leader, because only the caller can find out whether the group has left for good.
+// Clerk talks to one group, and runs one operation at a time. Each method returns ErrWrongLeader after one round without a
+// leader, because only the caller can find out whether the group has left permanently.
 type Clerk struct {
 	finder *leader.Finder
 }
 
-// MakeClerk returns a clerk of the servers with these names.
+// MakeClerk returns a clerk for the servers with these names.
 func MakeClerk(clnt *tester.Clnt, servers []string) *Clerk {
 	return &Clerk{finder: leader.NewFinder(clnt, servers)}
 }

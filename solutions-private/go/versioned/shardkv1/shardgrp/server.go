@@ -14,14 +14,14 @@ import (
 	tester "6.5840/tester1"
 )
 
-// KVServer is one replica. Every request goes through the log, so all replicas decide alike. Only the layer's calls
+// KVServer is one replica. Every request goes through the log, so all replicas make the same decisions. Only the layer's calls
 // touch the shards, so it needs no mutex.
 type KVServer struct {
 	rsm    *rsm.RSM
 	shards [shardcfg.NShards]shard
 }
 
-// StartServerShardGrp starts a replica from what it has saved, and returns its services.
+// StartServerShardGrp starts a replica from its saved state, and returns its services.
 func StartServerShardGrp(servers []*labrpc.ClientEnd, gid tester.Tgid, me int, persister *tester.Persister, maxraftstate int) []tester.IService {
 	labgob.Register(rsm.Op{})
 	labgob.Register(rpc.GetArgs{})
@@ -66,7 +66,7 @@ func (kv *KVServer) DeleteShard(args *shardrpc.DeleteShardArgs, reply *shardrpc.
 	*reply = submit(kv, *args, shardrpc.DeleteShardReply{Err: rpc.ErrWrongLeader})
 }
 
-// submit returns the result of a request, or the refusal if this server doesn't lead.
+// submit returns the result of a request, or refusal if this server isn't the leader.
 func submit[Reply any](kv *KVServer, req any, refusal Reply) Reply {
 	err, result := kv.rsm.Submit(req)
 	if err != rpc.OK {
@@ -75,7 +75,7 @@ func submit[Reply any](kv *KVServer, req any, refusal Reply) Reply {
 	return result.(Reply)
 }
 
-// DoOp carries out a committed request.
+// DoOp executes a committed request.
 func (kv *KVServer) DoOp(req any) any {
 	switch args := req.(type) {
 	case rpc.GetArgs:
@@ -97,7 +97,7 @@ func (kv *KVServer) Snapshot() []byte {
 	return table.Encode(kv.shards)
 }
 
-// Restore replaces all shards by those of a snapshot.
+// Restore replaces all shards with those in a snapshot.
 func (kv *KVServer) Restore(data []byte) {
 	kv.shards = table.Decode[[shardcfg.NShards]shard](data)
 }

@@ -27,7 +27,7 @@ type InstallShardArgs struct {
 	Num   shardcfg.Tnum
 }
 
-// InstallShardReply says OK to a repeated install too.
+// InstallShardReply is OK even for a repeated install.
 type InstallShardReply struct {
 	Err rpc.Err
 }
@@ -38,7 +38,7 @@ type DeleteShardArgs struct {
 	Num   shardcfg.Tnum
 }
 
-// DeleteShardReply says OK to a repeated delete too.
+// DeleteShardReply is OK even for a repeated delete.
 type DeleteShardReply struct {
 	Err rpc.Err
 }
