@@ -34,9 +34,14 @@ const ALLOWED: readonly { path: string; excerpt: string; because: string }[] = [
     because: "a list and a constructor with a callback have the same shape in any class",
   },
   {
-    path: "tester/playground/page/suite-worker.ts",
-    excerpt: "this . tell",
-    because: "two methods that each pass a message on",
+    path: "tester/live/far/far-process.ts",
+    excerpt: "private readonly hear",
+    because: "a constructor with a callback has the same shape in any class",
+  },
+  {
+    path: "tester/explain/raft/reading/evidence.ts",
+    excerpt: "private readonly contexts",
+    because: "two maps before a constructor have the same shape in any class",
   },
 ];
 
