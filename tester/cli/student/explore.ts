@@ -17,7 +17,7 @@ import { UsageError } from "../../base/usage-error";
 import { exploreProgram, type Bounds, type Coverage } from "../../search/explorer";
 
 /** The raw command-line options of `raftlab explore`. */
-export interface ExploreOptions extends SubmissionAsked {
+interface ExploreOptions extends SubmissionAsked {
   servers: string;
   deviations: string;
   within: string;

@@ -19,7 +19,7 @@ import { acceptanceOf, type Acceptance, type Part } from "./submit-check/accepta
 import { hashOf, shortHash, type Submission } from "../../grade/intake/submission";
 
 /** The raw command-line options of `raftlab submit-check`. */
-export interface SubmitCheckOptions {
+interface SubmitCheckOptions {
   impl: string;
   protocol?: string;
   json?: string;

@@ -3,7 +3,7 @@ import type { Pool } from "../../run/child/pool";
 
 /**
  * A child process that uses more memory than this is stopped between lab parts. It must fit in Gradescope's 768 MB along with the
- * parent and the fresh process that repeats some runs. TypeScript needs about 200 MB, and Lab 5 in Go up to 500 MB.
+ * parent and the fresh process that repeats some runs. Most submissions need about 200 MB, and Lab 5 up to 500 MB.
  */
 const WAITING_MAX_MB = 256;
 

@@ -18,7 +18,7 @@ import { gate } from "../../../run/suite";
 import { keepToken } from "../../failure-files";
 
 /** The raw command-line options of `raftlab fixed`. */
-export interface FixedOptions extends SubmissionAsked {
+interface FixedOptions extends SubmissionAsked {
   jobs?: string;
   json?: string;
 }

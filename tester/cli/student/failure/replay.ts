@@ -20,7 +20,7 @@ import { runWithVariables, variablesOf } from "./with-variables";
 import { withAccount } from "../../../explain/explain";
 
 /** The raw command-line options of `raftlab replay`. */
-export interface ReplayOptions extends SubmissionAsked {
+interface ReplayOptions extends SubmissionAsked {
   trace?: string;
   log?: boolean;
   html?: string;

@@ -24,7 +24,7 @@ import { cpuMs } from "../../../base/platform/cpu-clock";
 import { keepToken } from "../../failure-files";
 
 /** The raw command-line options of `raftlab shrink`. */
-export interface ShrinkOptions extends SubmissionAsked {
+interface ShrinkOptions extends SubmissionAsked {
   budget: string;
   jobs?: string;
   json?: string;

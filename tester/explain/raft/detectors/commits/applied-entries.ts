@@ -11,7 +11,7 @@ export class AppliedEntries extends Detector {
   private readonly knowledge = new Map<NodeId, CommitKnowledge>();
   /** The event in which each server last applied an entry or a snapshot. */
   private readonly appliedAt = new Map<NodeId, number>();
-  /** The last snapshot that each server received. In Go, the trace doesn't show whether Raft delivers an old snapshot. */
+  /** The last snapshot that each server received. In some languages, the trace doesn't show whether Raft delivers an old one. */
   private readonly installs = new Map<NodeId, { n: number; index: number }>();
 
   constructor(
