@@ -4,7 +4,7 @@ import { beginPut, read, readBack } from "../../shared/versioned/traffic";
 
 /**
  * A put succeeds, but its reply is lost, so the server rejects the retry. In the second round, another clerk writes before the
- * retry. Uncertainty about one put must not affect the result of the clerk's next put.
+ * retry. The first round's uncertain outcome must not affect the result of the clerk's put in the second round.
  */
 export default scenario(
   "the reply to a put is lost",

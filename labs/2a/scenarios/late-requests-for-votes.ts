@@ -16,9 +16,9 @@ import { nextCandidate } from "../../shared/held-vote";
 const COUNTED_MS = 5;
 
 /**
- * One candidate's vote requests arrive after its term already has a leader. Another's arrive after its term has ended. Neither
- * the leader nor any other server may grant the vote (Raft §5.2). The candidate is paused in the meantime, so it gets all the
- * replies at once.
+ * One candidate's vote requests arrive after its term already has a leader. A second candidate's requests arrive after its term
+ * has ended. No server, not even the leader, may grant the vote (Raft §5.2). Each candidate is paused while its requests are
+ * delayed, so it gets all the replies at once.
  */
 export default scenario(
   "late vote requests",
@@ -50,7 +50,7 @@ async function askLate({ cluster, demands }: ScenarioContext, { isTermOver }: { 
   );
   cluster.pause(candidate);
 
-  // The others elect a leader in the candidate's term. The previous leader hasn't voted in that term.
+  // The others elect a leader in the candidate's term. `first` is disconnected, so it casts no vote in that term.
   let leader = await demands.leader();
   await isFollowed(cluster, leader, first, candidate);
   if (isTermOver) {

@@ -66,9 +66,7 @@ async function campaignAlone({ cluster, demands }: ScenarioContext, answers: Hol
   if (isLater) await demands.noLeader([candidate], 100);
 }
 
-/**
- * A candidate can reach only one voter, whose replies are slow. That counts as one vote, no matter how often the candidate asks.
- */
+/** A candidate can reach only one voter. The replies are slow, so it may ask repeatedly, but must count that vote only once. */
 async function oneSlowVoter({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const candidate = await nextCandidate(cluster, leader);

@@ -2,7 +2,7 @@ import { elect, ELECTION_GRACE_MS, LEADER_WITHIN_MS, reliable, scenario, SETTLE_
 
 /**
  * A leader is paused for longer than an election takes. When it resumes, it finds a newer term (Raft §5.1). Its last heartbeats
- * arrive during that election, and again after it has been re-elected.
+ * are delayed until the others are electing a successor, and are delivered again once the old leader is re-elected.
  */
 export default scenario(
   "a paused leader comes back",

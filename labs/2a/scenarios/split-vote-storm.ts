@@ -14,8 +14,8 @@ import { anotherLeads } from "../../shared/change-of-leader";
 import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 
 /**
- * How long the servers stay isolated. One round uses the much longer time, to check that a candidate doesn't slow down after it
- * has lost many elections.
+ * How long the servers stay isolated. One round uses `LONG_APART_MS` instead, to check that a candidate doesn't slow down after
+ * it has lost many elections.
  */
 const APART_MS = [300, 1_500] as const;
 const LONG_APART_MS = 20_000;
@@ -57,7 +57,7 @@ async function askAtOnce({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const { term } = cluster.server(leader);
   cluster.disconnect(leader);
-  // Pre-votes get through, because their senders haven't raised their terms.
+  // Hold only real vote requests. The sender of a pre-vote hasn't raised its term, so pre-votes get through.
   const isForVotes = (message: Message): boolean => isUnasked(message) && cluster.server(message.from).term > term;
   const requests = cluster.hold({ from: cluster.except(leader), where: isForVotes });
   const candidates: NodeId[] = [];

@@ -33,14 +33,14 @@ export default scenario(
 
     cluster.disconnect(second);
     const last = await demands.leader();
-    // If shrinking has removed some faults from this run, the second leader may still be leader. Its messages aren't stale in
-    // that case.
+    // If the run was shrunk by removing faults, the second leader may still be leader. Then its messages aren't stale, and there
+    // is nothing to test.
     if (last === second) return;
     cluster.reconnect(second);
     await isHeard(cluster, last);
 
-    // Pause the last leader instead of disconnecting it. It may also have been the first leader, whose old messages need its
-    // links.
+    // Pause the last leader instead of disconnecting it. It may be the same server as `first`, whose old messages can be
+    // redelivered only while it is connected.
     cluster.pause(last);
     const present = cluster.except(last);
     const stale = cluster.server(last).term;

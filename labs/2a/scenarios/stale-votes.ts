@@ -26,8 +26,8 @@ export default scenario(
 );
 
 /**
- * Delays the replies to the first candidate, which meanwhile votes for a rival. The other servers are split into two halves, and
- * the half that can't hear the rival would still vote for the first candidate.
+ * Delays the replies to the first candidate, which meanwhile votes for a rival. The other servers are split into two halves, so
+ * that one half never hears of the rival and would still vote for the first candidate.
  */
 async function votesMeanwhile({ cluster }: ScenarioContext): Promise<void> {
   const { servers } = cluster;

@@ -67,8 +67,8 @@ async function takenAsItIsRefused({ cluster, demands }: ScenarioContext, old: No
 }
 
 /**
- * A new leader has a committed entry, but doesn't know yet that it is committed. The leader's messages are lost, so a server that
- * lacks the entry starts a new term. The deposed leader must keep the entry.
+ * A new leader has a committed entry, but doesn't know yet that it is committed. Its messages are lost, so a server that lacks
+ * the entry starts a new term and deposes it. The entry must survive this.
  */
 async function deposedAtOnce({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();
@@ -96,7 +96,7 @@ async function deposedAtOnce({ cluster, demands }: ScenarioContext): Promise<voi
   await demands.agree("set i");
 }
 
-/** A follower gets an entry, immediately followed by two copies of a vote request. Its term ends while it may still be saving. */
+/** A follower gets an entry, and then a vote request twice. It moves to a new term while it may still be saving the entry. */
 async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const { voter, requests, release } = await holdVote(cluster, leader);
@@ -113,8 +113,8 @@ async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise
 }
 
 /**
- * Checks that a healthy leader steps down only if it sees a higher term. Stepping down is allowed in that case, because the old
- * leader may have started an election.
+ * Checks that a healthy leader doesn't step down within its own term. It may step down for a higher term, because the old leader
+ * may have started an election.
  */
 async function leadsOn({ cluster, demands }: ScenarioContext, leader: NodeId): Promise<void> {
   const { isLeader, term } = cluster.server(leader);

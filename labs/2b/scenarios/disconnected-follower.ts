@@ -24,7 +24,7 @@ export default scenario(
     cluster.disconnect(absent);
     await demands.agree("set b");
     await demands.agree("set b");
-    await cluster.sleep(SETTLE_MS); // any unnecessary election would happen now
+    await cluster.sleep(SETTLE_MS); // give an unnecessary election time to happen
     await demands.agree("set c");
     await demands.agree("set c");
 

@@ -30,7 +30,7 @@ export default scenario(
     cluster.reconnect(remaining);
     const started = await demands.tryAt(remaining, cluster.command("set d"));
     if (started !== undefined) await demands.notCommitted(started.index, ELECTION_GRACE_MS);
-    // One of the servers is now a candidate, and must not claim to be leader.
+    // The followers are isolated, so they are candidates by now. A candidate must not claim to be leader.
     for (const server of cluster.servers) await demands.tryAt(server, cluster.command("set e"));
     cluster.heal();
     await anotherLeaderCommits(stage);

@@ -9,7 +9,7 @@ const DEAF_MS = [5, 150] as const;
  */
 const SILENT_MS = [300, 500] as const;
 
-/** The number of commands that are lost in a row. It is more than a program is likely to have in flight. */
+/** How many consecutive commands are lost. This is more than a program is likely to keep in flight at once. */
 const MANY = 20;
 
 /** Every seventh command is large, so a program that limits its message size has to split the batch. */
@@ -38,8 +38,8 @@ const ROUNDS: readonly Round[] = [
 
 /**
  * Either the followers' replies or the commands themselves are lost. Then the network recovers, but no further command is
- * submitted. The leader's later messages must still bring the followers up to date, no matter how long they were silent (Raft
- * §5.3, §5.5).
+ * submitted. The leader's later messages must still bring the followers up to date, however long the outage lasted (Raft §5.3,
+ * §5.5).
  */
 export default scenario(
   "the last replies are lost",
@@ -64,7 +64,7 @@ async function loseTheLast(stage: ScenarioContext, { loses, commands, isNewLeade
   await demands.agree("set a");
   const leader = isNewLeader ? await newLeader(stage) : await demands.leader();
   const followers = cluster.except(leader);
-  // If all replies are lost, nothing is committed. If one follower misses the commands, it must catch up.
+  // Either drop all replies, so that nothing is committed, or drop the commands to one follower, so that it has to catch up.
   const links =
     loses === "answers"
       ? followers.map((id) => [id, leader] as const)

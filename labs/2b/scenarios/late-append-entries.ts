@@ -141,8 +141,8 @@ async function commitUnheard(
 }
 
 /**
- * A follower has just helped to commit an entry. It misses the next message, and rejects the one after that. The leader's retry
- * arrives only after the others have moved on without that leader.
+ * A follower has just helped to commit an entry. It misses the leader's next message, and so rejects the one after that. The
+ * leader's retry is delayed until the other two servers have elected a new leader and committed another entry.
  */
 async function afterAGap({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();

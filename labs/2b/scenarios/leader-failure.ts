@@ -26,7 +26,7 @@ export default scenario(
     cluster.disconnect(second);
     for (const server of cluster.servers) await demands.tryAt(server, cluster.command("set d"));
     await demands.notCommitted(index + 1, ELECTION_GRACE_MS);
-    // One of the servers is now a candidate, and must not claim to be leader.
+    // An isolated follower is a candidate by now. A candidate must not claim to be leader.
     for (const server of cluster.servers) await demands.tryAt(server, cluster.command("set e"));
   },
 );

@@ -51,7 +51,8 @@ export default scenario(
 );
 
 /**
- * A disconnected leader accepts an entry, and is then reconnected to one follower. Only the former leader can win that election.
+ * A disconnected leader accepts an entry, and is then reconnected to one follower. If they hold an election, only the former
+ * leader can win it, because its log is longer.
  */
 async function onlyTheFormerLeader({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();

@@ -26,8 +26,8 @@ export default scenario(
 );
 
 /**
- * A paused follower resumes, and gets messages from two leaders at once. An entry from the first leader must not count as a
- * replica of the second leader's entry, which reaches only two of five servers (Raft §5.3).
+ * A paused follower resumes, and gets messages from two leaders at once. The second leader's entry reaches only two of five
+ * servers. The follower holds an entry from the first leader, and must not be counted as a third replica (Raft §5.3).
  */
 async function twoLeadersAtOnce({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();

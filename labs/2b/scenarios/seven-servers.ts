@@ -1,7 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
-/** Three of seven servers are disconnected at a time, with entries in flight whenever that set changes. */
+/** Each round disconnects three of seven servers, chosen at random, while an entry is in flight. */
 export default scenario(
   "seven servers, three disconnected",
   {

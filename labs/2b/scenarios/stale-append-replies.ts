@@ -43,16 +43,16 @@ export default scenario(
     hold.close();
     requests.close();
 
-    // The other servers commit different entries at those indices, and all servers adopt their log. It is two entries shorter
-    // than the old leader's was.
+    // The other servers commit different entries at those indices, and all servers adopt their log. That log ends two entries
+    // before the index that the held reply acknowledges.
     cluster.disconnect(leader, mate);
     let index = await demands.agree("set c");
     cluster.heal();
     while (last !== undefined && index < last.index - 2) index = await demands.agree("set d");
 
-    // The same server becomes leader again, and stores two more entries on two of five servers. Then the old reply arrives.
+    // The old leader is re-elected, and adds two entries that reach only two of five servers. Then the held reply arrives.
     const leadsAgain = await elect(cluster, leader);
-    // The leader's requests from its first term are now rejected. Those rejections say nothing about a follower's log either.
+    // Deliver the requests from the leader's first term. They are rejected, and the leader must ignore those rejections too.
     cluster.release(requests);
     if (!leadsAgain) return;
     await cluster.sleep(APART_MS);
@@ -72,7 +72,7 @@ export default scenario(
 );
 
 /**
- * A leader inherits one uncommitted entry and adds two of its own. Another leader replaces all three. When the first one is
+ * A leader inherits one uncommitted entry and adds two of its own. Another leader replaces all three. When the earlier leader is
  * re-elected, it must send a lagging server its current log, not the replaced entries.
  */
 async function cutBeforeItsOwnEntries({ cluster, demands }: ScenarioContext): Promise<void> {

@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 
 /**
  * A follower has three entries from an old term where the leader has one. It must delete the conflicting entry and all that
- * follow (Raft §5.3). That follower then forms a majority with the server that created the three entries and one other server.
+ * follow (Raft §5.3). To expose any leftovers, it is then grouped with the old leader, which created them, and a third server.
  */
 export default scenario(
   "entries after a conflicting entry are removed too",
@@ -22,7 +22,7 @@ export default scenario(
     for (let i = 0; i < 3; i++) await demands.tryAt(old, cluster.command("set a"));
     await cluster.sleep(300);
 
-    // The others elect a leader, which replaces the follower's three entries with one. One server gets none of these entries.
+    // The others elect a leader, which replaces the follower's three entries with one. `absent` gets neither version.
     cluster.disconnect(old, follower);
     const leader = await demands.leader();
     const [present, absent] = cluster.dice.shuffle(others.filter((server) => server !== leader));

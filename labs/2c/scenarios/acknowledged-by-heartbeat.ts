@@ -32,7 +32,7 @@ interface Round extends Entries {
   replaces?: true;
   /** Set if the follower is still saving its last old entry when that entry is replaced. */
   isAtWork?: true;
-  /** The entry is delayed until the leader sends this message, and both arrive together. */
+  /** If set, the entry is delayed until the leader sends the kind of message named here, and the two arrive together. */
   arrivesWith?: "the entry again" | "the next message";
 }
 
@@ -79,7 +79,9 @@ export default scenario(
   },
 );
 
-/** Delivers both messages and then pauses the follower (`holder`), so that its replies go out but no background save finishes. */
+/**
+ * Delivers the entry together with a second message. Then pauses `holder`, so that it replies but can't finish a background save.
+ */
 async function arriveTogether(
   cluster: Cluster,
   { leader, holder }: Cast,
@@ -119,8 +121,8 @@ async function beforeAHeartbeat({ cluster, demands }: ScenarioContext): Promise<
 }
 
 /**
- * Appends to the follower's uncommitted entries just before a heartbeat, so that its last entry is replaced while it is being
- * saved.
+ * Makes `holder`, a disconnected former leader, accept another command just before the current leader's heartbeat. The new entry
+ * is then replaced while it is still being saved.
  */
 async function growOldTail({ cluster, demands }: ScenarioContext, { leader, holder }: Cast): Promise<void> {
   await untilNextHeartbeat(cluster, leader, holder);

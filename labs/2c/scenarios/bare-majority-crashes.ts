@@ -4,8 +4,8 @@ import { afterAnswer, committed, reliable, scenario } from "raftlab/kit";
 const COMMIT_WITHIN_MS = 2_000;
 
 /**
- * Two of three servers commit an entry, and then one or both of them crash. One of them restarts and can reach only the server
- * that never had the entry, so it must have saved the entry (Raft §5.4.3; Figure 2 requires saving before replying). The test
+ * Two of three servers commit an entry, and then one or both of them crash. A crashed server restarts and can reach only the
+ * third server, so the entry survives only if it was saved (Raft §5.4.3; Figure 2 requires saving before replying). The test
  * controls message delivery, so every run reaches this situation.
  */
 export default scenario(
@@ -33,7 +33,7 @@ export default scenario(
       const taken = await demands.tryAt(leader, command);
       await cluster.reach("the entry is held", () => hold.caught.length > 0, COMMIT_WITHIN_MS);
 
-      // The follower crashes right after it sends its reply. The leader crashes after it receives the reply.
+      // Pick who crashes: the follower right after it sends its reply, the leader after it receives that reply, or both.
       const crashing = cluster.dice.pick([[holder], [leader], [holder, leader]]);
       if (crashing.includes(holder)) cluster.crashWithin(holder, afterAnswer);
       cluster.release(hold);

@@ -83,7 +83,9 @@ async function whenAsked(cluster: Cluster, { first, second, voter }: Duel): Prom
   unheard.drop();
 }
 
-/** A message repeats a committed entry and adds a new one. The committed entry must be on disk at all times. */
+/**
+ * A follower gets a message that repeats a committed entry and adds a new one. The committed entry must stay on disk throughout.
+ */
 async function whileAppending({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const [holder, absent] = cluster.dice.shuffle(cluster.except(leader));

@@ -25,7 +25,7 @@ export default scenario(
     for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("set b"));
     await cluster.sleep(cluster.dice.int(0, SENT_MS));
     cluster.crash(leader);
-    // Don't hold the messages of the restarted server, which may need them to catch up.
+    // Stop holding new messages, because the restarted server may need them to catch up.
     requests.close();
     replies.close();
     const index = await demands.agree("set c");

@@ -22,7 +22,7 @@ export default scenario(
       await demands.agree("set a");
       const leader = await demands.leader();
       if (!isLeader) {
-        // Restart the leader so that it can run as a candidate. The other candidate voted for it in the previous term.
+        // Restart the leader so that it runs as a candidate. Its rival will be a server that voted for it in the previous term.
         cluster.crash(leader);
         await cluster.restart(leader);
       }

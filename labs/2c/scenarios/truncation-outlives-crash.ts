@@ -3,7 +3,7 @@ import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
 /** Time from `start` to commit on healthy links: two slow heartbeats, with some slack. */
 const COMMIT_WITHIN_MS = 2_000;
 
-/** More entries than most programs send in one message, if they have a limit. */
+/** More entries than fit in one message, in most programs that limit the size of a batch. */
 const MANY = 140;
 
 /**
@@ -27,7 +27,7 @@ export default scenario(
     cluster.disconnect(former);
     for (let i = 0; i < 3; i++) await demands.tryAt(former, cluster.command("set b"));
 
-    // The former leader rejoins in place of one of the others, and its tail is replaced.
+    // The former leader rejoins as the only reachable follower, and its tail is replaced.
     const leader = await demands.leader();
     const lagging = leader === one ? other : one;
     cluster.disconnect(lagging);
@@ -56,9 +56,9 @@ export default scenario(
 );
 
 /**
- * The old tail follows many entries from the same term, and the server that has it has restarted, so it doesn't know what is
- * committed. A leader may resend all those entries in several messages. Each message confirms only the entries that it carries
- * (Raft Figure 2, AppendEntries step 5).
+ * A former leader has an old tail after many committed entries from the same term. It restarts, and so forgets what is committed.
+ * A new leader may resend all those entries in several messages. Each message confirms only the entries that it carries (Raft
+ * Figure 2, AppendEntries step 5).
  */
 async function afterALongTerm({ cluster, demands }: ScenarioContext): Promise<void> {
   const former = await demands.leader();

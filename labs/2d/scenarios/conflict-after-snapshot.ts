@@ -3,8 +3,8 @@ import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../sh
 
 /**
  * A former leader has its own snapshot, followed directly by entries that no other server has. The others have committed
- * different entries at those indices. These must replace the former leader's entries, just as they would without a snapshot (Raft
- * §5.3, §7).
+ * different entries at those indices. The committed entries must replace the former leader's, just as they would without a
+ * snapshot (Raft §5.3, §7).
  */
 export default scenario(
   "conflicting entries right after a snapshot",

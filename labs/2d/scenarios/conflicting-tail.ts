@@ -24,7 +24,7 @@ export default scenario(
     const former = await demands.leader();
     const laggard = cluster.dice.pick(cluster.except(former));
     cluster.disconnect(former);
-    // A crashed server restarts in its old term, so it won't depose the leader.
+    // Crash the lagging server instead of disconnecting it, so that it returns in its old term and won't depose the leader.
     cluster.crash(laggard);
     // The former leader's uncommitted entries end at the index of the others' next snapshot, or after it.
     const tail = cluster.dice.pick([SNAPSHOT_EVERY - 1, SNAPSHOT_EVERY + 5]);
@@ -73,9 +73,9 @@ async function passedOn(stage: ScenarioContext): Promise<void> {
 }
 
 /**
- * Two servers share entries that no other server has. On one of them, the new leader overwrites the first few, and that server
- * then takes a snapshot and restarts. Its remaining old entries must be gone too, or they could help the other server win an
- * election.
+ * Two servers share entries that no other server has. On `companion`, a new leader overwrites the first few. That server then
+ * takes a snapshot and restarts. The rest of its old entries must be gone too, or they could help `former`, which still has them
+ * all, win an election.
  */
 async function replacedUpToSnapshot(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;

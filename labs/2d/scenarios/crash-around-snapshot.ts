@@ -29,7 +29,7 @@ export default scenario(
         await demands.tryAt(leader, cluster.command("set b"));
       }
       await cluster.sleep(dice.int(5, 400));
-      // Servers that were down or disconnected have a lot to catch up on, and may crash while they do.
+      // Servers that were down or disconnected are far behind, and may crash while they catch up.
       await cluster.restart(...cluster.servers);
       cluster.heal();
       cluster.crashWithin(absent, plan(halves));

@@ -3,8 +3,8 @@ import { SNAPSHOT_EVERY } from "../../shared/compaction";
 import { lateSnapshot, snapshotBehindEntries } from "../../shared/late-snapshot";
 
 /**
- * A snapshot arrives after its receiver has acknowledged the entries that follow it. The receiver must keep them, or an entry
- * that a bare majority committed is lost (Raft §7: "retain log entries following it").
+ * A snapshot arrives after its receiver has acknowledged the entries that follow it. The receiver must keep those entries,
+ * because they may have been committed by a bare majority that includes it (Raft §7: "retain log entries following it").
  */
 export default scenario(
   "entries after a late snapshot are kept",

@@ -69,7 +69,7 @@ export default scenario(
     );
     cluster.callOffCrashes();
     await cluster.sleep(dice.int(2, 100));
-    // If the server saved the snapshot, it continues without the leader. If it didn't, the leader must notice that.
+    // If the server saved the snapshot, it must manage without the leader. Otherwise the leader stays, and must resend it.
     if (cluster.server(absent).disk.snapshot !== undefined) cluster.disconnect(leader);
     await cluster.restart(absent, keeper);
     await demands.agree("set b");
@@ -104,12 +104,12 @@ async function snapshotWhileSaving({ cluster, demands }: ScenarioContext): Promi
   await demands.agree("set c");
 }
 
-/** Replaces the longer log of one follower (`holder`) with a snapshot. */
+/** Gives one follower (`holder`) a log that is longer than the leader's, and then has it install a snapshot over that log. */
 async function overALongerLog(stage: ScenarioContext): Promise<Cast> {
   const { cluster } = stage;
   const cast = await withAnOldTail(stage, SNAPSHOT_EVERY / 2);
   await cluster.snapshot(cast.leader);
-  // Wait, so that entries still in flight don't reach the holder.
+  // Wait until the messages in flight have been dropped, so that `holder` gets the snapshot and not the entries.
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
   cluster.reconnect(cast.holder);
   await untilInstalled(cluster, cast.holder);

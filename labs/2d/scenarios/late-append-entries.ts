@@ -29,7 +29,7 @@ export default scenario(
     await burst(stage, SNAPSHOT_EVERY / 2);
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
     await cluster.deliverAgain(cluster.dice.shuffle(sent.seen), { everyMs: 20, forMs: 40 });
-    // A program may keep some entries from before its snapshot. Two more snapshots remove those too.
+    // Repeat the delivery after two more snapshots, because a program may keep some entries that its snapshot covers.
     await twoSnapshots(stage);
     await cluster.deliverAgain(cluster.dice.shuffle(sent.seen), { everyMs: 20, forMs: 40 });
     await demands.agree("set b");

@@ -25,8 +25,8 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
 
-    // One server lacks the last entry that the snapshot covers. The others have only the snapshot, and must not elect that
-    // server.
+    // One server lacks the last entry that the snapshot covers. The others have the snapshot and an empty log, and must not elect
+    // that server.
     await burst(stage, SNAPSHOT_EVERY - 2);
     const first = await demands.leader();
     const lacking = cluster.dice.pick(cluster.except(first));
@@ -39,7 +39,8 @@ export default scenario(
     const last = await demands.agree("set b");
     cluster.heal();
 
-    // All servers have only the next snapshot, which is from a later term, and restart from it.
+    // Fill the logs exactly up to the next snapshot, which is from a later term. All servers then restart with only that
+    // snapshot.
     await burst(stage, 2 * SNAPSHOT_EVERY - last - 1);
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
     for (const id of cluster.servers) cluster.crash(id);
@@ -67,8 +68,8 @@ export default scenario(
 
 /**
  * A new leader gets no replies from a lagging server, so it keeps resending the same entries. Meanwhile it takes a snapshot after
- * each command. At some point its log therefore starts exactly at the entries that it is resending, even if it retains up to one
- * snapshot interval of old entries.
+ * each command, so the start of its log advances one entry at a time. At some point the log starts exactly at the entries being
+ * resent, even in a program that retains up to one snapshot interval of old entries.
  */
 async function snapshotsPassALaggard({ cluster, demands }: ScenarioContext): Promise<void> {
   await demands.agree("set e");

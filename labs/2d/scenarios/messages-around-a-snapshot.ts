@@ -75,7 +75,7 @@ export default scenario(
   },
 );
 
-/** Redelivers the very first entry once all logs have been compacted, and so no longer start at index 0. */
+/** Redelivers the very first entry after every server has compacted it out of its log. */
 async function firstEntryAgain(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
   const first = cluster.capture({ part: "request" });
@@ -110,8 +110,8 @@ const anotherSnapshot: Trouble = async (stage, leader, absent) => {
 };
 
 /**
- * Like `anotherSnapshot`, but a new leader sends the newer snapshot. This is needed because some leaders first finish sending the
- * older one.
+ * Like `anotherSnapshot`, but a new leader sends the newer snapshot, because in some programs the same leader would finish
+ * sending the older one first.
  */
 const ofAnotherLeader: Trouble = async (stage, leader, absent) => {
   await anotherSnapshot(stage, leader, absent);
@@ -152,7 +152,9 @@ const restart: Trouble = async (stage, leader, absent) => {
   await demands.applied(cluster.server(leader).applied);
 };
 
-/** The sender is disconnected during the transfer. The next election needs the server that has only part of the snapshot. */
+/**
+ * The sender is disconnected during the transfer. The next election needs the vote of the receiver, which has only some pieces.
+ */
 const withoutSender: Trouble = async (stage, leader, absent) => {
   const { cluster, demands } = stage;
   await secondPiece(stage, leader, absent);
@@ -162,8 +164,8 @@ const withoutSender: Trouble = async (stage, leader, absent) => {
 };
 
 /**
- * The receiver's replies are lost briefly, and again while it takes its own snapshot. The leader then resends data that the
- * receiver already has. The receiver must continue from there, because the leader now needs it for a majority.
+ * The receiver's replies are lost, first during the transfer and later while it takes its own snapshot. The leader then resends
+ * data that the receiver already has. Replication must still make progress, because the leader needs the receiver for a majority.
  */
 const lostAnswers: Trouble = async ({ cluster, demands }, leader, absent) => {
   const third = cluster.except(leader, absent);
@@ -214,7 +216,9 @@ async function entriesBetweenPieces(stage: ScenarioContext): Promise<void> {
   await stage.cluster.deliverAgain(missed, { thenWaitMs: EVERY_MS });
 }
 
-/** The delayed entry that follows the snapshot arrives right after the last piece, while the receiver may still be saving. */
+/**
+ * The entry that follows the snapshot is delayed. It arrives right after the last piece, while the receiver may still be saving.
+ */
 async function entryAfterTheLastPiece(stage: ScenarioContext): Promise<void> {
   const { cluster } = stage;
   const { absent, missed, covered } = await snapshotAheadOfEntries(stage);
@@ -244,7 +248,7 @@ async function snapshotAheadOfEntries(
 
 /**
  * Disconnects a server, and commits `count` + 1 commands. Then fails all pending requests to that server. Otherwise a leader that
- * sends one request at a time would wait for seconds, and send its snapshot only after the fault is over.
+ * sends one request at a time would wait seconds for a timeout, and the test's next fault would miss the snapshot transfer.
  * @returns the index of the last command
  */
 async function misses(stage: ScenarioContext, absent: NodeId, count: number): Promise<number> {
@@ -257,7 +261,7 @@ async function misses(stage: ScenarioContext, absent: NodeId, count: number): Pr
   return last;
 }
 
-/** Picks a follower right after all servers have taken a snapshot, when the next snapshot is furthest away. */
+/** Waits until all servers have just taken a snapshot, so that the next one is as far off as possible. Then picks a follower. */
 async function afterASnapshot(stage: ScenarioContext): Promise<{ leader: NodeId; absent: NodeId }> {
   const { cluster, demands } = stage;
   await fill(stage, SNAPSHOT_EVERY * Math.ceil((await demands.agree("set a")) / SNAPSHOT_EVERY));

@@ -42,7 +42,7 @@ export default scenario(
     await demands.leader();
     cluster.reconnect(leader);
     await demands.agree("set c");
-    // A deposed leader may start an election immediately.
+    // Look up the leader again, because the deposed one may have started an election as soon as it returned.
     const now = await demands.leader();
     await Promise.all([again(), now === absent ? demands.keeps(absent, FOR_MS) : demands.agree("set d")]);
     // The old snapshot must not keep the followers from starting an election.

@@ -17,7 +17,7 @@ export default scenario(
   async ({ cluster, demands, clients }) => {
     const clerk = await clients.clerk();
     await clients.put(clerk, "x", "v1");
-    // The followers learn of the commit from the next heartbeat.
+    // Wait for the next heartbeat, which tells the followers about the commit.
     await cluster.sleep(SETTLE_MS);
     const leader = await demands.leader();
     cluster.partition([leader, clerk.id], cluster.except(leader));

@@ -20,7 +20,7 @@ const LEASE_MS = 1_000;
 /** Time from a client's request until the servers send their next messages. */
 const ASKING_MS = 5;
 
-/** Time for a client that can reach only the leader to find it. */
+/** How long a client may take to find the leader when no other server is reachable. */
 const FOUND_WITHIN_MS = 2_000;
 
 /** Time for a client to try each of three servers. */
@@ -37,7 +37,7 @@ interface Clerks {
 type Lag = (cluster: Cluster, leader: NodeId, laggard: NodeId, clerks: Clerks) => Promise<void>;
 
 /**
- * Holds a follower's replies to the leader, starting with a read. The leader is partitioned, and a new leader accepts a write.
+ * While a client reads, a follower's replies to the leader are held. The leader is partitioned, and a new leader accepts a write.
  * Then the old leader gets a new read, a duplicate of the earlier one, and the held replies. Those replies were sent before the
  * write, so they don't prove that it is still leader (Raft §8). This matters for services that serve reads without a log entry.
  * Finally, clients read from a follower that is missing a write.
@@ -60,7 +60,7 @@ export default scenario(
 );
 
 /**
- * @param followers the number of followers whose replies are held. With two, the earlier read is still pending when the next
+ * @param followers how many followers have their replies held. If both do, the first read is still pending when the second
  * arrives.
  */
 async function atAnOldLeader(
@@ -81,7 +81,7 @@ async function atAnOldLeader(
   await demands.leader();
   await clients.put(writer, "x", `b${followers}`);
 
-  // The old leader receives the old replies and nothing else. One read arrives before them, and one after.
+  // The old leader gets the held replies, but no news of the new term. One read arrives before those replies, and one after.
   cluster.heal();
   for (const other of others) for (const id of [old, ...readers.map(({ id }) => id)]) cluster.cut(id, other);
   const news = cluster.hold({ from: others, to: old, where: ({ sentAtUs }) => sentAtUs > cutAtUs });
@@ -156,7 +156,7 @@ async function atALaggard({ cluster, demands, clients }: ScenarioContext, clerks
   await clients.answered();
 }
 
-/** The first read waits at the leader, which hasn't confirmed its leadership with a majority yet. */
+/** The follower has asked the leader about the first read. The leader can't reply until a majority confirms its leadership. */
 const slowToConfirm: Lag = async (cluster, leader, laggard, { writer, early, late }) => {
   const other = cluster.except(leader, laggard);
   const ofTheWrite = cluster.hold({ from: other, to: leader });
@@ -177,7 +177,9 @@ const slowToConfirm: Lag = async (cluster, leader, laggard, { writer, early, lat
   cluster.release(ofTheReads);
 };
 
-/** The leader's reply to the follower for the first read is still in flight. */
+/**
+ * The follower has asked the leader about the first read, and the leader's reply is still in flight when the second read arrives.
+ */
 const slowToAnswer: Lag = async (cluster, leader, laggard, { writer, early, late }) => {
   const answers = cluster.hold({ from: leader, to: laggard, part: "reply" });
   await readAt(cluster, laggard, early, 2 * ASKING_MS);

@@ -4,7 +4,7 @@ import { workload } from "../../shared/workload";
 /** How long a minority is partitioned. */
 const AWAY_MS = 1_500;
 
-/** The longest allowed wait: the partition, and then one election and one agreement. */
+/** The longest allowed wait: the duration of the partition, plus the time limits for one election and one agreement. */
 const LIMIT_MS = AWAY_MS + LEADER_WITHIN_MS + AGREE_WITHIN_MS;
 
 /**
@@ -33,7 +33,7 @@ export default scenario(
         cluster.heal();
         await clients.answered(...clerks.filter(({ open }) => open !== undefined));
       }
-      // Check now, because the workload ends by disconnecting a leader, and the usual time limits apply to that step.
+      // Check now, because the workload ends by disconnecting a leader, and this test's limit doesn't apply to that step.
       clients.neverWaitedLongerThan(
         LIMIT_MS,
         `a minority was partitioned for ${AWAY_MS} ms, and then the network healed`,

@@ -8,8 +8,8 @@ const ROUNDS = 3;
 const SILENT_MS = 400;
 
 /**
- * How long the clients are disconnected. Servers must still recognize their retries as duplicates, and caches often expire after
- * a minute.
+ * How long the clients are disconnected. It is over a minute, to catch servers that forget a request after that time and no
+ * longer recognize its retry as a duplicate.
  */
 const AWAY_MS = 65_000;
 

@@ -13,22 +13,22 @@ import {
 import { holdVote } from "../../shared/held-vote";
 import { readAt } from "../../shared/reads";
 
-/** How long clients try to read from a leader. A client may try the other servers first. */
+/** How long clients get to read from a leader. This includes time to try the other servers first. */
 const READING_MS = 300;
 
 /** A request is assumed to carry an entry if it is this many characters longer than the shortest request so far. */
 const ENTRY_CHARS = 15;
 
 /**
- * The number of reads at the first leader. It is more than the next leader gets, to catch programs that number their reads and
- * confirm a new read with a number from an earlier term.
+ * The number of reads at the first leader. The next leader gets fewer, so its read counter stays lower. This catches programs
+ * that number their reads, and let a higher number from an earlier term confirm a new read.
  */
 const MANY_READS = 40;
 
 /**
  * A leader is partitioned along with two clients, which read as soon as a new leader has accepted a write. A leader may serve
- * reads locally for a while, but only as long as no other server can be leader, so it must stop before that write (Raft §8). The
- * new leader's vote request arrives just after the voter has heard from the old leader, or has restarted.
+ * reads locally only while no other server can be leader, so the old one must have stopped by then (Raft §8). The new leader's
+ * vote request arrives just after the voter has heard from the old leader, or just after the voter has restarted.
  */
 export default scenario(
   "a read right after a new leader is elected",
@@ -66,8 +66,8 @@ export default scenario(
 );
 
 /**
- * A new leader has an acknowledged write, but doesn't know yet that it is committed. Its heartbeats get through, but its entries
- * don't. Clients read from it (Raft §8: it must first commit an entry from its own term).
+ * A write has been acknowledged, but the new leader doesn't know yet that it is committed. That leader's heartbeats get through,
+ * but its entries don't. Clients then read from it (Raft §8: it must first commit an entry from its own term).
  */
 async function beforeItsFirstCommit(
   { cluster, demands, clients }: ScenarioContext,
