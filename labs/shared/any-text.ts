@@ -5,7 +5,7 @@ import type { Clerk, ScenarioContext } from "raftlab/kit";
 const KEYS = ["", " ", "x", "X", "é", "日本", "a\nb", '"', "0", "-1", "null", "constructor", "__proto__", "toString"];
 const VALUES = ["", " ", "0", "null", "undefined", '{"op":"put"}', "a\tb\nc", "ü", "🙂", "a=b", "x,y;z|:"];
 
-/** Every later message and save may carry this value, so the test writes it only once. */
+/** The test writes this long value only once, because every later message and save may carry it. */
 const LONG_VALUE = "x".repeat(2_000);
 
 /** Writes unusual strings, including the empty one, as keys and as values. Some keys are written more than once. */

@@ -23,8 +23,8 @@ export async function anotherLeaderCommits({ cluster, demands }: ScenarioContext
 
 /** Disconnects the leader. The next leader must accept a client's writes, and must have the earlier ones (Raft §8). */
 export async function anotherServes({ cluster, demands, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
-  // A new leader may back up over a long log one entry at a time (Raft §5.3). On a lossy network, it would be deposed before it
-  // finished.
+  // Stop losing messages. A new leader may back up over a long log one entry at a time (Raft §5.3), and on a lossy network it
+  // would be deposed before it finished.
   if (cluster.isLossy) cluster.become(reliable);
   await clients.append(clerk, "k9", "(v1)");
   const leader = await demands.leader();

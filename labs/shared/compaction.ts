@@ -39,8 +39,8 @@ export async function fill({ demands }: ScenarioContext, index: number): Promise
 }
 
 /**
- * Commits enough commands for two snapshots, and waits for them. With two, even a program that keeps some old entries for lagging
- * servers must compact its log.
+ * Commits enough commands for two snapshots, and waits until they are taken. After two, even a program that keeps some old
+ * entries for lagging servers must have compacted its log.
  */
 export async function twoSnapshots(stage: ScenarioContext): Promise<void> {
   let last = await burst(stage, SNAPSHOT_EVERY);
@@ -74,14 +74,14 @@ export function snapshotsTo({ cluster }: ScenarioContext, to: NodeId): Selector 
 }
 
 /**
- * Selects requests that carry a snapshot or any piece of one. Long requests count too, because a program may encode its pieces.
+ * Selects requests that carry a snapshot or a piece of one. Any long request counts, since an encoded piece can't be recognized.
  */
 export function pieces({ cluster }: ScenarioContext, from?: NodeId, to?: NodeId): Selector {
   const where: Selector["where"] = ({ text }) => text.length > PIECE_CHARS || carries(cluster, text, "includes");
   return { from, to, part: "request", where };
 }
 
-/** Whether a message contains a whole saved snapshot, or a string that a saved snapshot ends with or includes. */
+/** Whether a message contains a whole saved snapshot or a piece of one. With "endsWith", only the last piece counts. */
 function carries(cluster: Cluster, json: string, has: "endsWith" | "includes"): boolean {
   const saved = cluster.servers.flatMap((id) => cluster.server(id).disk.snapshot ?? []);
   return saved.some((snapshot) => json.includes(snapshot) || textsIn(json).some((piece) => snapshot[has](piece)));

@@ -18,7 +18,7 @@ const STANDS_WITHIN_MS = 3_000;
  * their vote requests are held, and the voter has just restarted. The duel itself checks nothing; the laws do.
  */
 export class Duel {
-  /** The first candidate wins, and the second must lose. */
+  /** The candidate that is meant to win. `second` must lose. */
   readonly first: NodeId;
   readonly second: NodeId;
   /** The held requests of each candidate. */
@@ -28,7 +28,7 @@ export class Duel {
   private readonly stoodAtUs = new Map<NodeId, number>();
   /** The candidates that have asked for votes, in the order in which they asked. */
   private readonly standing: NodeId[] = [];
-  /** The time after which the candidates' replies are no longer held. Some programs send their replies as requests. */
+  /** Some programs send their replies as requests. From this time on, such replies from the candidates are no longer held. */
   private answersFromUs = Infinity;
 
   private constructor(
@@ -48,8 +48,8 @@ export class Duel {
   }
 
   /**
-   * Returns the time at which a candidate raised its term, or Infinity if it hasn't. {@link oneStands} calls this after every
-   * event.
+   * Returns the time at which a candidate raised its term, or Infinity if it hasn't. The time is recorded on the first call after
+   * that, and is exact because {@link oneStands} calls this after every event.
    */
   private standsSinceUs(id: NodeId): number {
     const { cluster, stoodAtUs } = this;
@@ -62,10 +62,10 @@ export class Duel {
     return this.asked.some(({ from, sentAtUs }) => this.standing.includes(from) && sentAtUs < this.standsSinceUs(from));
   }
 
-  /** Waits until one more candidate has asked for votes, and pauses it. Returns whether there was one. */
+  /** Waits until one more candidate has asked for votes, and pauses it. Returns false if none asks in time. */
   private async oneStands(): Promise<boolean> {
     const { cluster, first, second, standing } = this;
-    // A program that saves in the background sends its requests a little after it raises its term.
+    // Also wait for a request, because a program that saves in the background sends it a little after raising its term.
     const hasAsked = (id: NodeId): boolean =>
       this.standsSinceUs(id) < Infinity && this.holds.get(id)!.caught.length > 0;
     const next = (): NodeId | undefined => [first, second].find((id) => hasAsked(id) && !standing.includes(id));
@@ -105,8 +105,8 @@ export class Duel {
 
   /**
    * Waits until the server is willing to vote. A program with pre-votes may reject all vote requests for one timeout after it
-   * starts or hears from a leader (Ongaro's thesis §4.2.3). Waiting is safe in that case, because such a server can't raise its
-   * term alone.
+   * starts or hears from a leader (Ongaro's thesis §4.2.3). The wait can't spoil the duel, because a server that uses pre-votes
+   * doesn't raise its term while it gets no replies.
    */
   private async untilReadyToVote(id: NodeId): Promise<void> {
     const { cluster } = this;
@@ -168,7 +168,7 @@ export class Duel {
     return cluster.reach("the first candidate wins the election", () => cluster.server(first).isLeader, SAVED_MS);
   }
 
-  /** Lets the second candidate ask a server that has voted for the first. The second candidate must not win. */
+  /** Lets the second candidate request the vote of a server that has already voted for the first. The second must not win. */
   async tryAgain(server: NodeId): Promise<void> {
     await this.untilReadyToVote(server);
     await this.ask(this.second, server);

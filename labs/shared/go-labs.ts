@@ -5,8 +5,8 @@ import type { ScenarioDefinition } from "raftlab/kit";
 export const GO_LABS_SERVERS = [3, 5, 7];
 
 /**
- * The shared settings for a lab part with a service. Random walks go beyond MIT's course, because they duplicate clients'
- * requests and MIT's network never does.
+ * The shared settings for a lab part with a service. Random walks count as going beyond MIT's course, because they duplicate
+ * clients' requests, which MIT's network never does.
  */
 export const GO_LABS_SERVICE = { servers: GO_LABS_SERVERS, walksGoBeyond: true };
 
@@ -23,7 +23,7 @@ export const BEYOND = {
 
 /**
  * Returns a variant of a test in which the network never duplicates a clerk's request. A new request then proves that the clerk
- * is done with the previous one, as MIT's handout says, so a server may remember only the latest.
+ * is done with the previous one, as MIT's handout says, so a server only has to remember each clerk's latest request.
  * @param grade the number of seeds to run for a grade
  */
 export function askedOnce(story: ScenarioDefinition, grade: number): ScenarioDefinition {

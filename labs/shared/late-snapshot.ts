@@ -10,19 +10,19 @@ const COMMIT_WITHIN_MS = 1_500;
 /** Time for a leader that batches commands to send them. */
 const SENT_WITHIN_MS = 12;
 
-/** A lag, in entries, at which a server needs a snapshot even if its leader keeps some entries from before that snapshot. */
+/** A server that is this many entries behind needs a snapshot, even if its leader keeps some entries that the snapshot covers. */
 const BEYOND_A_TAIL = 2 * SNAPSHOT_EVERY;
 
 /** Whether the receiver of a late snapshot has merely stored the covered entries, or also knows that they are committed. */
 export type Knowledge = "stored" | "committed";
 
 /**
- * Delivers a snapshot to a server that has already acknowledged later entries, and thereby committed them. Then disconnects the
- * sender. The next leader must have those entries.
+ * Delivers a snapshot to a server that has already acknowledged later entries, which completed their majority. Then disconnects
+ * the sender. The next leader must have those entries.
  * @param covered "committed" if the receiver has also just learned that the snapshot's entries are committed
  */
 export async function lateSnapshot(stage: ScenarioContext, covered: Knowledge): Promise<void> {
-  // If a program keeps some entries from before its snapshot, it sends only the second snapshot.
+  // Try with one snapshot and with two, because a program that keeps some covered entries sends a snapshot only after the second.
   for (const snapshots of [1, 2]) await sendLate(stage, covered, snapshots);
   await twoSnapshots(stage);
 }
@@ -36,8 +36,8 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   const leader = await demands.leader();
   const [late, other] = cluster.dice.shuffle(cluster.except(leader));
 
-  // Submit commands up to a snapshot's index, and two more. Hold all of them on their way to `late`, and the last two on their
-  // way to `other`.
+  // Submit commands up to the index of a snapshot, and two beyond it. Hold all of them on their way to `late`, and the last two
+  // on their way to `other`.
   const commands = Array.from({ length: within + 2 }, () => cluster.command("set t"));
   const toLate = { from: leader, to: late, part: "request" } as const;
   const entries = cluster.hold({ ...toLate, where: carriesOneOf(commands) });
@@ -48,7 +48,7 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
     if (i <= within) await cluster.sleep(i < within ? ARRIVAL_MS : SENT_WITHIN_MS); // keeps the messages in order
     await demands.tryAt(leader, command);
   }
-  // All entries are sent before the first is committed.
+  // Let the leader send all the entries before the replies are released and it commits the first one.
   await cluster.sleep(SENT_WITHIN_MS);
   const startedUs = cluster.nowUs;
   cluster.release(answers);
@@ -79,9 +79,8 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
 }
 
 /**
- * Delivers a snapshot to a server that has applied more entries than the snapshot covers, but whose own snapshot covers fewer.
- * The server needs nothing from it (Raft §7). The server is paused during the setup, and gets the entries before it gets the
- * snapshot.
+ * Delivers a snapshot to a server that has already applied past it, although the server's own snapshot is older. The server needs
+ * nothing from the new snapshot (Raft §7). It is paused during the setup, and gets the entries before it gets the snapshot.
  */
 export async function overtakenSnapshot(stage: ScenarioContext): Promise<void> {
   const isSent = (await overtake(stage, 0)) || (await overtake(stage, BEYOND_A_TAIL));
@@ -109,8 +108,8 @@ async function overtake(stage: ScenarioContext, extra: number): Promise<boolean>
   );
   await sleeper.refuseHeartbeats();
   await cluster.sleep(ANNOUNCED_WITHIN_MS);
-  // A leader may back up only one entry per rejection. To make it send a snapshot soon enough, let the snapshot cover its whole
-  // log.
+  // A leader may back up only one entry per rejection, which is too slow if the server missed many. In that case, compact the
+  // leader's whole log, so that it has to send the snapshot at once.
   await cluster.snapshot(leader, extra > 0 ? end : cluster.dice.int(last + 1, end - 1));
   const isSent = await sleeper.untilSnapshot();
   await cluster.sleep(ANNOUNCED_WITHIN_MS);
@@ -138,7 +137,8 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
   const leader = await demands.leader();
   const [late, other] = cluster.dice.shuffle(cluster.except(leader));
   const commands = Array.from({ length: extra + 4 }, () => cluster.command("set t"));
-  // The waits are short, because a leader may step down if it gets no replies.
+  // Submits commands, and waits for the leader to send them. It waits only briefly, or the leader might step down without
+  // replies.
   const start = async (some: readonly string[], to: NodeId): Promise<void> => {
     const sent = cluster.capture({ from: leader, to, where: carriesOneOf(some.slice(-1)) });
     for (const command of some) {
@@ -182,7 +182,7 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
 
 /**
  * Reconnects a server, which gets a snapshot. Its reply reaches the leader only after the leader has taken the next snapshot, and
- * confirms only the first one.
+ * must not be mistaken for a reply to the newer one.
  * @param waitMs how long to wait for the leader to send the next snapshot, which is then lost
  */
 export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent: NodeId, waitMs = 0): Promise<void> {

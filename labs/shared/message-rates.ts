@@ -17,9 +17,7 @@ export function countLinks({ cluster }: ScenarioContext): readonly Link[] {
   );
 }
 
-/**
- * Returns the maximum number of heartbeats in `seconds`. It allows one extra, because counting may start just before a heartbeat.
- */
+/** Returns how many heartbeats are allowed in `seconds`. This includes one extra, because counting may start just before one. */
 export function heartbeatsIn(seconds: number): number {
   return Math.ceil(QUIET_MESSAGES_A_SECOND * seconds) + 1;
 }

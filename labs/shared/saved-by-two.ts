@@ -18,13 +18,13 @@ export interface Cast {
 export interface Entries {
   /** The number of commands. They are submitted together. */
   commands: number;
-  /** The server that restarts from its disk. The other one is disconnected. */
+  /** Which of the two servers with the entries crashes and restarts. The other one is disconnected. */
   comesBack: "holder" | "leader";
 }
 
 /**
- * Submits commands. As soon as they are committed, one of the two servers crashes and the other is disconnected. The one that
- * restarts must have the commands (Raft §5.3, Figure 2).
+ * Submits commands. As soon as `leader` and `holder` have committed them, one of the two crashes and the other is disconnected.
+ * The one that restarts must have the commands (Raft §5.3, Figure 2).
  * @param meanwhile runs after the commands are submitted, and before they are committed
  */
 export async function savedByTwo(

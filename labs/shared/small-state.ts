@@ -10,7 +10,7 @@ export const MAX_RAFT_STATE = 1_000;
  */
 const SLACK = 8;
 
-/** After this long without an operation, every server has applied everything and has had time for a snapshot. */
+/** After this long without an operation, every server has applied all entries and has had time to take a snapshot. */
 const QUIET_MS = 2_500;
 
 /** Waits until the cluster is idle, and checks that every server's log is short. */

@@ -29,7 +29,8 @@ export default scenario(
       cluster.disconnect(absent);
       await twoSnapshots(stage);
       const stale = await holdFirstSnapshot(stage, absent);
-      // A server that keeps waiting for its first reply never asks for a second snapshot.
+      // The server may never catch up here, because some programs wait for the held reply instead of asking for a second
+      // snapshot.
       const { applied } = cluster.server(await demands.leader());
       const hasCaughtUp = (): boolean => cluster.server(absent).applied >= applied;
       if (await cluster.reach("another snapshot overtakes the held one", hasCaughtUp, SETTLE_MS)) await goOn(stage);

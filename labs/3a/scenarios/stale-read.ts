@@ -3,7 +3,7 @@ import { ELECTION_GRACE_MS, reliable, scenario, type Clerk, type ScenarioContext
 /** Time for a client to try every server. */
 const ASKED_WITHIN_MS = 1_500;
 
-/** How long the test checks that a client gets no reply. */
+/** How long the test waits to confirm that a client gets no reply. */
 const UNANSWERED_MS = 1_500;
 
 const DATA = {
@@ -16,8 +16,9 @@ const DATA = {
 } as const;
 
 /**
- * A leader is deposed without knowing it: first by a partition, and then by a partition and a pause. A client that can reach only
- * that side reads, and must not get the old value (Raft §8). A client that can reach all servers must find the new leader.
+ * A leader is deposed without knowing it. In one round it is partitioned, and in the other it is also paused. A client on its
+ * side of the partition reads, and must not get the old value (Raft §8). A client that can reach all servers must find the new
+ * leader.
  */
 export default scenario("a read from a leader that was deposed", DATA, (stage) =>
   readAtTheDeposed(stage, pastTheMinority),
@@ -36,7 +37,7 @@ async function readAtTheDeposed(stage: ScenarioContext, then?: typeof pastTheMin
     await clients.get(reader, "x");
     const deposed = await demands.leader();
 
-    // The deposed leader and one follower aren't a majority.
+    // The deposed leader may keep one follower, since two of five servers still aren't a majority.
     const mates = cluster.dice.sample(cluster.except(deposed), cluster.dice.int(0, 1));
     cluster.partition([deposed, ...mates, reader.id], [...cluster.except(deposed, ...mates), writer.id]);
     if (standsStill) cluster.pause(deposed);
@@ -81,7 +82,7 @@ async function pastTheMinority(
   await demands.leader();
   await clients.put(await clients.clerk(), "y", "v3");
   await clients.answered(reader, writer);
-  // Those two servers have entries that must never be applied, and the first thing they get from the new leader is a read.
+  // The two servers in the minority have entries that must never be applied. The first operation after they rejoin is a read.
   cluster.heal();
   await clients.get(writer, "x");
   await clients.put(writer, "x", "v4");

@@ -14,7 +14,7 @@ const MEANWHILE_PPM = 100_000;
 /** Time for impatient clients to retry, so that the deposed leader has their requests twice. */
 const IMPATIENCE_MS = 1_500;
 
-/** Time for a client that can reach only the leader to find it. */
+/** How long a client may take to find the leader when no other server is reachable. */
 const FOUND_WITHIN_MS = 2_000;
 
 const DATA = {
@@ -28,13 +28,13 @@ const DATA = {
 
 /**
  * A leader is deposed with pending operations that can no longer be committed. Other entries may be committed at their indices.
- * As soon as it learns of the new term, it must reject those operations, so that the clients can retry elsewhere.
+ * As soon as the leader learns of the new term, it must reject those operations, so that the clients can retry elsewhere.
  */
 export default scenario("a deposed leader rejects its waiting clients", DATA, (stage) =>
   depose(stage, { isTimed: true }),
 );
 
-/** The variant for courses that let a handler wait until another entry replaces its own. Only the usual time limits apply. */
+/** The variant for courses that let a handler keep waiting until its log entry is replaced. Only the usual time limits apply. */
 export const deposedWithWaiters = scenario("a leader is deposed while clients wait", { ...DATA, grade: 4 }, (stage) =>
   depose(stage, { isTimed: false }),
 );
@@ -70,7 +70,9 @@ async function depose(stage: ScenarioContext, { isTimed }: { isTimed: boolean })
   await clients.get(other, "x");
 }
 
-/** No other server can serve the client, and the same server is re-elected. It gets the same request again in a later term. */
+/**
+ * All servers are isolated while a request is pending. The same leader is then re-elected, and gets the retry in a later term.
+ */
 async function leadsAgain({ cluster, demands, clients }: ScenarioContext, writer: Clerk): Promise<void> {
   await clients.append(writer, "x", "(v3)");
   const leader = await demands.leader();
@@ -83,7 +85,9 @@ async function leadsAgain({ cluster, demands, clients }: ScenarioContext, writer
   await clients.answered(writer);
 }
 
-/** Like `leadsAgain`, but another leader has replaced the entry in the meantime. Only the client's retry can bring it back. */
+/**
+ * Like `leadsAgain`, but another leader has replaced the request's entry, so only the client's retry can put it back in the log.
+ */
 async function replacedAndLeadsAgain(
   { cluster, demands, clients }: ScenarioContext,
   writer: Clerk,

@@ -6,7 +6,7 @@ import { appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../../sha
 /** Time for a client to try each of five servers. */
 const ASKED_WITHIN_MS = 600;
 
-/** The gap between two writes. It gives a leader that waits for replies time to resend the entries before it discards them. */
+/** The gap between two writes. It gives a leader that waits for replies enough time to resend each entry before compacting it. */
 const APART_MS = 40;
 
 /**
@@ -35,7 +35,7 @@ export default scenario(
     await cluster.sleep(cluster.dice.int(0, 400));
     cluster.heal();
 
-    // Make sure that entries follow the snapshot immediately, no matter how short the leader's log is.
+    // Append as soon as the snapshot is installed, so that an entry follows it even if the leader's log was empty.
     await untilInstalled(cluster, laggard);
     await clients.append(writer, "z", "(v1)");
     await cluster.sleep(600);
@@ -68,8 +68,8 @@ async function readAtOnce(stage: ScenarioContext, reader: Clerk, writer: Clerk):
 }
 
 /**
- * A paused server resumes, and receives both enough entries to take its own snapshot and a newer snapshot from its leader. It
- * restarts from the newer one, and becomes leader.
+ * A paused server resumes, and gets two things at once: enough entries to take a snapshot itself, and a newer snapshot from its
+ * leader. It restarts from the newer snapshot, and becomes leader.
  */
 async function twoSnapshotsAtOnce(stage: ScenarioContext, clerk: Clerk): Promise<void> {
   const { cluster, demands } = stage;

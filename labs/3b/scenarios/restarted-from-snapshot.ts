@@ -6,7 +6,7 @@ import { APPENDS_AT_MOST, appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest 
 /** A value this large makes a snapshot span several pieces, in programs that split snapshots. */
 const LARGE_BYTES = 3_000;
 
-/** A link so slow that many operations complete while those pieces are sent. */
+/** A link so slow that many operations complete while a snapshot's pieces are being sent. */
 const SLOW = { ...reliable, minUs: 20_000, maxUs: 25_000 };
 
 /**

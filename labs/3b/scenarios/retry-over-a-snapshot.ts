@@ -53,8 +53,8 @@ export default scenario(
     await getAt(stage, laggard, second, ["x", "y"]);
 
     async function answeredNow(clerk: Clerk): Promise<void> {
-      // Any server may answer a retry from its saved results. To test the lagging server's results, let the client hear from that
-      // server first.
+      // Any server may answer a retry from its saved results. Only the lagging server's results are being tested, so at first
+      // only its replies reach the client.
       cluster.mend(laggard, clerk.id);
       cluster.reconnect(clerk.id);
       await cluster.reach("the lagging server answers the retry", () => clerk.open === undefined, SETTLE_MS);

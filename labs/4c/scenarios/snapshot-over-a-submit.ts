@@ -3,7 +3,10 @@ import { snapshotsServe, untilSnapshots } from "../../shared/replicated/stories"
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { beginPut, put, write } from "../../shared/versioned/traffic";
 
-/** A put waits at a deposed leader. That server never applies the put's index, because it installs a snapshot that covers it. */
+/**
+ * A put waits at a deposed leader. That server never applies the entry at the put's index, because it installs a snapshot
+ * instead.
+ */
 export default scenario(
   "a snapshot covers a waiting submit",
   {

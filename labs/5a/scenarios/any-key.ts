@@ -1,5 +1,5 @@
 /**
- * Tests that unusual keys and values survive a shard move and a snapshot. A shard holds several of them, at different versions.
+ * Tests that unusual keys and values survive a shard move and a snapshot. One shard holds several keys with different versions.
  */
 import { reliable, scenario } from "raftlab/kit";
 import { keyIn } from "../../shared/sharded/config";

@@ -5,8 +5,8 @@ import { METHODS } from "../../shared/sharded/moves";
 import { STEER_MS, toAllServers, untilSnapshots } from "../../shared/sharded/stories";
 
 /**
- * While the install request is held, both the old and the new owner must reject gets and puts. The old owner must keep doing so
- * after it restarts from a snapshot.
+ * While a shard's install request is held, both its old and its new owner must reject gets and puts. The old owner must keep
+ * doing so after it restarts from a snapshot.
  */
 export default scenario(
   "a shard in transit between two groups",

@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { lateSteps } from "../../shared/sharded/stories";
 
-/** Each freeze request is redelivered after its move, and again after the shard has moved away and back. */
+/** Each freeze request is redelivered once its move is complete, and again after the shard has moved away and back. */
 export default scenario(
   "a late freeze",
   {

@@ -3,8 +3,8 @@ import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 
 /**
- * A leader is partitioned from its group, but not from the clients. Its shard moves to another group and is written there. Then
- * clerks that still use the old leader read and write.
+ * A leader is partitioned from its group, but not from the clients. A shard moves from that group to another, where it gets a
+ * write. Then clerks that still use the old leader read and write.
  */
 export default scenario(
   "a leader that only the clerks can reach",

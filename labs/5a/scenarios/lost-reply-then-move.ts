@@ -25,7 +25,8 @@ export default scenario(
     await store.change(store.moving({ [atSecond]: "G2" }));
     const clerk = await stage.clients.clerk();
     for (const hearsWrongGroup of [true, true, false]) {
-      // Let the clerk find both leaders first. A rejection from a follower would be another reason for it to return ErrMaybe.
+      // Let the clerk find both leaders first. Otherwise a follower's rejection, rather than the lost reply, could cause
+      // ErrMaybe.
       for (const each of [atFirst, atSecond]) await store.read(keyIn(each), clerk);
       const version = versionIn(await store.read(key, clerk));
       const isDone = (reply: Message): boolean => bodyOf(reply).status === "OK";

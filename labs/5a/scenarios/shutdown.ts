@@ -27,8 +27,8 @@ export default scenario(
     await outage(store, "G3");
     await store.restart(...store.names);
     await store.readAll(unaware);
-    // This kit's handout forbids snapshots when the state size is unlimited. Other courses, whose programs have their own message
-    // formats, don't.
+    // This kit's handout forbids snapshots when the state size is unlimited. Programs with their own message formats come from
+    // other courses, which have no such rule.
     if (!stage.cluster.hasOwnMessages) stage.demands.noSnapshot();
   },
 );

@@ -2,12 +2,12 @@ import { reliable, scenario } from "raftlab/kit";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { hangingChange, SOME_SHARDS } from "../../shared/sharded/stories";
 
-/** Longer than the request timeout, so that a controller with a limited number of retries gives up. */
+/** Longer than the request timeout, to expose a controller that gives up after a limited number of retries. */
 const DOWN_MS = 8_000;
 
 /**
- * A join has to wait for the old owner, and a leave has to wait for the new one. The controller must keep retrying, and return
- * only when the change is done. Corresponds to MIT's TestJoinLeave5B.
+ * A join needs the shards' old owner, and a leave needs their new owner. Each time, that group is down. The controller must keep
+ * retrying, and return only when the change is done. Corresponds to MIT's TestJoinLeave5B.
  */
 export default scenario(
   "a change waits for a group that is down",

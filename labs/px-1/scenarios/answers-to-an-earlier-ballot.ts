@@ -7,9 +7,10 @@ const ANSWERED_MS = 10;
 const PRE_EMPTED_WITHIN_MS = 250;
 
 /**
- * Two of five servers accept a command, and the reply is still in flight when the leader is replaced. That leader wins again with
- * a higher ballot, and proposes the command to one other server. Then the old reply arrives. It counts only for the old ballot,
- * because a command with a ballot between the two may still win the slot (Paxos Made Simple §2.2).
+ * A leader and one acceptor, out of five servers, accept a command. The acceptor's reply is still in flight when the leader is
+ * replaced. That leader wins again with a higher ballot, and proposes the command to one other server. Then the old reply
+ * arrives. It counts only for the old ballot, because a command from an intervening ballot may still win the slot (Paxos Made
+ * Simple §2.2).
  */
 export default scenario(
   "replies to proposals from an earlier ballot",
@@ -30,7 +31,7 @@ export default scenario(
     await cluster.sleep(cluster.dice.int(5, 150));
     answers.close();
 
-    // Another leader has a command for the same slot, which no other server has seen yet.
+    // A second leader is elected and disconnected. It gets a different command for the same slot, which no other server sees.
     cluster.disconnect(leader, mate);
     const rival = await demands.leader();
     cluster.disconnect(rival);

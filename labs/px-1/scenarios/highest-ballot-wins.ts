@@ -5,8 +5,8 @@ const DECIDED_WITHIN_MS = 2_000;
 
 /**
  * For the same slot, two servers have a command from an old leader, and one has a decided command from a later leader. The next
- * leader learns of both, and must choose the one with the highest ballot. It must not prefer its own, the more frequent one, or
- * the last to arrive (Paxos Made Simple §2.2, P2c).
+ * leader learns of both, and must choose the command with the highest ballot. It must not prefer the command that it accepted
+ * itself, the more frequent one, or the last to arrive (Paxos Made Simple §2.2, P2c).
  */
 export default scenario(
   "the command with the highest ballot wins",

@@ -1,7 +1,9 @@
 /** Steps for the tests of the state machine layer. */
 import { reliable, SETTLE_MS, type Clerk, type NodeId, type ScenarioContext } from "raftlab/kit";
 
-/** A new leader applies old entries only after it commits one of its own, so the final step tries up to this many increments. */
+/**
+ * How many increments `allServersCount` tries. A new leader applies old entries only after it commits an entry from its own term.
+ */
 const ATTEMPTS = 3;
 
 /** Runs `times` increments in a row. Returns the last count, or 0 if shrinking removed that increment from the run. */

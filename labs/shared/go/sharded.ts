@@ -1,7 +1,7 @@
 /** The sharded store's identifiers in MIT's 2025 and 2026 Go labs, and the client that drives a student's controller. */
 import { clerkClass, STORE_CLASS, STORE_MESSAGES, type GoTable } from "./store";
 
-/** In Go, a group's number is its position in the run. So the store's group is 0 and G1 is 1, as in MIT's course. */
+/** The Go client that drives a controller. It numbers the groups in order (the store is 0, G1 is 1), as MIT's course does. */
 const CONTROLLER = `
 import (
 	"fmt"

@@ -13,7 +13,7 @@ const FILLER = { key: "filler", puts: 24, sizeBytes: 100 };
 /** The final step of a test without snapshots: the leader is disconnected, and the next one must have all keys. */
 export async function anotherServes(stage: ScenarioContext, clerk: Clerk, keys: readonly string[]): Promise<void> {
   const { cluster, demands } = stage;
-  // A new leader may back up over a long log one entry at a time. On a lossy network, it would be deposed before it finished.
+  // Stop losing messages, or a new leader that backs up over a long log one entry at a time would be deposed before it finished.
   if (cluster.isLossy) cluster.become(reliable);
   await write(stage, clerk, keys[0]);
   const leader = await demands.leader();

@@ -174,7 +174,7 @@ export class Deployment {
     await this.ask(this.controller, "changeConfigTo", config);
   }
 
-  /** Starts a controller, and lets it finish any incomplete change. It makes all changes from now on. */
+  /** Starts a new controller, and lets it finish any incomplete change. All later changes go through this controller. */
   async newController(): Promise<Clerk> {
     this.controller = await this.stage.clients.other("controller");
     await this.ask(this.controller, "initController");
@@ -267,15 +267,14 @@ export class Deployment {
   }
 
   /**
-   * Counts each distinct request from a controller to a group as a step. This is for programs whose messages the tester can't
-   * parse.
+   * Counts each distinct request from a controller to a group as progress, for programs whose messages the tester can't parse.
    */
   private noteOwn({ from, to, method, text }: Message): void {
     if (!this.changers.has(from) || to === this.storeServer || this.steps.size >= OWN_STEPS_MAX) return;
     this.steps.add(`${method} ${text}`);
   }
 
-  /** Records a request that got a reply. The laws have already checked both. */
+  /** Records a request and its reply. Their fields can be trusted, because the laws have already checked both messages. */
   private note(request: Message, reply: Message): void {
     if (this.stage.cluster.hasOwnMessages) return this.noteOwn(request);
     if (bodyOf(reply).status !== "OK") return;

@@ -1,4 +1,4 @@
-/** The laws of controllers. They check a controller's messages, and when its operations return. */
+/** The laws of controllers. They check which messages a controller sends and when its operations return. */
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { fieldsOf, lawOnMessages, show, type History, type Line, type Operation } from "../versioned/history";
 import { ALL_SHARDS, textOf, type Config } from "./config";
@@ -217,15 +217,15 @@ class Returns {
     return { what, ...evidence };
   }
 
-  /** Returns the highest configuration number in any step that was sent before the operation started. */
+  /** Returns the highest configuration number in any freeze, install or delete that was sent before the operation started. */
   private begunBefore({ began }: Operation): number {
     const steps = ALL_SHARDS.flatMap((shard) => this.moves.stepsOf(shard));
     return steps.reduce((highest, { num, call }) => (call.sent.n < began.n ? Math.max(highest, num) : highest), 0);
   }
 
   /**
-   * Whether a rival proposal may have claimed the configuration number: its controller is still running, or crashed and hasn't
-   * been replaced.
+   * Whether a rival proposal may have claimed the same configuration number. That is possible if the rival's controller is still
+   * running, or has crashed and hasn't been replaced.
    */
   private hasRival(operation: Operation): boolean {
     if (operation.op !== "changeConfigTo") return false;
@@ -248,7 +248,8 @@ class Returns {
   }
 
   /**
-   * Whether the old owner has deleted the shard. A delete may take effect despite ErrWrongLeader, which a later ErrStale reveals.
+   * Whether the old owner has deleted the shard. ErrStale counts too, because it can mean that an earlier delete took effect even
+   * though its reply was ErrWrongLeader.
    */
   private isDeleted(shard: number, num: number): boolean {
     return this.moves

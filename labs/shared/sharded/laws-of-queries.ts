@@ -25,7 +25,7 @@ function lineOf({ run }: History, operation: Operation): Line {
 }
 
 /**
- * Returns evidence with the `kept` operations and the controllers' latest activity. That includes writes from operations that
+ * Returns evidence with the `kept` operations and the controllers' latest activity, including recent writes by operations that
  * started long ago.
  */
 function evidenceOf(history: History, ...kept: Operation[]): Pick<LawFinding, "evidence" | "evidenceAt"> {
@@ -80,9 +80,7 @@ class Duties {
     return this.isSuperseded(operation, others) ? 0 : numberOf(operation);
   }
 
-  /**
-   * Whether another controller may still be running, or may have left an unfinished change that no initController has seen since.
-   */
+  /** Whether `other` may still be running, or may have left an unfinished change that no later `initController` has picked up. */
   private mayInterfere(other: Operation, operation: Operation, all: readonly Operation[]): boolean {
     if ((other.ended?.n ?? Infinity) < operation.began.n) return false;
     const arrivals = other.calls.flatMap(({ answers, delivered }) => [...answers, ...delivered]);
@@ -92,14 +90,16 @@ class Duties {
     return operation.op === "initController" ? lastSeen > operation.began.n : !all.some(isRecovery);
   }
 
-  /** Whether a newer controller has started, in which case the older one may give up permanently. */
+  /** Whether a newer controller has started, which allows this operation's controller to give up for good. */
   private isSuperseded({ client }: Operation, others: readonly Operation[]): boolean {
     const starts = others.filter(({ op }) => op === "initController");
     const ownStart = starts.filter((each) => each.client === client).at(-1)?.began.n ?? this.boots.get(client)!;
     return starts.some((each) => each.client !== client && (each.ended?.n ?? Infinity) > ownStart);
   }
 
-  /** Returns the highest proposed configuration number in any step that was sent before the operation started. */
+  /**
+   * Returns the highest number of any configuration whose proposer had sent a freeze, install or delete before this operation.
+   */
   private begunBefore({ began }: Operation): number {
     const moves = movesIn(this.history);
     const steps = ALL_SHARDS.flatMap((shard) => moves.stepsOf(shard)).filter(({ call }) => call.sent.n < began.n);
@@ -109,7 +109,9 @@ class Duties {
   }
 }
 
-/** Checks that queries reflect a controller's change once its call has returned, unless it had a rival. */
+/**
+ * Checks that once a controller's call has returned, queries reflect its change, unless a rival controller may have interfered.
+ */
 export function queriesShowChanges(history: History): Watcher {
   const duties = new Duties(history);
   const owed: { operation: Operation; num: number }[] = [];

@@ -85,7 +85,7 @@ export class Moves {
     return accepted.sort((a, b) => a.call.answers[0].n - b.call.answers[0].n);
   }
 
-  /** Returns the published configuration with number `num`, or the latest one. A law has already validated them. */
+  /** Returns the published configuration with number `num`, or the latest one. The cast is safe, because a law has checked it. */
   published(num?: number): Config | undefined {
     const all = this.publications.map(({ config }) => config as Config | undefined);
     return num === undefined ? all.at(-1) : all.find((config) => config?.num === num);

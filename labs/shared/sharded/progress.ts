@@ -5,7 +5,7 @@ import { stuckLines } from "../versioned/progress";
 import { shardOf } from "./config";
 import { movesIn, whereabouts } from "./moves";
 
-/** The number of recent requests that show where a client is stuck. */
+/** How many of a client's latest requests are examined to tell where it is stuck. */
 const LAST_CALLS = 6;
 
 function about(history: History, operation: Operation): LawFinding {

@@ -1,4 +1,4 @@
-/** Sequences that several tests of the sharded store share, on different networks and with different numbers of clerks. */
+/** Shared steps for the tests of the sharded store, which run them on different networks and with different numbers of clerks. */
 import type { Clerk, Message, ScenarioContext } from "raftlab/kit";
 import { ALL_SHARDS, FIRST_GROUP, keyIn, type Config } from "./config";
 import { bodyOf, Deployment } from "./deployment";
@@ -22,9 +22,7 @@ function untilArrived({ stage }: Deployment): Promise<void> {
   return stage.cluster.waitUpTo(IN_FLIGHT_MS, () => false);
 }
 
-/**
- * Shuts a group down. The other groups' keys must stay readable, and a read of one of its own keys must wait until it restarts.
- */
+/** Shuts a group down. The other groups' keys must stay readable, and a read of this group's key must wait until it restarts. */
 export async function outage(store: Deployment, group: string): Promise<void> {
   const { cluster, clients } = store.stage;
   cluster.step(`${group} is shut down`);
@@ -117,7 +115,7 @@ export async function lateSteps(
   await store.readAll();
 }
 
-/** Restarts the group that owns `key` from fresh snapshots, so the configuration numbers can come only from those snapshots. */
+/** Restarts the group that owns `key` from fresh snapshots, so that it can't recover its configuration numbers from its log. */
 export async function restartFromSnapshots(store: Deployment, key: string): Promise<void> {
   await untilSnapshots(store, key);
   await store.restart(store.ownerOf(key));
@@ -213,7 +211,7 @@ export async function crashAfterMessage(
   return !cluster.isUp(client.id);
 }
 
-/** The maximum number of a change's messages that a test steps through. A change that moves two shards needs about 16. */
+/** The limit for tests that inject a fault at each message of a change in turn. Moving two shards takes about 16 messages. */
 export const MESSAGES_MAX = 40;
 
 /**
@@ -279,7 +277,9 @@ export async function changeOnceMore(store: Deployment, shards: readonly number[
   await store.change(store.shuffling(shards));
 }
 
-/** MIT's network never loses many replies in a row, so a program written for the Go labs may limit its retries. */
+/**
+ * The most consecutive replies lost, for a program from MIT's labs. It may limit its retries, as MIT's network never loses many.
+ */
 const LOST_IN_A_ROW = 3;
 
 /** Checks that the controllers return, even though the replies to their successful writes to the store are lost. */
@@ -295,7 +295,7 @@ export async function losingWrites(store: Deployment, controllers: readonly Cler
     if (isSpared) cluster.release(hold);
     else hold.drop();
     if (isStuck) break;
-    // Otherwise the next hold would catch the same reply.
+    // Wait for the released reply to arrive, or the next hold would catch it again.
     if (isSpared) await cluster.sleep(IN_FLIGHT_MS);
   }
   await store.answered(...controllers);

@@ -12,7 +12,7 @@ export interface Traffic {
   thinkMs: number;
 }
 
-/** The maximum number of rounds per clerk, so that a slow program doesn't get more work. */
+/** The maximum number of rounds per clerk. Without a limit, a slow program would run longer and so get more operations. */
 const ROUNDS_MAX = 40;
 
 /**

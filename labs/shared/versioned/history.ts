@@ -37,14 +37,14 @@ export interface Call {
   answers: Answer[];
   /** Whether a reply has reached the client. */
   isReturned: boolean;
-  /** The last thing that happened to a reply that hasn't reached the client: it was lost, or it is held. */
+  /** The latest reason why a reply hasn't reached the client. */
   replyFate?: "lost" | "held";
 }
 
 export interface Answer extends Moment {
   server: NodeId;
   reply: Fields;
-  /** The earliest time at which the request could have been delivered. */
+  /** The earliest delivery of the request that this reply could be answering. */
   delivered: Moment;
   /** Whether this reply is known to answer a network duplicate rather than the client's original request. */
   isToCopy: boolean;
@@ -169,7 +169,7 @@ export class History {
       [...new Map(some.map((line) => [line.n, line])).values()].sort((a, b) => a.n - b.n);
     const sure = inOrder(kept).slice(-LINES_MAX);
     const others = inOrder(lines.filter(({ n }) => !sure.some((each) => each.n === n)));
-    // Don't merge lines across a kept line, because they mean different things before and after it.
+    // Don't merge identical lines from before and after a kept line, because they mean different things on either side of it.
     const groups = grouped(others, ({ n, text }) => `${sure.findIndex((each) => each.n > n)} ${text}`);
     const folded = groups.map((same) => repeated(same.at(-1)!, same.length));
     const shown = inOrder([...sure, ...folded.slice(Math.max(0, folded.length + sure.length - LINES_MAX))]);
@@ -177,8 +177,8 @@ export class History {
     return { evidence, evidenceAt: shown.map(({ n }) => n) };
   }
 
-  // Several laws report the same event. Each method below records it only once, and returns the operation or request that it
-  // belongs to.
+  // Several laws pass in the same event. Each method below records an event only once, and returns the operation or request that
+  // the event belongs to.
 
   invoke(event: EventOf<"invoke">): Operation {
     const { n, atUs, server: client, operation: number, op } = event;
@@ -227,7 +227,8 @@ export class History {
   answer({ n, atUs, server, call: number, reply }: EventOf<"answer">): Call | undefined {
     const call = this.calls.get(number);
     if (call === undefined || call.answers.at(-1)?.n === n) return call;
-    // Duplicates may be answered in any order, so keep the earliest delivery until all of them have a reply.
+    // A reply may answer any of the copies. So assume the earliest delivery, and keep it in the list until all copies have a
+    // reply.
     const isToCopy = call.delivered.every(({ isCopy }) => isCopy);
     call.answers.push({ n, atUs, server, reply: fieldsOf(JSON.parse(reply)), delivered: call.delivered[0], isToCopy });
     call.delivered.pop();
