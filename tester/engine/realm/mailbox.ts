@@ -21,7 +21,7 @@ export interface Boot {
   /** A clerk's number among the clerks. */
   client?: number | undefined;
   groups?: readonly Group[] | undefined;
-  /** The entry of the service's `otherServers` or `otherClients` that this node runs. */
+  /** Which of the service's `otherServers` or `otherClients` this node runs. */
   runs?: string | undefined;
   /** The source for `Math.random` and `crypto`. It depends only on the seed, the node and the incarnation. */
   dice: Dice;
@@ -51,7 +51,7 @@ export type EventIn =
   | [kind: "noreply", call: number]
   | [kind: "fire", timer: number]
   | MethodCall
-  /** Sent before each event while the service is slow. It isn't a separate turn. The service resumes reading after `leftUs`. */
+  /** Tells the realm that its slow service won't read for another `leftUs`. It precedes each event, and isn't a separate turn. */
   | [kind: "slow", leftUs: number]
   /** The two forms of a clerk's operation (trace/operations.ts). */
   | [kind: "operation", id: number, op: string, key: string, value: string | undefined]
@@ -89,7 +89,7 @@ export interface Mailbox {
    * (base/platform/end-of-event.ts).
    */
   deliver(nowUs: number, event: EventIn): void;
-  /** Returns the effects since the last call, in order. It calls `getState`, and adds a `state` effect if that changed. */
+  /** Returns the effects since the last call, in order. It also calls `getState`, and adds a `state` effect on a change. */
   collect(): Effect[];
   /**
    * Returns the replica's fields that changed since the last call, as JSON, or "" if none did. Only data fields that the protocol
@@ -100,7 +100,7 @@ export interface Mailbox {
   printedAt?(): string[];
   /** Returns the stack of a timer or RPC from the submission's last busy second, innermost first. Empty if it was never busy. */
   busyFrames?(): string[];
-  /** Returns each branch that has run, and when it first ran in µs: `,7,1500,9,2100`. Runs none of the submission's code. */
+  /** Returns each branch that has run, followed by the µs of its first run: `,7,1500,9,2100`. It runs no submission code. */
   branches?(): string;
   /** In an inspected realm, returns the branches that have run since the last call, in order and without repeats: `,7,9,8`. */
   ran?(): string;
@@ -112,7 +112,7 @@ export interface Mailbox {
   readonly limitsPrints?: true;
   /** Called when the run is over, so that another realm can reuse this one's resources. */
   release?(): void;
-  /** Returns the number of bytes that saved data counts for in size limits. The default is its size in UTF-8. */
+  /** Returns the size in bytes of saved data, as size limits count it. The default is its size in UTF-8. */
   readonly sizeOf?: ((saved: string) => number) | undefined;
 }
 

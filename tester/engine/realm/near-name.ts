@@ -2,7 +2,7 @@
 import { charCodeAt } from "./inside/builtins";
 
 const EDITS_MAX = 2;
-/** The minimum name length per allowed edit, so that `get` isn't suggested for `put`. */
+/** A suggestion may differ by one edit for every this many letters of the name, so `get` isn't suggested for `put`. */
 const LETTERS_AN_EDIT = 3;
 /** The bit that makes an ASCII letter lowercase. */
 const SMALL = 32;
@@ -18,7 +18,7 @@ function differsBy(edits: number, a: string, b: string, i = 0, j = 0): boolean {
   return differsBy(left, a, b, i + 1, j) || differsBy(left, a, b, i, j + 1) || differsBy(left, a, b, i + 1, j + 1);
 }
 
-/** Returns a suffix such as `". Did you mean requestVote?"` for the closest name within two edits (the first in a tie), or "". */
+/** Returns `". Did you mean requestVote?"` with the closest name, or "" if none is within two edits. The first wins a tie. */
 export function didYouMean(name: string, names: readonly string[]): string {
   for (let edits = 0; edits <= EDITS_MAX && edits * LETTERS_AN_EDIT <= name.length; edits++) {
     for (let i = 0; i < names.length; i++) {

@@ -10,14 +10,14 @@ export interface Branch {
   kind: "function" | "block" | "operand" | "no else" | "rest";
   name?: string | undefined;
   file: string;
-  /** The line on which the branch starts, and the line on which the statement or expression that selects it starts. */
+  /** `line` is where the branch starts. `decidedAt` is the first line of the statement or expression that selects it. */
   line: number;
   decidedAt: number;
   /** The lines of the branch's own statements, excluding nested branches. */
   lines: number[];
   /** The branch's other lines: continuation lines of its statements, and the line of the `await` that it follows. */
   moreLines?: number[] | undefined;
-  /** The condition that selects this branch, and its outcome. Branches of the same condition share an `id`. */
+  /** The condition that selects this branch, and the value that it must have. Branches of the same condition share an `id`. */
   test?: { id: number; isTrue: boolean } | undefined;
   /** The number of the enclosing branch. */
   within?: number | undefined;

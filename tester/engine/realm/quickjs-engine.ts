@@ -1,8 +1,8 @@
 /**
- * The QuickJS engine: one WebAssembly instance that holds many runtimes. Its package comes with the instructor's repository.
+ * The QuickJS engine: one WebAssembly instance that holds many runtimes. Its npm package comes with the instructor's repository.
  *
- * The package's public API creates an instance per runtime, which isn't possible in the middle of an event. So this file calls
- * the instance's private functions directly. No other file may do that.
+ * The package's public API creates an instance per runtime, but we can't create an instance in the middle of an event. So this
+ * file calls the instance's private functions directly. No other file may do that.
  */
 // @ts-expect-error -- the package is an ES module, which esbuild turns into CommonJS with this file
 import { JSValueHandle, QuickJS, type QuickJSOptions } from "quickjs-wasi";
@@ -14,8 +14,8 @@ const MEMORY_MAX = 256 * 1_048_576;
 const STACK_MAX = 192 * 1_024;
 
 /**
- * The number of bytes reserved for the allocator at startup. Pages cost nothing until they are used, whereas pages that are added
- * later leak on each {@link QuickJSEngine.restore}.
+ * The number of bytes reserved for the allocator at startup. Reserved pages cost nothing until they are used. If the memory had
+ * to grow later, the added pages would leak on each {@link QuickJSEngine.restore}.
  */
 const RESERVED = 128 * 1_048_576;
 

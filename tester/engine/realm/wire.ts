@@ -28,7 +28,7 @@ export const TIMER_MAX_MS = 2_147_483_647;
 
 const METHOD_MAX = 200;
 const METHOD = /^[^\s.\p{C}]+$/u;
-/** The server class that api.ts declares. Its name is valid even without a service, so that the error can say it is absent. */
+/** The server class that api.ts declares. RPCs may name it even without a service, so the error can say that it is missing. */
 export const USUAL_SERVER = "KVServer";
 
 export type Field = string | number | boolean | undefined;

@@ -11,8 +11,8 @@ const CONTEXT = "raftlab 2: the streams of a run";
 const WORD = 0x1_0000_0000;
 
 /**
- * All random streams by name, each with the numbers that distinguish streams of that name. A random value depends only on its own
- * stream, so removing one fault doesn't change the values of any other stream.
+ * The names of all random streams. Each name's tuple lists the numbers that select one stream with that name. A random value
+ * depends only on its own stream, so removing one fault doesn't change the values of any other stream.
  */
 export interface Streams {
   /** The boot times of the servers. */
@@ -23,11 +23,11 @@ export interface Streams {
   late: [number, number, number];
   /** When a caller learns that the server crashed while handling its request: sender, receiver, and number on that link. */
   news: [number, number, number];
-  /** The scenario's faults and their times. An edit that reseeds them adds the number of the fault, and its own seed. */
+  /** The scenario's faults and their times. After a `redraw` edit, the stream's numbers are that edit's `fault` and `draw`. */
   scenario: [] | [number, number];
   /** When the service above Raft takes a snapshot: node, incarnation, index. */
   snapshot: [number, number, number];
-  /** A change point of a priority-based schedule, identified by its number. */
+  /** The message at which a priority-based schedule demotes a link. There is one stream per demotion. */
   change: [number];
   /** The speed of a link in a priority-based schedule: sender, receiver. */
   pace: [number, number];
@@ -118,14 +118,14 @@ export interface Dice {
   key: string;
   /**
    * The first words of the key's stream, as two UTF-16 units each, low half first. The realm computes later words itself. The
-   * host precomputes these, because V8 hasn't optimized a new realm's code yet.
+   * host precomputes the first ones because a new realm's code is slow until V8 has optimized it.
    */
   words: string;
 }
 
 /**
- * All random streams of one seed. The seed enters only through BLAKE3, and each name has its own key. Even a submission
- * that learned a whole key would have to invert BLAKE3, or try all seeds, to learn the seed or another stream.
+ * All random streams of one seed. Each stream name has its own key, which BLAKE3 derives from the seed. Even a submission that
+ * learned a whole key would have to invert BLAKE3, or try all seeds, to learn the seed or another stream.
  */
 export class Randomness {
   private readonly root: Uint8Array;

@@ -74,7 +74,7 @@ export function install(holder: object, key: string | symbol, value: unknown): v
   defineProperty(holder, key, { value, writable: true, enumerable: false, configurable: true });
 }
 
-/** An array-like object without a prototype. No setter can intercept its assignments, so it doesn't need the slow {@link put}. */
+/** An array-like object without a prototype. It inherits no setters, so plain assignment can replace the slow {@link put}. */
 export interface Bare<T> {
   [at: number]: T | undefined;
 }
@@ -103,8 +103,8 @@ export function hide(holder: object, key: string, value: unknown): void {
 /**
  * Awaits a value, which may or may not be a promise, and calls `fulfilled` or `rejected` with the outcome.
  *
- * `await` looks up a promise's `constructor` or a thenable's `then`, but here only on the submission's own objects. Calling
- * `then` would also look up `Symbol.species`.
+ * We use `await` because it reads only `constructor` or `then` of the value, which belongs to the submission anyway. Calling
+ * `then` directly would also read `Symbol.species`, which the submission may have patched.
  */
 export async function follow(
   value: unknown,

@@ -8,7 +8,7 @@ let nowUs = 0;
 let bootUs = 0;
 let readings = 0;
 
-/** The number of clock reads after which an event counts as stuck. It is below the step limit because reads are slower. */
+/** How many clock reads make an event count as stuck. This is below the step limit, because a read is slower than a step. */
 const READINGS_MAX = 500_000;
 
 /** Sets the clock for a new event. Virtual time doesn't advance during an event. */

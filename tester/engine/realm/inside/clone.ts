@@ -92,7 +92,7 @@ function cloneArray(from: unknown[], copies: Copies): unknown[] {
   return to;
 }
 
-/** Collects the keys and values before cloning them, because cloning may run the submission's getters. */
+/** Clones a Map. It lists the entries first, because cloning one may run a getter of the submission that changes the Map. */
 function cloneMap(from: object, copies: Copies): Map<unknown, unknown> {
   const to = remember(copies, from, new MapBuiltin<unknown, unknown>());
   const found: unknown[] = [];

@@ -8,10 +8,10 @@ import { framesOf } from "./thrown";
 type Inspect = typeof import("object-inspect");
 let inspect: Inspect | undefined;
 
-/** The bundler replaces this call with the package. */
+/** The bundler replaces the call to `require` with the package's code. */
 declare const require: (name: "object-inspect") => Inspect;
 
-/** Loads the package on first use. It accounts for half of this script's load time, and most realms never print. */
+/** Loads object-inspect on first use. Loading it eagerly would double this script's load time, and most realms never print. */
 function loadInspect(): Inspect {
   return (inspect ??= require("object-inspect"));
 }
@@ -41,7 +41,7 @@ function log(level: Level, text: string): void {
   if (places !== undefined) places += firstFrame() + "\n";
 }
 
-/** The source position of each print since the last {@link takePlaces}. Stacks are slow, so only inspected realms set it. */
+/** The source position of each print since the last {@link takePlaces}. Only inspected realms pay for these stack traces. */
 let places: string | undefined;
 
 function firstFrame(): string {

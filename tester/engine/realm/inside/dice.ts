@@ -6,7 +6,7 @@ import { BytesBuiltin, isView, byteRangeOf, typedArrayName } from "./views";
 
 const key = new Int32Array(KEY_WORDS);
 const block = new Int32Array(BLOCK_WORDS);
-/** The words that the host precomputed, as two UTF-16 units each, and the total number of words consumed. */
+/** The random words that the host precomputed (two UTF-16 units per word), and the number of words used so far. */
 let ready = "";
 let drawn = 0;
 

@@ -10,7 +10,7 @@ const NEWLINE = 10;
 
 /** A loop or a function that was still running after the step limit was exceeded. */
 interface Place {
-  /** The loop's or function's number in the script. An outer one has a lower number than those nested in it. */
+  /** The number of this loop or function in the script. It is lower than the numbers of those nested inside it. */
   number: number;
   /** The loop's header, such as `while (votes < 2)`, or "" for a function. */
   header: string;
@@ -19,7 +19,7 @@ interface Place {
   depth: number;
   /** The number of the last observed step that ran in this loop or function. */
   last: number;
-  /** The loop or function that was first observed just before this one. These links form a list of all of them. */
+  /** The previous item in a linked list of all observed loops and functions. */
   before: Place | undefined;
 }
 

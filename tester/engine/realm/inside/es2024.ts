@@ -23,7 +23,7 @@ function callOn(owner: object, method: string | symbol): object {
 
 function group(items: Iterable<unknown>, keyOf: KeyOf, groupOf: (key: unknown) => unknown[]): void {
   if (typeof keyOf !== "function") throw new TypeErrorBuiltin("groupBy needs a function");
-  // The items belong to the submission, so use their iterator, as the built-in groupBy does.
+  // Use the iterator of `items`, as the built-in `groupBy` does. It may be patched, but it is the submission's own data.
   const iterator = callOn(ObjectBuiltin(items) as object, ITERATOR);
   for (let index = 0; ; index++) {
     const step = callOn(iterator, "next");

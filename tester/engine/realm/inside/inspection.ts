@@ -1,5 +1,5 @@
 /**
- * Reports a replica's state as JSON, for the visualization of a run. It reads the own data fields that the protocol lists.
+ * Reports a replica's state as JSON, for the visualization of a run. It reads only the fields that the protocol lists.
  *
  * It never runs the submission's code, such as a getter, `toJSON` or a proxy trap, so inspection doesn't change the run.
  */

@@ -6,7 +6,7 @@ import { misuse } from "./thrown";
 
 const ArrayPrototype = Array.prototype;
 
-/** A fast check that doesn't track paths. If it returns false, {@link findNonJson} decides, and says where the problem is. */
+/** A fast check that doesn't track paths. If it returns false, {@link findNonJson} checks again and locates any problem. */
 function isPlainJson(value: unknown, depth: number): boolean {
   switch (typeof value) {
     case "string":

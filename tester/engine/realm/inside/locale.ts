@@ -6,7 +6,7 @@ const ZONE = "UTC";
 
 type Method = (this: unknown, ...args: unknown[]) => unknown;
 
-/** Wraps `prototype[name]` so that `completed` fills in its missing arguments. */
+/** Wraps the method `prototype[name]`. The function `completed` fills in the arguments that a caller omits. */
 function installCompleted(prototype: object, name: string, completed: (args: unknown[]) => unknown[]): void {
   const members = prototype as Record<string, Method>;
   const original = members[name]!;

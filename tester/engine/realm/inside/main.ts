@@ -77,7 +77,7 @@ const entryPoints = {
   rejected(reason: unknown): void {
     reportError("rejection", reason);
   },
-  /** See base/platform/stack-writer.ts. */
+  /** Formats stack traces while this realm runs. base/platform/stack-writer.ts explains why the host can't do that. */
   writeStack(_realm: unknown, error: unknown, sites: readonly CallSite[]): string {
     return writeStack(error, sites);
   },

@@ -26,11 +26,11 @@ export function emit(...effect: Effect): void {
     if (typeof field === "string") size += field.length;
   }
   outbox[count++] = size > EFFECTS_MAX ? OVERFULL : effect;
-  // The host ends the run at this many effects anyway, so stop the loop before it fills the memory.
+  // The host will end the run at these limits anyway, so stop the submission now, before its effects fill the memory.
   if (size > EFFECTS_MAX || count > EFFECT_COUNT_MAX) endSteps();
 }
 
-/** Emits an `arm` effect. This is a fast path of {@link emit}, because most turns of a program that polls do nothing else. */
+/** Emits an `arm` effect faster than {@link emit} would. In a program that polls, most turns do nothing but set a timer. */
 export function emitArm(timer: number, delayUs: number): void {
   if (size > EFFECTS_MAX) return;
   outbox[count++] = ["arm", timer, delayUs];
@@ -44,7 +44,7 @@ export function takeEffects(): number {
   return taken;
 }
 
-/** Serializes the first `taken` effects. `stringify` on an array would call any `toJSON` that the submission has added. */
+/** Serializes the first `taken` effects field by field, because the submission may have added a `toJSON` to arrays. */
 export function effectsAsJson(taken: number): string {
   let text = "";
   for (let i = 0; i < taken; i++) {

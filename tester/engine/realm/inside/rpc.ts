@@ -49,7 +49,7 @@ function checkMethod(method: unknown): void {
   const dot = indexOf(method, ".");
   const owner = slice(method, 0, dot);
   const target = targets[owner];
-  if (target === undefined) return; // a clerk, or a server that is still being constructed: the receiver will check the name
+  if (target === undefined) return; // a clerk, or a server that is still being constructed, has no such object, so the receiver checks the name
   const name = slice(method, dot + 1);
   if (handlerOf(target, name) === undefined) throw misuse(`calls "${method}", but ${noMethod(target, owner, name)}`);
   setAdd(known, method);
@@ -84,7 +84,7 @@ function peerAt(to: number): Peer {
   return { call: (method: string, args: unknown) => call(to, method, args) };
 }
 
-/** Returns the submission's `peers` array for `servers` servers, starting at server `first`. */
+/** Returns the submission's `peers` array. `servers` is its length, and `first` is the number of its first server. */
 export function peersOf(servers: number, first = 0): Peer[] {
   const peers: Peer[] = [];
   for (let i = 0; i < servers; i++) put(peers, i, peerAt(first + i));

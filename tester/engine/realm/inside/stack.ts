@@ -1,8 +1,8 @@
 /**
  * Formats stack traces so that they show only the submission's frames, and expose no object from outside the realm.
  *
- * Node looks up `Error.prepareStackTrace` on the global `Error` of the realm that created the error. If a submission could set
- * it, it would receive V8's call sites, and the host's formatter would reveal host paths. So the kit installs its own formatter,
+ * Node looks up `Error.prepareStackTrace` on the global `Error` of the realm that created the error. A submission's own formatter
+ * would receive V8's call sites, and the host's formatter would reveal host paths. So the kit installs a formatter of its own,
  * and makes both `Error` and `prepareStackTrace` read-only.
  */
 import { charCodeAt, defineProperty, slice } from "./builtins";
@@ -45,7 +45,7 @@ function nameOf(site: CallSite): string {
   const name = site.getFunctionName() ?? "";
   if (site.isConstructor()) return "new " + (name === "" ? "(anonymous)" : name);
   if (name === "" || site.isToplevel()) return name;
-  // esbuild renames a class that refers to itself to _Raft, and V8 reports that name.
+  // If a class refers to itself, esbuild renames it (`Raft` becomes `_Raft`), so strip the underscore.
   const rawType = site.getTypeName() ?? "";
   const type = charCodeAt(rawType, 0) === UNDERSCORE ? slice(rawType, 1) : rawType;
   return type === "" || type === "Object" || name === type ? name : type + "." + name;

@@ -39,7 +39,7 @@ type ReplicaLike = Record<keyof typeof REPLICA_METHODS, (...args: unknown[]) => 
 type ClerkLike = Record<string, (...args: unknown[]) => unknown>;
 
 let load: Load | undefined;
-/** The methods that the replica must have, and the field in which the service's server stores the replica. */
+/** `demand` lists the methods that the replica must have. `field` is where the service's server stores the replica. */
 let demand: RequiredClass;
 let field: string;
 /** Undefined if the replica runs without a service. */
@@ -219,7 +219,7 @@ export function start(command: string): void {
   emit("started", countOr(index), countOr(term), isLeader as boolean);
 }
 
-/** Only a server that isn't the leader may return an invalid index or term. It is recorded as −1. */
+/** Returns an index or a term, or −1 if it is invalid. Only a server that isn't the leader may return an invalid one. */
 function countOr(value: unknown): number {
   return isSafeInteger(value) && (value as number) >= 0 ? (value as number) : -1;
 }
@@ -240,7 +240,7 @@ export function kill(): void {
   server?.kill();
 }
 
-/** The latest result of `getState`. The initial NaN differs from any first result. */
+/** The latest result of `getState`. The term starts as NaN, so that the first result always counts as a change. */
 let lastTerm = NaN;
 let lastLeader: boolean | undefined;
 

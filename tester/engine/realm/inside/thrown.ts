@@ -6,7 +6,7 @@ import { emit } from "./outbox";
 import { areStepsOver } from "./steps";
 import { headOf, SCRIPT_NAME } from "./stack";
 
-/** The errors that have been reported. A misuse is reported where it happens, and then propagates as a TypeError. */
+/** Prevents duplicate reports: a misuse is reported where it happens, and would be reported again as an uncaught TypeError. */
 const reported = new WeakSet<object>();
 let anyThrown = false;
 

@@ -27,7 +27,7 @@ interface Timer {
   args: unknown[];
   delayUs: number;
   repeats: boolean;
-  /** For a fast interval, the stack at its creation. No submission code is on the stack when the interval rearms. */
+  /** For a fast interval, the stack at its creation. We keep it because no submission code is on the stack at a rearm. */
   frames: string;
 }
 

@@ -27,7 +27,7 @@ function utcOf(parts: unknown[]): number {
   return apply(UTC, RealDate, parts) as number;
 }
 
-/** Converts the argument of `new Date(value)` to a primitive as the built-in does, because an object may convert to a string. */
+/** Converts the argument of `new Date(value)` to a primitive, as the built-in does. A resulting string must go to our parser. */
 function primitiveOf(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   try {
