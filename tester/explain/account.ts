@@ -1,4 +1,4 @@
-/** Turns a run and its diagnosis into text. The terminal, the timeline page, files and grades only lay this text out. */
+/** Turns a run and its diagnosis into text. The terminal, the timeline page, report files and grades all show this text. */
 import { counted } from "../base/text/counted";
 import { joined, line, listed, shown, shownLine, type Shown } from "../base/text/shown";
 import type { Diagnosis, StoryLine } from "./diagnosis";
@@ -32,7 +32,7 @@ export interface Failure {
   origin?: Origin | undefined;
   /** A server that flooded the run with timers or requests while it had no work, and the source lines responsible. */
   storm?: { what: Shown; frames: readonly Shown[] } | undefined;
-  /** `Broken first: a server votes … (Raft §5.2)`, `Possibly broken: …` or `The tester found no earlier mistake.` */
+  /** The line that names the rule: `Broken first: …`, `Possibly broken: …` or `The tester found no earlier mistake.` */
   rule: Shown;
   /** Observations from the trace, one sentence each. There is at most one if the cause is certain. */
   facts: readonly Shown[];
@@ -42,10 +42,10 @@ export interface Failure {
   before: readonly Shown[];
   /** A line for each server that was waiting for something at the end. Empty if the cause is certain. */
   waiting: readonly Shown[];
-  /** The parts of the submission's messages and saved state that the tester can't read, if they may hide the cause. */
+  /** The parts of the submission's messages and saved state that the tester can't read. Empty if the cause is known anyway. */
   hidden: readonly Shown[];
   logs: readonly Shown[];
-  /** The `Often: …` line. Empty if an event of the run already points to a rule. */
+  /** The `Often: …` line, which lists common causes. Empty if an event of the run already points to a rule. */
   often: Shown;
   /** The `Read: …` line, which points to a passage of a handout. */
   readAgain: Shown;
@@ -59,7 +59,7 @@ export interface Account {
   failure?: Failure;
 }
 
-/** The laws for which a guess would only distract: a stack trace says more, and a dialect's law already names its rule. */
+/** Violations of these laws get no guessed cause. Their stack trace says more, or, in a dialect, the law names the rule. */
 const OWN_ERRORS: ReadonlySet<string> = new Set([
   "submission",
   "endless-event",
@@ -172,7 +172,7 @@ export function withSource(words: Shown, source: Shown): Shown {
 function placeOf({ atUs, servers }: Violation, all: number): Shown {
   // A run that the watchdog killed reports zero servers. Its time is known only if the violation names a server.
   if (all === 0 && atUs === 0 && servers.length === 0) return line`at an unknown time`;
-  // The violation of a killed run names no clerks, so treat every node as a server.
+  // Without a server count, we can't tell clerks from servers. A killed run's violation names only servers, so assume that.
   const names = [...new Set(servers)].map((id) => nameOf(id, all === 0 ? id + 1 : all));
   return names.length === 0 ? line`at ${secondsOf(atUs)}` : line`at ${secondsOf(atUs)}, ${listed(names)}`;
 }

@@ -57,7 +57,9 @@ export interface Explanation {
   facts?: Fact[] | undefined;
   /** At most twelve events that led to the violation, in order. */
   story: StoryLine[];
-  /** Set if a short story is complete. Otherwise the report replaces a short story with the run's last events. */
+  /**
+   * Set if the story is complete, however short it is. Otherwise the report replaces a short story with the run's last events.
+   */
   isStoryWhole?: true | undefined;
   /** One item for each server if the run failed to make progress. Otherwise empty. */
   waiting: Waiting[];
@@ -76,6 +78,6 @@ export interface Diagnosis extends Explanation {
 export interface Explainer {
   /** Explains a failed run. The trace ends at the violation. */
   diagnose(events: readonly TraceEvent[], violation: Violation): Explanation;
-  /** Lists the rules that a run broke, whatever its verdict. It returns no hints, and a correct program breaks none. */
+  /** Lists the rules that a run certainly broke, whatever its verdict. A correct program breaks none. */
   brokenRules(events: readonly TraceEvent[]): Broken[];
 }

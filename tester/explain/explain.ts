@@ -13,7 +13,7 @@ interface TracedRun {
   trace?: string | undefined;
 }
 
-/** A test's result, plus the account (report text) of the run that it shows. A test with no finished run has no account. */
+/** A test's result, plus the account (report text) of the run chosen for display. There is none if no run finished. */
 export type ExplainedResult = ScenarioResult & { account: Account | undefined };
 
 export interface ExplainedSuite extends SuiteResult {

@@ -31,7 +31,7 @@ function inDialect(explainer: Explainer, { changed, without }: Dialect): Explain
   return {
     diagnose: (events, violation) => {
       const found = explainer.diagnose(events, violation);
-      // A violation of the dialect's changed rule explains itself. The paper's rules would only mislead.
+      // If the dialect's own rule was violated, the violation already names the cause. The paper's rules would only mislead.
       return { ...found, broken: violation.law === changed ? [] : found.broken.filter(isOwed) };
     },
     brokenRules: (events) => explainer.brokenRules(events).filter(isOwed),

@@ -4,7 +4,7 @@ import type { Broken, Rule as RuleWords } from "./diagnosis";
 /** A broken rule, identified by its key in the protocol's table. */
 export interface Finding<Rule extends string = string> extends Omit<Broken, "words" | "source"> {
   rule: Rule;
-  /** The log index or term that the finding is about, for comparison with the violation's. */
+  /** The log index or term that the finding is about. It is compared with the index or term of the violation. */
   index?: number;
   term?: number;
   /** If set, the finding is certain only if the same event also broke the law with this name. */

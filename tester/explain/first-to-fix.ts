@@ -1,11 +1,11 @@
 /** Chooses the failure that a student reads first. A lab part lists its tests in the order in which students build it. */
 import type { ExplainedResult } from "./explain";
 
-/** How many later tests to wait for when a cause is uncertain. With a count, timing can't affect the choice. */
+/** How many later tests to search for proof of an uncertain cause. A time limit would make the choice nondeterministic. */
 const LOOK_AHEAD = 10;
 
 /**
- * Returns the first test that fails or reaches a `todo`. If its cause is only suspected, prefers a nearby test that proves it.
+ * Returns the first test that fails or reaches a `todo`. If its cause is uncertain, prefers a later test that proves the cause.
  * @param results the results of one lab part, in order
  * @param isAll whether all results are in. If not, returns undefined while later results could change the choice.
  */
@@ -17,7 +17,7 @@ export function firstToFix(results: readonly ExplainedResult[], isAll = true): E
   return later.find((each) => explains(each, first)) ?? (isAll || later.length === LOOK_AHEAD ? first : undefined);
 }
 
-/** Whether a failure has no proven cause, but has a suspected rule or a safety law that a later failure could share. */
+/** Whether a failure's cause is unproven, but a later failure with the same suspected rule or safety law could prove it. */
 function isInDoubt({ account, shown }: ExplainedResult): boolean {
   if (account?.failure === undefined) return false;
   const { violation, origin, facts, storm } = account.failure;
@@ -26,8 +26,8 @@ function isInDoubt({ account, shown }: ExplainedResult): boolean {
 }
 
 /**
- * Whether the first result's certain cause explains the second failure. The second must suspect the same rule or break the same
- * safety law. Liveness laws don't count, because stalls have many causes.
+ * Whether the proven cause of the first argument also explains the second. The second failure must be suspected of breaking the
+ * same rule, or must violate the same safety law. Liveness laws don't count, because stalls have many causes.
  */
 function explains({ account }: ExplainedResult, { account: doubtful, shown }: ExplainedResult): boolean {
   if (account?.failure?.origin?.isCertain !== true) return false;

@@ -5,10 +5,10 @@ import type { Violation } from "../laws/violation";
 import type { Finding } from "./finding";
 import type { RunView } from "./run-view";
 
-/** The hint has no rule, because each protocol has its own name for this one. */
+/** A finding without its rule. The caller adds the rule, because each protocol has a different name for it. */
 type SentText = Omit<Finding, "rule">;
 
-/** Blames the sender when a server saves or delivers a received snapshot that isn't the one on the sender's disk. */
+/** Blames the sender if a server saves or delivers a snapshot that it received, and the sender's disk holds a different one. */
 export function sentForeignSnapshot(run: RunView, { law, n }: Violation): SentText | undefined {
   const last = run.events[n];
   const text = last?.kind === "save" || last?.kind === "applySnapshot" ? last.snapshot : undefined;

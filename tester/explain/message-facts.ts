@@ -30,7 +30,7 @@ function recentCalls({ calls, servers }: RunView, { atUs }: Violation): Fact[] {
   return [sent, { kind: "last-answer", text }];
 }
 
-/** Reports when the first server to leave the leader's term had last heard from that leader. */
+/** Finds the first follower that moved on to a later term, and reports when it had last heard from its old leader. */
 function lastHeard({ events, servers }: RunView): Fact[] {
   const states = events.filter((event) => event.kind === "state");
   const leader = states.findLast(({ isLeader, term }) => isLeader && states.some((other) => other.term > term));

@@ -41,7 +41,7 @@ export interface Picture<S extends ServerState = ServerState> {
   noteOf?(state: S, nameOf: (node: NodeId) => string): string | undefined;
   /** Returns the leader's view of how far another server has caught up. */
   progressOf?(leader: S, server: number): Progress | undefined;
-  /** Returns the last index of a log whose entries aren't known. */
+  /** Returns the last index of a server's log, for cases in which the log's entries aren't known. */
   endOf?(state: S): number | undefined;
 }
 

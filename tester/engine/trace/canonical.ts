@@ -1,6 +1,6 @@
 import type { JsonText } from "./event";
 
-/** Caches the latest result, because several laws ask for the same command in a row. */
+/** Caches the latest result, because several laws in a row canonicalize the same command. */
 let latest = { json: "{}", text: "{}" };
 
 /** Returns the JSON with all object keys sorted. Two values are deeply equal if and only if their results are equal. */

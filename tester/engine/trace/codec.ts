@@ -4,11 +4,11 @@ import { frequentLine } from "./frequent";
 /** The fields that already hold JSON text. They are written to the line verbatim, not quoted again. */
 const RAW_FIELDS = ["args", "reply", "command"] as const;
 
-/** Encodes an event as one line of JSON, without the newline: n, atUs, kind, and then the other fields in recorded order. */
+/** Encodes an event as one line of JSON, without the newline. `n`, `atUs` and `kind` come first, then the rest in order. */
 export function encode(event: TraceEvent): string {
   if (event.kind === "unmet") return anyLine({ ...event, law: undefined });
   if (event.kind !== "fault") return frequentLine(event) ?? anyLine(event);
-  // The fault's other fields aren't stored: fault-text.ts recovers them from `text`.
+  // Store only these fields. fault-text.ts recovers the others from `text`.
   const { n, atUs, kind, verb, fault, text } = event;
   return JSON.stringify({ n, atUs, kind, verb, fault, text });
 }

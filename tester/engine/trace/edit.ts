@@ -22,7 +22,7 @@ const EDITS_FORM = [
   "Numbers can be at most 1000000000, and depths at most 9",
 ].join("\n");
 
-/** The largest number allowed in an edit. No run gets near it, and a random position must be below 2³². */
+/** The largest number allowed in an edit. No run gets near it, and it keeps random choices within the generator's 32 bits. */
 const NUMBER_MAX = 1_000_000_000;
 
 /** The maximum depth of a priority-based schedule (net/priorities.ts). Deeper ones find nothing in reasonable time. */
@@ -56,7 +56,7 @@ export interface Audit {
   kind: "powerCut" | "isolation";
   /** The number of the last unchanged event. */
   n: number;
-  /** The majority that continues. Its first member is the first to start an election. */
+  /** The majority that keeps running after the fault. Its first member starts the first election. */
   members: readonly NodeId[];
 }
 
@@ -85,11 +85,11 @@ export type Edit =
   | { kind: "pardon"; from: NodeId; to: NodeId; range: Range }
   | { kind: "pardonAll" }
   | { kind: "lose" | "delay" | "double"; from: NodeId; to: NodeId; number: number }
-  /** The server crashes before its effect with this number, or its timer with this number expires immediately. */
+  /** `crash` crashes the server just before effect `number`. `expire` makes the server's timer `number` fire immediately. */
   | { kind: "crash" | "expire"; server: NodeId; number: number }
-  /** A random priority-based schedule: its seed, and the window of messages in which it demotes `depth` − 1 links. */
+  /** A random priority-based schedule, seeded by `draw`. It demotes `depth` − 1 links during the first `within` messages. */
   | { kind: "priorities"; draw: number; depth: number; within: number }
-  /** Replaces this random fault and all later ones with new ones, using `draw` as the seed. */
+  /** Replaces random fault number `fault` and all later ones with new ones, using `draw` as the seed. */
   | { kind: "redraw"; fault: number; draw: number }
   /** Replaces the test's fault schedule with random faults (a walk). */
   | { kind: "walk"; servers: number; draw: number }

@@ -34,7 +34,7 @@ export class Edits {
     return ofKind(this.all, ...kinds).at(-1);
   }
 
-  /** Returns the number (from 1) of the next fault, command or wait, or undefined if an edit omits it or its node, `by`. */
+  /** Returns the number (from 1) of the next fault, command or wait. Returns undefined if an edit omits it or omits node `by`. */
   next(part: ScenarioPart, by?: NodeId): number | undefined {
     const number = ++this.counts[part];
     if (this.leavesOut(part, number) || (by !== undefined && this.isAbsent(by))) {
@@ -112,9 +112,9 @@ export class Edits {
   }
 
   /**
-   * Returns whether the server must crash before the given effect, and consumes that edit. Sends, saves, replies and applies are
-   * numbered from 1. The effect doesn't happen, so its number is reused: a repeated edit crashes the server twice at the same
-   * point.
+   * Returns whether an edit crashes the server before the given effect, and consumes that edit. Sends, saves, replies and applies
+   * are numbered from 1. The crash prevents the effect, so the next effect gets the same number. Listing an edit twice therefore
+   * crashes the server twice at the same point.
    */
   takeCrash(server: NodeId, effect: number): boolean {
     const at = this.crashesToCome.findIndex((edit) => edit.server === server && edit.number === effect);

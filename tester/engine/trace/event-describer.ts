@@ -16,7 +16,7 @@ import { RAFT_NUMBERS, type Numbers } from "./numbers";
 import { argumentsOf, formatCall, formatResult } from "./operations";
 import type { MethodCalled } from "./replica-methods";
 
-/** Whether a fault affects no node or message, such as `release 0 requests from S2`. */
+/** Whether a fault does nothing, because it affects no node or message: `release 0 requests from S2`. */
 export function isIdle(fault: Fault): boolean {
   if ("count" in fault) return fault.count === 0;
   return "nodes" in fault ? fault.nodes.length === 0 : "sides" in fault && fault.sides.length === 0;

@@ -26,7 +26,7 @@ export interface Group {
   name: string;
   /** The group's servers, which have consecutive numbers. */
   servers: readonly NodeId[];
-  /** The entry of the service's `otherServers` that the group runs. The default is the service's `server`. */
+  /** Which of the service's `otherServers` the group runs. The default is the service's `server`. */
   runs?: string | undefined;
   /** True if the servers have no replica, so the group has no terms, leader or log. */
   isPlain?: true | undefined;
@@ -42,7 +42,7 @@ interface RunFacts {
   isHunt?: true | undefined;
   /** Absent if all servers form one cluster of replicas. */
   groups?: readonly Group[] | undefined;
-  /** True if a failure should report whether the replica or the service above it is at fault. */
+  /** True if a failure report should say which layer is at fault: the replica, or the service above it. */
   tellsLayers?: true | undefined;
   /** True if the program's clients and servers may exchange messages that the lab's handout doesn't specify. */
   hasOwnMessages?: true | undefined;
@@ -74,7 +74,7 @@ export interface Thrown {
   todo?: { lab: string; what: string };
 }
 
-/** Returns the position of the innermost frame in the student's code: `raft.ts:12:3`. Other languages give no column. */
+/** Returns the position of the innermost frame in the student's code: `raft.ts:12:3`. Only TypeScript has the column. */
 export function placeIn(frames: readonly string[]): string | undefined {
   return /([\w./-]+\.(?:ts:\d+:\d+|\w+:\d+))\)?$/.exec(frames[0] ?? "")?.[1];
 }
@@ -91,7 +91,7 @@ export const FAULT_VERBS = [...NETWORK_FAULTS, "reconnect", "heal", "mend", "hol
 /** An action that a scenario can perform on the network. */
 export type FaultVerb = (typeof FAULT_VERBS)[number];
 
-/** A change to the network. `messages` is a readable description of the held messages, such as `requests from S2`. */
+/** A change to the network. For `hold` and `release`, `messages` describes the messages in words: `requests from S2`. */
 export type Fault =
   | { verb: "disconnect" | "reconnect"; nodes: readonly NodeId[] }
   | { verb: "cut" | "mend"; link: readonly [from: NodeId, to: NodeId] }
@@ -103,7 +103,7 @@ export type Fault =
   | { verb: "release"; count: number; messages: string; isAbandoned: boolean }
   | { verb: "echo"; count: number; everyMs: number };
 
-/** A recorded fault. `fault` numbers the run's faults from 1, including pauses and crashes, and is 0 for a repair. */
+/** A recorded fault. `fault` is its number in the run (from 1, counting pauses and crashes too), or 0 for a repair. */
 export type FaultHappening = { kind: "fault"; verb: FaultVerb; fault: number; text: string } & Fault;
 
 /** The requirements that a scenario can place on a cluster. Their messages are in laws/demands.ts. */
@@ -150,9 +150,9 @@ export type Happening =
       role: Role;
       facts: RunFacts;
     }
-  /** The scenario's description of its next step. `owns` maps each group's name to what the group owns from now on. */
+  /** The scenario's description of its next step. `owns` lists what each group owns from now on, such as its shards. */
   | { kind: "step"; text: string; owns?: Readonly<Record<string, readonly string[]>> | undefined }
-  /** `runs` names one of the service's `otherClients`. */
+  /** A node boots. If `runs` is set, it says which of the service's `otherClients` the node runs. */
   | { kind: "boot"; server: NodeId; incarnation: number; runs?: string | undefined }
   /** For a mid-turn crash, `kept` is the number of effects performed, and `cut` the number dropped. Both are 0 between turns. */
   | { kind: "crash"; server: NodeId; incarnation: number; kept: number; cut: number }
@@ -163,7 +163,7 @@ export type Happening =
   | { kind: "send"; server: NodeId; to: NodeId; call: number; method: string; args: JsonText }
   /** A message didn't arrive. */
   | { kind: "lose"; call: number; part: Part; from: NodeId; to: NodeId; why: LossReason }
-  /** A hold intercepts a message. */
+  /** The network holds back a message, because the scenario asked it to with `hold`. */
   | { kind: "held"; call: number; part: Part; from: NodeId; to: NodeId }
   /** A request reaches its handler. `copy` is 0 for the original, and otherwise the number of the duplicate. */
   | { kind: "deliver"; server: NodeId; from: NodeId; call: number; copy: number }

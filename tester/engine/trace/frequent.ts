@@ -1,6 +1,6 @@
 /**
- * Fast paths that create and encode the most frequent kinds of event, and return undefined for the others. A spread or a loop
- * over the fields is several times slower. Fields must be in recorded order; a test compares these with the general functions.
+ * Fast paths that create and encode the most frequent kinds of event. They return undefined for other kinds. A spread or a loop
+ * would be several times slower. Fields must be in recorded order; a test checks the output against the general functions.
  */
 import type { Happening, TraceEvent } from "./event";
 

@@ -1,4 +1,4 @@
-/** This limit has its own file because realms import it, and every import runs its top-level code in each realm. */
+/** This limit has its own file because realms import it, and each realm runs the top-level code of every imported file. */
 
-/** The maximum nesting depth of JSON. It is far above any legitimate message, and far below a stack overflow. */
+/** The maximum nesting depth of JSON. No legitimate message comes close, and it is far too shallow to overflow the stack. */
 export const JSON_DEPTH_MAX = 100;

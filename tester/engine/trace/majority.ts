@@ -13,7 +13,7 @@ export interface Voting {
 }
 
 export class Majority {
-  /** The number of servers that always form a majority. With unequal votes, a smaller set may be a majority too. */
+  /** Any set of this many servers is a majority. With unequal votes, a smaller set may be a majority too. */
   readonly size: number;
   private readonly votes: number[] = [];
   private readonly needed: number;

@@ -26,9 +26,9 @@ export type Move =
   | { kind: keyof typeof AT_NODE; node: NodeId }
   /** `cut` and `mend` apply to both directions. */
   | { kind: keyof typeof AT_LINK; from: NodeId; to: NodeId }
-  /** Identifies a message by `newer`, the number of messages that were sent after it on its link. */
+  /** A move on one message. `newer` identifies the message: it counts the messages sent after it on the same link. */
   | { kind: keyof typeof AT_MESSAGE; from: NodeId; to: NodeId; newer: number }
-  /** `hold` identifies an earlier `hold` move by its position among all `hold` moves, from 0. */
+  /** A move on a held message. The field `hold` says which earlier `hold` move caught it, counting those moves from 0. */
   | { kind: keyof typeof AT_HELD; hold: number }
   | { kind: "heal" }
   /** Adds a clerk. `client` names one of the service's other client classes, or is "" for the default. */

@@ -18,7 +18,7 @@ export type MethodParameter = readonly [name: string, type: keyof ArgumentForms]
 export interface ReplicaMethod {
   /** At most four parameters. */
   takes: readonly MethodParameter[];
-  /** `void`, or a type from api.ts. A realm reports the return value only if there is an effect for it, such as `started`. */
+  /** `void`, or a type from api.ts. A realm reports the return value only if an effect, such as `started`, exists to carry it. */
   returns: string;
   /** True if only some lab parts need the method. A replica that lacks the method fails when it is first called. */
   isOptional: boolean;

@@ -2,7 +2,7 @@
 import type { EventOf, Happening, NodeId, TraceEvent } from "./event";
 import { perMethod } from "./method-calls";
 
-/** The role of each kind of event: a trigger starts a turn, an effect happens during one, and an error ends one early. */
+/** How each kind of event relates to turns: a trigger starts a turn, an effect happens in it, and an error ends it early. */
 const PARTS = {
   boot: "trigger",
   deliver: "trigger",
@@ -95,7 +95,7 @@ function isInterruption(event: TraceEvent): boolean {
   return event.kind === "throw" || (event.kind === "crash" && event.cut > 0);
 }
 
-/** Whether the run ended in the middle of this turn. A complete turn reports its state last. */
+/** Whether the run ended in the middle of this turn. A `state` event is a turn's last effect, so it shows that the turn ended. */
 function isEndedBy({ effects }: Turn, last: TraceEvent | undefined): boolean {
   return effects.length > 0 && effects.at(-1) === last && last?.kind !== "state";
 }

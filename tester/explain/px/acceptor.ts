@@ -7,7 +7,7 @@ interface Moment {
   n: number;
 }
 
-/** A command that a server accepted. A leader's own acceptance shows only when it needs that one for a majority. */
+/** A command that a server accepted. We know that a leader accepted its own proposal only if the majority needed the leader. */
 export interface Acceptance extends Moment {
   ballot: number;
   command: JsonText;
@@ -35,8 +35,8 @@ export class Acceptor {
   }
 
   /**
-   * Returns the first command at or after slot `from` that this server accepted but left out of its promise. Reporting the same
-   * command with an older ballot is fine, because a command known to be decided needn't be accepted again.
+   * Returns the first command at or after slot `from` that this server accepted but left out of its promise. The promise may list
+   * the command with an older ballot, because a server needn't accept a command again once it knows that it is decided.
    */
   omittedIn(
     { accepted, decided, snapshot }: Promised,

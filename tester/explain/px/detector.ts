@@ -13,7 +13,9 @@ interface Call {
   request: PaxosRequest;
   /** The replies. A duplicated request has several, and the sender may have received any of them. */
   answers: Reply[];
-  /** The events at which the request arrived. A handler may reply later, but only earlier promises bind it. */
+  /**
+   * The events at which the request arrived. A handler may reply later, but is bound only by promises made before the arrival.
+   */
   arrivals: number[];
 }
 
@@ -24,7 +26,9 @@ interface Seen {
   candidacy?: Candidacy;
   /** The ballot with which the server leads, according to `getState`. */
   leads?: number | undefined;
-  /** The highest slot that the server was told is decided. This survives restarts, because the server may have saved it. */
+  /**
+   * The highest slot that the server has been told is decided. We keep it across restarts, since the server may have saved it.
+   */
   decided: number;
 }
 
@@ -257,7 +261,7 @@ export class Watch {
     const { acceptor, incarnation } = this.seen[server];
     const others = [...this.acceptorsOf(ballot, slot)].filter((id) => id !== server).length;
     const { needed } = this;
-    // If the replies are one short of a majority, the leader must have counted itself.
+    // If the other servers alone are one short of a majority, the leader must have accepted its own proposal.
     if (others === needed)
       acceptor.accepts(ballot, [{ slot, command: canonical(event.command) }], { incarnation, n, verb: "decided" });
     if (others >= needed || this.unread > 0 || this.hasMajority(event)) return;

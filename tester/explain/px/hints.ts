@@ -25,7 +25,7 @@ const LAWS: { readonly [law: string]: RuleName } = {
   traffic: "messages-in-measure",
 };
 
-/** We suspect dueling proposers if a run ends without a leader after this many ballots within RECENT_US. */
+/** We suspect dueling proposers if a run ends without a leader, and this many ballots began in its last `RECENT_US`. */
 const DUEL = 5;
 
 export function suspicions(run: RunView, violation: Violation, watch: Watch): Finding<RuleName>[] {
@@ -63,7 +63,7 @@ export function suspicions(run: RunView, violation: Violation, watch: Watch): Fi
   );
 }
 
-/** Finds a server that receives only ballots below its promise, but still doesn't run for leader. */
+/** Finds a server that doesn't run for leader, although every request that it receives has a ballot below its promise. */
 function followsOldBallots(
   events: readonly TraceEvent[],
   watch: Watch,
