@@ -57,9 +57,7 @@ export interface Explanation {
   facts?: Fact[] | undefined;
   /** At most twelve events that led to the violation, in order. */
   story: StoryLine[];
-  /**
-   * Set if the story is complete, however short it is. Otherwise the report replaces a short story with the run's last events.
-   */
+  /** Set if the story is complete even when short. Otherwise the report replaces a short story with the run's last events. */
   isStoryWhole?: true | undefined;
   /** One item for each server if the run failed to make progress. Otherwise empty. */
   waiting: Waiting[];

@@ -13,9 +13,7 @@ interface Call {
   request: PaxosRequest;
   /** The replies. A duplicated request has several, and the sender may have received any of them. */
   answers: Reply[];
-  /**
-   * The events at which the request arrived. A handler may reply later, but is bound only by promises made before the arrival.
-   */
+  /** The events at which the request arrived. A handler that replies later is bound only by promises made before then. */
   arrivals: number[];
 }
 
@@ -26,9 +24,7 @@ interface Seen {
   candidacy?: Candidacy;
   /** The ballot with which the server leads, according to `getState`. */
   leads?: number | undefined;
-  /**
-   * The highest slot that the server has been told is decided. We keep it across restarts, since the server may have saved it.
-   */
+  /** The highest slot that the server knows to be decided. We keep it across restarts, since the server may have saved it. */
   decided: number;
 }
 

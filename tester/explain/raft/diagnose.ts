@@ -75,8 +75,8 @@ function matters(finding: Finding, { events }: World, violation: Violation): boo
 }
 
 /**
- * Whether different election timing could have prevented the violation. It can't prevent an error in the code, and it doesn't
- * explain commands that stalled under a stable leader.
+ * Whether different election timing could have prevented the violation. Timing can't prevent an exception in the submission, and
+ * it doesn't explain commands that stalled under a stable leader.
  */
 function mayBeElectionTiming(events: readonly TraceEvent[], violation: Violation): boolean {
   const { law } = violation;

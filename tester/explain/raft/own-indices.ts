@@ -1,4 +1,4 @@
-/** Drops findings that depend on two sources that disagree. For example, a Raft that hides its no-ops has two kinds of index. */
+/** Drops the findings that are unreliable because a program's terms or indices are inconsistent, as when it hides its no-ops. */
 import { canonical } from "../../engine/trace/canonical";
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { Finding } from "./findings";
@@ -29,7 +29,7 @@ const WITHOUT_INDICES: readonly RuleName[] = [
   "applied-once-in-order",
 ];
 
-/** Returns the findings that can be trusted. reading/ relies on `getState` and `start`, so a bug in either one misleads it. */
+/** Returns the reliable findings. The code in `reading/` trusts `getState` and `start`, so a bug in either causes false ones. */
 export function comparable(found: readonly Finding[], isRenumbered: boolean): Finding[] {
   const ofTerms = found.filter(({ rule }) => rule === "one-current-term");
   if (ofTerms.length > 0) return ofTerms;

@@ -9,10 +9,10 @@ import type { Seen, SeenCall } from "../seen";
 import { REPEATS_MIN, fact, LATELY, ms, type Ending } from "./ending";
 import { timersSince } from "./timers";
 
-/** This many identically timed elections can't be a coincidence, even if a coarse ticker measures the timeouts. */
+/** How many elections must have the same timing to rule out coincidence, even if a coarse ticker rounds the timeouts. */
 const ELECTIONS = 6;
 const TIMEOUT_MIN_US = 150_000;
-/** Timers fire up to a millisecond late. */
+/** Intervals that differ by at most this much count as equal, because timers fire up to a millisecond late. */
 const SAME_US = 2_000;
 
 export function electionFacts(end: Ending): Fact[] {
@@ -55,7 +55,7 @@ function timeoutsOf(end: Ending): number[] {
   });
 }
 
-/** Finds election timeouts that are far too short. A short timer that rarely starts an election is only polling. */
+/** Finds election timeouts that are far too short. It ignores short timers that rarely start an election: those just poll. */
 export function shortTimeouts(end: Ending): Fact[] {
   const timeouts = timeoutsOf(end);
   const longest = timeouts.reduce((most, each) => Math.max(most, each), 0);
@@ -74,7 +74,7 @@ function sameTimeouts(end: Ending, asked: readonly SeenCall[]): Fact[] {
   );
 }
 
-/** Finds servers that all start elections at the same fixed interval, however they measure it. */
+/** Finds servers that all start elections at the same fixed interval, regardless of which timers they use. */
 function samePace(end: Ending, asked: readonly SeenCall[]): Fact[] {
   const paces = end.up.flatMap(({ id }) => {
     const own = asked.filter(({ send, isProbe }) => send.server === id && !isProbe).map(({ send }) => send.atUs);

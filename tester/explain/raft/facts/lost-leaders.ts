@@ -77,7 +77,7 @@ function challenged(end: Ending, won: State, lost: State, { trigger }: Turn): Fa
   return [...fact("needless-election", text), ...oldTimer(end, trigger, heard)];
 }
 
-/** Reports a leader whose last RPC went to a different server and was still waiting for a reply. */
+/** Reports a leader that seems blocked on an unanswered RPC to a server other than the follower that timed out. */
 function openCall(end: Ending, leader: NodeId, lost: State): Fact[] {
   const own = end.calls.filter(({ send }) => send.server === leader && send.n < lost.n);
   const { send, answer } = own.at(-1) ?? {};
@@ -93,10 +93,10 @@ function openCall(end: Ending, leader: NodeId, lost: State): Fact[] {
 function oldTimer(end: Ending, fire: EventOf<"fire">, { delivery }: SeenCall): Fact[] {
   const pending = pendingTimers(end, fire.server, fire.n);
   const timer = pending.find((each) => each.timer === fire.timer);
-  // A shorter timer is just polling to see whether an election is due.
+  // A timer shorter than `GAP_US` isn't an election timeout. It only polls to see whether an election is due.
   if (timer === undefined || timer.delayUs < GAP_US || timer.n > delivery!.at.n) return [];
   const alike = pending.filter(({ delayUs }) => delayUs >= GAP_US).length;
-  // A loop that sleeps and then checks a flag has one such timer and never clears it, which is correct.
+  // A single long timer that is never cleared may belong to a correct loop that sleeps and then checks a flag.
   if (alike === 1 && end.eventsOf("disarm").length === 0) return [];
   const more = alike > 1 ? `. ${end.name(fire.server)} had ${alike} such timers pending` : "";
   return fact(

@@ -2,7 +2,7 @@ import { canonical, canonicalOf } from "../../../engine/trace/canonical";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
 
-/** The fraction of the evidence that an inferred layout must explain. A buggy program may contradict its own layout. */
+/** The fraction of the evidence that an inferred layout must explain. It is below 1 because bugs can contradict the layout. */
 export const MOST = 0.8;
 
 /** The minimum length of a recognizable command. Shorter values, such as `0`, appear in too many places to prove anything. */
@@ -15,7 +15,7 @@ interface Context {
   isLeader: boolean;
   /** Whether the term increased during the turn. */
   hasRisen: boolean;
-  /** Whether the message goes to a server whose request is being handled, so that it may be the reply. */
+  /** Whether the message may be a reply, because its sender is handling a request from its receiver. */
   isAnswering: boolean;
   /** The highest applied index before the turn, and after it. */
   applied: readonly number[];

@@ -22,8 +22,8 @@ export interface Sample {
 }
 
 /**
- * The mapping from an item's position to its log index: position + `add` + the number at `path`, if there is a path. A state that
- * lacks this number was saved before the first snapshot, and its index is position + `whole`.
+ * How to convert an item's position to its log index: position + `add` + the number at `path`, if there is a path. A state
+ * without that number was saved before the first snapshot, so its items have the index position + `whole`.
  */
 export interface Place {
   path?: string;
@@ -43,7 +43,7 @@ function numberAt(root: unknown, list: List, path: string): number | undefined {
   return isInteger(value) ? value : undefined;
 }
 
-/** Whether an item is a dummy entry. No leader has term 0. */
+/** Whether an item is a dummy entry. We recognize one by its term of 0, which no real entry can have. */
 function isBlank(item: unknown, entry: EntryShape): boolean {
   return (entryOf(item, entry)?.term ?? 0) === 0;
 }
@@ -55,7 +55,7 @@ export function shiftIn(root: unknown, list: List, place: Place): number {
   return told === undefined || isBeforeFirstCut(root, list, place) ? whole : add + told;
 }
 
-/** Whether a log is still uncompacted, for programs whose numbering changes at the first compaction. */
+/** Whether the program's numbering changes at the first compaction, and this log hasn't been compacted yet. */
 export function isBeforeFirstCut(root: unknown, list: List, { path, changesNumbering }: Place): boolean {
   return changesNumbering === true && (numberAt(root, list, path!) ?? 0) <= 0;
 }
@@ -171,7 +171,7 @@ export class IndexMapper {
     return Object.keys(told[0].item).find((name) => told.every(({ index, item }) => item[name] === index));
   }
 
-  /** Tests whether the number at `path` tracks the log's start. It must fit two offsets, because any constant fits one. */
+  /** Tests whether the number at `path` tracks the log's start. We need two different starts, since any constant fits one. */
   private fitOf(path: string, proven: typeof this.known): { path: string; add: number; share: number } | undefined {
     const differences = proven.map(({ sample, list, shift }) => shift! - (numberAt(sample.root, list, path) ?? NaN));
     const best = commonest(differences);

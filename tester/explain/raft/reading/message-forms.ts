@@ -31,7 +31,7 @@ export class Forms {
 
 /**
  * Returns the paths of the fields that give the message kind: words or numeric codes that every message has, with few distinct
- * values. A word that never changes between two servers may be a server's name, so in that case the field's name must match KIND.
+ * values. A word that is constant on each link may just be a server's name, so it counts only if its field name matches `KIND`.
  */
 function kindPaths(
   sends: readonly { send: EventOf<"send">; root: unknown }[],

@@ -16,7 +16,7 @@ export class Messages {
   private readonly requests = new Map<number, RaftRequest>();
   private readonly forms = new Map<number, string>();
   private readonly formsOfLeaders = new Set<string>();
-  /** The number to add to an index in a message to make it count from 1. */
+  /** The number to add to an index in a message to get the paper's index, which counts from 1. */
   private readonly shift: number;
   readonly ids: Ids;
   /** Whether only some requests of a form have readable entries. If so, we can't tell what followers have acknowledged. */
@@ -52,8 +52,8 @@ export class Messages {
   }
 
   /**
-   * Returns the offset that makes indices count from 1. A program may count from 1, from 0, or after an initial non-command entry,
-   * and we assume that all its message forms count the same way.
+   * Returns the offset that makes indices count from 1. A program's first command may have index 1, index 0, or a higher index if
+   * the log starts with a non-command entry. We assume that all of a program's messages count the same way.
    */
   private countFromOne(readers: readonly (readonly [form: string, reader: RequestReader])[]): number {
     const own = readers.flatMap(([form, reader]) => {
@@ -158,14 +158,14 @@ export class Messages {
   }
 
   private commitIn(root: unknown, { commit, commitShift = 0 }: Shape): number | null | undefined {
-    // This form has no commit index. That is plausible only if another form has one.
+    // This form has no commit index. Unless another form has one, assume that we just failed to find the field.
     if (commit === null) return this.tellsCommits ? null : undefined;
     const told = integerAt(root, commit);
     return told === undefined ? undefined : Math.max(0, told + commitShift);
   }
 }
 
-/** Returns the name of the term field that all forms share. In a run with a single term, several fields may equal the term. */
+/** Returns the name of the term field that all forms share. This breaks the tie if several fields equal the term. */
 function commonTermName(readers: readonly (readonly [form: string, reader: RequestReader])[]): string | undefined {
   const [first = [], ...others] = readers.map(([, reader]) => reader.termNames());
   const common = [...new Set(first)].filter((name) => others.every((names) => names.includes(name)));

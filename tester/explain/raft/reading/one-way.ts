@@ -23,7 +23,7 @@ interface Echo {
 /** A message that may be a reply, because it goes to the sender of a request that is being handled. */
 interface Answer {
   send: EventOf<"send">;
-  /** The requests from that sender that were being handled. */
+  /** The requests from this message's receiver that were being handled when it was sent. */
   asked: EventOf<"deliver">[];
 }
 
@@ -83,8 +83,8 @@ function answersIn(
 }
 
 /**
- * Pairs each reply with its request. Among requests handled together, we choose the one whose ID the reply repeats, or else the
- * one whose form gets such replies elsewhere. If several requests qualify, the reply stays unpaired.
+ * Pairs each reply with its request. If several requests were being handled, we choose the one whose ID the reply repeats, or
+ * else the one whose form gets this form of reply elsewhere in the run. If that leaves several, the reply stays unpaired.
  */
 function paired(
   answers: readonly Answer[],
@@ -143,14 +143,14 @@ function translated(
   const { n, atUs } = event;
   const request = answered.get(event.call);
   if (request === undefined && !empty.has(event.call)) return event;
-  // An empty reply carries no information, so both its sending and its arrival become events without meaning.
+  // An empty reply carries no information, so replace its sending and its arrival with events that have no effect.
   if (event.kind === "answer") return { n, atUs, kind: "log", server: event.server, level: "debug", text: "" };
   if (event.kind === "return" || event.kind === "noreply")
     return { n, atUs, kind: "fire", server: event.server, timer: NO_TIMER };
   if (request === undefined) return event;
   switch (event.kind) {
     case "send": {
-      // The method name may carry the result, as with `granted` and `refused`, unless it is the same as the request's method.
+      // Include the reply's method name if it differs from the request's, because it may be the result: `granted`, `refused`.
       const reply = event.method === methods.get(request) ? event.args : withMethod(event);
       return { n, atUs, kind: "answer", server: event.server, to: event.to, call: request, reply };
     }

@@ -35,9 +35,9 @@ interface Shape {
   verdict?: { path: string; values: ReadonlyMap<string, boolean> } | undefined;
   /** The paths of numbers that can't be flags: they have values other than 0 and 1, or were 0 in a reply that meant yes. */
   numbers?: ReadonlySet<string> | undefined;
-  /** The path of the ID that the server voted for, and that ID's offset from the node's number. */
+  /** The path of the ID that the server voted for. `above` is that ID minus the kit's number for the same server. */
   voted?: { path: string; above: number } | undefined;
-  /** The path at which a follower reports its last matching index, and that number's offset from the index. */
+  /** The path at which a follower reports its last matching index. `above` is the reported number minus the real index. */
   upTo?: { path: string; above: number } | undefined;
 }
 
@@ -47,7 +47,7 @@ interface ReadReply {
   isYes: boolean | undefined;
   /** The term of the server that replied. */
   term: number | undefined;
-  /** The last index of the request. */
+  /** The last log index that the request covers. */
   end: number | undefined;
   candidate: NodeId | undefined;
 }
@@ -175,7 +175,7 @@ function upToIn(all: readonly ReadReply[], shape: Shape): Shape["upTo"] {
   const paths = new Set(yesses.flatMap(({ scalars }) => [...scalars.keys()]));
   for (const path of paths) {
     if (isTermAt(path, shape.term)) continue;
-    // Null means that the request was rejected.
+    // Skip replies in which the field is null, because they mean that the request was rejected.
     const filled = yesses.filter(({ scalars }) => scalars.get(path) !== null);
     const differences = filled.map(({ scalars, end }) => (scalars.get(path) as number) - end!);
     const best = commonest(differences);
@@ -189,8 +189,8 @@ function upToIn(all: readonly ReadReply[], shape: Shape): Shape["upTo"] {
 }
 
 /**
- * Ignores numbers that only seemed to mean yes. A backtracking hint has its default value on success, but also when a server in a
- * later term rejects the request.
+ * Stops treating numeric values as a yes. The field may be a backtracking hint, which has its default value on success, but also
+ * when a server in a later term rejects the request.
  */
 function certain(shape: Shape): Shape {
   if (shape.verdict === undefined) return shape;
@@ -270,9 +270,9 @@ function verdictAt(path: string, all: readonly ReadReply[]): Verdict | undefined
   }
   if (![...values.values()].includes(true)) return undefined;
   const isOfFlags = [...counts.keys()].every(isFlag);
-  // Other numbers are indices or terms, which may correlate with the verdict by chance.
+  // Numbers other than 0 and 1 are indices or terms, which may correlate with the verdict by chance.
   if (!isOfFlags && [...counts.keys()].some((value) => /^-?\d/.test(value))) return undefined;
-  // A follower with an empty log may also report index 0.
+  // If the value is 0 only in replies to requests that end at index 0, the field may be an index rather than a flag.
   const mayBeIndex = counts.has("0") && all.every(({ scalars, end }) => scalars.get(path) !== 0 || end === 0);
   // If a flag has two values, one means yes and the other no. That isn't safe for words, since a third may not have appeared yet.
   const isBinary = counts.size === 2 && isOfFlags && !mayBeIndex;

@@ -10,7 +10,7 @@ import { namedLikeTerm } from "./term-names";
 
 /** The maximum number of requests to sample for each form, spread evenly over the run. */
 const SAMPLES = 200;
-/** The fraction of samples that must agree when only the values, and no field name, support a guess. */
+/** The fraction of samples that must agree if we identify a field by its values alone, without help from its name. */
 const NEARLY_ALL = 0.98;
 
 /** The JSON paths of the fields in one form of request. A missing field has no path. */
@@ -24,7 +24,7 @@ export interface Shape {
   /** Absent if no request of this form carries entries. */
   entries?: string | undefined;
   entry?: EntryShape | undefined;
-  /** Null if no remaining field could be the commit index. */
+  /** The path of the commit index. Null if every field that could hold it is known to be something else. */
   commit?: string | null | undefined;
   /** The number to add to the commit index to make it count from 1. */
   commitShift?: number;
@@ -120,8 +120,8 @@ export class RequestReader {
   }
 
   /**
-   * Whether this form is really a reply, because it has a yes-or-no flag. A flag with an unknown name counts only if such
-   * messages usually go back to the sender of a request.
+   * Whether this form has a yes-or-no flag, which makes it a reply rather than a request. A flag with an unknown name counts only
+   * if these messages usually go back to the sender of a request.
    */
   private hasVerdict(): boolean {
     const flags = this.scalars.filter((path) =>
@@ -212,7 +212,7 @@ export class RequestReader {
     return this.shareOf(({ send: { n } }) => this.evidence.at(n).isLeader) >= MOST;
   }
 
-  /** Whether the sender has usually just increased its term, and isn't replying to a request. */
+  /** Whether these requests usually come from candidates: the sender has just increased its term, and isn't replying. */
   private isByCandidates(): boolean {
     const { evidence } = this;
     return this.shareOf(({ send: { n } }) => evidence.at(n).hasRisen && !evidence.at(n).isAnswering) >= MOST;
@@ -345,7 +345,7 @@ export class RequestReader {
   private heartbeat(term: string): Shape | undefined {
     if (!IS_APPEND.test(this.name) && !this.isByLeaders()) return undefined;
     const others = this.withoutNames(this.integers).filter((path) => path !== term);
-    // If the message has a second number, it may tell the follower more than just the commit index.
+    // Look for the commit index only if it is the sole number besides the term. Other numbers may affect its meaning.
     const commit = others.length === 1 ? this.commitPath(others) : undefined;
     return { kind: "heartbeat", term, commit };
   }

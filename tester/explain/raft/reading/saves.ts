@@ -78,7 +78,7 @@ function termPathOf(samples: readonly Sample[]): string | undefined {
   const named = paths.find((path) => OWN_TERM.test(nameAt(path)));
   if (named !== undefined) return named;
   const likely = paths.filter((path) => /term|epoch/i.test(nameAt(path)) && !OTHER_TERM.test(nameAt(path)));
-  // A vote for server 1 often looks like term 1, so choose the field that matches the term most often.
+  // A vote can equal the term by chance, as with server 1 in term 1, so choose the field that matches the term most often.
   const most = Math.max(MOST, ...paths.map(share));
   const fitting = [...likely, ...paths].filter((path) => share(path) >= most);
   const varies = (path: string): boolean => new Set(samples.map(({ root }) => valueAt(root, path))).size > 1;
@@ -123,7 +123,7 @@ interface Entries {
   lists: readonly List[];
   entry: EntryShape;
   placing: IndexMapper;
-  /** The number to add to a position before the first snapshot. */
+  /** The number to add to an item's position to get its log index, in saves from before the first snapshot. */
   add: number | undefined;
 }
 
@@ -174,8 +174,8 @@ function isTermBefore(
 }
 
 /**
- * Whether logs whose positions are indices start with a dummy entry. A keyed log may start either with the snapshot's last entry
- * or with the one after it.
+ * Whether the log starts with a dummy entry, for programs that store each entry at its log index. After a compaction, a keyed log
+ * may start with the snapshot's last entry, which acts as the dummy, or with the entry after it.
  */
 function beginsWithSentinel(lists: readonly List[], { snapshots }: Evidence): boolean {
   const firsts = lists.flatMap(({ isKeyed, items }) => (items.length === 0 ? [] : [{ isKeyed, first: items[0][0] }]));
@@ -191,7 +191,7 @@ function dropsSentinel(samples: readonly Sample[], log: string, place: Place, { 
     const first = list === undefined || list.isKeyed ? 0 : shiftIn(root, list, place);
     return first > 0 ? [{ first, isEmpty: list!.items.length === 0 }] : [];
   });
-  // If one snapshot ends at `first` and another at `first - 1`, both layouts fit, unless the list is empty.
+  // Skip ambiguous logs: if snapshots end at both `first` and `first - 1`, a non-empty log fits either layout.
   const telling = cut.filter(({ first, isEmpty }) => isEmpty || !snapshots.has(first) || !snapshots.has(first - 1));
   const after = telling.filter(({ first }) => snapshots.has(first - 1));
   return after.length > 0 && after.length >= MOST * telling.length;
@@ -253,7 +253,7 @@ export class SavedStates {
       const own = roots.filter(({ root, candidate }) => ids.nodeOf(valueAt(root, path)) === candidate);
       return own.length >= MOST * roots.length && new Set(own.map(({ candidate }) => candidate)).size > 1;
     };
-    // A server sometimes votes for others, so a field that always holds its own ID isn't the vote.
+    // A server sometimes votes for others, so a field that always holds the saving server's ID isn't the vote.
     const isOwnName = (path: string): boolean =>
       this.samples.every(({ root, server }) => ids.nodeOf(valueAt(root, path)) === server);
     const { term } = this.shape;

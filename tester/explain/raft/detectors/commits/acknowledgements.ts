@@ -30,7 +30,7 @@ class Tally {
     return this.of(leader, term).flatMap(([server, upTo]) => (upTo >= index ? server : []));
   }
 
-  /** Returns the servers that acknowledged an index when the same server led an earlier term. */
+  /** Returns the servers that acknowledged `index` to `leader` while it was leader of a term before `term`. */
   earlierHolders(leader: NodeId, term: number, index: number): NodeId[] {
     const terms = [...(this.leaders.get(leader)?.keys() ?? [])];
     return terms.flatMap((earlier) => (earlier < term ? this.holders(leader, earlier, index) : []));
@@ -40,7 +40,7 @@ class Tally {
 export class Acknowledgements {
   /** The entries that followers received and accepted. */
   readonly confirmed = new Tally();
-  /** Like `confirmed`, but also counts entries that followers claim to have but were never sent. */
+  /** Like `confirmed`, but also counts entries that a follower claims to have although the leader never sent them. */
   readonly claimed = new Tally();
 
   /** Records an RPC whose reply has reached the leader. */
@@ -61,7 +61,7 @@ export class Acknowledgements {
   }
 }
 
-/** Returns the index that a heartbeat reply confirms. If duplicates got different replies, it assumes the whole log. */
+/** Returns the index that a heartbeat reply confirms. If duplicates got conflicting replies, assumes the follower's whole log. */
 function confirmedBy({ send, reply }: SeenCall, world: World): number {
   if (reply === undefined || reply.upTo !== undefined || reply.term !== undefined) return reply?.upTo ?? 0;
   return lastIndex(world.server(send.to).disk ?? NOTHING);

@@ -11,7 +11,7 @@ export class AppliedEntries extends Detector {
   private readonly knowledge = new Map<NodeId, CommitKnowledge>();
   /** The event in which each server last applied an entry or a snapshot. */
   private readonly appliedAt = new Map<NodeId, number>();
-  /** The last snapshot that each server received. In some languages, the trace doesn't show whether Raft delivers an old one. */
+  /** The last snapshot that each server received. We track arrivals because some languages' traces omit stale deliveries. */
   private readonly installs = new Map<NodeId, { n: number; index: number }>();
 
   constructor(
@@ -57,7 +57,7 @@ export class AppliedEntries extends Detector {
 
   private checkOrder(apply: EventOf<"apply">, { id, applied, incarnation, bootAt }: Seen): void {
     const { index, n } = apply;
-    // After a restart, the first index depends on the snapshot.
+    // Don't check the first index applied after a restart, because it depends on the snapshot.
     if (index === applied + 1 || (applied === 0 && incarnation > 1)) return;
     const what = `${this.name(id)} applies index ${index} ${applied === 0 ? "first" : index === applied ? "twice" : `right after index ${applied}`}`;
     const [since, install] = [this.appliedAt.get(id) ?? bootAt, this.installs.get(id)];
@@ -70,7 +70,7 @@ export class AppliedEntries extends Detector {
     const { now, turn, call, world } = scene;
     const { index } = apply;
     const more = { index, term: now.term };
-    // A program may also save its commit index.
+    // A restarted server may know what is committed, if the program saves its commit index.
     if (now.incarnation > 1 && now.save !== undefined && world.savedStates.mayTellCommit(now.save.state, index)) return;
     if (!known.isTold && now.incarnation > 1) {
       const what = `After its restart, ${this.name(now.id)} applies index ${index} before any leader has told it what is committed`;
@@ -89,7 +89,7 @@ export class AppliedEntries extends Detector {
     this.report("commit-to-the-last-new-entry", apply, [now.id], what, more);
   }
 
-  /** Reports an entry that was applied despite a log mismatch. If that happens in a later turn, there is no reply to cite. */
+  /** Reports an entry applied despite a mismatched AppendEntries. It mentions a rejection only if that was in the same turn. */
   private reportMismatch(apply: EventOf<"apply">, lacking: { index: number; from: NodeId }, scene: Scene): void {
     const { now, turn, world } = scene;
     const from = this.name(lacking.from);

@@ -9,7 +9,7 @@ export class CommitKnowledge {
   isTold = false;
   /** The latest term in which the server has followed a leader. */
   term = 0;
-  /** For that term: the last index at which its log matches the leader's, and the highest leaderCommit received. */
+  /** `matched` is the last index known to match that leader's log, and `told` is the highest leaderCommit from that leader. */
   matched = 0;
   told = 0;
   /** Set if the log lacks the entry at the newest AppendEntries' prevLogIndex. */
@@ -53,7 +53,7 @@ export class CommitKnowledge {
     this.raise(Math.min(this.told, this.matched));
   }
 
-  /** Whether the log lacks the entry at prevLogIndex. Entries received earlier in this term may be in memory, so they count. */
+  /** Whether the log lacks the entry at prevLogIndex. Entries received earlier in this term count as present, even if unsaved. */
   private lacksPrevious(disk: Saved | undefined, { prevLogIndex: prev, prevLogTerm }: AppendRequest): boolean {
     return disk !== undefined && prev > disk.base && prev > this.matched && termOfEntry(disk, prev) !== prevLogTerm;
   }

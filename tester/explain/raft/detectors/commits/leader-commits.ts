@@ -50,7 +50,7 @@ export class LeaderCommits extends Detector {
     const byMajority = world.majority.size === 1 ? Infinity : world.reachedWith(indices);
     if (byMajority >= apply.index) {
       if ((indices[world.majority.size - 1] ?? 0) < apply.index) this.checkOwnCopy(apply, now, world);
-      // The leader may be relying on a follower's claim, which may extend to an entry from the leader's term.
+      // Also count what followers claim to have. The leader may believe them, and a claim may cover an entry from its term.
       const counted = Math.max(byMajority, world.reachedWith(claimed.indices(now.id, term)));
       return this.checkTerm(apply, now, counted, term);
     }
@@ -81,14 +81,14 @@ export class LeaderCommits extends Detector {
    */
   private checkTerm(apply: EventOf<"apply">, now: Seen, counted: number, term: number): void {
     const { id, disk, savesNothing, told } = now;
-    // An entry that isn't on disk yet may be from the leader's term.
+    // If the entry isn't on disk yet, its term is unknown and may be the leader's, so report nothing.
     const newest = disk === undefined || savesNothing ? told.reportedTermAt(counted) : termOfEntry(disk, counted);
     if (newest === undefined || newest >= term - 1) return;
     const what = `${this.name(id)}, leader of term ${term}, applies index ${apply.index}, but the newest entry that a majority has confirmed is from term ${newest}`;
     this.report("own-term-commits", apply, [id], what, { index: apply.index, term });
   }
 
-  /** Returns each follower's last reply that claims to have the applied index, although the request ended before it. */
+  /** Returns each follower's last reply that claims to have the applied index, although the request didn't reach that index. */
   private claimsOn({ apply: { server, index, n }, term }: EarlyCommit, world: World): Claim[] {
     this.claims ??= claimsIn(world);
     const heard = this.claims.filter((claim) => claim.at.to === server && claim.term === term && claim.heard <= n);

@@ -7,7 +7,7 @@ import { Detector } from "../detector";
 import { candidacyIn, endWords, type VoteCall } from "./vote-calls";
 
 export class CandidateLog extends Detector {
-  /** The elections seen so far, as `server term`. We check only the first request, because a retry may describe an older log. */
+  /** The elections seen so far, as `server term`. We check only an election's first request, since retries may be stale. */
   private readonly elections = new Set<string>();
 
   override end(scene: Scene): void {

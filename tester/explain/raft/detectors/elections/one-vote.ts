@@ -55,7 +55,7 @@ export class OneVote extends Detector {
     } else if (first.candidate !== candidate) this.reportSecondVote(answer, call.request, first, now);
   }
 
-  /** Records a candidate's vote for itself. If it also sends itself a RequestVote, its reply counts as the vote instead. */
+  /** Records a candidate's vote for itself. If it sends itself a RequestVote, we record its reply to that request instead. */
   override end(scene: Scene): void {
     const { now, turn } = scene;
     const call = candidacyIn(scene);

@@ -5,7 +5,7 @@ import type { SeenCall } from "../../seen";
 import type { World } from "../../world";
 import { Detector } from "../detector";
 
-/** This many unanswered requests can't be a coincidence. */
+/** The minimum number of unanswered requests to report. Fewer could be a coincidence. */
 const REPEATS_MIN = 3;
 /** The longest that a handler may reasonably block. */
 const WAIT_MAX_US = 1_000_000;
@@ -23,7 +23,7 @@ export class SilentHandlers extends Detector {
     const [{ delivery, send }] = calls;
     const { at } = delivery!;
     if (calls.length < REPEATS_MIN || endUs - at.atUs < WAIT_MAX_US) return;
-    // A server that sends the candidate a message while handling its request may be replying with separate messages.
+    // If the handler sent the candidate a message, that message may be the reply, so an empty return value is no mistake.
     if (calls.some((call) => sent.has(sentAs(call.send.to, call.send.server, call.delivery!.at.atUs)))) return;
     const answers = calls.flatMap(({ answer }) => answer ?? []);
     if (answers.length === 0) {

@@ -23,7 +23,7 @@ export class VoteByLog extends Detector {
     if (call === undefined || world.replyOf(answer).yes !== true || !isAnsweredAlone(call, now)) return;
     const { log: end, term, candidate } = call.request;
     const { before } = call.delivery;
-    // A repeated vote was based on an earlier state of the log.
+    // Skip a repeat of an earlier vote: the server granted that vote when its log may have been shorter.
     const first = this.votes.voteOf(now.id, term);
     if (before.term > term || (first?.candidate === candidate && first.n < answer.n)) return;
     const own = ownEnd(now);

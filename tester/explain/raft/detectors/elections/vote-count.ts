@@ -17,11 +17,11 @@ interface Elected {
 
 /** The maximum time that a program may take to become leader after the deciding vote arrives. */
 const BECOME_LEADER_US = 100_000;
-/** A candidate may ignore a reply that takes longer than this, which is several round trips on a bad network. */
+/** A candidate may ignore a reply that takes longer than this. Even a bad network allows several round trips in this time. */
 const PROMPT_US = 50_000;
 
 export class VoteCount extends Detector {
-  /** By candidate and term: each server that may have voted for it, and whether the candidate certainly knows of that vote. */
+  /** Maps a candidate and a term to its possible voters. A voter's value is true if the candidate certainly knows of the vote. */
   private readonly voters = new Map<NodeId, Map<number, Map<NodeId, boolean>>>();
   private readonly elected = new Map<NodeId, Elected>();
   /** The latest term in which each server has saved a vote for itself. */
@@ -51,7 +51,7 @@ export class VoteCount extends Detector {
     const voters = [...this.votersOf(now.id, state.term).keys()];
     const isElected = world.majority.isMadeBy(voters);
     if (isElected && !world.majority.isMadeBy(voters.filter((id) => id !== now.id))) this.checkOwnVoteSaved(state, now);
-    // A leader that stays leader in a new term breaks a different rule.
+    // Don't report a server that was already leader: staying leader in a new term breaks a different rule.
     const isExcused = now.unreadCandidacy === state.term || before.isLeader;
     if (!isElected && !isExcused) this.reportTooFewVotes(state, voters.length, scene);
   }
@@ -88,7 +88,7 @@ export class VoteCount extends Detector {
   /** Checks that the leader has saved its own vote when that vote is needed for the majority. */
   private checkOwnVoteSaved(state: EventOf<"state">, { id, disk }: Seen): void {
     if (disk === undefined || this.savedOwnVote.get(id) === state.term) return;
-    // We can't read the saved vote unless some server has sent a vote request during the run.
+    // `votedFor` is undefined if no vote request has revealed the servers' IDs. Then assume that the server voted for itself.
     const isOwn = disk.votedFor === undefined || disk.votedFor === id;
     if (disk.term > state.term || (disk.term === state.term && isOwn)) return;
     const what = `${this.name(id)} needs its own vote to lead term ${state.term}, but hasn't saved that vote`;
@@ -110,7 +110,7 @@ export class VoteCount extends Detector {
   }
 }
 
-/** Whether getState later reports the server as leader. It can't do so at once if the server is holding its lock. */
+/** Whether `getState` later reports the server as leader. That report may be delayed while the server holds its lock. */
 function leadsLater({ events }: World, { at, term }: Elected): boolean {
   return events.some(
     (each) => each.kind === "state" && each.server === at.server && each.isLeader && each.term === term,

@@ -4,9 +4,9 @@ import type { Seen } from "../../seen";
 import type { World } from "../../world";
 
 /**
- * Whether a server had an entry in memory that wasn't on its disk. The next event that depends on the entry decides: an apply or
- * a save at that index, or a reply to entries right after it. Returns undefined if there is no such event before a crash, or if
- * another message may have changed the entry first.
+ * Whether a server had an entry in memory that wasn't on its disk. We judge by the next event that depends on the entry: an apply
+ * or a save at that index, or a reply to an AppendEntries that starts right after it. Returns undefined if the server crashes
+ * before any such event, or if another message may have changed the entry first.
  */
 export function isInMemory(world: World, { id }: Seen, from: number, index: number, term: number): boolean | undefined {
   const sent = commandOf(world, index, term);

@@ -1,4 +1,4 @@
-/** Checks the log rules (Raft §5.3) against the entries that a server has confirmed, if no readable save shows its log. */
+/** Checks the log rules (Raft §5.3) when no readable save shows a server's log, using the entries that it has confirmed. */
 import type { EventOf } from "../../../../engine/trace/event";
 import { isOfTurn, type Seen } from "../../seen";
 import type { Scene } from "../../world";
@@ -27,7 +27,7 @@ export class ReportedLogs extends AppendDetector {
     this.blame("previous-entry-checked", append, did, prev);
   }
 
-  /** Detects a server that lost a confirmed entry after it accepted a shorter message with no conflict. */
+  /** Detects a server that dropped a confirmed entry when it accepted a shorter AppendEntries that didn't conflict with it. */
   private checkRefusal(append: AnsweredAppend, { told }: Seen): void {
     const { prevLogIndex: prev, prevLogTerm } = append.request;
     const { short } = told;

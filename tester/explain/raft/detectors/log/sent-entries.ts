@@ -34,7 +34,7 @@ export class SentEntries extends Detector {
     }
   }
 
-  /** Describes the problem if a leader sends a command at a second index, although the command was started only once. */
+  /** Describes the problem if a leader sends one command at two indices, although `start` received it only once. */
   private otherIndex(reign: string, { command }: SeenEntry, index: number, world: World): string | undefined {
     if (command === undefined || world.timesStarted(command) !== 1) return undefined;
     const first = this.sentAt.get(`${reign} ${command}`) ?? index;

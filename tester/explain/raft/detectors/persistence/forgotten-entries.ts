@@ -8,7 +8,7 @@ export class ForgottenEntries extends Detector {
   /** The last entry that each server confirmed, with the incarnation and the event. */
   private readonly confirmed = new Map<NodeId, LogEnd & { incarnation: number; n: number }>();
 
-  /** A later leader may make the server drop the entry, even with a request that the server rejects. */
+  /** Forgets the confirmed entry when a request from a later term arrives. Even a rejected one may make the server drop it. */
   override begin({ turn, now, call }: Scene): void {
     if (turn.trigger.kind !== "deliver" || call?.request?.kind === "vote") return;
     if ((call?.request?.term ?? Infinity) > (this.confirmed.get(now.id)?.term ?? 0)) this.confirmed.delete(now.id);

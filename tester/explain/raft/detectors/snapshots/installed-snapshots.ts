@@ -1,4 +1,4 @@
-/** Checks that a leader's snapshot replaces what it covers, and that later entries stay only if the log matches (Figure 13). */
+/** Checks that a leader's snapshot replaces the entries it covers. Later entries may stay only if the log matches (Figure 13). */
 import type { EventOf } from "../../../../engine/trace/event";
 import { parseJson } from "../../../../engine/trace/json-text";
 import type { InstallRequest } from "../../message";
@@ -22,7 +22,7 @@ export class InstalledSnapshots extends SnapshotDetector {
   private check(change: DiskChange, request: InstallRequest, { id, applied }: Seen, isLogOnDisk: boolean): void {
     const { save, had, has } = change;
     const { lastIncludedIndex: index, lastIncludedTerm: term } = request;
-    // The server had every applied entry in memory, even if its disk lacks some.
+    // The server has applied entries that its disk lacks, so its saved log doesn't show what it had in memory.
     if (lastIndex(had) < applied && applied > index) return;
     if (has.base === had.base) {
       if (lastIndex(has) >= lastIndex(had) || index > has.base) return;

@@ -48,7 +48,10 @@ function isOwnSnapshot({ turn: { trigger, waited }, now, call }: Scene, had: Sav
   return request?.kind !== "install" && (request?.kind !== "append" || request.prevLogIndex >= lastIndex(had));
 }
 
-/** Whether a matching snapshot arrived during a pause. The other queued messages can't have removed its leader's entries. */
+/**
+ * Whether a snapshot that matches the log arrived during a pause. The log must also end in the sender's term, so that no other
+ * queued message can have removed its entries.
+ */
 function isInstalledInPause({ turn, world }: Scene, had: Saved, has: Saved): boolean {
   return turn.waited.some((each) => {
     const request = each.kind === "deliver" ? world.requestOf(each) : undefined;

@@ -4,7 +4,7 @@ import type { Scene } from "../../world";
 import { SnapshotDetector } from "./known-snapshots";
 
 export class UnsavedSnapshots extends SnapshotDetector {
-  /** Each server's save that omitted a snapshot it had just received. Another save at the same instant may still include it. */
+  /** Per server, a save that omitted the snapshot it had just received. Another save at that instant may still include it. */
   private readonly unsaved = new Map<NodeId, { at: EventOf<"save">; index: number }>();
 
   protected override onSave(save: EventOf<"save">, { turn: { trigger }, now }: Scene): void {
@@ -20,7 +20,7 @@ export class UnsavedSnapshots extends SnapshotDetector {
     }
   }
 
-  /** A restarted server resumes at the start of its saved log, which is too early if the state lacks the snapshot's index. */
+  /** Detects a restarted server that reapplies entries its snapshot covers, because its state lacks the snapshot's index. */
   protected override onApply(apply: EventOf<"apply">, { now, world }: Scene): void {
     const { index } = apply;
     const { booted, save } = now;

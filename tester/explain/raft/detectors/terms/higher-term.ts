@@ -17,10 +17,11 @@ interface HigherTermReply {
 
 export class HigherTerm extends Detector {
   /**
-   * A key `server sender term` for each request received. Leaders count too, because a server may save its leader as its vote.
+   * A key `server sender term` for each request received. A leader's requests count too, because a server may save the leader's
+   * ID as its vote.
    */
   private readonly asked = new Set<string>();
-  /** Replies to check at the leader's first turn after this instant, because it may handle simultaneous replies together. */
+  /** Higher-term replies, by leader. We check them only after time advances, since a leader may batch simultaneous replies. */
   private readonly replies = new Map<NodeId, HigherTermReply>();
 
   override begin({ turn, now, call }: Scene): void {
@@ -78,7 +79,7 @@ export class HigherTerm extends Detector {
   }
 }
 
-/** Whether a server that votes for itself may be starting an election. It isn't if it got the term from this message. */
+/** Whether a server that votes for itself may be starting an election. It isn't if the turn's message gave it the term. */
 function mayBeCandidate(scene: Scene, term: number): boolean {
   const { turn, call, now } = scene;
   const isOwnRequest = turn.trigger.kind === "return" && call?.request?.term === term;

@@ -30,7 +30,7 @@ export class ReportedTerm extends Detector {
 
   private checkLeader({ turn, now, world }: Scene): void {
     const send = firstIn(turn, "send");
-    // reading/ treats a request with a later term as unreadable, so we read the field directly.
+    // Read the field directly, because the code in `reading/` treats a request whose term exceeds its sender's as unreadable.
     const { term } = send === undefined || send.to >= world.servers ? { term: 0 } : paperFieldsOf(send.args);
     if (typeof term === "number" && term > now.term)
       this.blame(send!, `sends a request with term ${term}, while getState says that it leads term ${now.term}`);
@@ -55,7 +55,7 @@ export class ReportedTerm extends Detector {
     if (told > Math.max(now.term, heard))
       this.blame(answer!, `replies with term ${told}, while getState says that it is in term ${now.term}`);
     const got = termOfTrigger(turn.trigger, call);
-    // A timeout may raise the term right after the message. Then the disk agrees with getState.
+    // A timeout may legitimately raise the term right after the message, but then the disk has the same term as `getState`.
     const isAhead = now.term > heard && now.disk?.term !== now.term;
     if (state !== undefined && got === heard && heard > before.term && isAhead && !now.isLeader)
       this.blame(state, `receives a message with term ${heard}, but getState then says that it is in term ${now.term}`);
