@@ -49,7 +49,7 @@ function checkMethod(method: unknown): void {
   const dot = indexOf(method, ".");
   const owner = slice(method, 0, dot);
   const target = targets[owner];
-  if (target === undefined) return; // a clerk, or a server that is still being constructed, has no such object, so the receiver checks the name
+  if (target === undefined) return; // a clerk or a half-built server can't check the name, so the receiver will
   const name = slice(method, dot + 1);
   if (handlerOf(target, name) === undefined) throw misuse(`calls "${method}", but ${noMethod(target, owner, name)}`);
   setAdd(known, method);
