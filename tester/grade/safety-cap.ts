@@ -2,7 +2,7 @@
 import { whyCapped } from "../run/points";
 import { rounded, type LabGrade, type TestGrade } from "./result";
 
-/** Returns the points that a lab part's tests have earned beyond its cap. */
+/** Returns the number of points that a lab part loses to the safety cap. */
 export function takenByCap({ earned, tests }: LabGrade): number {
   return rounded(tests.reduce((sum, test) => sum + test.earned, 0) - earned);
 }

@@ -9,7 +9,7 @@ import { secondsOf } from "../engine/trace/event";
 import { heldEnds, holdsAfter, holdsAtFirst, SHOWN_MAX } from "./held-words";
 import { judge, violated, type AnyOperation, type JudgedPart } from "./judged-part";
 
-/** The maximum length of an operation's description. Without it, long replies would be held in memory twice. */
+/** The maximum length of an operation's description, so that a long reply isn't held in memory a second time. */
 const DESCRIPTION_MAX = 10_000;
 
 function bars(history: ParsedHistory, { operations, verdict, order }: JudgedPart, part: number): PageOperation[] {

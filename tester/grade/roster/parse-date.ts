@@ -5,7 +5,7 @@ import { deadlineOf, readingsOf, TimeError, type Reading } from "./time/readings
 
 /** A class's conventions for dates and times. */
 export interface TimeHabits {
-  /** The zone for times without one, and for counting days. The default is the machine's. */
+  /** The time zone for times that don't name a zone, and for counting days. The default is the machine's zone. */
   zone?: Zone | undefined;
   /** How to read an ambiguous date such as `12/9/2026` if there is no other clue. */
   dateOrder?: DateOrder | undefined;

@@ -1,4 +1,4 @@
-/** Reads the roster and the late penalty from the options, and reports the problems found in matching a class. */
+/** Reads the roster and the late penalty from the options, and reports problems in matching submissions to students. */
 import type { Zone } from "luxon";
 import type { Attributed } from "./attribution";
 import { showName } from "../../submission/file-name";

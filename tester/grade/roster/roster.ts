@@ -28,7 +28,7 @@ export class Roster {
   /** Messages that report which parts of the file were used and which were ignored. */
   readonly account: readonly string[];
   readonly directory: Directory<Enrolled>;
-  /** The columns of times that weren't read. Their cells are in the order of `students`. */
+  /** The time columns that weren't parsed. Each has one cell per student, in the order of `students`. */
   readonly unreadTimes: readonly UnreadColumn[];
 
   /** @throws TableError */
@@ -72,8 +72,8 @@ function listedIn(table: Table, row: Row, times: RosterTimes): Listed[] {
 }
 
 /**
- * Merges repeated rows, because a student may be listed once per section. Rows with only a name may be different students, so
- * they stay.
+ * Merges repeated rows, because a student may be listed once per section. Rows without an id or login aren't merged, since two
+ * students may share a name.
  * @throws RowError if two rows with the same id or login conflict
  */
 function withoutRepeats(listed: readonly Listed[]): Listed[] {

@@ -13,7 +13,7 @@ const OPENING_LINES_MOST = 2;
 
 /** Matches a tag or a map, possibly inside a vector or list. A bracket alone isn't enough: some logs start with `[time]`. */
 const BEGINS_EDN = /^(?:[#{]|[[(]\s*(?:[#{[(\]);]|$))/;
-/** Matches the start of an object, possibly in an array, up to its first colon. In EDN, a keyword's name would follow. */
+/** Matches a JSON object, possibly in an array, up to its first colon. A name right after the colon would be an EDN keyword. */
 const BEGINS_JSON = /^(?:\[\s*)?\{\s*"[^"]{0,99}"\s*:(?!(?!true|false|null)[a-z])/;
 
 function beginsTrace(text: string): boolean {
@@ -26,7 +26,7 @@ export class AnyFormat implements FormatReader {
   private format: FormatReader | undefined;
   /** Lines with only opening brackets, buffered until a later line reveals the format. */
   private readonly opening: { text: string; line: number }[] = [];
-  /** The number of the first line that matches no format. After such a line, the file can only be a log. */
+  /** The number of the first line that matches no format. Once this is set, the only format still possible is a Jepsen log. */
   private unrecognizedLine: number | undefined;
 
   constructor(private readonly sink: Sink) {}

@@ -8,7 +8,7 @@ export type EventType = (typeof EVENT_TYPES)[number];
 export interface HistoryEvent {
   /** The line number, starting at 1. */
   line: number;
-  /** The event's own number, if the format has one that users see. */
+  /** The number that the file gives the event, if its format numbers events. */
   number?: number;
   type: EventType;
   /** The client, such as `3` or `C0`. It has one open operation at a time. */

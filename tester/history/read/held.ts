@@ -1,4 +1,4 @@
-/** Encodes a key's value as a state of the key/value model: a string with a prefix, and any other value in its canonical form. */
+/** Encodes a key's value as a state of the key/value model. A string gets a prefix; any other value uses its canonical form. */
 import { spell, type Value } from "./value";
 
 /** The prefix of a string. No other value's canonical form starts with it. */

@@ -18,7 +18,7 @@ export type ModelName = (typeof MODELS)[number];
 /** The operations of a history and their results, from a file in any format. */
 export interface ParsedHistory extends Paired<unknown, unknown> {
   name: ModelName;
-  // The types are `unknown` because the model is chosen at run time. It only receives inputs that were parsed for it.
+  // The types are `unknown` because the model is chosen at run time. This is safe, since the inputs were parsed for that model.
   model: Model<unknown, unknown, string>;
   insight: Insight<unknown, unknown, string>;
   /** False if no model supports the history's operations. In that case `name` is meaningless. */
@@ -108,7 +108,7 @@ export class HistoryReader {
     );
   }
 
-  /** Stops at an unknown first operation, or one of another Jepsen workload, because later lines would repeat the error. */
+  /** Stops reading if the first operation is unknown, or if any is from another Jepsen workload. Later lines would fail too. */
   private refusesModel({ type, f, line }: HistoryEvent): boolean {
     if (type !== "invoke" || f === undefined || modelWith(f) !== undefined) return false;
     if (this.name !== undefined && otherSubjectOf(f) === undefined) return false;

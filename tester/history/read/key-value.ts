@@ -20,7 +20,7 @@ function outputOf({ value }: HistoryEvent, { op, value: asked }: KeyValueInput):
   if (op === "get") {
     return value === undefined ? "completes a get without the value that it read" : { output: held(value) };
   }
-  // Many clients report `nil` as the result of a write.
+  // Many clients report `nil` as the result of a write, so accept that as well as the written value.
   const isSame =
     value === undefined || value.kind === "nil" || held(value) === (op === "put" ? asked : TEXT_MARK + asked);
   return isSame

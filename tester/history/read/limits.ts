@@ -2,7 +2,7 @@
 
 /** The maximum number of characters in one line, or in one event that spans several lines. */
 export const LINE_MOST = 16 * 1024 * 1024;
-/** The maximum file size in bytes: three times the size of 500,000 typical operations. */
+/** The maximum file size in bytes. It is three times the size of a typical file with 500,000 operations. */
 export const FILE_MOST = 256 * 1024 * 1024;
 /** The maximum nesting depth of vectors, maps, sets and tags. Real tests nest about ten levels at most. */
 export const DEPTH_MOST = 256;

@@ -7,7 +7,7 @@ import { isNemesis } from "./nemesis";
 /** The loggers that Jepsen uses only for operations. `jepsen.util$fn` is excluded, because it appears in stack traces. */
 const LOGGER = /jepsen\.(?:util|print)(?!\$)/i;
 
-/** Matches an operation in a line from any other logger. Skipping such a line would leave the operation unchecked. */
+/** Detects an operation in a line from any other logger, so that the line isn't skipped and its operation left unchecked. */
 const OPERATION = /(?<![\w.:])\d{1,9}[\s,;|]{0,99}:(?:invoke|ok|fail|info)[\s,;|]{0,99}:\w/i;
 
 /**

@@ -15,7 +15,10 @@ import {
 /** Semicolons come from locales with a decimal comma, tabs from Excel's "Unicode Text", and bars from databases. */
 const SEPARATORS = [",", ";", "\t", "|"];
 
-/** A file may mix these line endings. The first occurs in files that were converted twice. */
+/**
+ * A file may mix these line endings. `\r\r
+ * ` occurs in files that were converted to CRLF twice.
+ */
 const LINE_ENDS = ["\r\r\n", "\r\n", "\n", "\r"];
 
 /** Matches the line with which Excel declares the separator, such as `sep=;`. */
@@ -44,7 +47,7 @@ function separatorIn(text: string, scoreOf: (cells: readonly string[]) => number
   const lines = text.slice(0, SAMPLE_CHARS).split(/[\r\n]+/);
   const best = (measure: (cells: string[]) => number): number[] =>
     SEPARATORS.map((separator) => Math.max(...lines.map((line) => measure(line.split(separator)))));
-  // A header with a single column scores the same with every separator, so the number of cells breaks ties.
+  // Two separators can score the same, as with the header `name,,,`. Prefer the one that gives more cells.
   const scores = best((cells) => (scoreOf(cells) === 0 ? 0 : scoreOf(cells) * SAMPLE_CHARS + cells.length));
   const chosen = Math.max(...scores) > 0 ? scores : best((cells) => cells.length);
   return SEPARATORS[chosen.indexOf(Math.max(...chosen))];

@@ -35,8 +35,8 @@ export class LabNames {
   }
 
   /**
-   * Returns the columns with this meaning for each graded lab part: its own, and those that name no lab part.
-   * @throws TableError if only other lab parts have such a column, because the course may number its labs differently
+   * For each graded lab part, returns the columns with this meaning that name either that part or no part at all.
+   * @throws TableError if all such columns name other lab parts, which may mean that the course numbers its labs differently
    */
   columnsOf(table: Table, meaning: Meaning): LabColumns[] {
     const all = table.columns.filter((column) => this.meaningOf(column) === meaning);

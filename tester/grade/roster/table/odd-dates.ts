@@ -5,7 +5,7 @@ import type { Column, Table } from "./table";
 import { NEAR_MS } from "./time-column";
 
 const DAY_MS = 86_400_000;
-/** A time more than this far from the deadline gets a warning. Beyond {@link NEAR_MS}, it is an error. */
+/** A time further than this from the deadline gets a warning. A date further away than {@link NEAR_MS} is an error. */
 const USUAL_MS = 60 * DAY_MS;
 const ROWS_SHOWN = 20;
 

@@ -25,7 +25,7 @@ export interface Person {
 
 export const PERSONAL: readonly Meaning[] = ["name", "first", "last", "id", "login", "section", "team", "submission"];
 
-/** Matches a word and a number. The word must be longer than the letter prefix of a student id. */
+/** Matches a word and a number, such as `Participant 40213`. The word has a minimum length, so that student ids don't match. */
 const PARTICIPANT = /^(?:\p{L}[\p{L}\p{M}/*:.() ]{5,40}|\p{Lo}{2,6}) ?\d+$/u;
 
 export function isParticipant(id: string): boolean {

@@ -24,14 +24,14 @@ export interface Layout {
 export interface Sheet {
   readonly rows: readonly Row[];
   readonly layout: Layout;
-  /** Set only for a workbook's sheet. A stray separator can't shift a workbook's cells, as it can in a CSV file. */
+  /** The sheet's name, set only for a workbook. Only sheets without a name (CSV files) are checked for shifted cells. */
   readonly name?: string;
 }
 
 /** The maximum number of cells. A gradebook with 3,000 students and 300 assignments has fewer. */
 export const CELLS_MAX = 1_000_000;
 
-/** The maximum number of rows. Each becomes a student, a line of grades.csv and a line of the report. */
+/** The maximum number of rows. Each row adds a student, and so a line to both grades.csv and the report. */
 export const ROWS_MAX = 100_000;
 
 /** The file isn't a table of the expected kind. The message is a clause that says what to do. */

@@ -8,9 +8,9 @@ import { TimeColumn, type TimeOptions } from "./time-column";
 
 const NAMES = ["status", "statut", "estado", "estatus", "stato"];
 
-/** In any language, only the extension in Moodle's status contains a date. Lateness appears as a duration. */
+/** Detects an extension in Moodle's status, in any language. No other part of the status has a date: lateness is a duration. */
 const DATE = /\p{Nd}{4}|\p{Nd}:\p{Nd}{2}/u;
-/** In other tables, the status must mention an extension explicitly. */
+/** In a table that isn't from Moodle, the status must mention an extension explicitly. */
 const EXTENSION = /\bexten[sd].*[1-9]/i;
 
 /** The maximum number of words in a date with a time. */

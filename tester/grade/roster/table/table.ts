@@ -190,7 +190,7 @@ export class Table {
   private checkShifts(): void {
     const { separator } = this.sheet.layout;
     const width = this.columns.map(({ name }) => name !== "").lastIndexOf(true) + 1;
-    // An extra cell in every row is just a trailing separator, unless a cell starts with a space, as in an unquoted `Quill, Ada`.
+    // If every row has an extra cell, assume a trailing separator. But a leading space suggests an unquoted name: `Quill, Ada`.
     const isEven = this.rows.every(({ cells }) => cells.length === this.rows[0].cells.length);
     for (const row of this.rows) {
       const texts = textsOf(row);

@@ -9,7 +9,7 @@ import type { Labs } from "./lab-columns";
 import { inQuotes, TableError, type Row } from "./sheet";
 import type { Column, Table } from "./table";
 
-/** A date is plausible within this distance of the deadline. Beyond it, the year is wrong or was swapped with the day. */
+/** The furthest that a plausible date is from the deadline. A date further away has the wrong year, or year and day swapped. */
 export const NEAR_MS = 300 * 86_400_000;
 
 export interface TimeOptions extends TimeHabits {

@@ -19,7 +19,7 @@ const UNITS: readonly [unit: "days" | "hours", times: number, words: RegExp][] =
   ["days", 7, /^(w|weeks?|wochen?|semaines?|semanas?)$/],
 ];
 
-/** Matches the units in a column's name that we don't support. */
+/** Matches unsupported units, such as minutes or business days, in a column's name. */
 const OTHER_UNIT = /\b(min|mins|minutes?|minuten|seconds?|months?|business|working|school|werktage)\b/i;
 
 /** Patterns for unrecognized columns that may hold extensions or submission times. */
@@ -42,7 +42,7 @@ function spanFrom(text: string, { name }: Column): string | undefined {
   const found = word === "" ? (unitIn(named) ?? UNITS[0]) : unitIn([word]);
   if (found === undefined) return undefined;
   const count = Number(number.replace(",", ".")) * found[1];
-  // Allow only multiples of 0.5: 9.12 is probably a date without its year.
+  // Allow only multiples of 0.5, because a value such as 9.12 is probably a date without its year.
   return Number.isInteger(count * 2) ? `${count} ${found[0]}` : undefined;
 }
 
@@ -97,7 +97,7 @@ export class RosterTimes {
     );
   }
 
-  /** Returns the columns of times that were skipped, for example because there is no deadline, with their cells in these rows. */
+  /** Returns the time columns that weren't parsed (for example, because there is no deadline), with their cells from `rows`. */
   unread(rows: readonly Row[]): UnreadColumn[] {
     const meanings: (Meaning | undefined)[] = ["extension", "deadline", "submitted"];
     const read = this.columns;
@@ -131,7 +131,7 @@ export class RosterTimes {
     return this.opened(this.labNames.columnsOf(this.table, meaning));
   }
 
-  /** Lab parts that have the same columns are read as one. */
+  /** Creates the readers for each lab part's columns. Lab parts with identical columns share one entry. */
   private opened(all: readonly LabColumns[]): ForLab[] {
     const distinct = new Map(all.map((each) => [each.columns.map(({ index }) => index).join(), each]));
     return [...distinct.values()].map(({ lab, columns }) => ({
@@ -162,7 +162,7 @@ export class RosterTimes {
     return values.at(0);
   }
 
-  /** @param isGranted false for a column of deadlines, which a platform fills in for every student */
+  /** @param isGranted true for a column of extensions; false for one of deadlines, which a platform fills in for every student */
   private extensionIn(row: Row, times: TimeColumn, { isGranted }: { isGranted: boolean }): string {
     const { column } = times;
     const { dueMs, zone } = this.options;
@@ -206,7 +206,7 @@ export class RosterTimes {
       latenessOf({ isLate: false, submittedAtMs: at.toMillis(), extension }, { dueMs, zone, percentADay: 0 })?.days;
     if (!hasTime && daysLate(moment.plus({ minutes: 1 })) !== daysLate(moment.set({ hour: 23, minute: 59 })))
       throw this.table.errorAt(row, times.column, "has no time of day, and the late days depend on it: add the time");
-    // Any time between the class's deadline and the student's own is normal.
+    // Don't warn about a time between the class deadline and the student's extended deadline.
     const atMs = moment.toMillis();
     const afterMs =
       atMs <= dueMs! ? atMs - dueMs! : Math.max(0, atMs - Math.max(dueMs!, extendedTo(extension, dueMs!, zone)));
@@ -215,7 +215,7 @@ export class RosterTimes {
     return (hasTime ? moment : moment.set({ hour: 12 })).toMillis();
   }
 
-  /** Rejects columns such as `Extension (votes)` and `Extension (log)`, which may be for two assignments. @throws TableError */
+  /** Rejects pairs such as `Extension (votes)` and `Extension (log)`, which may belong to two assignments. @throws TableError */
   private checkRemarks(): void {
     const isLabelled = ({ column, hasFormat }: TimeColumn): boolean =>
       !hasFormat &&

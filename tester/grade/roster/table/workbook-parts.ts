@@ -65,7 +65,7 @@ function checkSheets(workbook: string, relations: string): void {
     throw new TableError("it is a damaged workbook (two sheets share their cells): save it again");
 }
 
-/** Counts the cells as in a CSV file, including the empty ones before each row's last cell. */
+/** Counts a sheet's cells as if it were a CSV file: the empty cells before each row's last cell count too. */
 function cellsIn(xml: string): number {
   let cells = 0;
   let column = 0;

@@ -44,7 +44,7 @@ class Size {
 
   add(cells: number, chars = 0): void {
     if ((this.cells += cells) > CELLS_MAX) throw tooManyCells();
-    // A workbook stores a repeated string only once, so its cells can be much larger than the file.
+    // A workbook stores a repeated string only once, so the total text of its cells can be much larger than the file.
     if ((this.chars += chars) > UNPACKED_BYTES_MAX) throw tooLargeUnpacked();
   }
 }
@@ -81,7 +81,7 @@ function textOf({ t: type, v: value, w: shown = "", f: formula }: Value): string
   return typeof value === "number" && /^0\d+$/.test(shown) && Number(shown) === value ? shown : String(value);
 }
 
-/** Formats a date without a zone, since workbooks have none. Midnight means a date alone, unless the cell shows a time. */
+/** Formats a date without a zone, since workbooks store none. A time of midnight is dropped, unless the cell displays it. */
 function timeOf(value: Date, shown: string): string {
   const text = new Date(Math.round(value.getTime() / 1_000) * 1_000).toISOString().slice(0, 19).replace("T", " ");
   return shown.includes(":") ? text : text.replace(" 00:00:00", "");

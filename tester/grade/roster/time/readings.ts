@@ -49,7 +49,7 @@ function withoutClock(text: string): Parts {
 
 /** Returns undefined for an impossible time, such as 13:00 AM. */
 function partsOf(text: string): Parts | undefined {
-  // A time with dots looks like the start of a date, so it isn't accepted at the start of the text.
+  // Don't accept a dotted time such as `9.12` at the start of the text, where it could be the beginning of a date.
   const found = [...text.matchAll(CLOCK)].filter(({ 0: all, index }) => index > 0 || !/^\d+\./.test(all)).at(-1);
   if (found === undefined) return withoutClock(text);
   const [all, hours, minute = "0", second, half] = found;
@@ -67,7 +67,7 @@ function isZone(text: string): boolean {
   return isAmbiguousZone(text) || zoneFrom(text) !== undefined;
 }
 
-/** Thrown if a string isn't a valid time. The message is a clause that follows the quoted string. */
+/** Thrown if a string isn't a valid time. The message completes a sentence that starts by quoting the string. */
 export class TimeError extends Error {
   override readonly name = "TimeError";
 }

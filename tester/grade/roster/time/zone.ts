@@ -36,7 +36,7 @@ const REGIONS: ReadonlyMap<string, string> = new Map([
   ["PT", "America/Los_Angeles"],
 ]);
 
-/** The ambiguous abbreviations, with their possible offsets in hours. One is accepted only if the class is in such a zone. */
+/** Ambiguous abbreviations, with their possible offsets in hours. The class's time zone must determine which offset is meant. */
 const AMBIGUOUS: ReadonlyMap<string, readonly number[]> = new Map([
   ["CST", [-6, 8]],
   ["IST", [5.5, 1, 2]],
@@ -70,7 +70,7 @@ function ownOf(abbreviation: string, zone: Zone): number | undefined {
   if (meanings === undefined) return undefined;
   // The zone's offsets in January and July, in hours.
   const offsets = [1, 7].map((month) => DateTime.local({ zone }).set({ month }).offset / 60);
-  // For BST and IST (+1), compare with the summer offset, because most of Europe has +1 in winter.
+  // BST and IST mean +1 only in summer. Comparing with the winter offset would wrongly match most of Europe.
   const isOwn = (hours: number): boolean => hours === (hours === 1 ? Math.max(...offsets) : Math.min(...offsets));
   const isAmerican = abbreviation === "CST" && offsets.every((hours) => hours <= -4);
   return isAmerican ? -6 : meanings.find(isOwn);

@@ -4,7 +4,7 @@ import { isNemesis } from "../nemesis";
 import { spell, type Value } from "../value";
 import type { Syntax } from "./reader";
 
-/** A map's fields, keyed by lowercase name: `process`. */
+/** A map's fields, keyed by their lowercase names, such as `process`. */
 export type Fields = ReadonlyMap<string, Value>;
 
 /** How each syntax writes the name of a field or a type. */
@@ -13,7 +13,7 @@ const WRITTEN: Readonly<Record<Syntax, (name: string) => string>> = {
   JSON: (name) => `"${name}"`,
 };
 
-/** Normalizes `:key`, `"key"`, `":key"` and `"Key"` to `key`. If a key field were missed, all registers would merge into one. */
+/** Normalizes `:key`, `"key"`, `":key"` and `"Key"` to `key`. Overlooking that field would merge all registers into one. */
 function plainName(spelling: string): string {
   return spelling
     .replace(/^"?\s*:?|"$/g, "")

@@ -36,7 +36,7 @@ class EdnEvents implements FormatReader {
 
   take(text: string, line: number): void {
     if (this.isLost || this.begun !== undefined) {
-      // A line with a complete event means that the unfinished event will never be closed.
+      // If this line holds a complete event, assume that any unfinished event before it will never be closed.
       if (holdsEvent(text, this.syntax)) this.end();
       else if (this.isLost) return;
     }

@@ -42,7 +42,7 @@ const CHARACTERS: ReadonlyMap<string, string> = new Map([
 const ENDS_TOKEN = new Uint8Array(128);
 for (const sign of ' \t\n\r\f\v,()[]{}";\\') ENDS_TOKEN[sign.charCodeAt(0)] = 1;
 
-/** JSON is read as a dialect of EDN, because `JSON.parse` rounds long integers, and would make different values equal. */
+/** The EDN reader also reads JSON, because `JSON.parse` rounds large integers, which could make different values equal. */
 export type Syntax = "EDN" | "JSON";
 
 /** Reads the values of a text one at a time. It uses an explicit stack, so deep nesting can't overflow the call stack. */

@@ -2,7 +2,7 @@ import { textValue, type Value } from "../value";
 
 /** Returns a tagged value. For EDN's built-in tags, equal values are normalized to one form. */
 export function tagged(tag: string, of: Value): Value {
-  // `#:user{:id 7}` is `{:user/id 7}`.
+  // Expand a namespaced map: `#:user{:id 7}` means `{:user/id 7}`.
   if (tag.startsWith(":") && of.kind === "map") return qualified(tag.slice(1), of.entries);
   if (of.kind !== "text") return { kind: "tagged", tag, of };
   if (tag === "inst") return { kind: "tagged", tag, of: textValue(instantOf(of.text) ?? of.text) };
