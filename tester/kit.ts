@@ -11,7 +11,7 @@ export { service, type Service, type ServiceDefinition } from "./course/service"
 export type { ServiceModel } from "./laws/service-model";
 export { keyValueLaw } from "./laws/key-value-law";
 
-// For scripts.
+// Functions for scripts that use the kit as a library.
 export { checkHistory, gradeClass, run } from "./run/library";
 export type { ClassOptions, HistoryOptions, HistoryResult, RunResult, SubmissionGrade } from "./run/library";
 

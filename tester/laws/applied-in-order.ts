@@ -50,7 +50,8 @@ export const appliedInOrder: Law = {
         case "applySnapshot": {
           const name = nameOf(event.server, servers);
           const found = onSnapshot(progress.get(event.server)!, event, name);
-          // Without a service, `snapshotsCoverWhatWasApplied` knows the index of every snapshot, and gives a better message.
+          // In a Raft-only run, leave this check to `snapshotsCoverWhatWasApplied`, which knows each index and gives a better
+          // message.
           return found ?? (role !== "raft" ? beyond(event, highest, name) : undefined);
         }
         default:

@@ -31,7 +31,7 @@ export const committedByAMajority: Law = {
       }
       if (event.kind !== "apply") return undefined;
       const known = starts.get(canonical(event.command));
-      // `onlyStartedCommands` reports this case.
+      // The command was never passed to `start`. `onlyStartedCommands` reports that.
       if (known === undefined) return undefined;
       const stored = storedBy(event, known, before);
       if (majority.isMadeBy(stored)) return undefined;

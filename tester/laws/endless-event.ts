@@ -1,7 +1,7 @@
 import { isEndless, nameOf, type Thrown } from "../engine/trace/event";
 import type { Law } from "./law";
 
-/** The name of this law. The watchdog also reports it, for a loop whose steps aren't counted. */
+/** The name of this law. The watchdog uses the same name when it stops a loop whose steps aren't counted. */
 export const ENDLESS_EVENT = "endless-event";
 
 const BUSY_WAIT =

@@ -11,15 +11,15 @@ interface Row {
   readonly applied: readonly number[] | undefined;
 }
 
-/** A node's knowledge when it sent a message. It is immutable, so messages share one until the node learns something new. */
+/** A node's knowledge when it sent a message. Stamps are immutable, so a node reuses its stamp until it learns something new. */
 interface Stamp {
   readonly clock: readonly number[];
   readonly rows: readonly (Row | undefined)[];
 }
 
-/** The knowledge of one server or clerk. A crash erases none of it, because the node may have saved it. */
+/** The knowledge of one server or clerk. It survives a crash in full, because the node could have saved any of it. */
 class NodeKnowledge {
-  /** Indexed by node. Trailing entries are missing for nodes that this one hasn't heard from. */
+  /** The latest known epoch of each node. The array may be too short to include nodes that this node hasn't heard from. */
   readonly clock: number[];
   readonly rows: (Row | undefined)[] = [];
   private applied: readonly number[] | undefined;
@@ -131,7 +131,7 @@ export class HappenedBefore {
         this.terms[event.server] = event.term;
         return;
       case "crash":
-        // The crash cut off the rest of the turn, which may have reported a new term.
+        // The crash cut the turn short. The server may have entered a new term without reporting it, so assume that it did.
         if (event.cut > 0) this.beginEpochWithTurn(event.server);
         return;
       default:
@@ -174,7 +174,9 @@ export class HappenedBefore {
     if (stamp !== undefined) this.knower(node).learn(stamp);
   }
 
-  /** Starts a new epoch, and adds it to the messages already sent in this turn. That is safe, since none has arrived yet. */
+  /**
+   * Starts a new epoch, and restamps the messages already sent in this turn. That is safe, since none of them has arrived yet.
+   */
   private beginEpochWithTurn(node: NodeId): void {
     const knower = this.knower(node);
     knower.beginEpoch();

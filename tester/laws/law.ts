@@ -53,7 +53,7 @@ export function judge(
   };
   return (event) => {
     const { kind } = event;
-    // The cost of tracking happened-before grows with the number of nodes, so in a run with groups, each group tracks its own.
+    // Tracking happened-before costs more with more nodes, so a run with groups tracks it separately for each group.
     if (!hasGroups) before.see(event);
     if (kind === "unmet" && event.demand === without) return undefined;
     for (const { law, fold } of ofKind.get(kind) ?? foldsOf(kind)) {

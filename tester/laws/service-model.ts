@@ -71,7 +71,7 @@ export function linearizableAs<State>(model: ServiceModel<State>): Law {
       const result = resultOf(ok);
       return model.isUncertain?.(result, op) ? undefined : canonical(JSON.stringify(result));
     },
-    // Without search hints, the checker can't shrink the history. So list the longest valid order and what failed after it.
+    // Without search hints, the checker can't shrink the history, so list the longest valid order and what couldn't follow it.
     toldOf: ({ prefix, stuck }) => [...prefix, ...stuck].sort((a, b) => a.invokedAt - b.invokedAt),
     earlier: "earlier operations",
     wordsOf({ part, prefix, stuck }, tell) {

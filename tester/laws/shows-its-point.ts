@@ -1,7 +1,7 @@
 import type { Law } from "./law";
 import { POINTS, type Point, type PointWords } from "./points";
 
-/** The start of the `step` text that a scenario records when this program's behavior keeps it from continuing. */
+/** If the program's behavior keeps a scenario from continuing, the scenario records a `step` that starts with this text. */
 export const ENDS_EARLY = "the test ends early";
 
 /** Returns {@link showsItsPoint} for a protocol that describes or detects some behaviors differently. */
@@ -10,9 +10,9 @@ export function showsPoints(points: Readonly<Record<Point, PointWords>>): Law {
 }
 
 /**
- * Checks that a run shows the behavior that its test exercises, as listed in the run's first event. A program that does nothing
- * violates no safety law, but that proves nothing. A run with edits is exempt, because the edits may have removed the behavior.
- * If the scenario ended early, the verdict is unknown.
+ * Checks that a run shows the behavior that its test exercises, as listed in the run's first event. Without this law, a program
+ * that does nothing could pass, since it violates no safety law. A run with edits is exempt, because the edits may have removed
+ * the behavior. If the scenario ended early, the verdict is unknown.
  */
 export const showsItsPoint: Law = {
   name: "shows-its-point",

@@ -26,8 +26,8 @@ interface ServerRecord {
 }
 
 /**
- * Checks the results of `start`. It may report leadership only if `getState` agrees, and its indices in one term must be
- * consecutive. If the server is still the leader when it applies an index, it must apply the command that it accepted for that
+ * Checks the results of `start`. `start` may claim leadership only if `getState` agrees, and must return consecutive indices
+ * within a term. If the server is still the leader when it applies an index, it must apply the command that it accepted for that
  * index (Leader Append-Only, Raft §5.3).
  */
 export const startKeepsItsPromise: Law = {
@@ -46,7 +46,7 @@ export const startKeepsItsPromise: Law = {
       if (pending !== undefined) {
         const isItsOwn = "server" in event && event.server === pending.servers[0];
         const stepsDown = isItsOwn && event.kind === "state";
-        // A crash during the turn hides the final state, so the server may have stepped down.
+        // A crash in mid-turn hides the server's final state. The server may have stepped down, so drop the violation.
         const isCutOff = isItsOwn && event.kind === "crash" && event.cut > 0;
         const goesOn = isItsOwn && EFFECTS.has(event.kind);
         if (stepsDown || isCutOff) pending = undefined;

@@ -1,7 +1,9 @@
 import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
 import type { Finding, Law } from "./law";
 
-/** Checks that a server's term never decreases while it is up. Each protocol decides whether the term must survive a crash. */
+/**
+ * Checks that a server's term never decreases while the server is up. Whether it must survive a crash depends on the protocol.
+ */
 export const termsNeverGoBack: Law = {
   name: "terms-never-go-back",
   title: "A server's term never goes back",

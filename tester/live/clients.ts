@@ -75,7 +75,7 @@ export class LogClient {
   }
 
   hear(node: NodeId, effect: Effect): void {
-    // A new leader may overwrite the old leader's entries.
+    // Give up when the server stops being the leader, because a new leader may overwrite its entries.
     if (effect[0] === "state" && !effect[2]) this.giveUp(node);
     if (effect[0] !== "apply") return;
     const [, index, command] = effect;

@@ -8,7 +8,7 @@ export interface Hello {
   secret: string;
 }
 
-/** Selects when a process kills itself: after its next reply, or after its next reply in an event that also saves state. */
+/** When a process kills itself: after its next reply, or after the next reply that it sends in an event that also saves state. */
 export type Trap = "answer" | "answer and save";
 
 /** The environment variable that passes the secret to a process. */
@@ -18,7 +18,7 @@ export const SECRET = "RAFTLAB_SECRET";
 export type ToNode =
   /** Makes the process kill itself right after an RPC reply. A signal from outside can't be timed that precisely. */
   | { kind: "trap"; node: NodeId; trap: Trap }
-  /** Asks the process to send a message without effects once it has handled all earlier messages. */
+  /** Requests a progress marker: a message without effects, which the process sends after it has handled all earlier messages. */
   | { kind: "mark" }
   /** Replaces SIGSTOP and SIGCONT on systems without them. Events queue up between `pause` and `resume`. */
   | { kind: "pause" }

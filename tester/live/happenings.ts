@@ -1,11 +1,11 @@
-/** Collects a running cluster's activity as trace events, for the live page to animate. The laws check the records instead. */
+/** Collects a running cluster's activity as trace events, only for the live page to animate. The laws don't use these events. */
 import type { Effect, EventIn } from "../engine/realm/mailbox";
 import { brief } from "../engine/trace/brief";
 import type { Happening, NodeId, TraceEvent } from "../engine/trace/event";
 import { condensed } from "../report/cluster-view/condensed";
 import { opened, type FromNode } from "./frame";
 
-/** The number of recent events that are kept in full. Of older events, only those that still affect the picture are kept. */
+/** The number of recent events that are all kept. An older event is kept only if it still affects what the page shows. */
 const WHOLE = 2_000;
 /** A message longer than this is shown without its fields, and a longer value is truncated. */
 const MESSAGE_MAX = 20_000;

@@ -5,7 +5,7 @@ import { listen } from "./sockets";
 
 /** The maximum size of a request body, in bytes. */
 const BODY_MAX = 1_048_576;
-/** The timeout for a request. The operation may still take effect later. */
+/** The timeout for a request. An operation that times out may still take effect later. */
 const TIMEOUT_MS = 10_000;
 /** The allowed values of the Host header. Checking it keeps other websites from reaching the service (DNS rebinding). */
 const HERE = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;

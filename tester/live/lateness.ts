@@ -1,11 +1,11 @@
-/** Measures how much a busy machine delayed a real run. A program that misses heartbeats for that reason isn't buggy. */
+/** Measures how much a busy machine delayed a real run, so that the program isn't blamed for the resulting late heartbeats. */
 import type { NetworkProfile } from "../engine/net/profile";
 import type { Happening, NodeId } from "../engine/trace/event";
 
 interface Due {
   server: NodeId;
   atUs: number;
-  /** The number of times the server had been paused when this was scheduled. */
+  /** How many times the server had been paused when this event was scheduled. */
   pauses: number;
 }
 
@@ -57,7 +57,7 @@ export class Lateness {
 
   private come(what: string, atUs: number): void {
     const due = this.due.get(what);
-    // An event that waited for a paused server is expected to be late.
+    // Ignore an event if its server was paused in the meantime, because the pause explains the delay.
     if (due === undefined || due.pauses !== this.pausesOf(due.server)) return;
     this.due.delete(what);
     this.worstUs = Math.max(this.worstUs, atUs - due.atUs);

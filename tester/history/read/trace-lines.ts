@@ -23,7 +23,7 @@ function complaint(kind: string, error: z.ZodError): string {
 
 /** Reads the kit's own trace (`raftlab replay --trace`), complete or filtered to `invoke` and `ok` events. */
 export class TraceFormat implements FormatReader {
-  /** The number of servers, from the `run` event. Without it, clerks are named by their node number. */
+  /** The number of servers, from the `run` event. If the trace has no such event, clerks are named by their node number. */
   private servers = 0;
 
   constructor(private readonly sink: Sink) {}
@@ -35,7 +35,7 @@ export class TraceFormat implements FormatReader {
     if (event.kind === "run") this.run(event, line);
     else if (event.kind === "invoke") this.invoke(event, line);
     else if (event.kind === "ok") this.ok(event, line);
-    // Only `invoke` and `ok` have an `operation` field. Skipping one with a misspelled kind would leave its operation unchecked.
+    // An unknown kind with an `operation` field is a misspelled `invoke` or `ok`. Skipping it would leave an operation unchecked.
     else if (event.kind === undefined || "operation" in event)
       this.sink.problem(line, `isn't a trace event: ${quote(text)}`);
   }
@@ -44,7 +44,7 @@ export class TraceFormat implements FormatReader {
 
   private parse(text: string, line: number): { kind?: unknown } | undefined {
     if (nestsDeeperThan(DEPTH_MOST, text)) {
-      // Other events, such as messages between servers, are ignored, so they may nest to any depth.
+      // Only `run`, `invoke` and `ok` events are read, so any other event may nest to any depth.
       if (!/^\{"n":\d+,"atUs":\d+,"kind":"(?!run|invoke|ok)\w/.test(text)) this.sink.problem(line, TOO_DEEP);
       return undefined;
     }

@@ -15,11 +15,11 @@ export interface PageOperation {
   to: number | null;
   /** The time range, if the file has times: `1.204 s to 1.310 s`. */
   time?: string;
-  /** The position in its key's order, from 1, or null if the order doesn't include it. */
+  /** The operation's position (from 1) in the order found for its key, or null if that order doesn't include it. */
   place: number | null;
   /** The key's value after this operation, shortened. It is set only if `place` is. */
   after?: string;
-  /** True if the operation is in the smallest set found that has no valid order. */
+  /** True if the operation is in the minimal counterexample: the smallest set of operations found that has no valid order. */
   isSmallest: boolean;
   /** True if the operation was a candidate to extend the longest valid order, but didn't fit. */
   isStuck: boolean;

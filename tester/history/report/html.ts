@@ -51,7 +51,7 @@ function legend({ verdict }: HistoryReport): string {
 }
 
 export function historyPage(raw: HistoryReport, parts: PageParts): string {
-  // Sanitize the whole report, because the page's script displays the data as it is.
+  // Sanitize the whole report here, because the page's script displays the data without sanitizing it.
   const report: HistoryReport = displayed(raw);
   const { file, model, headline, sentences, stop, data, verdict } = report;
   const said = [...sentences, ...(stop === undefined ? [] : [stop])].map((text) => `<p>${escape(text)}</p>`);

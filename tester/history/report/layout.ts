@@ -19,7 +19,7 @@ export interface Bar {
   pointPx?: number;
 }
 
-/** A client's rows. It has several if it continued after an operation that never returned. */
+/** The rows of one client. A client needs several rows if it kept working after an operation that never returned. */
 interface Lane {
   client: string;
   row: number;
@@ -59,8 +59,8 @@ function positions(shown: readonly PageOperation[], { stepPx, narrowestPx }: Sca
 }
 
 /**
- * Places the point at which each operation takes effect, in order from left to right, each inside its bar. A point goes right
- * after the latest invocation of the operation or its predecessors. Points in the same gap divide it evenly.
+ * Places the point at which each operation takes effect: inside its bar, just after the latest invocation among the operation and
+ * those ordered before it. Points that fall between the same two events are spaced evenly.
  */
 function points(bars: readonly Bar[], stepPx: number): void {
   const ordered = bars

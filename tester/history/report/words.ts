@@ -23,12 +23,12 @@ export function shorten(text: string, most: number): string {
   return `${text.slice(0, head)}…${text.slice(text.length - (most - 1 - head))}`;
 }
 
-/** Returns the smallest set without a valid order, for the part that the report shows first. */
+/** Returns the minimal counterexample for the key or register that the report shows first. */
 export function smallestOf({ data }: HistoryReport): PageOperation[] {
   return data.operations.filter(({ isSmallest, part }) => isSmallest && part === data.first);
 }
 
-/** Returns the operations that failed to extend the longest valid order of the part that the report shows first. */
+/** Returns the operations that couldn't extend the longest valid order, for the key or register that the report shows first. */
 export function stuckOf({ data }: HistoryReport): PageOperation[] {
   return data.operations.filter(({ isStuck, part }) => isStuck && part === data.first);
 }

@@ -38,7 +38,7 @@ export class Answers {
     return this.nodeOf.get(answer)!;
   }
 
-  /** Returns the node for the prefix of `from` followed by `text`, or {@link NOWHERE}. */
+  /** Appends `text` to the prefix of node `from`, and returns the node for the result, or {@link NOWHERE}. */
   walk(from: number, text: string): number {
     let node = from;
     for (let at = 0; at < text.length;) {
@@ -63,7 +63,7 @@ export class Answers {
     return this.grams.mayHold(text);
   }
 
-  /** Whether an answer starts with the node's prefix. */
+  /** Whether `answer` starts with the prefix that `node` stands for. */
   isBelow(node: number, answer: number): boolean {
     const number = this.first[answer];
     return this.first[node] <= number && number < this.last[node];

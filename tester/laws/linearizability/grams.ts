@@ -3,7 +3,7 @@ import { imul, scramble } from "./hash";
 /** The n-gram lengths. A lookup uses the longest one that fits in its text. */
 const SIZES = [8, 4, 2, 1];
 const FACTOR = 31;
-/** The filter's bits per character of text, so that at most one bit in 16 is set. */
+/** The size of the filter, in bits per character of text. This keeps at most one bit in 16 set. */
 const BITS_PER_CHAR = 16;
 const BITS_MIN = 1 << 10;
 const BITS_MAX = 1 << 27;

@@ -3,7 +3,7 @@ import { WRONG, type Automaton } from "./automaton";
 import type { KeyValueInput, KeyValueOutput } from "./model-operations";
 import type { Operation } from "./operation";
 
-/** Two extra states, for a string or a non-string that no get's result starts with. No get is valid until the next put. */
+/** Two extra states: a string, and a non-string, that isn't a prefix of any get's result. No get is valid again until a put. */
 const LOST_TEXT = -2;
 const LOST_OTHER = -3;
 /** Marks a put whose node hasn't been looked up yet. */
@@ -49,7 +49,7 @@ export class KeyValueAutomaton implements Automaton {
         return this.put(operation);
       case "append": {
         const after = this.append(state, input.value);
-        // An append that never returned may not have taken effect, so the search doesn't need to try it here.
+        // A pending append can be left out of the order, so don't try it where it would make every get invalid.
         return after === LOST_TEXT && returnedAt === undefined ? WRONG : after;
       }
     }

@@ -52,8 +52,8 @@ export function keyValueStoreInsight(
     reopens: ({ op, value }, _, output) => op === "put" && output.startsWith(value),
     isAlwaysRight: ({ op }) => op === "put" || (op === "append" && hasOnlyTexts),
     forgets: ({ op }) => op === "put",
-    // If the result doesn't contain a write's value, the write came before the last visible put or after the get. An append needs
-    // a string, and any put may have provided one.
+    // If a get's result lacks a write's value, the write came before the last visible put or after the get. If some values aren't
+    // strings, a put also matters to an append, because it may have stored the string that the append needs.
     mayMatter(write, { op }, output) {
       if (write.op === "get") return false;
       if (op === "get") return output !== undefined && output.includes(write.value);

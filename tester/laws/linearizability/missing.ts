@@ -12,10 +12,10 @@ export interface Missing {
 }
 
 /**
- * Finds the first get that misses a write that must precede it and that no put could have overwritten.
+ * Finds the first get that misses a write it must see: one that precedes the get, and that no put could have overwritten.
  *
- * A write must precede a get if it had already returned, or if another get had already seen it. For speed, the first pass only
- * counts how many writes each get must see and how many it does see.
+ * A write precedes a get if it had already returned, or if another get had already seen it. For speed, the first pass only counts
+ * how many writes each get must see and how many it does see.
  */
 export function firstMissing(readings: readonly Reading[], writes: readonly KeyValueOperation[]): Missing | undefined {
   const shown = new Shown(readings, writes);
@@ -24,7 +24,7 @@ export function firstMissing(readings: readonly Reading[], writes: readonly KeyV
   if (first === undefined) return undefined;
   const isShown = new Set(first.shows);
   const missed = writes.filter((each) => !isShown.has(each) && shown.isDue(each, first));
-  // The last of these puts overwrote all earlier writes, so the get doesn't need to see them.
+  // If the get missed any puts, the last of them overwrote all earlier writes, so don't report one of those earlier writes.
   const puts = missed.filter(({ input }) => input.op === "put");
   const lastPut = puts.reduce((latest, { invokedAt }) => Math.max(latest, invokedAt), 0);
   const write = missed.find((each) => shown.dueAt.get(each)! >= lastPut)!;
@@ -57,8 +57,8 @@ class Shown {
   /** Whether a get must see the write. */
   isDue(write: KeyValueOperation, { get, base }: Reading): boolean {
     if (this.dueAt.get(write)! >= get.invokedAt) return false;
-    // The put that the result starts with may have overwritten the write. No other put could have, because each of them came
-    // before that put or after the get.
+    // Only `base`, the put that the result starts with, may have overwritten the write. Every other put came before `base` or
+    // after the get.
     return base === undefined || isAfter(write, base) || this.behind.get(base)!.has(write);
   }
 
@@ -86,7 +86,7 @@ class Shown {
     return counts;
   }
 
-  /** Returns, for each put, the sorted due times of the writes seen after it, except those invoked after it returned. */
+  /** For each put, returns the sorted `dueAt` times of the writes seen after it. Omits writes invoked after the put returned. */
   private tallyBehind(): Map<KeyValueOperation, Float64Array> {
     const found = new Map<KeyValueOperation, Float64Array>();
     for (const [base, writes] of this.behind) {
@@ -107,7 +107,7 @@ function isAfter(write: KeyValueOperation, { returnedAt }: KeyValueOperation): b
   return returnedAt !== undefined && returnedAt < write.invokedAt;
 }
 
-/** A Fenwick tree that counts event times, out of a set that is known in advance. */
+/** A Fenwick tree for counting event times. All times that may be added must be known in advance. */
 class Tally {
   private readonly instants: Float64Array;
   private readonly sums: Int32Array;

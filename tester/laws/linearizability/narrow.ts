@@ -22,11 +22,11 @@ const FIRST_TRY = 32;
 const SOURCES_MAX = 100;
 
 /**
- * Looks for a short window of a long part that still isn't linearizable, so that minimization doesn't have to consider 100,000
+ * Searches a long part for a short window that still isn't linearizable, so that minimization doesn't have to consider 100,000
  * operations. The window starts at a write that overwrites the whole state, and ends at or before the point where the search got
  * stuck.
  * @param search the search that found no valid order
- * @param spent accumulates the steps of these searches
+ * @param spent accumulates the steps spent on checking windows
  */
 export function narrowed(part: AnyPart, search: OrderFinder, budget: Budget, spent: { steps: number }): Narrowed {
   const whole = { part, originalOf: (operation: AnyOperation) => operation };
@@ -81,8 +81,8 @@ export class Cut {
   }
 
   /**
-   * Adds the latest writes before the window whose values may appear in the window's results. They don't affect the verdict,
-   * because they are overwritten. But without them, a result would look like a value that was never written.
+   * Adds the latest writes before the window whose values may appear in the window's results. They are overwritten, so they don't
+   * affect the verdict. But without them, a reader would think that a returned value was never written.
    */
   withSources(): Narrowed {
     const { operations, returned, returnedAt, invokedAt, insight } = this.part;

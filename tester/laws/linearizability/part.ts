@@ -14,14 +14,17 @@ export class Part<Input, Output, State extends string | number> {
   /** The number of completed operations. */
   readonly returned: number;
   readonly automaton: Automaton;
-  /** The times of each operation. A pending operation returns at `Infinity`. */
+  /** When each operation was invoked and when it returned. A pending operation returns at `Infinity`. */
   readonly invokedAt: Float64Array;
   readonly returnedAt: Float64Array;
-  /** The invocations (i) and returns (i + number of operations) of the completed operations, in time order. */
+  /**
+   * The events of the completed operations, in time order. Operation i's invocation is i, and its return is i +
+   * operations.length.
+   */
   readonly events: Int32Array;
   /** The read-only operations, in order of return. */
   readonly observers: readonly number[];
-  /** The operations that can make a result reachable again, in order of invocation. */
+  /** The writes that may make an observer's result reachable again (see `Insight.mayReopen`), in order of invocation. */
   readonly writes: readonly number[];
   /** 1 for each completed operation that isn't valid in every state. A valid order must explain these operations' results. */
   readonly isAnswer: Uint8Array;

@@ -43,7 +43,7 @@ export class Writers {
     return shows;
   }
 
-  /** Returns the write whose value appears at this offset. A binary search finds the only value that could. */
+  /** Returns the write whose value appears at this offset. At most one value can match, and a binary search finds it. */
   private at(answer: string, at: number): KeyValueOperation | undefined {
     let [low, high] = [0, this.sorted.length];
     while (low < high) {

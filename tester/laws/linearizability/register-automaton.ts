@@ -65,7 +65,7 @@ export class RegisterAutomaton implements Automaton {
     return this.next(state, observer) !== WRONG;
   }
 
-  /** Writing a value that no result mentions can only help to explain a failed compare-and-set. */
+  /** A write of a value that no result mentions is useless, unless there is a failed compare-and-set to explain. */
   mayHelp(operation: number): boolean {
     return this.hasFailedCas || this.to[operation] !== this.other;
   }

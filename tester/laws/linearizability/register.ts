@@ -63,7 +63,7 @@ export const registerInsight: Insight<RegisterInput, RegisterOutput, string> = {
     const written = writtenBy(write);
     if (written === undefined || input.op === "write") return false;
     if (input.op === "read") return output !== undefined && output === written;
-    // A failed compare-and-set needs some other value in the register, and this write may have stored it.
+    // A compare-and-set fails if the register holds anything but `from`, so a write of any other value can explain the failure.
     return output === false ? written !== input.from : written === input.from;
   },
   automaton: (operations, initial) => new RegisterAutomaton(initial, operations),

@@ -21,14 +21,17 @@ type Answers = readonly number[];
 
 /**
  * Computes which results each write can affect, given the timing. A write can't affect an operation that returned before the
- * write was invoked. Nor can it affect one that was invoked after a later write had certainly overwritten it.
+ * write was invoked, or an operation that was invoked after the written value had certainly been overwritten.
  */
 export class Relevance {
-  /** Undefined for a write that isn't always valid, that a pending operation may need, or that overlaps too many operations. */
+  /**
+   * The results that each write can affect. Undefined if the write isn't valid in every state, if a pending operation may need
+   * it, or if it overlaps too many operations.
+   */
   private readonly answers: (Answers | undefined)[];
   /** The invocation times of the operations that overwrite the whole state, in order. */
   private readonly invocations: number[] = [];
-  /** For each of those operations, the earliest return among it and all later ones. */
+  /** For each entry of `invocations`, the earliest return time of that operation or any later one in the list. */
   private readonly firstReturns: number[] = [];
   /** One operation from each group of pending operations that aren't valid in every state. */
   private readonly open: readonly number[];

@@ -26,7 +26,7 @@ const WORD_BYTES = 4;
  */
 export class OrderFinder {
   steps = 0;
-  /** The latest return that influenced the search. Operations invoked after it were never examined. */
+  /** The time of the latest return that influenced the search. Operations invoked after this time were never examined. */
   horizon = -1;
   private length = 0;
   private readonly order: Int32Array;
@@ -178,8 +178,8 @@ export class OrderFinder {
   }
 
   /**
-   * Before an operation that overwrites the state, appends every candidate that affects no remaining result. Any valid order
-   * stays valid if such a candidate is moved here.
+   * If the chosen operation overwrites the state, first appends every other candidate that affects no remaining result. This
+   * loses no solution, because moving such a candidate here keeps any valid order valid.
    */
   private sweep(from: number, to: number, tried: number): void {
     const { part, candidates } = this;
@@ -199,7 +199,7 @@ export class OrderFinder {
       this.steps++;
       const after = automaton.next(state, event);
       if (after === state && this.isObserver[event] === 1) {
-        // A taken operation keeps its own links, and its return is unlinked first, so the loop can continue from it.
+        // `take` unlinks the operation's return before its invocation, so `next[event]` stays valid and the loop can go on.
         this.take(event);
       } else if (after !== WRONG) this.gather(event, after);
       event = next[event];
@@ -271,9 +271,9 @@ export class OrderFinder {
   }
 
   /**
-   * Records the current position, and returns false if it was visited before. The operations in progress identify a position: all
-   * other operations that were invoked before the earliest return are done, and none that was invoked later is. For pending
-   * operations, the key holds the progress of each unfinished group.
+   * Records the current position, and returns false if it was visited before. The key needs only the state and the operations in
+   * progress, because every other operation is done if and only if it was invoked before the earliest remaining return. For
+   * pending operations, the key holds the progress of each unfinished group.
    */
   private isNew(state: number): boolean {
     const { count, next } = this;

@@ -4,8 +4,8 @@ import { OrderFinder } from "./search";
 
 /**
  * Returns a minimal set of a part's operations that still isn't linearizable. Observers can always be removed. A write is removed
- * only if the model's insight says that it affects no remaining result, because a result whose write is missing would be invalid
- * for that reason alone. So a violation in the set is also one in the whole history. Without an insight, nothing is removed.
+ * only if the model's `Insight` shows that no remaining result depends on it. Otherwise, removing it could itself create a
+ * violation, one that the whole history doesn't have. Without an `Insight`, nothing is removed.
  * @param part a part that isn't linearizable
  * @param budget the limit for all searches together. If it runs out, the set may not be minimal.
  * @param spent accumulates the steps of these searches

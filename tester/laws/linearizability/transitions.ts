@@ -4,7 +4,7 @@ import type { Insight } from "./insight";
 import type { Model } from "./model";
 import type { Operation } from "./operation";
 
-/** The estimated overhead of a state. Its string takes at most two more bytes per character. */
+/** The estimated memory for a state: a fixed overhead, plus at most two bytes for each character of its string. */
 const STATE_BYTES = 64;
 const CHAR_BYTES = 2;
 /** The size of one cached transition: its key and its value. */

@@ -24,7 +24,7 @@ export interface Far {
   data: string;
 }
 
-/** Returns the time (µs) up to which the local copy of a remote server's record is complete, or undefined if it all is. */
+/** Returns the time (µs) up to which a remote server's record has been copied here, or undefined if the copy is complete. */
 export function copiedUntil(folder: string): number | undefined {
   const file = join(folder, "copied-until");
   return existsSync(file) ? Number(readFileSync(file, "utf8")) : undefined;
@@ -81,7 +81,7 @@ export class FarProcess implements ServerProcess {
 
   kill(): void {
     this.send({ kind: "signal", signal: "kill" });
-    // Don't wait forever for a host that doesn't receive the signal.
+    // The signal may never reach the other machine, so don't wait forever for a reply.
     setTimeout(() => this.socket.destroy(), ANSWER_MS).unref();
   }
 
@@ -135,7 +135,7 @@ export class FarProcess implements ServerProcess {
         this.pid = message.pid;
         return this.waiting?.();
       case "told":
-        // A message without effects is a progress marker. The host sends all earlier record lines before it.
+        // A message without effects is a progress marker: all record lines before its time have already arrived.
         if (message.told.effects.length === 0) this.noteCopied(message.told.atUs);
         return this.hear(message.told);
       case "gone":

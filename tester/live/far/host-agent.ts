@@ -118,7 +118,7 @@ class Connection {
     const { name, folder, data } = this;
     const joining = { data, secret: randomBytes(16).toString("hex"), originUs: steadyUs() - atUs, disk };
     const launcher = new Launcher(joining, (told) => {
-      // A progress marker (a message without effects) guarantees that all earlier events are recorded, so send those first.
+      // A progress marker (a message without effects) implies that the record is complete so far, so send the record first.
       if (told.effects.length === 0) this.copy();
       this.send({ kind: "told", told });
     });
