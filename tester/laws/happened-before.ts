@@ -174,9 +174,7 @@ export class HappenedBefore {
     if (stamp !== undefined) this.knower(node).learn(stamp);
   }
 
-  /**
-   * Starts a new epoch, and restamps the messages already sent in this turn. That is safe, since none of them has arrived yet.
-   */
+  /** Starts a new epoch, and restamps the messages already sent in this turn. That is safe, since none has arrived yet. */
   private beginEpochWithTurn(node: NodeId): void {
     const knower = this.knower(node);
     knower.beginEpoch();

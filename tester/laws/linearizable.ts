@@ -24,9 +24,7 @@ interface Judging<Input> {
   outputOf(ok: EventOf<"ok">, input: Input): string | undefined;
   /** Looks for a simple reason why the operations on one part of the service, such as a key, aren't linearizable. */
   anomalyOf?(operations: ClerkOperation<Input>[], instantOf: (event: number) => string): Anomaly<Input> | undefined;
-  /**
-   * Returns the operations to list in a failure, sorted by invocation. If there are too many, `earlier` names the omitted ones.
-   */
+  /** Returns the operations to list in a failure, sorted by invocation. `earlier` labels those omitted for lack of space. */
   toldOf(verdict: NotLinearizable<Input>): readonly ClerkOperation<Input>[];
   earlier: string;
   /** Describes a violation that isn't a known anomaly. */

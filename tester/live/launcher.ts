@@ -57,7 +57,7 @@ export class Launcher {
     let isKnown = false;
     onJson(socket, (message: unknown) => {
       if (isKnown) return this.hear(message as FromNode);
-      // Any program on this machine can connect and send anything.
+      // Don't trust the message yet, because any program on this machine can connect.
       const hello = message as Hello | undefined;
       if (hello?.secret !== this.joining.secret) return void socket.destroy();
       isKnown = true;

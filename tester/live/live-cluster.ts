@@ -46,7 +46,7 @@ export interface LiveOptions {
   gone: (node: NodeId, how: string) => void;
 }
 
-/** The folders of the two records that belong to no server: the tester's, and that of the process that runs all clerks. */
+/** The folders of the two records that belong to no server: one for the tester, and one for the process that runs all clerks. */
 const TESTER = "tester";
 const CLERKS = "clerks";
 
@@ -56,7 +56,7 @@ export class LiveCluster {
   readonly happenings = new Happenings(() => this.clock.nowUs);
   private readonly switchboard: Switchboard;
   private readonly processes = new Map<string, ServerProcess>();
-  /** For each process, the time before which all its events are complete. */
+  /** For each process, a time such that the process has finished all earlier events. */
   private readonly doneUs = new Map<string, number>();
   private readonly launcher: Launcher;
   private readonly boots: Boots;
@@ -73,7 +73,7 @@ export class LiveCluster {
   private clerks = 0;
   private faults = 0;
 
-  /** Prepares the data folder, and completes any records from an earlier run. It starts no process. */
+  /** Prepares the data folder, and finalizes any records left by an earlier run. It starts no process. */
   constructor(private readonly options: LiveOptions) {
     const { data, facts, program, network, disk } = options;
     mkdirSync(join(data, TESTER), { recursive: true });
@@ -122,10 +122,10 @@ export class LiveCluster {
     this.record.close();
   }
 
-  /** Completes the record of an exited process from its disk, and returns the time of its last line. */
+  /** Updates an exited process's record to show which saves reached its disk. Returns the time of the record's last line. */
   private completed(folder: string): number {
     const file = join(folder, "record.jsonl");
-    // For a remote server we have only a copy of the record. Its host completes the original.
+    // For a remote server we have only a copy of the record. `raftlab live host` finalizes the original on that machine.
     if (this.farOf(basename(folder)) !== undefined) return existsSync(file) ? lastInstantOf(file) : 0;
     return completeRecord(file, new SavedFile(folder).number);
   }

@@ -38,7 +38,7 @@ export interface ServerProcess {
   resume(): void;
 }
 
-/** Returns the command for node/child.ts. The default memory is for a child that reads a whole run: twice a server's limit. */
+/** Returns the command for node/child.ts. The default memory limit is twice a server's, since the child may read a whole run. */
 export function childLaunch(args: string[], memoryMb = 2 * MEMORY_LIMIT_MB): ReturnType<typeof launchOf> {
   return launchOf(liveCommand(kitRoot(), args, limitsOf(memoryMb)), { kind: "none" });
 }

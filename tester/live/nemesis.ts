@@ -10,14 +10,14 @@ import type { ServerView } from "./sight";
 /** The length of each phase of faults, and of the calm phase that follows it. */
 const TROUBLE_MS = 4_000;
 const CALM_MS = 1_500;
-/** A delay for a restart that is long enough for the other servers to elect a leader and commit an entry. */
+/** How long a late restart is delayed. It gives the other servers time to elect a leader and commit an entry. */
 const LATE_MS = 2_000;
-/** The time allowed for followers to catch up with the leader (QUIET_MS), and to read its last messages (DRAINED_MS). */
+/** How long followers get to catch up with the leader (QUIET_MS), and to read the leader's last messages (DRAINED_MS). */
 const QUIET_MS = 400;
 const DRAINED_MS = 50;
-/** Longer than any election timeout that the handouts recommend. */
+/** A wait that is longer than any election timeout that the handouts recommend. */
 const OVERDUE_MS = 800;
-/** The longest that a fault waits for the cluster to reach the state that it needs. */
+/** How long a fault waits, at most, for the cluster to reach the state that the fault needs. */
 const TIMEOUT_MS = 1_000;
 /** How long a leader's requests are held and collected. It must be shorter than an election timeout. */
 const GATHERED_MS = 100;
@@ -115,9 +115,9 @@ export class Nemesis {
   }
 
   /**
-   * Lets the leader commit with a bare majority, and kills that majority before its followers learn of the commit. Then either
-   * the leader or those followers restart first, and join the servers that lack the entry. The entry survives only if it was
-   * saved.
+   * Lets the leader commit an entry with a bare majority, and kills that majority before its followers learn of the commit. Then
+   * either the leader or those followers restart first, and join the servers that lack the entry. The entry survives only if the
+   * restarted servers had saved it.
    */
   private async killMajority(): Promise<void> {
     const { cluster, dice } = this;
@@ -153,8 +153,8 @@ export class Nemesis {
 
   /**
    * Makes two candidates compete for one vote. All servers are paused until their election timers are overdue, so the followers
-   * start elections in the same term. Their requests to the old leader are held, and then delivered one at a time. The old leader
-   * may be killed after its first vote, and must still remember that vote when the second request arrives.
+   * start elections in the same term. Their requests to the old leader (the voter) are held, and then delivered one at a time.
+   * The voter may be killed after its first vote, and must still remember that vote when the second request arrives.
    */
   private async duel(): Promise<void> {
     const { cluster, dice } = this;
@@ -178,7 +178,7 @@ export class Nemesis {
     if (killsVoter) cluster.killOnAnswer(voter, "answer");
     await sleep(OVERDUE_MS);
     const { network } = cluster.calls;
-    // The voter must learn of the new term from a candidate, not from a reply to its heartbeats.
+    // Hold the voter's heartbeats, so that it learns of the new term from a candidate's request and not from a reply.
     const own = network.hold({ from: voter, part: "request" });
     const holds = [half, others].map((from) => network.hold({ from, to: voter, part: "request" }));
     for (const id of ids) cluster.resume(id);

@@ -42,7 +42,7 @@ function lawsOf(looked: Guard["looked"]): Sight["laws"] {
   return { isBroken: true, text: breachText(breach) };
 }
 
-/** Returns `At 1.204 s: S0 and S2 are both leaders of term 1. This breaks a law: At most one leader per term (Raft §5.2).` */
+/** Describes a violation: `At 1.204 s: S0 and S2 are both leaders of term 1. This breaks a law: At most one leader per term …` */
 export function breachText({ atUs, what, title, source }: Breach): string {
   const where = source === "" ? "" : ` (${source})`;
   return `At ${secondsOf(atUs)}: ${what} This breaks a law: ${title}${where}.`;
@@ -105,7 +105,7 @@ export class PageHandler {
     response.writeHead(200, { "content-type": "text/event-stream", "cache-control": "no-store" });
     let [news, moments, seen] = [0, 0, -1];
     const tell = (): void => {
-      // Skip the update if the page isn't reading, or the buffer would grow without limit.
+      // Skip the update if the page isn't reading. Otherwise the buffer would grow without limit.
       if (response.writableNeedDrain) return;
       const { events, isAnew, next } = this.session.cluster.happenings.since(seen);
       const fresh = { events, isAnew, news: this.news.since(news), moments: this.moments.since(moments) };

@@ -57,7 +57,7 @@ export class RealHost implements Hosting {
     this.options.sim.stop();
   }
 
-  /** Only the simulator detects message storms, because it measures message rates in virtual time. */
+  /** Never reports a message storm. Only the simulator detects storms, because message rates are measured in virtual time. */
   storm(): undefined {
     return undefined;
   }

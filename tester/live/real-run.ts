@@ -24,7 +24,7 @@ export interface RealRun {
   signal: AbortSignal;
 }
 
-/** Returns the error that stopped the scenario early, if the cluster wasn't in the state that a step needed. */
+/** Runs the scenario. If it stops early because the cluster wasn't in the state that a step needed, returns the error message. */
 export async function runReal({ program, scenario, seed, file, signal }: RealRun): Promise<string | undefined> {
   const data = `${file}.d`;
   rmSync(data, { recursive: true, force: true });

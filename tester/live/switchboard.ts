@@ -12,7 +12,7 @@ import type { WallClock } from "./node/wall-clock";
 interface Line {
   incarnation: number;
   write: (message: ToNode) => void;
-  /** Maps each RPC's number in the switchboard to its number in the calling node. */
+  /** Maps the switchboard's number for each RPC to the number that the calling node uses for it. */
   calls: Map<number, number>;
 }
 
@@ -22,7 +22,7 @@ export interface SwitchboardOptions {
   network: NetworkProfile;
   /** The longest that an RPC to a crashed or disconnected server may take to fail. */
   unreachableMaxUs: number;
-  /** `call` is the ID of the lost message's RPC. */
+  /** Called when a message is lost. `call` is the ID of the message's RPC. */
   lost: (happening: Happening, call: string) => void;
   seen: (happening: Happening) => void;
 }

@@ -16,7 +16,7 @@ interface Opened {
   notes: readonly string[];
 }
 
-/** Describes the files that a submission must have: `main` holds the replica, and `entries` the course's services. */
+/** The files that a submission must have: `main` is the replica's file, and `entries` are the files of the course's services. */
 export interface Expected {
   protocol: string;
   main: string;

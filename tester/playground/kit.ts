@@ -29,6 +29,6 @@ export interface Kit {
   examples: Readonly<Record<string, Files>>;
   /** Files that the tester reads while it runs, by path. */
   files: Files;
-  /** The page opens with the first scene. */
+  /** The recorded scenes that the Cluster tab can play. The page opens with the first one. */
   scenes: readonly Scene[];
 }

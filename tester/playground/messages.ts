@@ -36,7 +36,7 @@ export interface DriveRequest extends Pick<TestRequest, "files" | "lab"> {
   title?: string;
 }
 
-/** The result of a hand-driven run. A saved test has a `file` and no events. */
+/** The result of a hand-driven run. If the run was saved as a test, `file` is set and `events` is empty. */
 export type DriveResult =
   | { problem: string }
   | { outcome: RunOutcome; events: TraceEvent[]; states: Inspected[]; file?: { path: string; text: string } };
@@ -81,7 +81,7 @@ export type FromSuite =
   /** Names the test that the student should look at first. */
   | { kind: "first"; name: string }
   | { kind: "progress"; done: number; total: number }
-  /** The timeline of the first failure, or of the only test. */
+  /** The timeline of the first failed test. If only one test ran, it is that test's timeline. */
   | { kind: "timeline"; token: string; page: string }
   | { kind: "end"; ran?: SuiteSummary | undefined };
 
@@ -90,7 +90,7 @@ export interface FromDriver {
   driven: DriveResult;
 }
 
-/** A message to a runner worker. `load` comes before the runs of each program. The worker replies like a child process. */
+/** A message to a runner worker. Send `load` before a program's runs. The replies are the same as a child process's. */
 export type ToRunner =
   | { kind: "load"; program: Program; inside: string; quickjs: WebAssembly.Module }
   | { kind: "run"; request: RunRequest };

@@ -17,10 +17,7 @@ export class Part<Input, Output, State extends string | number> {
   /** When each operation was invoked and when it returned. A pending operation returns at `Infinity`. */
   readonly invokedAt: Float64Array;
   readonly returnedAt: Float64Array;
-  /**
-   * The events of the completed operations, in time order. Operation i's invocation is i, and its return is i +
-   * operations.length.
-   */
+  /** The completed operations' events, in time order: `i` for an invocation, and `i + operations.length` for its return. */
   readonly events: Int32Array;
   /** The read-only operations, in order of return. */
   readonly observers: readonly number[];

@@ -25,7 +25,7 @@ export const realStore: FileStore = {
   sync: (file) => synced(file, "r+", fdatasyncSync),
   rename: renameSync,
   syncFolder(folder) {
-    // Windows can't open a folder to sync it, and makes renames durable on its own.
+    // Windows can't open a folder to sync it, but it makes renames durable without a sync.
     if (system.syncsFolders) synced(folder, "r", fsyncSync);
   },
 };

@@ -7,7 +7,7 @@ import type { Action } from "../../report/cluster-view/page/menu";
 import type { Target } from "../../report/cluster-view/sprite";
 import type { Sight } from "../sight";
 
-/** Once the view holds more than `most` events, it drops most of the older ones, and keeps the last `kept` in full. */
+/** When the view holds more than `most` events, it keeps the last `kept` and drops nearly all older ones. */
 const EVENTS = { most: 40_000, mostWhilePaused: 200_000, kept: 10_000 };
 
 export class LiveView {
@@ -41,7 +41,7 @@ export class LiveView {
     this.view.play();
   }
 
-  /** Returns the menu for a server or link. It applies to the cluster's current state, even if the view shows an earlier time. */
+  /** Returns the menu for a server or link, based on the cluster's current state even if the view shows an earlier time. */
   private actionsOf(target: Target): Action[] {
     const { servers, cut } = this.sight;
     const action = (label: string, ...words: string[]): Action => ({ label, run: () => this.command(...words) });

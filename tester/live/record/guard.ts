@@ -9,7 +9,7 @@ import { childLaunch } from "../live-process";
 import { ProcessGroup } from "../../run/sandbox/process-group";
 import { onJson, sendJson } from "../sockets";
 
-/** To leave CPU time for the servers, the pause between checks is at least REST_MS, and REST_FACTOR times the last check. */
+/** To leave CPU time for the servers, wait REST_MS between checks, or REST_FACTOR times the last check's duration if longer. */
 const REST_MS = 1_000;
 const REST_FACTOR = 3;
 
@@ -52,7 +52,7 @@ export class Guard {
     this.group.kill();
   }
 
-  /** Calls must not overlap. Resolves with undefined if the child process has exited, as it does when the run gets too long. */
+  /** Requests a check. Calls must not overlap. Resolves with undefined if the child has exited, as it does on too long a run. */
   private look(request: CheckRequest): Promise<CheckResult | undefined> {
     const looked = new Promise<CheckResult>((done) => (this.answered = done));
     if (this.group.isStarted) sendJson(this.group.pipe<Duplex>(0), request);

@@ -91,10 +91,10 @@ export interface Judged {
   commits: number;
 }
 
-/** A machine that delays heartbeats this much can cause needless elections, so a missed deadline proves nothing. */
+/** If the machine delays heartbeats this much, it can cause needless elections, so a missed deadline doesn't prove a bug. */
 const LATE_MS = 100;
 
-/** Turns a missed deadline or a failed check into an unknown verdict if the machine was too busy. */
+/** If the machine was too busy, turns an unmet demand, or a tested behavior that never occurred, into an unknown verdict. */
 function forgiven(breach: Breach, happening: Happening, lateUs: number): Breach {
   const isDemand = happening.kind === "unmet" || breach.law === showsItsPoint.name;
   const lateMs = Math.round(lateUs / 1_000);

@@ -6,7 +6,7 @@ import { TraceConverter } from "./trace-converter";
 
 export interface Watched {
   file: string;
-  /** While the process runs, the time before which all its events are complete and recorded. */
+  /** The process has finished and recorded all events before this time. Undefined if the process isn't running. */
   doneUs?: number | undefined;
 }
 
@@ -47,7 +47,7 @@ export class LawWatch {
     for (const { file, doneUs = Infinity } of records) {
       const { reader, lines } = this.sourceOf(file);
       for (const line of reader.read()) lines.push(line as Recorded);
-      // A kill may still cut off the effects of a process's last event, so wait until the process has moved past it.
+      // A kill may still cut off the effects of a process's last event, so don't check that event until the process is past it.
       const isDone = reader.last === undefined || reader.last.atUs < doneUs;
       untilUs = Math.min(untilUs, isDone ? doneUs : reader.last!.atUs);
       if (!isDone) continue;

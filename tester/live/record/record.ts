@@ -68,7 +68,7 @@ export interface LiveFacts {
 export type Recorded = RecordedTurn | RecordedAction;
 type Line = Recorded | RecordedCut | RecordedHead;
 
-/** The length of the hash at the start of each line. The hash covers that line and all earlier ones, so it reveals edits. */
+/** The length of the hash at the start of each line. The hash covers that line and all earlier ones, so it reveals tampering. */
 const HASH_DIGITS = 16;
 const FIRST_HASH = "0".repeat(HASH_DIGITS);
 
@@ -142,8 +142,8 @@ export class RecordWriter {
 }
 
 /**
- * Completes the record of a server whose process has exited, and returns the time of its last line. A process records its effects
- * before it performs them, so only its disk shows how far it got.
+ * Finalizes the record of a server whose process has exited, and returns the time of its last line. A process records effects
+ * before it performs them, so if its last recorded saves never reached the disk, this appends a `cut` line.
  * @param saves the number of saves according to the server's disk
  */
 export function completeRecord(file: string, saves: number): number {

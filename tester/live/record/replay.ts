@@ -79,7 +79,7 @@ function isSame(a: Effect | undefined, b: Effect | undefined): boolean {
   return a !== undefined && a.length === b?.length && a.every((field, i) => field === b[i]);
 }
 
-/** Upgrades a program from a version 0.2 record, which lacks its service: the script's final call gets it as an argument. */
+/** Upgrades a program from a version 0.2 record, which has no `service`. Adds the service to the script's final call too. */
 export function withService(program: Program): Program {
   const service = program.service ?? roleInterface(program.role);
   if (service === "raft" || program.service !== undefined) return program;

@@ -1,4 +1,4 @@
-/** Delta-encodes saved state for a record. A server saves its whole log for each new entry, so little changes between saves. */
+/** Delta-encodes saved state for a record. A server saves its whole log for each new entry, so successive saves barely differ. */
 import { ChangingText, type Change } from "../../base/text/changing-text";
 import type { Effect } from "../../engine/realm/mailbox";
 

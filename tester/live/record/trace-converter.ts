@@ -19,7 +19,7 @@ interface Call {
 /** The state of a node that is up. */
 interface Known {
   incarnation: number;
-  /** The RPCs that the node is handling, by its request number. */
+  /** The RPCs that the node is handling, keyed by the request number that the node's reply will refer to. */
   requests: Map<number, Call>;
   /** How many effects of the node's last event happened (`kept`), and how many were cut off by a crash (`cut`). */
   kept: number;

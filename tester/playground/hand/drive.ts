@@ -13,7 +13,7 @@ export interface TimedMove {
   move: Exclude<Move, { kind: "wait" }>;
 }
 
-/** These moves take effect after all other moves made at the same time, so a move that follows one needs a later time. */
+/** These kinds of moves take effect after all others made at the same time. A move that must follow them needs a later time. */
 const DEFERRED: readonly Move["kind"][] = ["ask", "resume"];
 
 /** A list of timed moves. It is immutable, so Undo can restore an earlier list. */

@@ -39,7 +39,7 @@ export async function drive(asked: DriveRequest, assets: Assets, answer: (driven
   }
 }
 
-/** A saved test needs its own run to get its trace hash, because the trace's first event includes the test's name and edits. */
+/** Saving a test runs it again under its own name, because the trace hash depends on the test's name and edits. */
 async function run(
   loaded: QuickJSProgram,
   { lab, servers, seed, moves: given, title }: DriveRequest,

@@ -12,7 +12,7 @@ export interface SavedTest {
   title: string;
   seed: number;
   setting: ClusterSetting;
-  /** The lab part must allow all of these moves. */
+  /** The moves to replay. The caller must pass only moves that the lab part allows. */
   moves: readonly Move[];
   /** True if a restarted server recovers from its peers. The test then calls `boot`, since `restart` would wait for recovery. */
   forgets: boolean;
@@ -51,7 +51,7 @@ function literal(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(literal).join(", ")}]`;
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
   const fields = Object.entries(value).filter(([, each]) => each !== undefined);
-  // Without brackets, the key __proto__ would set the prototype.
+  // Write unusual keys in brackets, because a plain `__proto__` key would set the object's prototype.
   const keyOf = (key: string): string => (/^[a-z]\w*$/i.test(key) ? key : `[${JSON.stringify(key)}]`);
   return fields.length === 0
     ? "{}"
@@ -59,7 +59,7 @@ function literal(value: unknown): string {
 }
 
 class Writer {
-  /** The names that the generated lines import from `raftlab/kit`. `uses` has those from the scenario's context. */
+  /** The names that the generated code imports from `raftlab/kit`. `uses` lists those it takes from the scenario's context. */
   readonly imports = new Set<string>();
   readonly uses = new Set(["cluster"]);
   private clerks = 0;

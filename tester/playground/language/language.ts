@@ -14,7 +14,7 @@ import { useMemory } from "./typescript-system";
 
 const GLOBALS = "/tester/realm/globals.d.ts";
 
-/** The worst rank of a completion. CodeMirror's `boost` is the negated rank, and can't be below -99. */
+/** The worst rank that a completion can have. CodeMirror's `boost` is the negated rank, and must be at least -99. */
 const RANK_MAX = 99;
 
 export interface Submission {
@@ -55,7 +55,7 @@ export class Language {
     this.service = ts.createLanguageService({
       getCompilationSettings: () => options,
       getScriptFileNames: () => [GLOBALS, ...this.names.map(pathOf)],
-      // A file's contents serve as its version.
+      // TypeScript only compares versions to detect a change, so a file's contents can serve as its version.
       getScriptVersion: (path) => system.readFile(path) ?? "",
       getScriptSnapshot: (path) => {
         const text = system.readFile(path);

@@ -33,7 +33,7 @@ export class Editor {
     this.name = name;
     const { state = this.newState(name, text), scroll = EditorView.scrollIntoView(0) } = this.states.get(name) ?? {};
     const isSame = state.doc.eq(state.toText(text));
-    // Apply text from outside the editor as an edit, so that Ctrl+Z can undo it.
+    // If the file was changed outside the editor, apply the change as an edit, so that Ctrl+Z can undo it.
     view.setState(isSame ? state : state.update({ changes: { from: 0, to: state.doc.length, insert: text } }).state);
     view.dispatch({ effects: isSame ? scroll : EditorView.scrollIntoView(0) });
     if (line === undefined) return;

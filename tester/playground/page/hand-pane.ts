@@ -50,7 +50,7 @@ export class HandPane {
   /** Undefined while a recorded scene is shown. */
   private shown: Shown | undefined;
   private readonly undone: { drive: Drive; atUs: number }[] = [];
-  /** The task queue. Each task starts after the previous one finishes, so it sees that task's run. */
+  /** The task queue. Each task starts after the previous one finishes, so it sees the run that the previous task produced. */
   private tasks: Promise<void> = Promise.resolve();
   private pending = 0;
   /** True if the cursor is at the last event. Playing from there extends the run. */
@@ -85,7 +85,7 @@ export class HandPane {
     find("no-restart").hidden = mayRestart;
   }
 
-  /** Shows a hand-driven run of the current lab part. Returns false if the token names another run, or has other edits. */
+  /** Shows the run that a token names. Returns false unless it is a hand-driven run whose only edits are its moves. */
   open(token: string): boolean {
     const [, name = "", seed, text] = /^[^/]+\/([^/]+)\/(\d+)\+u([^,]+)$/.exec(token) ?? [];
     const servers = serversByHand(name) ?? 0;
@@ -157,7 +157,7 @@ export class HandPane {
     this.view.player.cursor = cursor;
   }
 
-  /** True if no move is possible, because a recording is shown or the run has failed at the cursor. */
+  /** True if no move is possible, because a recorded scene is shown or the cursor is at the end of a failed run. */
   private get isOver(): boolean {
     const { shown, film } = this;
     return shown === undefined || (shown.outcome.verdict !== "pass" && this.view.player.cursor.place === film.last);
@@ -198,7 +198,7 @@ export class HandPane {
     this.tasks = this.tasks.then(task).then(undefined, failed).then(done);
   }
 
-  /** Queues a task that is skipped unless a hand-driven run is on the screen when its turn comes. */
+  /** Queues a task. When the task's turn comes, it runs only if a hand-driven run is on the screen. */
   private queue(task: (shown: Shown) => Promise<unknown>): void {
     this.enqueue(async () => this.shown && task(this.shown));
   }
@@ -294,7 +294,8 @@ export class HandPane {
   }
 
   /**
-   * Called at the run's end. Extends the run if the user wants more or the cluster is still changing. Returns true to play on.
+   * Called when playback reaches the end of the run. Extends the run if the user asked to continue or the cluster is still
+   * changing. Returns true if playback should continue.
    */
   private handleEnd(how: "play" | "step"): boolean {
     const { shown, film, view } = this;

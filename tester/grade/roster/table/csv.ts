@@ -15,10 +15,7 @@ import {
 /** Semicolons come from locales with a decimal comma, tabs from Excel's "Unicode Text", and bars from databases. */
 const SEPARATORS = [",", ";", "\t", "|"];
 
-/**
- * A file may mix these line endings. `\r\r
- * ` occurs in files that were converted to CRLF twice.
- */
+/** A file may mix these line endings. The one with two carriage returns occurs in files that were converted to CRLF twice. */
 const LINE_ENDS = ["\r\r\n", "\r\n", "\n", "\r"];
 
 /** Matches the line with which Excel declares the separator, such as `sep=;`. */
