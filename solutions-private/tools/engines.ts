@@ -27,7 +27,7 @@ const MUTANTS = 60;
 const SEEDS = 20;
 const QUICKJS = "QuickJS";
 
-/** A run's hashes. `unworded` hashes its events without the messages and stacks of exceptions. */
+/** A run's token and hashes. `unworded` is a hash of the run's events that omits exception messages and stack traces. */
 type Hashed = Record<"token" | "traceHash" | "unworded", string>;
 
 type Compared = Record<"host" | "run", string> & { is: "same" | "worded" | "differing" };

@@ -1,4 +1,4 @@
-/** Records the playground's scenes from runs of the reference. Students get them, so they keep only what Figure 2 specifies. */
+/** Records the playground's scenes from runs of the reference. Students see them, so messages keep only Figure 2's fields. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
@@ -68,7 +68,7 @@ const PAPER_FIELDS = [
   "success",
 ];
 
-/** Saved state and console output would show how the program is written. */
+/** Event kinds to leave out, because saved state and console output would reveal how the reference is written. */
 const OMITTED = ["save", "log", "end"];
 
 function withPaperFields(event: TraceEvent): TraceEvent {

@@ -12,7 +12,7 @@ import { UsageError } from "../../../tester/base/usage-error";
 import { EXIT } from "../../../tester/run/outcome";
 import { say } from "../commands";
 
-/** A sample of mutants fills the class to this size, so that grading it doesn't get slower as the bank grows. */
+/** The class is filled up to this size with a sample of the mutants, so that grading it doesn't get slower as the bank grows. */
 const CLASS_SIZE = 303;
 
 /** Writes the class, with one subfolder per submission, and returns the number of submissions. */

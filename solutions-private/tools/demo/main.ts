@@ -29,7 +29,7 @@ function writeClass(): void {
 
 function gradeClass(): number {
   say("", `$ npx raftlab grade ${CLASS} \\`, `    ${OPTIONS.join(" ")}`);
-  // A course's salt would hide the failure from the student's page.
+  // Unset the course's salt: with hidden seeds, the student's page wouldn't show the failure.
   const variables = { RAFTLAB_SALT: undefined, [NEEDS_NO_MORE]: "1" };
   return run(process.execPath, [builtFilePath("cli.js"), "grade", CLASS, ...OPTIONS], variables);
 }

@@ -3,7 +3,7 @@ import { createHmac } from "node:crypto";
 import { studentKey, type Student } from "../../../tester/grade/roster/student";
 import type { Draw } from "./disguise";
 
-/** Returns a random number generator that is determined by the salt's key and these words. */
+/** Returns a deterministic random number generator, seeded with the salt's `key` and with `words`. */
 export function drawFor(key: Buffer, ...words: readonly string[]): Draw {
   let count = 0;
   return (below) => {

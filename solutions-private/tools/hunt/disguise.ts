@@ -10,7 +10,7 @@ import * as ts from "typescript";
 /** Returns a random integer from 0 to `below` - 1. */
 export type Draw = (below: number) => number;
 
-/** The reference's private names, each followed by synonyms. None of them appears in messages or saved state. */
+/** Each row is a private name from the reference and its synonyms. These names never appear in messages or saved state. */
 const NAMES: readonly (readonly string[])[] = [
   ["advanceCommitIndex", "commitWhatIsStored", "moveCommitIndex"],
   ["apply", "applyCommitted", "handUp"],
@@ -55,7 +55,7 @@ function renamed(text: string, draw: Draw): string {
   };
   visit(source);
   const used = new Set(found.map((each) => each.text));
-  // Every row consumes a random number, so that a missing name doesn't change the other choices.
+  // Every row consumes a random number, so that a name that the program doesn't use has no effect on the other choices.
   const names = new Map(NAMES.map((row) => [row[0], row[draw(row.length)]]));
   return found.reduceRight((now, each) => {
     const name = names.get(each.text);

@@ -12,7 +12,7 @@ import { dealt } from "./deal";
 import { exerciseFor } from "./exercise";
 import type { Bug } from "./pool";
 
-/** Returns the exercises that the folder already has for this hunt, by student. They must not change with the kit's version. */
+/** Returns this hunt's existing exercises in the folder, by student. They are reused so that a kit upgrade can't change them. */
 function handedOut(out: string, { lab, salt }: Pick<HuntKey, "lab" | "salt">): Map<string, Exercise> {
   const file = join(out, "key.json");
   const earlier = existsSync(file) ? huntKeyIn(file) : undefined;

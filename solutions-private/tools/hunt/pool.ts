@@ -29,7 +29,7 @@ const FIRST_SEED: Field = {
 /** The maximum number of a program's failing runs to inspect. */
 const RUNS_TRIED = 3;
 
-/** Laws whose failures make poor exercises. An exception gives away the line, and an endless loop points to no rule. */
+/** Laws whose violations make poor exercises: an exception reveals the buggy line, and an endless loop suggests no rule. */
 const POOR_EXERCISES = ["submission", "budget", "endless-event", "runaway"];
 
 /** Laws that restate a rule, so that the failure message would give away the answer. */
@@ -65,13 +65,13 @@ export function middleHalf(caught: readonly Caught[]): readonly Caught[] {
   return sorted.slice(quarter, sorted.length - quarter);
 }
 
-/** Returns the rules that Lab 2's handouts teach up to a given part. Every answer is one of these. */
+/** Returns the rules that Lab 2's handouts teach up to a given part. The answer to every exercise is one of these rules. */
 export function rulesTaught(lab: string): ReadonlySet<string> {
   const known = labsAbout("raft").filter((each) => each <= lab);
   return new Set(known.flatMap((each) => Object.keys(labPart(each).teaches)));
 }
 
-/** Whether a program is the reference with a mistake in its Raft that the tests must catch. */
+/** Whether a mutant is based on the reference, changes only raft.ts, and has a bug that the tests are expected to catch. */
 function isPlainMistake({ lab, changes, folder, indistinguishable }: Mutant): boolean {
   const isRaft = lab.startsWith("2") && changes.every(({ file = "raft.ts" }) => file === "raft.ts");
   return isRaft && folder === undefined && indistinguishable === undefined;
@@ -109,7 +109,7 @@ function hidesAnswer(law: string, rule: RuleName): boolean {
   return !POOR_EXERCISES.includes(law) && RESTATED_RULES[law] !== rule;
 }
 
-/** Finds a run for which the diagnosis names, with certainty, the planted rule or one that the bug also breaks. */
+/** Finds a run whose diagnosis is certain (not a hint) and names one of the rules that the mutant breaks. */
 async function bugIn({ mutant, tests }: Caught, all: readonly Caught[]): Promise<Bug | undefined> {
   const program = await buildProgram(mutant, "raft");
   // Prefer a test that catches many programs, since its name reveals little about the bug.

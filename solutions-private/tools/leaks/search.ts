@@ -8,13 +8,13 @@ export interface FileText {
 }
 
 export interface Secrets {
-  /** The solutions. The search finds their lines and their code, even after renaming or reformatting. */
+  /** The solutions. The search finds copies of their code, even after renaming or reformatting. */
   programs: readonly FileText[];
   /** The mutants' code changes and descriptions, matched line by line. */
   snippets: readonly string[];
   /** The names of mutants and the reference's private identifiers, matched as whole words. */
   words: readonly string[];
-  /** Files whose checksums must not leak either. */
+  /** Files whose checksums are secret too. */
   files: readonly FileText[];
   /** Public code that the solutions also contain: the starter and the interface. */
   shared: readonly FileText[];
@@ -29,7 +29,7 @@ export interface Leak {
 
 /** The number of identical consecutive tokens that counts as a leak. A limit of 20 would flag the interface's signatures. */
 const SAME_TOKENS = 24;
-/** The same limit for code that matches when names and strings are ignored. 28 gave false matches, and 30 gave none. */
+/** Like `SAME_TOKENS`, but for a comparison that ignores names and strings. 28 gave false matches, and 30 gave none. */
 export const SAME_SHAPE = 30;
 /** The minimum length of a matching line, not counting spaces. */
 const LINE_CHARS = 30;

@@ -21,7 +21,7 @@ export function testsIn(parts: readonly Pick<Part, "runs">[]): Scenario[] {
   return names.length === 0 ? [] : chooseScenarios(names);
 }
 
-/** The number of a correct program's passing runs, and any broken rules that the detectors report in them. */
+/** The number of passing runs of a correct program, and the rules that the detectors wrongly report as broken in those runs. */
 export interface FalseFindings {
   runs: number;
   alarms: { name: string; token: string; rule: string; n: number; what: string }[];

@@ -28,7 +28,7 @@ import { saidOf } from "./score";
 import { Subject } from "./subject";
 import { runsOf, withTrial } from "./trial";
 
-/** Defaults: the number of failing mutants per program, and the total number of passing runs of correct programs. */
+/** Default sample sizes: how many failing mutants to diagnose per program, and how many passing runs to check in total. */
 const SAMPLE = 50;
 const LISTEN = 1_000;
 

@@ -19,10 +19,10 @@ export interface Row {
   /** Absent if no run failed. */
   law?: string;
   token?: string;
-  /** The trace's length, and the message's word count without its events. Absent if the run left no trace. */
+  /** The trace's length, and the failure message's word count, excluding the events it lists. Absent if there is no trace. */
   events?: number;
   words?: number;
-  /** The rules that were named, in order. */
+  /** The rules that the diagnosis named, in order. */
   named: string[];
   /** `isHint` and `what` describe the first named rule. */
   isHint?: true | undefined;
@@ -80,7 +80,7 @@ export function stylesJson(
   };
 }
 
-/** Totals the results. A certain finding is right if the program breaks that rule, and a hint only if it is the planted rule. */
+/** Totals the results. A firm finding counts as right if the program breaks that rule. A hint must name the planted rule. */
 function sumsOf(cells: readonly Row[], { runs, alarms }: FalseFindings): object {
   const caught = cells.filter(({ law }) => law !== undefined);
   const hinted = caught.filter(({ isHint }) => isHint === true);

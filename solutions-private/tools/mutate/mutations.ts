@@ -97,7 +97,7 @@ function shifts(node: ts.Node, checker: ts.TypeChecker): Edit[] {
   if (boundary !== undefined) return [{ operator, node: (node as ts.BinaryExpression).operatorToken, text: boundary }];
   if (isStep(node)) return [{ operator, node: node.right, text: "", from: node.left.end }];
   if (!isStored(node) || !(checker.getTypeAtLocation(node).flags & ts.TypeFlags.NumberLike)) return [];
-  // Larger literals are usually durations, and one extra millisecond isn't a bug.
+  // Literals above 1 are usually durations, and one extra millisecond isn't a bug.
   if (ts.isNumericLiteral(node) && Number(node.text) > 1) return [];
   const isLoose = ts.isBinaryExpression(node) || ts.isConditionalExpression(node);
   return [{ operator, node, text: isLoose ? `(${node.getText()}) + 1` : `${node.getText()} + 1` }];
@@ -123,7 +123,7 @@ function mutantOf({ operator, node, text: put, from = node.getStart(), to = node
   const lineOf = (each: ts.Node | undefined): number | undefined => each && lineAt(each.getStart());
   const [first, last] = [lineAt(from), lineAt(to)];
   const lostLines = "\n".repeat(last - first + 1 - put.split("\n").length);
-  // After `return`, a line break would end the statement.
+  // A line break right after `return` would end the statement, so the returned value is put in parentheses.
   const isReturned = lostLines !== "" && /\breturn\s*$/.test(original.slice(0, from));
   const end = isReturned ? node.parent.end : to;
   const middle = isReturned ? `(${put}${lostLines}${original.slice(to, end)})` : put + lostLines;

@@ -28,7 +28,7 @@ export async function cover(trial: Trial, runs: readonly RunRequest[]): Promise<
   return covered;
 }
 
-/** Whether a run reaches a mutant's change. When in doubt it returns true, since code outside all branches always runs. */
+/** Whether a run reaches a mutant's change. If no recorded branch contains the change, it is assumed to run. */
 export function reaches({ program, times }: Covered, { mutation: { file }, statementLine, ifLine }: Mutant): boolean {
   const hasRun = (isMeant: (branch: Branch) => boolean): boolean => {
     const meant = (program.branches ?? []).flatMap((branch, i) => (branch.file === file && isMeant(branch) ? i : []));
@@ -41,7 +41,7 @@ export function reaches({ program, times }: Covered, { mutation: { file }, state
   );
 }
 
-/** Returns a run's points per event. Points reflect how many bugs a test catches. */
+/** Returns the test's points divided by the run's number of events. Tests that catch more bugs are worth more points. */
 function worth({ run, cost }: Covered): number {
   return findScenario(run.lab, run.scenario)!.points / (cost + 1);
 }

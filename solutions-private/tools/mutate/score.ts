@@ -43,7 +43,7 @@ function linesOnScreen(result: ExplainedResult): Place[] {
   let screen = "";
   const write = (text: string): void => void (screen += text);
   const options = { write, verbose: false, impl: "starter", paint: paintFor(false), draw: () => "timeline.html" };
-  // make's error line takes one more row of the screen.
+  // Reserve one row of the screen for the error line that `make` prints.
   new TerminalReport({ ...options, rowsTaken: () => 1 }).early(result);
   // A row starts with a line number or a range: `- 128 false*`, `171-173`.
   const rows = [...screen.matchAll(/^ {2}[- ] +(\d+)(?:-(\d+))? .*/gm)];

@@ -16,7 +16,7 @@ import type { Subject } from "./subject";
 import { Trial } from "./trial";
 import { sha256 } from "../../../tester/base/platform/sha256";
 
-/** `capped`: the mutant passed the runs that `effort` allows, but other runs also reach it. `error`: the kit itself failed. */
+/** `capped`: the mutant passed every run that `effort` allowed, but some runs were skipped. `error`: the kit itself failed. */
 export const FATES = ["failed", "survived", "capped", "unreached", "ill-typed", "error"] as const;
 
 /** The result of one mutant, as stored in the journal. */
@@ -30,11 +30,11 @@ export interface Entry extends Mutation {
   /** The token of the failed run, if the diagnosis wasn't scored. */
   token?: string;
   said?: Said;
-  /** Whether the lines in `said` contain the mutation. */
+  /** Whether the source lines that the diagnosis shows (`said.lines`) contain the mutation. */
   isShown?: boolean;
-  /** A hash of the kit and the planned runs. A mutant that survived is tried again if it changes. */
+  /** A hash of the kit and the planned runs. If the hash changes, a mutant that survived is tried again. */
   triedWith: string;
-  /** A hash of the code that diagnosed the failure. The failure is scored again if it changes. */
+  /** A hash of the code that diagnosed the failure. If the hash changes, the failure is scored again. */
   scoredWith?: string;
 }
 
@@ -44,7 +44,7 @@ export interface Plan {
   effort: number;
   /** The study stops after this many mutants have failed. */
   failing: number;
-  /** Whether to skip the mutants that have no scored failure yet. */
+  /** Whether to only rescore failures that were scored before, and skip all other mutants. */
   onlyRescores: boolean;
   /** Whether to score the diagnosis of each failure. If false, any failing run is enough. */
   scores: boolean;
@@ -81,7 +81,7 @@ export class Study {
     this.triedWith = hashOf([kitIdentity().hash, plan.runs, plan.effort]);
   }
 
-  /** Returns the entries up to the last requested failure, so that the result doesn't depend on the number of jobs. */
+  /** Returns the entries up to failure number `plan.failing`. Later ones are dropped, since they depend on the number of jobs. */
   entries(): Entry[] {
     const all = this.mutants.flatMap(({ mutation }) => this.journal.get(mutation.id) ?? []);
     const last = all.filter(({ fate }) => fate === "failed")[this.plan.failing - 1];
@@ -125,7 +125,7 @@ export class Study {
         known?.fate === "failed" ? !scores : known?.fate === "ill-typed" || (isCurrent && known.fate !== "error");
       return onlyRescores || isSettled ? undefined : (trial) => this.tryOut(mutant, trial);
     }
-    // Without a trace there is nothing to diagnose, and the run would take seconds.
+    // Don't rescore a run that left no trace: there is nothing to diagnose, and repeating it would take seconds.
     if (known.said.lacksTrace || !scores) return undefined;
     const shown = parseToken(known.said.token)!;
     if (known.scoredWith === this.scoredWith) return undefined;

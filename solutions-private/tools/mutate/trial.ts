@@ -12,7 +12,7 @@ import { Tally } from "../../../tester/run/order/tally";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
 import type { Subject } from "./subject";
 
-/** After a failure with no certain cause, later tests get this much CPU time to find one. Only message floods reach the limit. */
+/** The CPU time for later tests to find a certain cause when the first failure has none. Only message floods use it all up. */
 const LOOKAHEAD_MS = 3_000;
 
 export function runsOf(tests: readonly Scenario[], seeds: SeedChoice, base: number, followsUp: boolean): RunRequest[] {
@@ -82,7 +82,7 @@ export class Trial {
   }
 
   /**
-   * Runs the probes until one fails. Then it runs that lab part in order until the kit has chosen the failure to report.
+   * Runs the probes until one fails. Then runs that lab part's tests in order, until the kit picks a failure to report.
    * @param probes a subset of `runs`, in the same order
    */
   async firstFailure(runs: readonly RunRequest[], probes = runs): Promise<ExplainedResult | undefined> {
@@ -94,7 +94,7 @@ export class Trial {
       if (firstToFix(results, false) !== undefined || this.cpuMs > capMs) break;
       const failure = await this.firstOf(runs.filter((run) => run.lab === lab && run.scenario === test.name));
       if (failure !== undefined) capMs = Math.min(capMs, this.cpuMs + LOOKAHEAD_MS);
-      // The kit looks ahead by a fixed number of tests, so a passing test needs a placeholder.
+      // `firstToFix` looks a fixed number of tests past the first failure, so passing tests must be in the list too.
       results.push(failure ?? withAccount(new Tally(test, [], { keepGoing: false }).result()));
     }
     return firstToFix(results);

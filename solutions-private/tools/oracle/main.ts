@@ -18,7 +18,7 @@ import { schedulesOf, type Schedule } from "./model";
 import { staged } from "./staged";
 import { sumBy } from "../../../tester/base/sum";
 
-/** The number of actions in a model schedule. The reference runs all schedules; every other Raft runs SCHEDULES_EACH. */
+/** The maximum length of a model schedule. The reference runs every schedule; other Rafts run only `SCHEDULES_EACH`. */
 const DEPTH = 8;
 const SCHEDULES_EACH = 4;
 

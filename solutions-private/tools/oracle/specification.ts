@@ -14,7 +14,7 @@ export const PROPERTIES = {
   "elected-by-many": ["elected-by-a-majority", "begins-as-follower"],
   /** All servers apply the same command at an index. */
   "state-machine-safety": ["same-command-same-index"],
-  /** A server applies its log in order from the start. A snapshot only skips forward, over entries that were applied (§7). */
+  /** A server applies entries in order from the first. A snapshot may only skip ahead, over already applied entries (§7). */
   "applied-one-by-one": ["applied-in-order", "snapshots-cover-what-was-applied"],
   /** A server applies an entry only if it could know that a majority had the entry. */
   "committed-by-many": ["committed-by-a-majority"],

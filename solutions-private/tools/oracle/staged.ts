@@ -11,7 +11,7 @@ import { SERVERS, type Action, type Schedule, type State } from "./model";
 /** Enough time for a few round trips, in ms. */
 const EXCHANGE_MS = 40;
 
-/** A candidate learns its voter's term in the first attempt and exceeds it in the second. */
+/** Two elections may be needed: in the first, the candidate learns the voter's term, and in the second, it uses a higher one. */
 const TRIES = 2;
 
 /** @param departs called if the cluster doesn't reach the model's state, as can happen to a correct Raft with pre-votes */
@@ -38,7 +38,7 @@ async function act(cluster: ClusterEngine, { kind, by, peer }: Action): Promise<
   if (kind === "start") return void (await cluster.start(by, cluster.command("model")));
   if (kind === "crash") return cluster.crash(by);
   if (kind === "replicate") {
-    // Hold the peer's own requests, which belong to another action. If it leads a later term, its reply deposes the sender.
+    // Hold the peer's requests: they belong to another action. If the peer leads a later term, its reply still deposes `by`.
     const own = cluster.hold({ from: peer, part: "request", where: ({ isAnswer }) => !isAnswer });
     await meet(cluster, by, peer, SETTLE_MS);
     await cluster.sleep(EXCHANGE_MS);

@@ -7,7 +7,7 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { Command, raftlab } from "./command";
 
 export interface Setting {
-  /** An empty folder. */
+  /** An empty folder for the steps to work in. */
   folder: string;
   /** The number of copies of the reference to grade. */
   copies: number;

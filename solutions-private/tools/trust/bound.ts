@@ -27,7 +27,7 @@ export function upperBound(count: number, trials: number): number {
   return high;
 }
 
-/** Formats a bound as a percentage with two digits. It rounds up, so that the bound still holds. */
+/** Formats a bound as a percentage with two significant digits. It rounds up, so that the bound still holds. */
 export function boundText(bound: number): string {
   const percent = 100 * bound;
   const decimals = Math.max(0, 1 - Math.floor(Math.log10(percent)));

@@ -8,7 +8,7 @@ import { sumBy } from "../../../tester/base/sum";
 export const EVIDENCE_FILE = "solutions-private/evidence/trust.json";
 const FIRST_SIGHT_FILE = "solutions-private/evidence/first-sight.json";
 
-/** The kinds of error that a campaign counts, with the names and in the order that the page uses. */
+/** The kinds of error that a campaign counts, named and ordered as on the trust page. */
 export const ERRORS = {
   missed: "A buggy program passes the graded tests",
   falseAlarm: "A run of a correct program doesn't pass",
@@ -63,7 +63,7 @@ const firstSightSchema = z.strictObject({
   sets: z.array(z.strictObject({ about: z.string(), bugs: count, caught: count })),
 });
 
-/** Results for sets of bugs that the tests had never seen. A campaign can't repeat them, so this file isn't generated. */
+/** How the tests did on bugs that they had never seen. That can be measured only once, so no campaign regenerates this file. */
 export type FirstSight = z.infer<typeof firstSightSchema>;
 
 function read(file: string): unknown {

@@ -70,7 +70,7 @@ function askOracle({ outcome, trace }: RunReply, text: string): Finding {
   return once(compare(outcome, Trace.parse(trace!).events).difference !== undefined, text);
 }
 
-/** Runs a mutant until a run fails. For a Raft, the oracle then checks that run. */
+/** Tests a mutant until a run fails. If the mutant's protocol is Raft, the oracle then checks the failed run. */
 export async function sampleWrong(mutant: Mutant, { kit, signal }: Means): Promise<Findings | undefined> {
   const played = await playParts(mutant, partsOfMutant(mutant, gradeTierOf(mutant)), { until: "first", kit, signal });
   if (played === undefined) return undefined;
@@ -81,7 +81,7 @@ export async function sampleWrong(mutant: Mutant, { kit, signal }: Means): Promi
   return reply === undefined ? { missed } : { missed, disputed: askOracle(reply, text) };
 }
 
-/** Runs a correct program on some tests with one seed. For a Raft, the diagnosis and the oracle judge one of these runs. */
+/** Runs a correct program on a sample of tests with one seed. For Raft, the diagnosis and the oracle also check one run. */
 export async function sampleCorrect(
   variant: Variant,
   seed: number,

@@ -52,8 +52,8 @@ export function costOf(samples: readonly TimedSample[]): number {
 }
 
 /**
- * Takes samples until the budget is spent. A sample that has started always finishes: a surviving mutant takes the longest, so a
- * hard deadline would drop the most important samples.
+ * Takes samples until the budget is spent. A sample that has started is allowed to finish. Surviving mutants take the longest, so
+ * a hard deadline would drop exactly the samples that matter most.
  */
 export async function spend(all: readonly Series[], ledger: Ledger, sitting: SpendOptions): Promise<void> {
   const { budgetMs, jobs, now, tell } = sitting;

@@ -22,12 +22,12 @@ const MINUTE_MS = 60_000;
 export interface TrustOptions {
   minutes: number;
   jobs: number;
-  /** If set, only this series gets more samples. */
+  /** The name of a series. If set, no other series gets new samples. */
   only?: string;
   fresh?: boolean;
 }
 
-/** Opens this kit's stored samples. The kit's hash doesn't cover the diagnosis or the bank, so the journal's header adds them. */
+/** Opens the journal of samples. Its header also hashes the diagnosis code and the bank, which the kit's hash doesn't cover. */
 function openLedger(isFresh: boolean): Ledger {
   const sources = PROGRAMS.map((program) => JSON.stringify(sourcesOf(program)));
   const lines = {

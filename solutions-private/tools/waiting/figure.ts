@@ -12,7 +12,7 @@ export interface Bench {
   impl?: string;
   /** The folder of a correct solution in Go. */
   go?: string;
-  /** The seeds per test for grading. Defaults to the grade tier's. */
+  /** The number of seeds per test when grading. Defaults to the number in the `grade` tier. */
   seeds?: string;
 }
 
@@ -25,7 +25,7 @@ export interface Figure {
   target: number;
   /** This kit's wall time in seconds, if `values` are CPU times. */
   wallS?: number;
-  /** A lower bound in seconds: the CPU time of this kit's runs, divided by the cores that they can use. */
+  /** A lower bound on the wall time, in seconds: the CPU time of this kit's runs, divided by the number of cores they can use. */
   floorS: number;
   note?: string;
 }

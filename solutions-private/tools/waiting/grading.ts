@@ -1,4 +1,4 @@
-/** Measures grading time in an older kit and in this one. */
+/** Measures grading time in an older kit and in the current one. */
 import { mkdtempSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, dirname, join } from "node:path";

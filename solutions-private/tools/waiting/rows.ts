@@ -1,4 +1,4 @@
-/** Measures how long a student waits for results, alternating between an older kit and this one. */
+/** Measures how long a student waits for results, alternating between an older kit and the current one. */
 import { readdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
@@ -53,7 +53,7 @@ export async function* labParts(bench: Bench): AsyncGenerator<Figure> {
   }
 }
 
-/** Times the first failure. Each mutant is tested for the first time, in its own lab part, so nothing about it is cached. */
+/** Measures the time until the first failure is shown. Each mutant is tested only once, on its lab part, so nothing is cached. */
 export async function* firstFailure(bench: Bench): AsyncGenerator<Figure> {
   const all: Pair<{ s: number; impl: string; text: string }>[] = [];
   const floors: number[] = [];
@@ -66,7 +66,7 @@ export async function* firstFailure(bench: Bench): AsyncGenerator<Figure> {
       return { s, impl, text: command.text };
     });
     all.push(pair);
-    // A failure is shown only after the tests before it have passed.
+    // The lower bound includes the earlier tests, because a failure is shown only after they have passed.
     floors.push(await floorOf(bench.kits[1], bench.scratch, [program.lab, "--first", "--impl", pair[1].impl]));
   }
   const [before, now] = [0, 1].map((side) => median(all.map((each) => each[side].s)));
