@@ -24,9 +24,7 @@ export interface Callable {}
 /** The labs' class names that the submission hasn't declared in `Callable`. */
 type OtherClass = Exclude<"Raft" | "Replica" | "KVServer", keyof Callable>;
 
-/**
- * An RPC name, such as `"Raft.requestVote"`. It is checked for declared classes. If no class is declared, any string is allowed.
- */
+/** An RPC name, such as `"Raft.requestVote"`. It is checked against the classes in `Callable`; with none, any string works. */
 export type MethodName = [keyof Callable] extends [never]
   ? string
   : {
@@ -133,10 +131,10 @@ export function todo(lab: string, what: string): never {
   throw new Todo(lab, what);
 }
 
-/** The simulator may store a hook under this global key. It is called for each message, and returns the reader's delay in ms. */
+/** The global key of the simulator's optional hook, which gets each message and returns how long to delay it, in ms. */
 const ON_APPLY = Symbol.for("raftlab.onApply");
 
-/** The channel from Raft to the service (Lab 3): `for await (const msg of channel)`. It has one reader, which may be delayed. */
+/** The channel from Raft to the service (Lab 3): `for await (const msg of channel)`. It has one reader. Delivery may lag. */
 export class ApplyChannel implements ApplyCh, AsyncIterable<ApplyMsg> {
   private readonly queue: ApplyMsg[] = [];
   private wake: (() => void) | undefined;

@@ -8,7 +8,7 @@ export class MachineFault extends KitFault {
   override readonly name: string = "MachineFault";
 }
 
-/** The kit doesn't support something that the student's course allows, so retrying won't help. The message is a full sentence. */
+/** The course allows something that the kit doesn't support, so retrying won't help. The message is a full sentence. */
 export class KitGap extends KitFault {}
 
 /** The run was canceled, because the user pressed Ctrl-C or its result is no longer needed. */

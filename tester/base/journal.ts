@@ -76,7 +76,7 @@ export class Journal<Entry> {
     try {
       truncateSync(this.file, bytes);
     } catch {
-      // The next reader removes the partial line.
+      // The partial line will be removed the next time the journal is opened.
     }
   }
 }

@@ -5,7 +5,7 @@ import { BUILT } from "./outputs";
 /** The name of the settings file, in a course folder and in the kit. */
 export const SETTINGS_FILE = "raftlab.config.ts";
 
-/** The subfolder of a course in which its copies of the kit are built. */
+/** The subfolder of a course folder in which the course's copies of the kit are built. */
 export const COURSE_KITS = `${BUILT}/kits`;
 
 function isKit(folder: string): boolean {

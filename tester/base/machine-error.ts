@@ -19,7 +19,7 @@ export function systemCode(error: unknown): string | undefined {
   return isSystemError(error) ? error.code : undefined;
 }
 
-/** Runs `work`, and adds the path to any system error that it throws. A failed write wouldn't name the file otherwise. */
+/** Runs `work`, and adds `path` to any system error that it throws. Node's error for a failed write doesn't name the file. */
 export function withFile<T>(path: string, work: () => T): T {
   try {
     return work();
@@ -71,7 +71,7 @@ export function machineSentence(error: unknown): string | undefined {
   return capital(sentence ?? `${at} can't be used (${error.syscall}: ${error.code}): fix the problem, ${AGAIN}.`);
 }
 
-/** Runs optional work, such as caching results, and ignores machine errors. That way a full disk can't change a verdict. */
+/** Runs optional work, such as caching results, and ignores machine errors, so that a full disk can't change a verdict. */
 export function unlessRefused<Result>(work: () => Result): Result | undefined {
   try {
     return work();

@@ -61,7 +61,7 @@ const TABLE = {
   "api.js": { entry: "tester/api.ts", runner: "node", shippedIn: FOR_STUDENTS },
   // raftlab/testing, for the students' own jest tests.
   "testing.js": { entry: "tester/cli/own/testing.ts", runner: "node", shippedIn: FOR_STUDENTS },
-  // raftlab/kit for scripts, and the code behind its run, checkHistory and gradeClass.
+  // raftlab/kit for scripts, and the library that implements its `run`, `checkHistory` and `gradeClass`.
   "kit.js": { entry: "tester/cli/library/kit-entry.ts", runner: "node", shippedIn: ["kit"] },
   "library.js": { entry: "tester/cli/library/library.ts", runner: "node", shippedIn: ["kit"] },
   // Pages.
@@ -101,7 +101,7 @@ export type OutputName = keyof typeof TABLE;
 
 export const OUTPUTS: Readonly<Record<OutputName, Output>> = TABLE;
 
-/** The packages that stay in node_modules instead of being bundled, and where they are needed besides the kit. */
+/** The packages that stay in node_modules instead of being bundled, each with the distributions besides the kit that need it. */
 export const EXTERNALS: Readonly<Record<string, readonly Place[]>> = {
   "cli-progress": ["handout", "package", "gradescope"],
   esbuild: ["handout", "package", "gradescope"],

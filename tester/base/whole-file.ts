@@ -25,6 +25,6 @@ function discard(draft: string): void {
   try {
     rmSync(draft, { force: true });
   } catch {
-    // The problem that prevented the write may also prevent the removal.
+    // Ignore this error: the problem that prevented the write may also prevent deleting the temporary file.
   }
 }

@@ -29,7 +29,7 @@ export function sumsOf(contents: Contents): string {
 
 /**
  * Returns the checksums that an earlier run of the same command wrote.
- * @throws UsageError if they list none of this command's files, which means that another program wrote them
+ * @throws UsageError if the checksum file lists none of this command's files, which means that another program wrote it
  */
 function writtenBefore(folder: string, contents: Contents): Sums {
   const file = join(folder, SUMS);
@@ -55,7 +55,7 @@ export function checkFree(folder: string, { force = false }: { force?: boolean }
 /** A file that the user has changed, and that is therefore not overwritten. */
 export interface KeptFile {
   path: string;
-  /** The path to which the file's new version was written, if there is one. */
+  /** If the kit's new version of the file was written next to the user's, its path. */
   beside?: string;
 }
 
@@ -107,7 +107,7 @@ class Update {
     return { path, beside };
   }
 
-  /** Whether `place` is free, or holds an unmodified version of `path`. A symlink or a folder belongs to the user. */
+  /** Whether `place` is unused, or holds an unmodified version of `path`. A symlink or a folder there is never replaced. */
   private isReplaceable(place: string, path: string): boolean {
     const file = join(this.folder, place);
     const found = lstatSync(file, { throwIfNoEntry: false });

@@ -20,11 +20,11 @@ async function build(kit: string, words: readonly string[]): Promise<void> {
   for (const note of notesOnLabs(kit)) process.stderr.write(`Note: ${note}\n`);
 }
 
-// esbuild is a Go program, and by default spends a sixth of its time on garbage collection. Make it collect less often.
+// By default, esbuild spends a sixth of its time on garbage collection. Make it collect less often.
 process.env.GOGC ??= "400";
 
 build(join(__dirname, "..", ".."), process.argv.slice(2)).catch((error: Error) => {
-  // esbuild has printed its own errors.
+  // Skip esbuild's errors, which it has already printed.
   if (!("errors" in error)) process.stderr.write(`raftlab: ${error.message}\n`);
   process.exitCode = 1;
 });

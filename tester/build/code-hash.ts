@@ -27,7 +27,7 @@ export function hashOf(...parts: readonly unknown[]): string {
   return sha256([JSON.stringify(parts)]);
 }
 
-/** Returns a file's tokens, for files whose types must affect the hash. */
+/** Returns a file's lexical tokens. Use it to hash files whose types matter, since `CodeHasher` ignores types. */
 export function tokensOf(file: string): string[] {
   const text = readFileSync(file, "utf8").replaceAll("\r\n", "\n");
   return [...tokenizer(text, { ecmaVersion: "latest" })].map(({ start, end }) => text.slice(start, end));

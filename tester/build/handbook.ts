@@ -14,7 +14,7 @@ import { writeWholeFile } from "../base/whole-file";
 const SEARCH_DATA = "handbook-search.js";
 
 const markdown = new MarkdownIt({
-  // Enable HTML, because the pages use HTML comments to say which commands a test runs.
+  // Enable HTML to keep the pages' HTML comments invisible. They include directions for the test that runs a page's commands.
   html: true,
   highlight: (code, language) =>
     hljs.getLanguage(language) === undefined ? "" : hljs.highlight(code, { language }).value,

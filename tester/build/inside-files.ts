@@ -4,7 +4,7 @@ import { join, sep } from "node:path";
 
 const REALMS = "tester/engine/realm";
 
-/** Matches the files in each language's `inside/` folder. Going by the path avoids loading the language's code. */
+/** Matches the files in each language's `inside/` folder. Finding them by path avoids loading the language's code. */
 const INSIDE = /^[^/]+\/inside\/(.+\/)?[\w-]+(?<!_test)\.\w+$/;
 
 export function insideFiles(kit: string): string[] {

@@ -17,7 +17,7 @@ const JUDGING = /^tester\/((api|kit|load-course)\.ts$|(base|engine|submission|la
 
 const GRADE_SEEDS = "tester/course/grade-seeds.json";
 
-/** The first two files only locate other files. A handout has only part of GRADE_SEEDS, so seedsOf hashes it test by test. */
+/** Not hashed as code. The first two only locate other files. `seedsOf` hashes `GRADE_SEEDS` per test, as handouts omit some. */
 const LEFT_OUT = ["tester/base/outputs.ts", "tester/base/kit-root.ts", GRADE_SEEDS];
 
 /** Scenarios that no graded test uses: those for `explore`, the playground and students' own tests. */
@@ -46,7 +46,7 @@ const JUDGES = [
   "tester/kit.ts",
 ];
 
-/** The entry points of the code for a grading's messages and timelines. A handout has no grader, so it lacks some. */
+/** The entry points of the code that writes a grading's messages and timelines. Handouts have no grader, so they lack some. */
 const EXPLAINERS = [
   "tester/grade/execute/failure.ts",
   "tester/grade/pages/timelines.ts",
@@ -126,7 +126,7 @@ class KitHasher {
   }
 }
 
-/** Lists the seed counts of the open tests. A grading needs no hash of the others, since its plan records all counts. */
+/** Lists the seed counts of the open tests. The hidden tests' counts needn't be hashed, since a grading's plan records them. */
 function seedsOf(kit: string, parts: readonly LabFiles[], tests: Judged["tests"] = {}): string[] {
   const measured = JSON.parse(readFileSync(join(kit, GRADE_SEEDS), "utf8")) as Record<string, number>;
   const hidden = findLabs(kit).flatMap(({ lab, hidden }) => hidden.map((name) => `${lab}/${name}`));
@@ -151,7 +151,7 @@ export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs
     Promise.all(parts.map((part) => hasher.lab(part))),
   ]);
   const limits = Object.entries(bounds).map(([name, bound]) => `${name} ${bound?.is}`);
-  // Grades and handouts both treat "auto" as "all".
+  // The grader and handouts both treat "auto" as "all", so the two values must give the same hash.
   const engine = hashOf(code, limits.sort(), raft, scope === "auto" ? "all" : scope, continuations);
   const labs = Object.fromEntries(
     parts.map(({ lab }, i) => [

@@ -55,7 +55,7 @@ export class Licenses {
     if (folder !== undefined && !resolve(this.kit).startsWith(folder)) this.folders.add(folder);
   }
 
-  /** Returns the license file. `earlier` is that of previously built files that ship together with these. */
+  /** Returns the license file's text. `earlier` is the license text of previously built files, whose sections are merged in. */
   text(earlier = HEAD): string {
     const own = [...this.folders].map((folder) => this.sectionOf(folder));
     return HEAD + [...new Set([...earlier.split(SECTION).slice(1), ...own])].sort().join("");
@@ -69,7 +69,7 @@ export class Licenses {
     return licenseSection(`${manifest.name} ${manifest.version}`, texts.join("\n\n") || this.declared(manifest));
   }
 
-  /** Returns the text for a package without a license file. For MIT, it copies the terms from the kit's own license. */
+  /** Returns the license text for a package without a license file. For MIT, it copies the terms from the kit's own license. */
   private declared({ license = "none", author }: Manifest): string {
     const name = typeof author === "object" ? author.name : author;
     const facts = `The package has no license file. It declares this license: ${license}.${name ? ` Its author is ${name}.` : ""}`;

@@ -16,7 +16,7 @@ import { LICENSES, Licenses } from "./licenses";
 import { withoutNode } from "./without-node";
 import { writeWholeFile } from "../base/whole-file";
 
-/** Packages that are prebundled for the course-specific part of the site's build, keyed by the name that it imports. */
+/** Packages that are prebundled for the course-specific part of the site's build, keyed by import name. */
 const FOR_HANDBOOK = { "markdown-it": "markdown-it", "highlight.js/lib/common": "highlight.js/lib/common" };
 const FOR_WORKER = { esbuild: "esbuild-wasm/lib/browser.js" };
 
@@ -43,7 +43,7 @@ export function packedFile(name: string, contents: string | Uint8Array): [name: 
   return [`${name}.packed`, gzipSync(contents)];
 }
 
-/** Rejects imports of course-specific files, or every course would get the labs and settings of the packed checkout. */
+/** Rejects imports of course-specific files. Otherwise every course would get the labs and settings of the packed checkout. */
 function withoutCourse(kit: string): Plugin {
   return {
     name: "without-course",
@@ -67,7 +67,7 @@ async function builtParts(kit: string, esbuildWasm: string): Promise<Map<string,
   const add = (name: string, contents: Uint8Array) => parts.set(`files/${name}`, contents);
   const plugins = [licenses.plugin, withoutCourse(kit)];
   const pages = outputsOf("site").filter((name) => name !== LANGUAGE_WORKER);
-  // The page selects files with the grader's own code, which needs Node's path module.
+  // The page reuses the grader's code for selecting files, so it needs a replacement for Node's `path` module.
   for (const { path, contents } of await bundled(kit, pages, { plugins: [...plugins, ...withoutNode(kit).plugins] }))
     add(basename(path), contents);
   const options = withoutNode(kit, "with TypeScript");
@@ -104,7 +104,7 @@ async function buildUnlessFresh(kit: string, esbuildWasm: string | undefined): P
 /** Returns the site's assets for the kit in this folder. @throws UsageError if they are missing or stale and can't be built */
 export async function siteParts(kit: string): Promise<SiteParts> {
   const folder = join(kit, SITE_PARTS);
-  // A package has no lock file, and its sources don't change.
+  // Only a checkout has a lock file. An installed package is never rebuilt, since its sources don't change.
   if (existsSync(join(kit, LOCK))) await buildUnlessFresh(kit, packageFolder("esbuild-wasm", kit));
   else if (!existsSync(folder))
     throw new UsageError(

@@ -24,7 +24,7 @@ import { packedFile, siteParts } from "./site-parts";
 import { withoutNode } from "./without-node";
 import { serviceFiles, services } from "../course/roles";
 
-/** A site with examples goes into a separate folder. A Raft with one bug is nearly a solution, so students must not get it. */
+/** A site with examples gets a separate folder. Students must not get the examples: a Raft with one bug is nearly a solution. */
 const LECTURE_SITE = `${BUILT}/lecture-site`;
 
 export function siteFolder(examples: string | undefined): string {
@@ -46,7 +46,7 @@ const DECLARED = ["tester/api.ts", "tester/realm/globals.d.ts", "tester/submissi
 
 const WORKER = "playground-worker.js";
 
-/** Returns a lab part's subfolder of `starter/`. Each protocol except Raft has one, which is a submission of its own. */
+/** Returns a lab part's subfolder of `starter/`, or "" for Raft. Each other protocol has a subfolder, submitted separately. */
 function starterFolderOf(root: string, lab: string): string {
   return existsSync(join(root, "starter", protocolOfLab(lab))) ? protocolOfLab(lab) : "";
 }

@@ -9,18 +9,18 @@ const NODES = "node";
 
 export function withoutNode(kit: string, typescript?: "with TypeScript") {
   const playground = join(kit, "tester", "playground");
-  // The workers never call these packages, so they get an empty stub.
+  // The web workers never call these packages, so the packages are replaced with empty stubs.
   const absent = ["cli-progress", ...(typescript === undefined ? ["typescript"] : [])];
   const plugin: Plugin = {
     name: "without-node",
     setup(build) {
       build.onResolve({ filter: /^[^.]/ }, ({ path, kind }) => {
-        // The browser build of picocolors has no colors.
+        // Use the Node build of picocolors, because its browser build outputs no colors.
         if (path === "picocolors") return { path: join(packageFolder(path, kit)!, "picocolors.js") };
         if (kind === "entry-point" || (!isBuiltin(path) && !absent.includes(path))) return undefined;
         return { path: path.replace("node:", ""), namespace: NODES };
       });
-      // Other languages need their compilers and Node, so leave them out.
+      // Support for other languages needs Node and a compiler, so the browser build leaves it out.
       build.onLoad({ filter: /submission[\\/]language-list\.ts$/ }, () => ({
         contents: "export const LANGUAGE_LIST = [];",
       }));

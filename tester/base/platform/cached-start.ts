@@ -1,4 +1,4 @@
-/** Starts one of the kit's programs with V8's compiled code from its last start: `node --require=cached-start.js PROGRAM`. */
+/** Starts one of the kit's programs with the code that V8 compiled last time: `node --require=cached-start.js PROGRAM`. */
 import { basename, dirname, join } from "node:path";
 import { isMainThread } from "node:worker_threads";
 import { projectRoot } from "../kit-root";
@@ -8,7 +8,7 @@ import { CodeCache, requireThrough } from "./code-cache";
 const [, path = "", command = ""] = process.argv;
 const program = basename(path, ".js");
 
-/** Each command has its own cache, because it calls different functions. V8 also rejects code compiled with other options. */
+/** Each command has its own cache, since it calls different functions. So does each `engine`, as V8 rejects another's code. */
 const use = program === "cli" && /^[a-z-]{1,20}$/.test(command) ? command : program;
 const engine = `${process.version}-${process.arch}-${process.execArgv.length}`;
 const cache = new CodeCache(join(projectRoot(), BUILT, "cache", `${use}-${engine}.code`));
@@ -26,5 +26,5 @@ else if (isMainThread) {
   process.once("exit", () => cache.save());
 }
 
-// Forked processes would inherit these options, and they may not be raftlab programs.
+// Drop this preload from the options: forked processes would inherit it, and they may not be raftlab programs.
 process.execArgv = process.execArgv.filter((word) => !word.includes(basename(__filename)));

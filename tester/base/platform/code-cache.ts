@@ -9,7 +9,7 @@ import { dirname } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import { Script } from "node:vm";
 
-/** The compiled code of one module, and a digest of its source. V8 itself compares only the source's length. */
+/** The compiled code of one module. The digest detects a changed source, since V8 itself checks only the source's length. */
 interface Entry {
   digest: string;
   code: Buffer;
@@ -22,7 +22,7 @@ function digestOf(data: string | Uint8Array): Buffer {
   return createHash("sha1").update(data).digest();
 }
 
-/** Reads the cache file. V8 would run corrupted code, so the file is used only if its digest matches. */
+/** Reads the cache file. V8 doesn't detect corrupted code and would run it, so the file is used only if its digest matches. */
 function entriesIn(file: string): Map<string, Entry> {
   try {
     const bytes = readFileSync(file);
@@ -53,7 +53,7 @@ export class CodeCache {
     return script;
   }
 
-  /** Writes the cache if it has new entries. The write is atomic, because others may be reading. A failure only costs time. */
+  /** Writes the cache if it has new entries. The write is atomic, since other processes may be reading. Failures are ignored. */
   save(): void {
     if (this.missed.size === 0 || !existsSync(dirname(dirname(this.file)))) return;
     for (const [name, { digest, script }] of this.missed)

@@ -12,7 +12,7 @@ type Owner = (reason: unknown) => void;
 let owner: Owner | undefined;
 let installed = false;
 
-/** Whether a promise was created by the kit rather than by a submission. Returns false if a malicious prototype throws. */
+/** Whether the kit, rather than a submission, created a promise. Returns false if a malicious prototype makes the check throw. */
 function isHosts(promise: unknown): boolean {
   try {
     return promise instanceof Promise;
@@ -49,7 +49,7 @@ const TURNS_IN_A_ROW = drain === undefined ? 1 : 64;
 const waiting: (() => void)[] = [];
 let isScheduled = false;
 
-/** True only outside a microtask, because V8 can't drain its queue from inside one. */
+/** Whether `drain` may be called now. It is false inside a microtask, where V8 can't drain its microtask queue. */
 let mayDrain = false;
 
 function endTurns(): void {
@@ -100,7 +100,7 @@ export function endEventNow(): boolean {
   try {
     drain!();
   } catch (error) {
-    // A submission can make Node's own code throw here. The error must terminate the process, bypassing the kit's handlers.
+    // A submission can make Node's own code throw here. Rethrow later, outside the kit's `catch` blocks, to end the process.
     waiting.unshift(() => {
       throw error;
     });

@@ -10,7 +10,7 @@ import { createRequire } from "node:module";
 /** V8's callback. It receives the global object of the error's realm, the error and its frames, and returns the stack text. */
 export type StackWriter = (realm: unknown, error: unknown, frames: readonly unknown[]) => unknown;
 
-/** The Node option that is needed to replace the callback. */
+/** The Node option that is needed to replace V8's stack formatting callback. */
 export const EXPOSE_STACK_WRITER = "--expose-internals";
 
 const INTERNALS = "internal/test/binding";
@@ -29,7 +29,7 @@ export const STACK_WRITER_PROBE = `typeof require("${INTERNALS}").internalBindin
 
 /**
  * Enables {@link lendStackWriter}. Call it before running untrusted code. It does nothing if the process was started without
- * {@link EXPOSE_STACK_WRITER}. The parent omits that option if Node doesn't support it, and the grader reports the gap.
+ * {@link EXPOSE_STACK_WRITER}. The parent omits that option if Node lacks support, and the grader reports the missing protection.
  */
 export function chooseStackWriters(): void {
   if (!process.execArgv.includes(EXPOSE_STACK_WRITER)) return;

@@ -4,11 +4,11 @@ export interface System {
   name: "Linux" | "macOS" | "Windows";
   /** The source of another process's CPU and memory use: /proc, the ps command, or none. */
   usageFrom: "proc" | "ps" | "nobody";
-  /** Whether it has namespaces for a strict sandbox, and can signal a child when its parent dies. */
+  /** Whether the system has namespaces for a strict sandbox, and can signal a child when its parent dies. */
   hasNamespaces: boolean;
   /** Whether one signal can kill a process and all its descendants. */
   hasProcessGroups: boolean;
-  /** Whether it supports SIGSTOP and SIGCONT. */
+  /** Whether the system supports SIGSTOP and SIGCONT. */
   canStopProcesses: boolean;
   /** Whether a folder can be opened and flushed to disk. */
   syncsFolders: boolean;

@@ -3,7 +3,7 @@ const TOKEN = /"(?:[^"\\]|\\.)*"|, ?|[()[\]{} ]/g;
 const CLOSERS: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" };
 
 /**
- * Returns the longest form of a text that fits. An ellipsis replaces whole words or values, and brackets are closed:
+ * Shortens a text as little as possible so that it fits. An ellipsis replaces whole words or values, and brackets are closed:
  * `put("k", …)`. Returns "…" if not even the first word fits.
  */
 export function abridged(text: string, fits: (form: string) => boolean): string {

@@ -14,7 +14,7 @@ const UTF16_MARKS = { "utf-16le": [0xff, 0xfe], "utf-16be": [0xfe, 0xff] };
 
 /** The number of leading bytes that are examined to detect UTF-16 without a byte order mark. */
 const SAMPLE_BYTES = 4_096;
-/** Every engine accepts this many arguments in one call to `String.fromCharCode`. */
+/** A number of arguments that every JavaScript engine accepts in one call to `String.fromCharCode`. */
 const UNITS_IN_A_CALL = 8_192;
 
 function startsWith(bytes: Uint8Array, mark: readonly number[]): boolean {
@@ -30,8 +30,8 @@ function textOf(units: Uint8Array | Uint16Array): string {
 }
 
 /**
- * Returns the byte order if the bytes are UTF-16. Without a byte order mark, it counts zero bytes: in UTF-16, each ASCII
- * character has a zero byte, always on the same side, and text in the other encodings has none.
+ * Returns the byte order if the bytes are UTF-16. Without a byte order mark, it counts zero bytes. In UTF-16 text, the zero bytes
+ * of ASCII characters are all at even offsets or all at odd ones. Text in the other encodings has no zero bytes.
  */
 function byteOrderOf(bytes: Uint8Array): keyof typeof UTF16_MARKS | undefined {
   if (bytes.length % 2 === 1) return undefined;
@@ -40,7 +40,7 @@ function byteOrderOf(bytes: Uint8Array): keyof typeof UTF16_MARKS | undefined {
   const sample = bytes.subarray(0, SAMPLE_BYTES);
   const zerosAt = (side: number): number => sample.filter((byte, at) => byte === 0 && at % 2 === side).length;
   const [first, second] = [zerosAt(0), zerosAt(1)];
-  // At least a tenth of the characters must be ASCII, so that a stray zero in UTF-8 doesn't count.
+  // Require over a tenth of the characters to look like ASCII in UTF-16, so that a stray zero in UTF-8 text is ignored.
   if (Math.abs(first - second) <= sample.length / 20) return undefined;
   return second > first ? "utf-16le" : "utf-16be";
 }
@@ -87,7 +87,7 @@ export function decodeText(bytes: Uint8Array): Decoded {
 /** Like {@link decodeText}, for a file that is too large for one string. All pieces use the same encoding. */
 export function decodeInPieces(bytes: Uint8Array): { encoding: Encoding; pieces: Iterable<string> } {
   const order = byteOrderOf(bytes);
-  // Node 20's TextDecoder would treat Windows-1252 as Latin-1.
+  // Only UTF-8 is decoded with TextDecoder, because in Node 20 it treats Windows-1252 as Latin-1.
   const encoding = order ?? (isUtf8(bytes) ? "utf-8" : "windows-1252");
   const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
   const mark = order === undefined ? UTF8_MARK : UTF16_MARKS[order];

@@ -1,6 +1,6 @@
 import { line, type Shown } from "./shown";
 
-/** Returns the first `max` lines, followed by a count of the rest, such as `and 7 more`. */
+/** Returns the first `max` lines, followed by a line that counts the rest, such as `and 7 more`. */
 export function few<T extends string>(
   lines: readonly T[],
   max: number,

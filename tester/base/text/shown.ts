@@ -42,7 +42,7 @@ function withoutCommands(text: string): string {
   return text.replace(COMMAND, (found) => `${found.slice(0, -1)}${unitOf(found.charCodeAt(found.length - 1))}`);
 }
 
-/** The indentation of continuation lines. The kit's own lines never start there, so untrusted text can't imitate them. */
+/** The indentation of continuation lines. The kit's own lines never use this indentation, so untrusted text can't pose as one. */
 export const HANGING = 8;
 const INDENT = " ".repeat(HANGING);
 /** Matches the start of a nonempty line that is indented by less than {@link HANGING}. */
@@ -80,7 +80,7 @@ export function linesOf(text: Shown): Shown[] {
 /** A value that may be interpolated into a {@link line}: escaped text, a number, or a string literal type. */
 type Spoken<T> = T extends number | Shown
   ? T
-  : // This test is true for `string` and its template types, but not for literals.
+  : // The `Record` test rejects `string` and template literal types, and accepts plain literals.
     T extends string
     ? Record<never, never> extends Record<T, 1>
       ? never

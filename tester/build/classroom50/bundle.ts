@@ -1,4 +1,4 @@
-/** Generates the grader for Classroom 50. Its image must be public, so it contains only the open tests, as a handout does. */
+/** Generates the grader for Classroom 50. The Docker image must be public, so like a handout it contains only the open tests. */
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { outputsOf, packagesFor } from "../../base/outputs";

@@ -9,14 +9,12 @@ import { unusedAmong, type Unused } from "./unused-files";
 export const ADDED_KINDS = ["scenarios", "hidden", "laws"] as const;
 type AddedKind = (typeof ADDED_KINDS)[number];
 
-/**
- * A lab part's tests and laws that the build adds, because lab.ts doesn't import them. The lists hold sorted names without `.ts`.
- */
+/** A lab part's tests and laws that lab.ts doesn't import, and that the build therefore adds. Names are sorted and omit `.ts`. */
 export interface LabFiles extends Record<AddedKind, readonly string[]> {
   lab: string;
 }
 
-/** Matches a name that is valid in a replay token. */
+/** Matches a name that may appear in a run's token. */
 const NAME = /^[a-z0-9][a-z0-9-]*$/;
 
 /** Whether a path, relative to the kit, is inside a lab part's `hidden/`. Ignores case, as some file systems do. */
@@ -68,7 +66,7 @@ function filesOf(lab: string, listed: readonly string[], own: readonly Definitio
   return { lab, scenarios: namesOf("scenarios"), hidden: namesOf("hidden"), laws: namesOf("laws") };
 }
 
-/** Rejects tests that would never run. A folder without a lab.ts may contain only definitions that another file imports. */
+/** Throws if a test would never run: in a folder without a lab.ts, every definition must be imported by another file. */
 function checkNoneIsLost(sources: readonly LabSource[], orphans: readonly Definition[]): void {
   if (orphans.length === 0) return;
   const imported = sources.flatMap((source) => source.imports());

@@ -21,7 +21,7 @@ export class LabSource {
   /** The source without comments, and with every string literal emptied. */
   private readonly code: string;
 
-  /** @throws UsageError for a UTF-16 file, which would match no pattern and so be mistaken for a helper */
+  /** @throws UsageError for a UTF-16 file, in which no definitions would be found, so that it would pass for a helper file */
   constructor(
     root: string,
     readonly path: string,

@@ -13,13 +13,13 @@ const MOVED: readonly [old: RegExp, now: string][] = [
   [/^tester\/scenarios\//, "labs/shared/"],
 ];
 
-/** Matches imports that may use old paths. Each match costs a plugin call, so this excludes most of the kit's own imports. */
+/** Matches imports that may use old paths. Each match costs a plugin call, so the pattern avoids most of the kit's imports. */
 const MAY_BE_OLD = /^(\.\.\/)+(tester\/)?(net|cluster|trace|faults|checks|scenarios)\/|^\.\.?\/(scenario|steer|law)$/;
 
 export function withOldPaths(kit: string): Plugin {
   const root = realpathSync(kit);
   const fileAt = (path: string): string => join(root, `${path}.ts`);
-  // A scenario in the old folder may import shared steps under any name, so check every relative import if that folder exists.
+  // If the old tester/scenarios/ exists, check every relative import: its files may import shared steps under any name.
   const filter = existsSync(join(root, "tester", "scenarios")) ? /^\.\.?\// : MAY_BE_OLD;
   return {
     name: "old-paths",

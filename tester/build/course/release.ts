@@ -54,7 +54,7 @@ function openTests(parts: readonly LabFiles[]): { key: string; points: number; i
   );
 }
 
-/** Returns the students' settings. Open tests next to hidden ones get explicit points, so that they match the grader's. */
+/** Returns the students' settings. Open tests that share a part with hidden ones get explicit points, to match the grader's. */
 function settingsFor(
   parts: readonly LabFiles[],
   { bounds, raft, scope = "auto", continuations = false, tests, grading, playground }: Settings,
@@ -68,7 +68,7 @@ function settingsFor(
   return {
     bounds,
     raft,
-    // With "auto", the set of tests would depend on the submission's language. Students must run all that the grader runs.
+    // With "auto", the set of tests would depend on the submission's language. Students need every test that the grader runs.
     scope: scope === "auto" ? "all" : scope,
     continuations,
     tests: Object.fromEntries(set),

@@ -4,7 +4,7 @@ import type { LabSource } from "./lab-source";
 
 export interface Unused {
   sentence: string;
-  /** Whether the author probably meant the file to be loaded. If so, the command fails. Otherwise it only prints a note. */
+  /** Whether the author probably meant the file to be loaded. If so, the command fails instead of just printing a note. */
   isMistake: boolean;
 }
 
@@ -50,7 +50,7 @@ function unloaded(source: LabSource, sources: Sources): Unused[] {
   return [{ sentence: `${source.path} isn't used${reason}`, isMistake: isDefined && !SET_ASIDE.test(source.path) }];
 }
 
-/** Finds unused definitions in a loaded file, which may define more than its default export. */
+/** Finds definitions that a loaded file has besides its default export, and that nothing uses. */
 function leftOver(source: LabSource, loaded: readonly LabSource[]): Unused[] {
   const isIdle = (name: string): boolean => name !== "" && source.count(name) === 1;
   const isTaken = (name: string, by: LabSource): boolean =>
@@ -68,7 +68,7 @@ export function isLikeHidden(name: string): boolean {
   return word.startsWith("h") && distance(word, "hidden") <= 2;
 }
 
-/** Reports a file in a misspelled `hidden/`. Students get the notes and pictures from every other folder of a lab part. */
+/** Reports a file in a misspelled `hidden/` folder. Notes and pictures in such a folder would be handed out to students. */
 function exposed(path: string): Unused[] {
   const [, lab, ...folders] = path.split("/").slice(0, -1);
   if (folders[0]?.toLowerCase() === "hidden" || !folders.some(isLikeHidden)) return [];

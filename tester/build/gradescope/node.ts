@@ -1,6 +1,6 @@
 /**
  * The Node version that a Gradescope bundle grades with, regardless of the Node that built the bundle. It is pinned in the lock
- * file like any other package, so that an image's old npm can install it and verify its hash.
+ * file like any other package, so that even an old npm in Gradescope's image can install it and verify its hash.
  */
 import type { RuntimeManifests } from "../runtime-lock";
 

@@ -42,7 +42,7 @@ function manifestOf({ root, labs }: Release, files: ReadonlySet<string>, hints: 
   const strange = [...labPackages].find((name) => !(name in kit.dependencies));
   if (strange !== undefined)
     throw new UsageError(`A file in labs/ imports the package ${strange}, which a handout doesn't install.`);
-  // A course doesn't run jest, so the kit lists it only as a development dependency.
+  // A handout also needs tools such as jest, which the kit lists only as development dependencies because a course doesn't.
   const installable = {
     ...kit.dependencies,
     ...only(kit.devDependencies, (name) => TOOLS.some((tool) => tool === name)),
@@ -74,7 +74,7 @@ function tsconfigOf(root: string): object {
 function jestConfigOf(root: string): object {
   const config = JSON.parse(readFileSync(join(root, "tester/jest.config.json"), "utf8")) as { testMatch: string[] };
   const testMatch = config.testMatch.filter((path) => !path.includes("solutions-private"));
-  // A handout has only one of the kit's own test suites, and includes neither tester/dev/ nor the library.
+  // Drop the setup that needs tester/dev/ or the library. A handout includes neither, and has only one of the kit's suites.
   const setupFiles = ["<rootDir>/tester/load-course.ts"];
   return { ...config, testMatch, setupFiles, testEnvironment: undefined, globalSetup: undefined };
 }

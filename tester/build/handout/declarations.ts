@@ -16,7 +16,7 @@ const FOR_EFFECTS = new RegExp('^import ".*";\\n', "gm");
 export function declarationsOf({ root }: Release): Map<string, string> {
   const declarations = new Map<string, string>();
   const files = new Set(ENTRIES);
-  // The set grows during the loop.
+  // Files that are added to the set during the loop are visited too.
   for (const file of files) {
     const source = readFileSync(join(root, file), "utf8");
     const { outputText } = ts.transpileDeclaration(source, {

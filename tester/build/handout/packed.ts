@@ -20,7 +20,7 @@ import { DESCRIPTION } from "./selection";
 const TEMPLATES = "tester/build/handout/packed";
 const INSTALLED = "node_modules/raftlab";
 
-/** The script that `npx raftlab` runs, and the files that mention its path. A packed handout has it in node_modules. */
+/** The script that `npx raftlab` runs, and the files that mention its path. A packed handout keeps the script in node_modules. */
 const CLI = builtPath("cli.js");
 const NAMING_CLI = [".vscode/launch.json", "docs/students/debugging.md"];
 
@@ -82,7 +82,7 @@ function manifestsOf({ root, labs }: Release, kit: KitManifest, [tarball, bytes]
     dependencies: { ...tools, raftlab: `file:${tarball}` },
   };
   const { "": _, ...others } = lockFor({ dependencies: { ...dependencies, ...tools } }, whole, NEVER_LOADED).packages;
-  // A later handout may have the same version number. The checksum changes the lock file, so make installs the new tester.
+  // A later handout may reuse the version number. The checksum still changes the lock file, so `make` installs the new tester.
   const integrity = `sha512-${createHash("sha512").update(bytes).digest("base64")}`;
   const raftlab = { version, resolved: `file:${tarball}`, integrity, license, dependencies, bin, engines };
   const packages = { "": own, ...others, [INSTALLED]: raftlab };

@@ -31,7 +31,7 @@ function withoutDeadLinks(page: string, text: string, paths: readonly string[]):
 export function readingsOf({ root, labs, settings }: Release): Map<string, Buffer> {
   const folders = [...labs.map((lab) => `labs/${lab}`), "docs/students"];
   const files = new Map([
-    // Every lab part needs a README, because `make` lists the part by that page's heading.
+    // Add a default README for each lab part, because `make` takes the part's title from the README's heading.
     ...labs.map((lab): [string, Buffer] => [
       `labs/${lab}/README.md`,
       Buffer.from(`# Lab ${lab.toUpperCase()}: ${labPart(lab).title}\n`),
@@ -51,7 +51,7 @@ export function firstLab({ labs }: Release): string {
   return labs.find((lab) => defaultLabs().includes(lab)) ?? labs[0];
 }
 
-/** Returns the handout's README. The template refers to Lab 2A, and has one row in its table of labs. */
+/** Returns the handout's README. The template is written for Lab 2A alone, so this fills in the released lab parts. */
 export function readmeOf(release: Release): string {
   const first = firstLab(release);
   const rows = release.labs.map((lab) => {

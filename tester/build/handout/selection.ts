@@ -15,8 +15,8 @@ export const TAKEN = [
 ] as const;
 
 /**
- * A handout includes the entry points of its outputs (base/outputs.ts) and their imports. These are the additional files: the
- * build script, the files that are read at run time, and the handout's own test.
+ * The files that a handout needs besides the entry points of its outputs (base/outputs.ts) and their imports: the build script,
+ * the files that are read at run time, and the handout's own test.
  */
 export const READ_LATER = [
   "labs/jest.config.json",

@@ -24,7 +24,7 @@ export function withDependencies(labs: readonly string[]): string[] {
   return [...all].sort();
 }
 
-/** Checks that a starter file still has its `todo` calls, even those of unreleased parts. Otherwise it holds a solution. */
+/** Throws if a starter file has lost a lab part's `todo` calls, even an unreleased part's, because it then holds a solution. */
 function checkGaps(root: string, file: string): void {
   if (!existsSync(join(root, file)))
     throw new UsageError(`A lab part lists ${file} as a starter file, but that file doesn't exist.`);
@@ -37,7 +37,7 @@ function checkGaps(root: string, file: string): void {
     );
 }
 
-/** Returns the starter files that a lab part needs. If it lists none, the first part with its protocol and role supplies them. */
+/** Returns the starter files that a lab part needs. If it lists none, uses those of the first part of its protocol and role. */
 function gapsOf(lab: string): string[] {
   const gapsBelow = (name: string) => withDependencies([name]).flatMap((each) => labPart(each).gaps);
   const { protocol, role } = labPart(lab);
@@ -57,7 +57,7 @@ export function starterOf({ root, labs }: Release): string[] {
   const later = gaps.map(unitOf).filter((unit) => !isDue(unit));
   const isLater = (path: string) => later.some((unit) => path === unit || path.startsWith(`${unit}/`));
   for (const file of needed) checkGaps(root, file);
-  // Maintainers experiment in a checkout's starter/, so take only the needed files there. Any other may be a solution.
+  // In a checkout, take only the needed files: maintainers experiment in starter/, so any other file may be a solution.
   const offered = projectRoot() === kitRoot() ? [SETTINGS, ...needed.map(unitOf)] : [STARTER];
   const given = offered.flatMap((path) => filesAt(root, path)).filter((path) => !isLater(path));
   const stray = given.find((path) => isStray(root, path));

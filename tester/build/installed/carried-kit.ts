@@ -17,7 +17,7 @@ function packed(checkout: string): [name: string, bytes: Buffer] {
   if (name !== "raftlab") throw new UsageError(`${checkout} is not a raftlab checkout.`);
   if (!existsSync(join(checkout, builtPath("course-kit.js"))))
     throw new UsageError(`${checkout} isn't built yet: run npm ci there.`);
-  // make doesn't build the site's assets, so build them here. Older versions don't have any.
+  // `make` doesn't build the site's assets, so build them here. Older versions of raftlab have no such assets.
   const prepare = join(checkout, builtPath("prepare-site.js"));
   if (existsSync(prepare) && spawnSync(process.execPath, [prepare]).status !== 0)
     throw new UsageError(`${checkout} can't build the site's assets: run npm ci there.`);

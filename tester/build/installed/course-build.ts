@@ -17,9 +17,7 @@ import { mistakeInSettings } from "./whole-settings";
 /** Entry points that a course's kit doesn't need, because it neither runs jest nor builds another course. */
 const NOT_NEEDED = /^tester\/(dev|cli\/(jest|own)|build\/installed)\//;
 
-/**
- * Throws an error in the settings, with its line number. The line is found from the setting or name that the message mentions.
- */
+/** Throws `objection`, if any, as a settings error. The line number is that of the setting or name that the message mentions. */
 function refuse(course: string, objection: string | undefined): void {
   if (objection === undefined) return;
   const path = /^(\S+): /.exec(objection)?.[1].split(".") ?? [];

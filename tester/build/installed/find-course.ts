@@ -27,14 +27,14 @@ export function wantedBy({ dependencies, devDependencies, optionalDependencies }
   return { ...devDependencies, ...optionalDependencies, ...dependencies };
 }
 
-/** Returns the nearest folder at or above this one that depends on raftlab. The search ends at a kit's own folder. */
+/** Returns the nearest folder that depends on raftlab, searching upward from `folder`. The search stops at a kit's root. */
 function dependentAbove(folder: string): string | undefined {
   const manifest = manifestIn(folder);
   if ("raftlab" in wantedBy(manifest)) return folder;
   return manifest.name === "raftlab" || dirname(folder) === folder ? undefined : dependentAbove(dirname(folder));
 }
 
-/** Returns the folder that depends on raftlab and contains this program, in its node_modules or among its own files. */
+/** Returns the folder that depends on raftlab and contains `program`, either in its node_modules or among its own files. */
 export function ownerOf(program: string): string | undefined {
   return dependentAbove(installedIn(program) ?? dirname(program));
 }
@@ -57,9 +57,9 @@ interface Invocation {
 }
 
 /**
- * Returns the course's folder, or undefined for a checkout, which is its own course. The program's location determines the
- * course. The current folder alone doesn't, because a submission could pose as a course to get its code run.
- * @throws UsageError if the command would ignore a course, or needs one and finds none
+ * Returns the course's folder, or undefined for a checkout, which is its own course. The course is found from the program's
+ * location. Trusting the current folder instead would let a submission pose as a course and get its code run.
+ * @throws UsageError if the current folder is a course with a different raftlab, or if a course is needed and none is found
  */
 export function findCourse({ kit, program, cwd }: Invocation): string | undefined {
   const own = ownerOf(program);
@@ -67,7 +67,7 @@ export function findCourse({ kit, program, cwd }: Invocation): string | undefine
   const here = dependentAbove(cwd);
   const project = installedIn(kit);
   if (hasSettings(here)) {
-    // npm installs the packages of a workspace in the folder above it.
+    // If the course is an npm workspace, raftlab is installed in the enclosing project.
     if (project !== undefined && here.startsWith(project + sep) && "workspaces" in manifestIn(project)) return here;
     throw new UsageError(`${here} is a course with its own raftlab: run npm install there, and then use npx raftlab.`);
   }

@@ -28,7 +28,7 @@ const TSCONFIG = {
     noEmit: true,
     skipLibCheck: true,
     types: ["node"],
-    // The packages of a linked checkout stay in its own node_modules.
+    // If raftlab is a linked checkout, its dependencies are in the checkout's own node_modules.
     typeRoots: ["node_modules/@types", "node_modules/raftlab/node_modules/@types"],
   },
   include: [SETTINGS_FILE, "labs"],

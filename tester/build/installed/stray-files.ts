@@ -4,7 +4,7 @@ import { join, posix } from "node:path";
 import { CODE, LabSource } from "../course/lab-source";
 import { isLikeHidden, WHERE_THEY_BELONG } from "../course/unused-files";
 
-/** The search depth. It reaches one level below a misplaced folder such as `lab/2a/hidden/`. */
+/** The search depth. It is enough to reach the subfolders of a misplaced folder such as `lab/2a/hidden/`. */
 const DEPTH_MAX = 4;
 
 /** A folder with one of these entries is a kit, a handout, a student's copy or a grading's output, and isn't searched. */

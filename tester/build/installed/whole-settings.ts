@@ -12,7 +12,7 @@ import { SETTING_NAMES, settingsText } from "../course/settings-text";
 
 type Values = Record<string, unknown>;
 
-/** These groups are merged with their defaults member by member. Any other setting replaces its default entirely. */
+/** Groups of settings in which each missing member gets its default. Any other setting replaces its default entirely. */
 const GROUPS = ["", ".bounds", ".grading", ".grading.pages", ".grading.late"];
 
 function isGroup(value: unknown): value is Values {
@@ -26,7 +26,7 @@ function completed(given: unknown, defaults: unknown, path = ""): unknown {
   return Object.fromEntries(names.map((name) => [name, completed(given[name], defaults[name], `${path}.${name}`)]));
 }
 
-/** Returns a settings error that points to the line where these words appear in sequence. */
+/** Returns an error for the settings file. Its line is found by searching the file for each of `words` in turn. */
 export function mistakeInSettings(course: string, words: readonly string[], text: string): UsageError {
   const file = join(course, SETTINGS_FILE);
   const source = existsSync(file) ? readFileSync(file, "utf8") : "";
@@ -49,7 +49,7 @@ export function wholeSettings(kit: string, course: string): string {
       `The export "${strange}" is not a setting. The settings are ${SETTING_NAMES.join(", ")}`,
     );
   const built = join(kit, builtPath("settings.js"));
-  // `continuations` defaults to false, because an older course's handouts don't state the requirements that it adds.
+  // `continuations` defaults to false: it adds requirements that an older course's handouts don't state.
   const defaults = { ...(createRequire(built)(built) as Settings), continuations: false };
   return settingsText(completed(given, defaults) as Settings);
 }
