@@ -111,7 +111,7 @@ interface Instructors {
   submissionCalled(grades: string, name: string): string;
 }
 
-/** Adds the options that handouts lack, because they have no grades and no second JavaScript engine. */
+/** Adds the options that only instructors get, since a handout has no grades folder and no second JavaScript engine. */
 function addInstructorsOptions(raftlab: Command, load: () => Instructors): void {
   for (const command of raftlab.commands.filter((each) => RUNNERS.includes(each.name()))) {
     command.option(
@@ -142,7 +142,7 @@ function addInstructors(raftlab: Command): void {
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- it may not be there
   const load = (): Instructors => require(bundle) as Instructors;
   if (isThere) addInstructorsOptions(raftlab, load);
-  // Skip the bundle if possible, because loading it takes a third of a command's startup time.
+  // Don't load the instructors' bundle for a student's command, because that would take a third of the startup time.
   if (raftlab.commands.some((each) => each.name() === process.argv[2])) return;
   if (isThere && INSTRUCTORS.includes(process.argv[2])) installRest();
   if (isThere) return load().addInstructors(raftlab);
@@ -383,7 +383,7 @@ function addLiveCommand(raftlab: Command): void {
   addLiveTools(live);
 }
 
-/** Returns the options of a live command. If the handout doesn't include the default lab part yet, it picks another. */
+/** Returns the options of a live command. If the default lab part hasn't been released yet, a released one replaces it. */
 function withReleasedLab<Options extends { lab: string }>(command: Command): Options {
   const options = command.optsWithGlobals<Options>();
   if (command.getOptionValueSourceWithGlobals("lab") !== "default") return options;
@@ -556,7 +556,7 @@ export function program(): Command {
 /** The commands that write their results to files. They keep running even if nothing reads their output. */
 const WRITERS = new Set(["grade", "grade-one", "merge", "worker", "bundle", "handout", "jplag-export", "mutants"]);
 
-/** `--watch` always reads options from the environment. They are inserted first, so that command-line options override them. */
+/** Replaces `VARIABLES` with the options from the environment. `--watch` implies it, placed first so that typed options win. */
 function withVariables(argv: readonly string[]): string[] {
   const isWatch = argv[2] === "test" && argv.includes("--watch");
   const words = isWatch ? [...argv.slice(0, 3), VARIABLES, ...argv.slice(3)] : argv;

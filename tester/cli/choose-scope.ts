@@ -12,7 +12,7 @@ function scopeOfLanguage(impl: string): Scope | undefined {
   return languageOfFiles(filesAt(impl))?.course.scope;
 }
 
-/** Must run before any test is chosen. A submission from `--grades` keeps the course's scope, with which it was graded. */
+/** Sets the scope. Call it before choosing tests. A submission from `--grades` keeps the scope that it was graded with. */
 export function chooseScope({ impl, grades }: SubmissionAsked): void {
   const { scope = "auto" } = currentCourse();
   useScope(scope === "auto" && grades === undefined ? scopeOfLanguage(impl) : undefined);

@@ -56,7 +56,7 @@ function checkEdits(edits: string): void {
   }
 }
 
-/** Returns the protocol that a submission must implement: the requested one, or else that of the scenarios' lab parts. */
+/** Returns the protocol that a submission must implement: `asked` if given, or else the protocol of the scenarios' lab parts. */
 export function protocolFor(scenarios: readonly Scenario[], asked?: string): string {
   return chooseProtocol(asked) ?? protocolOfParts(scenarios.map(({ lab }) => lab));
 }

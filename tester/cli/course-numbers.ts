@@ -9,7 +9,7 @@ import { quoted } from "../report/run-commands";
 import type { CourseEdition } from "../submission/language";
 import { languageOfFiles, LANGUAGES } from "../submission/languages";
 
-/** Returns the files of the submission at a user-supplied path, which may point to just one of its packages. */
+/** Returns the files of the submission at `impl`. If the path names one package of a submission, the whole submission is used. */
 export function filesAt(impl: string | undefined): SubmittedFile[] {
   if (impl === undefined || !existsSync(impl)) return [];
   const real = realpathSync(impl);
@@ -28,8 +28,8 @@ function partsCalled(word: string, nameOf: (lab: string) => string | undefined):
 }
 
 /**
- * Rejects a command that names a lab that the course edition doesn't support.
- * @throws UsageError suggesting the right command, if the student's course has a lab with that number
+ * Throws if the command names a lab that the course edition doesn't support.
+ * @throws UsageError suggesting the right command, if the student's course uses that number for a different lab
  * @throws KitGap otherwise
  */
 export function checkLabsSupported(what: readonly string[], impl: string, edition: CourseEdition): void {

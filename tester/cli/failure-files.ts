@@ -19,7 +19,7 @@ const NAME_MAX = 120;
 /** Above this trace length in characters, the log is written only on request. Such logs are too long to read and fill disks. */
 const LOGGED_MAX = 5_000_000;
 
-/** Matches the path of a live run's recording, which may replace a token. Only its base name goes into the file name. */
+/** Matches the path of a live run's recording, which can be given instead of a token. Captures the base name. */
 const RECORD = /^.*?([^/\\]+)\.jsonl$/;
 
 /** Turns a token into a file name, without an extension. The name is also valid on Windows. */
@@ -32,7 +32,7 @@ export function fileNameOf(token: string): string {
 /** Generic folder names that appear in every copy of a handout, so they don't identify a submission. */
 const COMMON_FOLDER = /^(src|starter|raft1?|vr|px)$/;
 
-/** Returns the prefix of a submission's failure files: its folder's name (`ada-`), after the parent's if generic (`ada-src-`). */
+/** Returns the prefix of a submission's failure files: the folder's name (`ada-`), plus the parent's if generic (`ada-src-`). */
 export function filePrefixOf(impl: string): string {
   const [name, parent] = [basename(resolve(impl)), resolve(impl, "..")];
   const needsParent = COMMON_FOLDER.test(name) && ![projectRoot(), kitRoot()].includes(parent);

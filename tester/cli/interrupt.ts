@@ -1,6 +1,6 @@
 import { EXIT } from "../run/outcome";
 
-/** The time limit for a graceful shutdown. Child processes are killed at once, so only partial results remain to be printed. */
+/** The time limit for a graceful shutdown. It can be short: children are killed at once, and only the results need printing. */
 const SHUTDOWN_MS = 5_000;
 /** The exit code that shells use for Ctrl-C. */
 export const INTERRUPTED = 130;

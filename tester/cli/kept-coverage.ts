@@ -70,7 +70,7 @@ function noteAfter(
   const firstGap = later.findIndex(hasGap);
   const written = firstGap < 0 ? later : later.slice(0, firstGap);
   const waitsFor = written.filter((lab) => !isWithin(lab, tests)).at(-1);
-  // A service's lab parts don't test the underlying Raft, so its file is left out.
+  // Leave out the Raft file for a service's lab parts, since they don't test the underlying Raft.
   const isMeant = (file: string): boolean =>
     now.some(({ role, replicaFile, branches }) => {
       return (role === "raft" || file !== replicaFile) && branches.some((branch) => branch.file === file);

@@ -28,14 +28,14 @@ function fileOf(token: string): string {
 
 const packedPrograms = new WeakMap<Program, Buffer>();
 
-/** Compresses a failure. The program can be megabytes, so its gzip data is cached. Gzip reads concatenated parts as one. */
+/** Compresses a failure. The program can be megabytes, so it is gzipped once and appended, which is still valid gzip. */
 function packed({ program, ...rest }: KeptFailure): Buffer {
   const tail = packedPrograms.get(program) ?? gzipSync(`${JSON.stringify(program)}}`, { level: 1 });
   packedPrograms.set(program, tail);
   return Buffer.concat([gzipSync(`${JSON.stringify(rest).slice(0, -1)},"program":`), tail]);
 }
 
-/** Saves a failure under its token, and under the smaller run's token. Write errors are ignored. */
+/** Saves a failure under its token, and also under the token of any smaller failing run. Write errors are ignored. */
 export function keepFailure({ verdict, shown, smaller }: ScenarioResult, program: Program | undefined): void {
   if (verdict !== "fail" || shown === undefined || program === undefined) return;
   const written = packed({ format: "raftlab/failure/1", smaller: smaller?.token, program });
@@ -46,7 +46,7 @@ export function keepFailure({ verdict, shown, smaller }: ScenarioResult, program
   });
 }
 
-/** The maximum number of files to keep in each group: programs for `raftlab fixed`, and pages plus logs. */
+/** The maximum number of files to keep. It applies separately to programs (for `raftlab fixed`) and to pages plus logs. */
 const KEPT_MAX = 100;
 const PAGE = /\.(html|log)$/;
 
@@ -62,8 +62,8 @@ function oldest(folder: string, names: readonly string[]): string[] {
 }
 
 /**
- * Deletes the pages and logs of seeds that now pass (including tokens with edits), and the files of old failures. A failure that
- * wasn't rerun keeps its page. Disk errors are ignored.
+ * Deletes the pages and logs of seeds that now pass, including their edited runs. The files of other failures stay, even if they
+ * weren't rerun, except for the oldest ones beyond `KEPT_MAX`. Disk errors are ignored.
  */
 export function forgetFixed({ impl, scenarios }: SuiteResult, folder: string): void {
   const passed = scenarios.flatMap(({ runs }) => runs).filter(({ verdict }) => verdict === "pass");

@@ -16,13 +16,13 @@ import { serviceFiles } from "../course/roles";
 
 export interface LatestResult {
   verdict: Verdict;
-  /** The hash of the sources at that time; see {@link codeIn}. */
+  /** The hash of the sources when the test ran; see {@link codeIn}. */
   code: string;
-  /** The hash of the compiled program that ran. Older files have none. */
+  /** The hash of the compiled program that ran. It is missing from files written by older versions. */
   compiled?: string | undefined;
   /** Set if only an audit or a walk failed, in which case the test keeps its points. */
   keepsPoints?: true;
-  /** The run of this test that caps the lab part's points. */
+  /** If a run of this test caused the lab part's points to be capped, that run. */
   cappedBy?: CappingRun | undefined;
 }
 

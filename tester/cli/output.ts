@@ -32,11 +32,11 @@ import { SuiteOutput } from "./suite-output";
 import { withAccounts } from "../explain/explain";
 import { failuresFolder } from "./kept-failure";
 
-/** The other output that must fit on the screen with a failure. */
+/** Describes the other output that must fit on the screen together with a failure message. */
 export interface Screen {
   /** The text printed after the report. Defaults to make's error line. */
   footer?: Shown | undefined;
-  /** The number of lab parts that run. Each additional part needs a row for its points. */
+  /** The number of lab parts that run. Each part after the first needs one more row, for its points. */
   parts: number;
 }
 

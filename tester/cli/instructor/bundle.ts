@@ -55,7 +55,7 @@ async function forClassroom50(zip: string, options: BundleOptions): Promise<numb
   return EXIT.pass;
 }
 
-/** Returns a lab part's non-hidden tests in --labs syntax. The user's --labs can't be reused, as it may name a hidden test. */
+/** Returns a lab part's open tests in `--labs` syntax. The user's own `--labs` can't be reused, as it may name a hidden test. */
 function openNamesIn({ lab, tests }: LabPlan): string[] {
   const open = tests.filter(({ isHidden }) => !isHidden);
   const isWhole = open.length === scenariosOf(lab).filter(({ isHidden }) => !isHidden).length;
@@ -95,7 +95,7 @@ function argsFrom(options: BundleOptions, salt: string | undefined, hasHiddenTes
   // Gradescope provides half a core, and 768 MB for the parent and child processes together.
   const resources = ["--jobs", "1", "--memory", "512", "--timeout", String(secondsFrom(timeout))];
   if (salt === undefined && !hasHiddenTests) return [...plan, ...resources];
-  // Run all lab parts, since a skipped one would reveal that an earlier one failed on hidden seeds or tests.
+  // Unless results are visible, run all lab parts: a skipped part would reveal a failure on hidden seeds or tests.
   const hidden = [
     ...(visibility === "visible" ? [] : ["--run-all"]),
     ...(showHiddenRuns ? ["--show-hidden-runs"] : []),

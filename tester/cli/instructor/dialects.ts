@@ -35,7 +35,7 @@ export function dialects({ roster: file, salt, among }: DialectsOptions): number
   const rows = students.map((student, i) => {
     const { name, id, login, section, team, extension } = student;
     const { name: dialect, rule } = drawnFor(student, key, chosen);
-    // With its plus sign, `+3 days` would be escaped as a formula, and the grader couldn't read it.
+    // Drop the plus sign of a value such as `+3 days`. It would be escaped as a formula, which the grader can't read.
     const times = unreadTimes.map(({ cells }) => cells[i].replace(/^\+/, ""));
     return [name, id, login, section, extension, dialect, rule, ...(hasTeams ? [team] : []), ...times];
   });

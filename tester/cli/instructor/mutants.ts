@@ -35,7 +35,7 @@ export interface MutantsOptions {
   weights?: string;
   write?: string;
   types?: boolean;
-  /** Measure how accurate the explanations of failures are. A string value is ignored. */
+  /** Measure how accurate the explanations of failures are. The option accepts an argument, but ignores it. */
   diagnose?: string | true;
   listen?: string;
   writePage?: string;

@@ -1,4 +1,4 @@
-/** Connects a lab's suite to the reporter. Jest runs them in one process but separate VM contexts, which share Node's modules. */
+/** Connects a lab's suite to the reporter. Jest runs the two in separate VM contexts, but they share Node's built-in modules. */
 import { channel } from "node:diagnostics_channel";
 import type { SuiteOutput } from "../suite-output";
 
@@ -13,5 +13,5 @@ export const abortRequests = channel("raftlab:give-up");
 export const REPORTED_PREFIX = "not passed:";
 /** The global key that a suite sets to `true` to skip its remaining tests (see environment.ts). */
 export const SKIP_REST = "raftlab.skipRest";
-/** The global key under which the environment stores jest's `--testNamePattern`. Editors pass it to run a single test. */
+/** The global key under which environment.ts stores `--testNamePattern`, the jest option that editors use to run one test. */
 export const NAME_PATTERN = "raftlab.namePattern";

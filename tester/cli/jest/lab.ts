@@ -72,7 +72,7 @@ class LabRun {
   }
 }
 
-/** Throws unless the test passed. Our reporter has already printed the failure; jest's default reporter shows this message. */
+/** Throws unless the test passed. Only jest's default reporter shows the message; ours has already printed the failure. */
 function expectPass(answer: Answer, impl: string): void {
   const paint = paintFor(false);
   if ("problems" in answer) {
@@ -89,7 +89,7 @@ function expectPass(answer: Answer, impl: string): void {
       : run !== undefined
         ? failureText(explain({ shown: run, trace: answer.trace }), { impl, paint })
         : "";
-  // Jest treats a line that starts with "at" as a stack frame, and prints that file's lines with their control characters.
+  // Reword lines that start with "at": jest would take them for stack frames, and print the named file's lines unescaped.
   throw failing(`${REPORTED_PREFIX} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1in ")}`);
 }
 

@@ -22,7 +22,7 @@ export default class LabReporter implements Pick<Reporter, "onTestCaseResult" | 
   constructor() {
     messages.subscribe((message) => this.onMessage(message as SuiteMessage));
     watchOutput(() => false);
-    // Uses `on`, not `once`: jest has no handler of its own, and the child processes must exit first.
+    // Use `on`, not `once`: jest has no signal handler, so without ours a signal would end it before its child processes.
     process.on("SIGINT", () => this.onInterrupt());
     process.on("SIGTERM", () => this.onInterrupt());
   }

@@ -4,6 +4,6 @@ import { builtForCourse } from "../../build/installed/hand-over";
 
 export * from "../../kit";
 
-// A course still needs the `export *` above: Node's `import` takes the names from it, and the values from the next lines.
+// In a course, swap in the course's kit. The `export *` above must stay: Node's `import` reads the exported names from it.
 const ofCourse = builtForCourse("kit.js");
 if (ofCourse !== undefined) require.cache[__filename]!.exports = ofCourse;

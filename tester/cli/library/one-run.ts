@@ -57,7 +57,7 @@ async function play(submission: string, { scenario, protocol, seed, edits }: Ask
   return { verdict, token, violation, message, events: trace.events, traceHash };
 }
 
-/** The previous run. Realms share their process's microtask queue, so only one run may be active at a time. */
+/** The previous run, which the next one waits for. All realms share one microtask queue, so runs must not overlap. */
 let latest: Promise<unknown> = Promise.resolve();
 
 export const runInTurn: Library["run"] = (submission, test, seed, part) => {

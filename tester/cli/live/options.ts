@@ -91,7 +91,7 @@ export function sharedSecret(): string {
   );
 }
 
-/** Returns the servers on other machines, and fetches their new events. @throws UsageError if a machine is unreachable */
+/** Lists the servers on other machines, and fetches their new events. @throws UsageError if a machine is unreachable */
 export async function farServers({ hosts }: LiveAsked, data: string, program: Program): Promise<Far[]> {
   const far: Far[] = [];
   const file = join(data, CLUSTER_ID);
@@ -110,7 +110,7 @@ export function diskFor({ disk }: LiveAsked): DiskKind {
   throw new UsageError(`There is no disk type "${disk}". Use real or lossy.`);
 }
 
-/** Prepares the data folder. Data from other code or options is deleted, but a folder from --data also needs --fresh. */
+/** Prepares the data folder. Deletes data from other code or options, except that a `--data` folder requires `--fresh` first. */
 export async function prepare(
   data: string,
   { fresh, data: named }: LiveAsked,

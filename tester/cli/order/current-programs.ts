@@ -7,12 +7,12 @@ import { gate } from "../../run/suite";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { codeIn, type LatestResult } from "../latest-results";
 
-/** Compiles a program only if its sources have changed, and only once for all its lab parts. */
+/** Recompiles a submission only if its sources have changed, and only once for all lab parts that share a program. */
 export class CurrentPrograms {
   private readonly hashes = new Map<string, Promise<string | undefined>>();
   private readonly oneAtATime = pLimit(1);
 
-  /** Whether all results came from the program that the folder now compiles to for this role. */
+  /** Whether the code now in `folder` compiles, for this role, to the same program that produced all of `results`. */
   async haveRun(results: readonly LatestResult[], folder: string, role: Role, protocol: string): Promise<boolean> {
     const code = codeIn(folder);
     const ofOtherSources = results.filter((each) => each.code !== code);
@@ -28,7 +28,7 @@ export class CurrentPrograms {
   }
 }
 
-/** Returns undefined if the code has errors, or this machine can't compile it. */
+/** Returns the hash of the compiled program, or undefined if the code has errors or this machine can't compile it. */
 async function hashIn(folder: string, role: Role, protocol: string): Promise<string | undefined> {
   try {
     const gated = await gate(folder, role, UNCONFINED, { protocol });

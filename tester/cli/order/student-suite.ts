@@ -24,7 +24,7 @@ export interface StudentSuite extends SuiteOptions {
   isWatched?: boolean;
 }
 
-/** A suite's findings so far: the early runs that failed again, the results of whole tests, and each lab part's program hash. */
+/** A suite's findings so far: last time's failures that recurred, the finished tests, and each lab part's program hash. */
 interface Found {
   again: ScenarioResult[];
   results: ScenarioResult[];
@@ -43,7 +43,7 @@ export async function runForStudent(
   const compare = shrinks ? comparedForFirst(() => firstOf(found)) : undefined;
   const asked = { ...options, early, compare, inspects: "failed", notesBranches: true } as const;
   const suite = await runSuite(asked, listenerFor(options, output, found), warm);
-  // An interrupted suite may have found a failure in a test that has no result yet.
+  // After an interrupt, a run may have failed again in a test that has no result yet. If so, remember that run.
   const known = suite.isInterrupted && found.again.length > 0 ? found.again.slice(0, 1) : suite.scenarios;
   keepLastFailures(impl, known, firstOf(found));
   return { ...suite, compiled: found.compiled };

@@ -19,7 +19,7 @@ export interface SentCall {
   atMs: number;
   /** Delivers this reply to the server now. */
   reply(value: unknown): Promise<void>;
-  /** Fails the call now, as if the reply were lost. Otherwise the call times out after 7 s. */
+  /** Fails the call now, as if the reply were lost. A call that is neither answered nor lost times out after 7 s. */
   lose(): Promise<void>;
 }
 

@@ -73,7 +73,7 @@ function isOwn(lab: string, name = ""): boolean {
   return name.startsWith(OWN_PREFIX) && !isTestOfCourse(lab, name);
 }
 
-/** Returns the course's test of that name, or the student's own. @throws UsageError */
+/** Returns the test with this name, which is either the course's or the student's own. @throws UsageError */
 export function testNamed(lab: string, name: string, root = projectRoot()): Scenario {
   if (!isOwn(lab, name)) return scenarioNamed(lab, name);
   checkLab(lab);

@@ -69,7 +69,7 @@ async function runJest(files: readonly string[], options: TestOptions, mustMatch
   const args = jestArguments(files, options, mustMatch);
   const env = { ...process.env, IMPL: options.impl === DEFAULT_IMPL ? "" : resolve(options.impl) };
   await new Promise<void>((done) => whenPrinted(done));
-  // Jest reports on standard error. Here its report is the command's main output, so redirect it.
+  // Jest reports on standard error. Redirect that to standard output, because the report is this command's main output.
   const jest = spawn(process.execPath, args, { cwd: projectRoot(), env, stdio: ["ignore", 1, 1] });
   const stop = (): void => void jest.kill();
   if (options.signal.aborted) stop();
@@ -86,7 +86,7 @@ export async function testMine(options: TestOptions, test: Test): Promise<number
     );
   const wanted = options.name?.toLowerCase() ?? "";
   const named = all.filter(({ name, title }) => name.includes(wanted) || title.toLowerCase().includes(wanted));
-  // If nothing matches and there are no jest tests, pass all scenarios so that `test` reports the unknown name.
+  // If no scenario matches and there are no jest tests, give `test` all scenarios, so that it reports the unknown name.
   const codes = await testScenarios(named.length + files.length === 0 ? all : named, options, test);
   const goesOn = !options.first || !WORST_FIRST.some((code) => codes.includes(code));
   if (files.length > 0 && goesOn && !options.signal.aborted) {

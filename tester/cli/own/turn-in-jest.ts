@@ -2,7 +2,7 @@
 import { runInThisContext } from "node:vm";
 import { endOfEvent } from "../../base/platform/end-of-event";
 
-/** The real `process`. Jest listens to it, but gives tests a copy that receives no rejection events. */
+/** The real `process`. Jest listens on the real one, and gives tests a copy that never receives rejection events. */
 const real = runInThisContext("process") as NodeJS.Process;
 
 const REJECTION = "unhandledRejection";
@@ -18,7 +18,7 @@ function forwardRejections(): () => void {
   };
 }
 
-/** The previous event. Realms share their process's microtask queue, so only one may run at a time. */
+/** The previous event, which the next one waits for. All realms share one microtask queue, so events must not overlap. */
 let latest: Promise<unknown> = Promise.resolve();
 
 export function turnInJest(deliver: () => void): Promise<void> {

@@ -26,7 +26,7 @@ export interface CheckHistoryOptions {
   json?: string;
 }
 
-/** Above these limits on operations and characters, the page would be too large for a browser. */
+/** Above either limit, the page that draws the history would be too large for a browser. */
 const DRAWN_OPERATIONS_MAX = 100_000;
 const DRAWN_CHARS_MAX = 64 * 1024 * 1024;
 

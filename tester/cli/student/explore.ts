@@ -49,7 +49,7 @@ function boundsOf(lab: string, options: ExploreOptions): Bounds {
   return bounds;
 }
 
-/** Runs `raftlab explore LAB`, which tries every schedule close to the fault-free one. */
+/** Runs `raftlab explore LAB`, which tries every schedule that deviates only a few times from the fault-free one. */
 export async function explore(lab: string, options: ExploreOptions): Promise<number> {
   const bounds = boundsOf(lab, options);
   const impl = submissionFolder(options, protocolOfLab(lab));
@@ -67,7 +67,7 @@ export async function explore(lab: string, options: ExploreOptions): Promise<num
   }).finally(() => progress.clear());
   for (const outcome of coverage.found.slice(0, 1))
     say(line`${failureText(accountOf(outcome), { impl, paint: paintOfOutput() })}\n`);
-  // The summary contains only the kit's own text, so its line breaks are safe.
+  // The summary contains only the kit's own text, so its line breaks can be printed as they are.
   say(shownLines(summaryOf(bounds, coverage, isComplete, wallMs)));
   if (options.json !== undefined) {
     const found = coverage.found.map(({ token, violation }) => ({ token, law: violation?.law }));

@@ -21,7 +21,7 @@ function addRenamed(command: Command, flags: string, successor: string): void {
   });
 }
 
-/** `--pages-for` used to decide whether `students/` shows hidden seeds. Now it turns them off, whatever its value. */
+/** `--pages-for` used to decide whether `students/` shows hidden seeds. Now any value keeps them out of `students/`. */
 function addPagesFor(command: Command): void {
   const option = new Option("--pages-for <whom>").choices(["instructor", "students"]).conflicts("showHiddenRuns");
   command.addOption(option.hideHelp()).hook("preAction", () => {

@@ -6,7 +6,7 @@ import { UsageError } from "../../../base/usage-error";
 
 /** The values that `--expect` compares with a replay. */
 export interface Identity {
-  /** The hash of the whole kit, or the hash of the run's lab part, which is the same in every handout. */
+  /** The hash of the whole kit, or of the run's lab part. A lab part has the same hash in every handout. */
   kit: string;
   submission: string;
   trace: string;

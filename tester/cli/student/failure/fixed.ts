@@ -61,7 +61,7 @@ export async function fixed(text: string, options: FixedOptions): Promise<number
   return found.answer === "fixed" ? EXIT.pass : EXIT.fail;
 }
 
-/** Builds the `--json` output. `runsBefore` and `failedBefore` are always 1, since the old code runs only the failed run. */
+/** Builds the `--json` output. `runsBefore` and `failedBefore` are always 1: the old code is only tried on the failed run. */
 function jsonOf({ answer, failed, shows, runs }: Finding): unknown {
   return {
     format: "raftlab/fixed/1",

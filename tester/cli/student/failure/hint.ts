@@ -61,7 +61,7 @@ function printHints(token: string, impl: string, { rule, known, event, hints }: 
     hints.length === 0
       ? line`The tester has nothing to add, so this doesn't count as a hint.`
       : line`There are no more hints.`;
-  // Only TypeScript has a debugger.
+  // The debugger supports only TypeScript, so for other languages suggest the log.
   const [advice, option] =
     languageIn(impl) !== undefined
       ? [line`Print the server's state at that event, and read it in the log:`, line`--log`]
