@@ -13,7 +13,7 @@ import { say } from "./commands";
 const COUNTS = [3, 10, 30];
 const ROUNDS = 9;
 
-/** The servers' lifetime. It is the same in all runs, because a new server's code is slower until V8 has warmed up. */
+/** How long the servers run. It is the same for every number of groups, so that V8's warm-up affects all runs equally. */
 const LIFE_MS = 6_000;
 const OPERATIONS_PER_GROUP = 2;
 
@@ -71,14 +71,14 @@ async function costAfterBoots(program: LoadedProgram, count: number, seed: numbe
   return { events: more("events"), insideMs: more("insideMs"), outsideMs: more("outsideMs") };
 }
 
-/** Prints the median time per event. The sizes are interleaved. Run this on an idle machine. */
+/** Prints the median time per event for each number of groups. Their runs are interleaved. Run this on an idle machine. */
 export async function benchGroups(): Promise<number> {
   const program = new LoadedProgram(await buildProgram(variants[0], "sharded"));
   const samples = COUNTS.map((): Cost[] => []);
   say("groups  events    µs per event: in tester  in the servers");
   for (let seed = 0; seed <= ROUNDS; seed++)
     for (const [i, count] of COUNTS.entries()) samples[i].push(await costAfterBoots(program, count, seed));
-  // The first round warms up V8.
+  // Skip each first sample, which only warms up V8.
   for (const [i, [, ...costs]] of samples.entries()) {
     const median = (of: (cost: Cost) => number): number => medianOf(costs.map(of))!;
     const us = (name: keyof Cost): string => median((cost) => (1_000 * cost[name]) / cost.events).toFixed(1);

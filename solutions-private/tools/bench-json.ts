@@ -11,7 +11,7 @@ export type TimedRun = RunOutcome & { wallMs: number };
 export interface MeasuredTest {
   test: Scenario;
   runs: readonly TimedRun[];
-  /** The overhead of random number generation, as a ratio: the runs' time with it, divided by their time without it. */
+  /** The overhead of random number generation: the ratio of the runs' total time to the time spent on everything else. */
   drawing: number;
 }
 

@@ -48,7 +48,7 @@ async function sample(program: LoadedProgram, story: Scenario, count: number): P
   return runs;
 }
 
-/** Runs each workload at increasing sizes. A `growth` of 1 means that the cost per unit is the same at the next size. */
+/** Runs each workload at increasing sizes. `growth` is the ratio of the cost per unit at consecutive sizes, so 1 means linear. */
 async function linearityOf(program: LoadedProgram, bootMs: number, multiples: readonly number[]): Promise<object[]> {
   const figures: object[] = [];
   for (const { name, unit, least, story, unitsOf } of WORKS) {
@@ -68,7 +68,7 @@ async function linearityOf(program: LoadedProgram, bootMs: number, multiples: re
 /** Matches the functions that generate random numbers and their keys, in the host and in a realm. */
 const DRAWING = /^(drawBlock|keyOf|dice)\d*$/;
 
-/** Profiles a test's runs. Returns their time divided by their time without random number generation. */
+/** Profiles a test's runs. Returns the ratio of their total time to the time that isn't spent generating random numbers. */
 export async function drawingRatio(program: LoadedProgram, test: Scenario): Promise<number> {
   const session = new Session();
   session.connect();

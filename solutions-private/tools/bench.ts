@@ -1,4 +1,4 @@
-/** `npm run tools -- bench`: measures each test's CPU time per run. Missing a target is no error, as the machine may be busy. */
+/** `npm run tools -- bench`: measures each test's CPU time per run. A slow test isn't an error, as the machine may be busy. */
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -61,14 +61,14 @@ async function measure(test: Scenario, program: LoadedProgram): Promise<TimedRun
   return runs;
 }
 
-/** Only the classic tests have a speed target. */
+/** Returns a warning if a run failed or the test is too slow. Only the classic tests have a speed target. */
 function noteOn(test: Scenario, runs: readonly Run[]): string {
   if (runs.some(({ verdict }) => verdict !== "pass")) return "not all runs pass";
   const { targetCpuMs } = labPart(test.lab);
   return test.classic === true && medianMs(runs)! > targetCpuMs ? `over the target of ${targetCpuMs} ms` : "";
 }
 
-/** Runs a test with a checkout's own command, so any version works. Returns no runs if the checkout lacks the test. */
+/** Runs a test through the checkout's CLI, so the checkout may be any version. Returns no runs if it lacks the test. */
 function runsIn(checkout: string, { lab, name }: Scenario, impl: string): Promise<Run[]> {
   return inScratchFolder((folder) => {
     const json = join(folder, "results.json");

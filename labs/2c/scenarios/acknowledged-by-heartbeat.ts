@@ -79,9 +79,7 @@ export default scenario(
   },
 );
 
-/**
- * Delivers the entry together with a second message. Then pauses `holder`, so that it replies but can't finish a background save.
- */
+/** Delivers the entry and a second message together. Then pauses `holder` after it replies, so no background save finishes. */
 async function arriveTogether(
   cluster: Cluster,
   { leader, holder }: Cast,

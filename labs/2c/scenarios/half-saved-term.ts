@@ -83,9 +83,7 @@ async function whenAsked(cluster: Cluster, { first, second, voter }: Duel): Prom
   unheard.drop();
 }
 
-/**
- * A follower gets a message that repeats a committed entry and adds a new one. The committed entry must stay on disk throughout.
- */
+/** A follower gets a message that repeats a committed entry and adds a new one. The committed entry must never leave its disk. */
 async function whileAppending({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const [holder, absent] = cluster.dice.shuffle(cluster.except(leader));

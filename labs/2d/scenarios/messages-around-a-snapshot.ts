@@ -152,9 +152,7 @@ const restart: Trouble = async (stage, leader, absent) => {
   await demands.applied(cluster.server(leader).applied);
 };
 
-/**
- * The sender is disconnected during the transfer. The next election needs the vote of the receiver, which has only some pieces.
- */
+/** The sender is disconnected during the transfer. The next election needs the receiver, which has only some of the pieces. */
 const withoutSender: Trouble = async (stage, leader, absent) => {
   const { cluster, demands } = stage;
   await secondPiece(stage, leader, absent);
@@ -216,9 +214,7 @@ async function entriesBetweenPieces(stage: ScenarioContext): Promise<void> {
   await stage.cluster.deliverAgain(missed, { thenWaitMs: EVERY_MS });
 }
 
-/**
- * The entry that follows the snapshot is delayed. It arrives right after the last piece, while the receiver may still be saving.
- */
+/** The entry after the snapshot is delayed. It arrives right after the last piece, while the receiver may still be saving. */
 async function entryAfterTheLastPiece(stage: ScenarioContext): Promise<void> {
   const { cluster } = stage;
   const { absent, missed, covered } = await snapshotAheadOfEntries(stage);

@@ -177,9 +177,7 @@ const slowToConfirm: Lag = async (cluster, leader, laggard, { writer, early, lat
   cluster.release(ofTheReads);
 };
 
-/**
- * The follower has asked the leader about the first read, and the leader's reply is still in flight when the second read arrives.
- */
+/** The follower has asked the leader about the first read. The reply is still in flight when the second read arrives. */
 const slowToAnswer: Lag = async (cluster, leader, laggard, { writer, early, late }) => {
   const answers = cluster.hold({ from: leader, to: laggard, part: "reply" });
   await readAt(cluster, laggard, early, 2 * ASKING_MS);

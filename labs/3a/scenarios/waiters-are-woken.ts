@@ -70,9 +70,7 @@ async function depose(stage: ScenarioContext, { isTimed }: { isTimed: boolean })
   await clients.get(other, "x");
 }
 
-/**
- * All servers are isolated while a request is pending. The same leader is then re-elected, and gets the retry in a later term.
- */
+/** All servers are isolated while a request is pending. The leader is then re-elected, and gets the retry in a later term. */
 async function leadsAgain({ cluster, demands, clients }: ScenarioContext, writer: Clerk): Promise<void> {
   await clients.append(writer, "x", "(v3)");
   const leader = await demands.leader();
@@ -85,9 +83,7 @@ async function leadsAgain({ cluster, demands, clients }: ScenarioContext, writer
   await clients.answered(writer);
 }
 
-/**
- * Like `leadsAgain`, but another leader has replaced the request's entry, so only the client's retry can put it back in the log.
- */
+/** Like `leadsAgain`, but another leader has replaced the request's entry, so only the client's retry can restore it. */
 async function replacedAndLeadsAgain(
   { cluster, demands, clients }: ScenarioContext,
   writer: Clerk,

@@ -3,10 +3,7 @@ import { snapshotsServe, untilSnapshots } from "../../shared/replicated/stories"
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { beginPut, put, write } from "../../shared/versioned/traffic";
 
-/**
- * A put waits at a deposed leader. That server never applies the entry at the put's index, because it installs a snapshot
- * instead.
- */
+/** A put waits at a deposed leader. That server installs a snapshot instead of applying the entry at the put's index. */
 export default scenario(
   "a snapshot covers a waiting submit",
   {

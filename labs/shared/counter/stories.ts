@@ -1,9 +1,7 @@
 /** Steps for the tests of the state machine layer. */
 import { reliable, SETTLE_MS, type Clerk, type NodeId, type ScenarioContext } from "raftlab/kit";
 
-/**
- * How many increments `allServersCount` tries. A new leader applies old entries only after it commits an entry from its own term.
- */
+/** How many increments `allServersCount` tries, since a new leader applies old entries only after committing a new one. */
 const ATTEMPTS = 3;
 
 /** Runs `times` increments in a row. Returns the last count, or 0 if shrinking removed that increment from the run. */

@@ -97,9 +97,7 @@ class Duties {
     return starts.some((each) => each.client !== client && (each.ended?.n ?? Infinity) > ownStart);
   }
 
-  /**
-   * Returns the highest number of any configuration whose proposer had sent a freeze, install or delete before this operation.
-   */
+  /** Returns the number of the latest configuration whose proposer had begun moving shards before this operation. */
   private begunBefore({ began }: Operation): number {
     const moves = movesIn(this.history);
     const steps = ALL_SHARDS.flatMap((shard) => moves.stepsOf(shard)).filter(({ call }) => call.sent.n < began.n);
@@ -109,9 +107,7 @@ class Duties {
   }
 }
 
-/**
- * Checks that once a controller's call has returned, queries reflect its change, unless a rival controller may have interfered.
- */
+/** Checks that queries reflect a change once its controller has returned, unless a rival controller may have interfered. */
 export function queriesShowChanges(history: History): Watcher {
   const duties = new Duties(history);
   const owed: { operation: Operation; num: number }[] = [];

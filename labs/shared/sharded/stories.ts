@@ -277,9 +277,7 @@ export async function changeOnceMore(store: Deployment, shards: readonly number[
   await store.change(store.shuffling(shards));
 }
 
-/**
- * The most consecutive replies lost, for a program from MIT's labs. It may limit its retries, as MIT's network never loses many.
- */
+/** A program written for MIT's labs may limit its retries, so the test drops at most this many of its replies in a row. */
 const LOST_IN_A_ROW = 3;
 
 /** Checks that the controllers return, even though the replies to their successful writes to the store are lost. */

@@ -5,7 +5,7 @@ import type { Call, Fields, History, Line, Operation } from "./history";
 import { Register, type Objection } from "./register";
 import { Restores } from "./restores";
 
-/** Returns the location of a key: a sentence for the failure report, and evidence lines that show how the key got there. */
+/** Describes which group holds a key: a sentence for the failure report, and evidence lines that show how the key got there. */
 export type Whereabouts = (history: History, key: string) => { sentence: string; lines: readonly Line[] };
 
 const NOWHERE: Whereabouts = () => ({ sentence: "", lines: [] });
@@ -13,7 +13,7 @@ const NOWHERE: Whereabouts = () => ({ sentence: "", lines: [] });
 /** The message format of one method: a type check for each argument, and the possible replies. */
 export interface Form {
   args: Readonly<Record<string, (value: unknown) => boolean>>;
-  /** The reply's other fields, by status. */
+  /** For each possible status, the type checks for the reply's other fields. */
   replies: Readonly<Record<string, Form["args"]>>;
 }
 
@@ -72,7 +72,7 @@ function isOnKey({ op }: Operation): boolean {
   return op === "get" || op === "put";
 }
 
-/** Whether an operation's result has the right shape. Another law reports results that don't. */
+/** Whether an operation's result has the right shape. `clerksReportTheReply` reports the malformed ones. */
 function isWellFormed({ op, result }: Operation): boolean {
   const { status, version } = fieldsOf(result);
   return op === "put" || status === "ErrNoKey" || (status === "OK" && isCount(version));
@@ -114,14 +114,14 @@ export function versionsAreLinearizable(whereabouts = NOWHERE): ReturnType<typeo
   });
 }
 
-/** Returns the line for the replying server's last snapshot restore, if that came after the lost write. */
+/** If a write was lost, returns the evidence line for the replying server's last snapshot restore since that write. */
 function restoreBehind({ isLost, witnesses }: Objection, { calls }: Operation, restores: Restores): Line | undefined {
   return isLost && restores.since(witnesses[0].began.n, calls.at(-1)?.answers.at(-1)?.server);
 }
 
 /**
- * Returns evidence lines for the attempts that succeeded or had the same outcome as the last attempt. Adds a line for the
- * operation's result if that differs from the last reply.
+ * Returns evidence lines for an operation's attempts, keeping only those that got OK or the same status as the last one. Adds a
+ * line for the operation's result if that differs from the last reply.
  */
 function linesOf(operation: Operation, history: History): Line[] {
   const attempts = attemptsOf(operation);
@@ -195,8 +195,8 @@ const RESULTS: Readonly<Record<string, readonly unknown[]>> = {
 };
 
 /**
- * Checks a clerk that has its own message formats. Such a clerk may rewrite values, and may send requests that no law can parse,
- * so this rejects only an invalid result, or an ErrMaybe that the put's parsable attempts don't justify.
+ * Checks a clerk that has its own message formats. Such a clerk may rewrite values, and may send requests that no law can parse.
+ * So only two things are rejected: an invalid result, and ErrMaybe for a put whose only attempt was clearly refused.
  */
 function objectionToOwnReport(operation: Operation, attempts: readonly Call[]): LawFinding | undefined {
   const { op, result, calls } = operation;

@@ -6,9 +6,9 @@ import { lawOnHistory, show, type Line } from "./history";
 import { STORE } from "./store";
 
 /**
- * Checks that a server never replies OK to a repeated put, which would mean that it deduplicated the put or applied it twice. For
- * programs with their own message formats, this law checks only the single-server store, because their course may allow duplicate
- * tables in the other stores.
+ * Checks that a server never replies OK to a repeated put, which would mean that it deduplicated the put or applied it twice.
+ * Programs with their own message formats come from courses that may allow duplicate tables in the replicated and sharded stores,
+ * so for them this law checks only the single-server store.
  */
 export function oneOkPerVersion(server: string): ReturnType<typeof lawOnHistory> {
   return lawOnHistory("A version is accepted only once", (history) => {

@@ -10,9 +10,7 @@ export function stuckLines(history: History, operation: Operation): Line[] {
   return [history.lineOf(operation), ...history.linesOfCalls(operation.calls).slice(-LAST_CALLS)];
 }
 
-/**
- * Returns evidence lines for the put that wrote the value an operation last read, and for that client's latest puts to the key.
- */
+/** Finds the put that wrote the value an operation last read. Returns evidence lines for it and for its client's later puts. */
 function putsBehind(history: History, { calls }: Operation): Line[] {
   const read = calls.filter(({ method, answers }) => method.endsWith(".get") && answers.length > 0).at(-1);
   const version = read?.answers[0].reply.version;
@@ -69,7 +67,7 @@ const RETURN_US = (SETTLE_MS + 100) * 1_000;
 /** A request that a server has received but not replied to. */
 interface Pending {
   request: EventOf<"send">;
-  /** Why, and since when, the server can no longer expect to execute the request. */
+  /** Set once the server can no longer expect to execute the request: the reason, and the time at which that happened. */
   hopeless?: { why: string; sinceUs: number };
 }
 
@@ -84,7 +82,7 @@ class Handlers {
     for (const each of this.pending.values()) each.hopeless ??= { why, sinceUs };
   }
 
-  /** Restarts the time limits, because a paused server can't reply. */
+  /** Restarts the time limits after a pause, because the server couldn't reply while it was paused. */
   resume(atUs: number): undefined {
     this.isPaused = false;
     for (const { hopeless } of this.pending.values()) if (hopeless !== undefined) hopeless.sinceUs = atUs;

@@ -1,12 +1,13 @@
 /**
- * Tracks when each server last restored its state from a snapshot. If a write is missing after that, the snapshot is the suspect.
+ * Tracks when each server last restored its state from a snapshot. If a write is missing afterward, the snapshot probably lost
+ * it.
  */
 import type { LawContext, NodeId } from "raftlab/kit";
 import type { Line, Watcher } from "./history";
 
 const SHOWN_MAX = 40;
 
-/** Matches the start of a Go snapshot, which names its first value twice: once for its type, and once for its data. */
+/** Matches the type description at the start of a Go snapshot. It has the same key as the data that follows, and isn't shown. */
 const TYPE_BEFORE_DATA = /^\{("[^"]*":)"(?:[^"\\]|\\.)*",(?=\1)/;
 
 export class Restores {

@@ -6,7 +6,7 @@ const ASKED_WITHIN_MS = 5_000;
 
 /**
  * Holds the view change messages of two backups, while the cluster continues in the old view and in later ones. Then delivers
- * them all, including a replica's old log. They must not count toward a current view change (VR §4.2, §8.1).
+ * them all, including one with an outdated log. They must not count toward a current view change (VR §4.2, §8.1).
  */
 export default scenario(
   "messages from an old view change",

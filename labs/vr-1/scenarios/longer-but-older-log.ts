@@ -1,6 +1,6 @@
 import { committed, LEADER_WITHIN_MS, reliable, scenario, type NodeId, type ScenarioContext } from "raftlab/kit";
 
-/** The number of operations that only the old primary gets. It is more than the later views add. */
+/** The number of operations that only the old primary gets. It is enough to make that log longer than the logs of later views. */
 const NEVER_COMMITTED = 6;
 
 /** Time for a primary to commit an operation, even if it sends operations only with its heartbeats. */
@@ -9,7 +9,7 @@ const COMMIT_WITHIN_MS = 1_500;
 /**
  * A replica returns with many operations from an old view, and joins a replica that has a shorter log from a later view (VR §4.2
  * step 3). The last operation in the shorter log is committed, but neither replica knows that, so it survives only if the right
- * log is chosen. Each of the two replicas gets one round as the next primary.
+ * log is chosen. The test runs twice, so that each of the two replicas is the next primary once.
  */
 export default scenario(
   "a longer but older log",

@@ -43,7 +43,7 @@ export default scenario(
   },
 );
 
-/** An operation is lost, and no other follows it. The primary must resend it, unless its view ends. */
+/** An operation's message is lost, and nothing else is submitted. The primary must resend the operation, unless its view ends. */
 async function operationIsLost({ cluster, demands }: ScenarioContext): Promise<void> {
   const primary = await demands.leader();
   const lost = cluster.hold({ from: primary, part: "request" });

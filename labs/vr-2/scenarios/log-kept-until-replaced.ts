@@ -16,7 +16,7 @@ const ACTED_MS = 50;
  * Tests a flaw in the paper (VR §5.2; found by Vanlightly's TLA+ specification). An operation is committed on three of five
  * replicas, and only the primary knows that. One of the three misses the next view change, learns of the new view, and requests a
  * state transfer that never arrives. Then it forms a view with the two replicas that never had the operation. If it has truncated
- * its log in the meantime, the operation is lost. A correct program keeps it.
+ * its log in the meantime, the operation is lost. A correct program keeps the log.
  */
 export default scenario(
   "a replica keeps its log until the new one arrives",
@@ -60,7 +60,7 @@ export default scenario(
   },
 );
 
-/** Resumes the paused replica with a message from the new primary. If possible, it picks a message that lacks the command. */
+/** Resumes the paused replica, and gives it messages from the new primary. It prefers messages that don't contain `command`. */
 async function hearsOfTheView(cluster: Cluster, primary: NodeId, late: NodeId, command: string): Promise<void> {
   const sent = cluster.hold({ from: primary, to: late, part: "request" });
   const isWithout = ({ text }: { text: string }): boolean => !text.includes(command);

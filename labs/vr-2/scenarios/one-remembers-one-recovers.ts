@@ -6,8 +6,8 @@ const ASKED_MS = 10;
 /**
  * Two of three replicas have an operation, and one of them crashes. It restarts without its log, and can reach only the third
  * replica, which never had the operation (VR §4.3). Those two form a majority, but must not make progress, because a recovering
- * replica can't take part. In one round it also briefly reaches the replica that has the operation, while the third is in a view
- * change.
+ * replica can't take part. In one round, the restarted replica also briefly reaches the primary, while the third replica is in a
+ * view change.
  */
 export default scenario(
   "a majority lacks a committed operation",
@@ -22,7 +22,8 @@ export default scenario(
     for (const hearsBoth of cluster.dice.shuffle([true, false])) {
       await demands.agree("set a");
       const before = await demands.leader();
-      // Disconnect either the primary, which still believes that it is primary, or the next primary, which starts a view change.
+      // Disconnect one replica: either the primary, which never learns that it was replaced, or the next primary in line, which
+      // starts a view change.
       const absent = hearsBoth ? (before + 1) % cluster.size : before;
       cluster.disconnect(absent);
       const command = cluster.command("set b");
@@ -45,7 +46,7 @@ export default scenario(
       if (hearsBoth) cluster.disconnect(primary);
       await back;
       await demands.tryAt(absent, cluster.command("set c"));
-      // The restarted replica may have completed its recovery.
+      // Require that there is no primary only if the restarted replica is still recovering.
       if (cluster.remembers(holder)) await cluster.sleep(ELECTION_GRACE_MS);
       else await demands.noLeader([holder, absent], ELECTION_GRACE_MS);
 

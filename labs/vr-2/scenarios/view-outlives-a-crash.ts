@@ -8,9 +8,9 @@ const COMMIT_WITHIN_MS = 20;
 
 /**
  * Tests a flaw in the paper (VR §4.3; Michael et al., DISC 2017). Both backups start a view change, one after the other, and
- * crash. A backup that forgets this continues in the old view, and helps the old primary to commit a command. Then its message
- * from before the crash arrives, and its outdated log counts toward the new view. In a correct program, the new view has that
- * command.
+ * crash. A backup that forgets the view change continues in the old view, and helps the old primary to commit a command. Then its
+ * message from before the crash arrives, and its outdated log counts toward the new view. In a correct program, the new view has
+ * that command.
  */
 export default scenario(
   "a crash after starting a view change",
@@ -38,7 +38,7 @@ export default scenario(
     const log = await askAndCrash(cluster, other, { [next]: "late", [primary]: "never" });
     await cluster.restart(other);
 
-    // The old primary tries to commit with that backup.
+    // The old primary tries to commit a command with the help of the second backup alone.
     const kept = cluster.hold({ from: primary, to: next });
     const command = cluster.command("set b");
     const taken = await demands.tryAt(primary, command);

@@ -61,7 +61,7 @@ export async function faking(names: readonly string[], options: MutantsOptions, 
   return exitCodeOf(faked, played);
 }
 
-/** An internal error takes precedence over the fakes' scores. */
+/** Returns the exit code. An internal error of the kit takes precedence over a fake that earns too many points. */
 function exitCodeOf(faked: FakedReport["fakes"], played: readonly Played[]): number {
   const faults = played.flatMap(({ cells }) => cells.flatMap(({ fault }) => fault ?? []));
   for (const fault of faults) process.stderr.write(`tester: internal error in raftlab: ${fault}\n`);

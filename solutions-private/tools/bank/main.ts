@@ -91,7 +91,7 @@ function printMatrix(matrix: Matrix, options: MutantsOptions): number {
   if (options.json !== undefined) writeJson(options.json, matrix);
   if (options.html !== undefined) writeAsked(options.html, matrixPage(matrix, new Date().toISOString().slice(0, 10)));
   if (options.weights === undefined) return matrix.exitCode;
-  // Each mutant ran only in its own lab part. A later part may still catch it, so survivors don't fail the command.
+  // With `--weights`, survivors don't fail the command: each mutant ran only in its own lab part, and a later part may catch it.
   weigh(matrix, options.weights);
   return matrix.totals.faults > 0 ? EXIT.testerError : EXIT.pass;
 }

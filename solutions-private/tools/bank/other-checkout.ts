@@ -1,4 +1,4 @@
-/** Runs the same programs and tests in another checkout. It uses only that checkout's commands, so it may be older. */
+/** Runs the same programs and tests in another checkout. That checkout may be an older version, since only its CLI is used. */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
@@ -76,7 +76,7 @@ function argumentsFor({ selection, names, tests }: Shared, lab: string | undefin
   ];
 }
 
-/** Omits the option for Raft, because older versions don't have it. */
+/** Returns the `--protocol` option. It is omitted for Raft, so that older checkouts without this option still work. */
 function protocolOption(protocol: string): string[] {
   return protocol === raft.name ? [] : ["--protocol", protocol];
 }

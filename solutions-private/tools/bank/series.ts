@@ -14,18 +14,18 @@ export function compareWith(checkout: string): number {
   const parts = [
     [...WRONG, "--until", "first", "--tier", "grade"],
     ["--variants", "--tier", "quick"],
-    // Only the reference gets many seeds, because it fails less often than any other program.
+    // Only the reference gets many seeds. Its failures are the rarest, so it takes many runs to see a difference.
     ["reference", "--variants", "--seeds", "200"],
   ];
   return inTurn(parts, (options) => raftlab("mutants", ...options, "--against", resolve(checkout)));
 }
 
-/** Checks, for each of ten base seeds, that at least three runs of the grade tier catch each buggy Raft. */
+/** Checks that each buggy Raft fails at least three runs of the grade tier. The check is repeated with ten base seeds. */
 export function checkMargins(): number {
   const fileOf = (base: number): string => join(kitRoot(), RESULTS, `grade-${base}.json`);
   return inTurn(BASES, (base) => {
     say(`Seeds from ${base}:`);
-    // The tests that caught a program with the first base seed run first, which saves most of the time.
+    // To save most of the time, start with the tests that caught each program under the first base seed.
     const first = base !== BASES[0] && existsSync(fileOf(BASES[0])) ? ["--start-with", fileOf(BASES[0])] : [];
     const options = ["--tier", "grade", "--until", "third", "--base", String(base), "--json", fileOf(base)];
     return raftlab("mutants", ...WRONG, ...options, ...first);

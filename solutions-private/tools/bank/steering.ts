@@ -1,4 +1,4 @@
-/** Finds the marks (intended situations) that a test never reaches with some correct design. Bugs could hide in those gaps. */
+/** Finds the marks (intended situations) that a test never reaches with a given correct design. Bugs could hide in those gaps. */
 import { labNames, labPart, protocolOfLab, scenariosOf } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
 import { marksOfRuns, type Mark } from "../../../tester/engine/cluster/marks";
@@ -31,7 +31,7 @@ export class SteeringCheck {
     [this.reference] = bankOf(protocol).variants;
   }
 
-  /** Whether to check this pair: the test has marks, the design isn't exempt, and its code here differs from the reference's. */
+  /** Whether to run a test on a design. Skips exempt tests, tests without marks, and code identical to the reference's. */
   async applies(design: Variant, test: Scenario): Promise<boolean> {
     if (design === this.reference) return true;
     if (design.exempt?.includes(nameOfTest(test))) return false;

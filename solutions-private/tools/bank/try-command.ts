@@ -35,7 +35,7 @@ const TRIALS = {
   live: {
     labs: /^(2a|2c|3a)/,
     words: ({ lab }, folder) => {
-      // Rafts always run as Lab 2C, so that servers may crash.
+      // Run every Raft mutant as Lab 2C, even one from Lab 2A, so that the command may crash servers.
       const options = ["--lab", lab === "3a" ? lab : "2c", "--disk", "lossy", "--data", join(folder, "data")];
       return ["live", "torture", "--minutes", "1", ...options];
     },

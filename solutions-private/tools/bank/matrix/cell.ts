@@ -9,9 +9,9 @@ const killSchema = z.strictObject({
   /** The seed's position among the scenario's seeds, starting at 1. */
   number: count,
   seed: count,
-  /** If the seed itself passed, the edits of the follow-up audit or search that failed. */
+  /** If the run itself passed but a follow-up audit or search failed, the edits of that follow-up. */
   edits: z.string().optional(),
-  /** `runaway` if the watchdog killed the run for using too much CPU time or memory. */
+  /** The law that was broken, or `runaway` if the watchdog killed the run for using too much CPU time or memory. */
   law: z.string(),
   what: z.string(),
   /** CPU time of the scenario's runs up to and including this one. */

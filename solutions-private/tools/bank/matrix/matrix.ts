@@ -21,11 +21,11 @@ const mutantSchema = playedSchema.extend({
   first: firstKillSchema.optional(),
   /** The name of the test that kills the mutant in the least CPU time. */
   cheapest: z.string().optional(),
-  /** Whether the classic scenarios alone kill the mutant, on the first seed and on any seed. */
+  /** Whether the classic scenarios alone kill the mutant: with only their first seed (`oneSeed`), and with all seeds (`all`). */
   classic: z.strictObject({ oneSeed: z.boolean(), all: z.boolean() }),
 });
 
-/** A correct program, including the reference. A `kill` in one of its cells is that scenario's first false alarm. */
+/** A correct program, which may be the reference. A `kill` in one of its cells is a false alarm. */
 const variantSchema = playedSchema.extend({ name: z.string(), way: z.string() });
 
 const scenarioSchema = z.strictObject({
@@ -51,9 +51,9 @@ const totalsSchema = z.strictObject({
   /** Mutants that were killed by so few runs that it may have been luck. Filled in only with `--until third`. */
   seldom: z.array(z.string()).default([]),
   indistinguishable: z.array(z.string()),
-  /** The number of required mutants that the classic scenarios alone kill. */
+  /** How many of the `owed` mutants the classic scenarios alone kill. */
   classic: z.strictObject({ oneSeed: count, all: count }),
-  /** The CPU time until a mutant's first kill, over all killed mutants. */
+  /** The median and maximum CPU time until a mutant's first kill. */
   firstKillCpuMs: z.strictObject({ median: ms, max: ms }),
   right: count,
   rightRuns: count,
@@ -73,14 +73,14 @@ export const matrixSchema = z.strictObject({
   until: z.enum(UNTIL),
   /** The law that was disabled. */
   without: z.string().optional(),
-  /** Describes the selection, if only some scenarios ran. */
+  /** If only some scenarios ran, a description of which ones. */
   only: z.string().optional(),
   exitCode: count.max(3),
   totals: totalsSchema,
   mutants: z.array(mutantSchema),
   variants: z.array(variantSchema),
   scenarios: z.array(scenarioSchema),
-  /** For each law, the mutants that it caught first, and those that survive when it is disabled. */
+  /** For each law, the mutants that it caught first (`first`), and the mutants that survive when it is disabled (`only`). */
   canaries: z
     .array(z.strictObject({ law: z.string(), first: z.array(z.string()), only: z.array(z.string()) }))
     .optional(),

@@ -40,8 +40,8 @@ export interface Field {
 }
 
 /**
- * The maximum number of runs in a part. This many take at least 30 s, so V8's one-second warm-up in a new child process hardly
- * matters. With 500 runs, warm-up would take a tenth of the time.
+ * The maximum number of runs in a part. A full part takes at least 30 s, so V8's one-second warm-up in a new child process hardly
+ * matters. With only 500 runs per part, warm-up would take a tenth of the time.
  */
 const RUNS_PER_PART = 2_000;
 
@@ -73,7 +73,7 @@ function hasReferencesRaft({ folder, changes }: Changed): boolean {
   return folder === undefined && changes.length > 0 && changes.every(isOfService);
 }
 
-/** Returns a correct program's parts: every lab in which it differs from the reference, minus its exempt tests. */
+/** Returns a correct program's runs, in parts: every lab in which it differs from the reference, minus its exempt tests. */
 export function partsOfVariant(variant: Changed & Partial<Variant>, field: Field): Part[] {
   const { exempt = [], protocol } = variant;
   if (variant.isElective) return partsOfLabs(electiveLabs(), field);

@@ -4,7 +4,7 @@ import type { Cell } from "./cell";
 /** A mutant with fewer kills than this may have been caught by luck, and may survive the next change to the kit. */
 export const KILLS_WANTED = 3;
 
-/** The number of kills at which each rule stops, per program or per cell. */
+/** For each rule, the number of kills after which it stops, and whether they are counted per program or per cell. */
 const ENDS = {
   first: { of: "program", kills: 1 },
   third: { of: "program", kills: KILLS_WANTED },

@@ -9,13 +9,13 @@ export type Fails = (test: string, seed: number) => Promise<boolean>;
 /** The maximum number of seeds to try before concluding that a test doesn't catch the program. */
 const SEEDS = 4;
 
-/** The number of extra seeds for a test that has caught the program. The estimate uses only these, to avoid selection bias. */
+/** The extra seeds to run once a test has caught the program. To avoid selection bias, the estimate uses only these runs. */
 const FURTHER_SEEDS = 6;
 
-/** The measurement stops once the probability of a miss, with two seeds per test, is below this value. */
+/** The measurement stops once a grade with two seeds per test would miss the program with less than this probability. */
 const SAFE = 0.005;
 
-/** Returns the probability that all runs pass. */
+/** Returns the probability that no test catches the program, given each test's number of seeds. */
 export function chanceOfMiss(chances: Chances, seedsOf: (test: string) => number): number {
   return Object.entries(chances).reduce((all, [test, chance]) => all * (1 - chance) ** seedsOf(test), 1);
 }
@@ -33,7 +33,7 @@ export async function chancesIn(tests: readonly string[], fails: Fails): Promise
   return chances;
 }
 
-/** Estimates a test's probability of a catch. The estimate is smoothed, because a few runs can't prove 0 or 1. */
+/** Estimates the probability that a test catches the program. Smoothing avoids 0 and 1, which a few runs can't justify. */
 async function chanceOf(test: string, fails: Fails): Promise<number> {
   let catches = 0;
   for (let i = 1; i <= FURTHER_SEEDS; i++) if (await fails(test, SEEDS + i)) catches++;

@@ -47,7 +47,7 @@ async function costsIn(lab: string, trial: Trial): Promise<Measured["byTest"]> {
   return costs;
 }
 
-/** Measures the catch probabilities. Points reflect what a test catches, so tests with the most points per CPU time go first. */
+/** Measures each test's chance of catching a program. The best bets go first: the tests with the most points per CPU time. */
 function catchesIn(lab: string, cpuMs: Evidence["cpuMs"], trial: Trial): Promise<Chances> {
   const tests = testsOf(lab).sort((a, b) => b.points / cpuMs[b.test] - a.points / cpuMs[a.test]);
   const fails = async (test: string, seed: number): Promise<boolean> =>

@@ -5,10 +5,10 @@ import { sumBy } from "../../../../tester/base/sum";
 /** Half of the seeds are hidden, so a test needs at least two. */
 const LEAST = 2;
 
-/** The maximum number of seeds per test. Each run has overhead that isn't measured, such as booting a Go program. */
+/** The maximum number of seeds per test. The cap is needed because the costs omit some overhead, such as booting a Go program. */
 const MOST = 6;
 
-/** To allow for unknown bugs, assume that each test alone catches this many extra programs, with this probability per seed. */
+/** To allow for unknown bugs, assume that each test is the only one to catch `programs` more programs, with `chance` per seed. */
 const UNKNOWN = { programs: 0.25, chance: 0.3 };
 
 /** The number of cross-validation folds for {@link heldOut}. */
@@ -48,7 +48,7 @@ export function missed(programs: readonly Chances[], counts: SeedCounts): number
   return sumBy(caught, (each) => chanceOfMiss(each, (test) => counts[test]));
 }
 
-/** Cross-validates {@link missed}: each fifth of the programs is scored with seeds that were chosen without it. */
+/** Cross-validates {@link missed}: each fifth of the programs is scored with seed counts chosen from the other four fifths. */
 export function heldOut({ cpuMs, programs }: Evidence, rounds: number): number {
   const all = Object.entries(programs);
   const inFold = (fold: number): number => {

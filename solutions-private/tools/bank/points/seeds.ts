@@ -16,7 +16,7 @@ const EVIDENCE = join(kitRoot(), "solutions-private", "evidence", "seeds.json");
 /** Each protocol's budget, as a multiple of the CPU time of running every test once. */
 const ROUNDS: Readonly<Record<string, number>> = { raft: 2.3, vr: 2.2, px: 2.4 };
 
-/** Minimum seed counts for tests that must catch a fake. The evidence covers only mutants. */
+/** Minimum seed counts for tests that must catch a fake. They are set by hand, because the measurements cover only mutants. */
 const AT_LEAST: Readonly<Record<string, number>> = { "2c/partitioned-pair-crashes": 6 };
 
 type ByProtocol = Record<string, Evidence>;
@@ -74,7 +74,7 @@ export async function chooseSeedCounts(options: SeedsOptions): Promise<number> {
   }
   const table = tableOf(evidence);
   writeFileSync(TABLE, jsonFile(table));
-  // Prettier keeps an object on one line only if it is on one line already.
+  // Write compact JSON, because Prettier keeps an object on one line only if it is on one line already.
   writeFileSync(EVIDENCE, JSON.stringify(evidence));
   say(...Object.entries(evidence).flatMap(([protocol, each]) => summaryOf(protocol, each, table)));
   return format(TABLE, EVIDENCE);
