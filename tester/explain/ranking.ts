@@ -17,7 +17,8 @@ export function isAboutProgress({ law }: Pick<Violation, "law">): boolean {
 
 /**
  * Sorts findings with the most likely cause first. One mistake leads to others, so the earliest certain finding wins. Certain
- * findings outside the violation's causal past come next. Hints come last, in their given order, which is strongest first.
+ * findings that can't have caused the violation come after those that can. Hints come last, in their given order (strongest
+ * first).
  */
 export function ranked<F extends Finding>(found: readonly F[], run: RunView, violation: Violation): F[] {
   const past = causalPast(run, violation);

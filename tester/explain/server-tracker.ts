@@ -67,7 +67,7 @@ export class Servers<S extends ServerState = ServerState> {
     const isServer = (node: NodeId): boolean => node < this.servers;
     if (fault.verb === "disconnect") fault.nodes.forEach((node) => this.disconnected.add(node));
     if (fault.verb === "reconnect") fault.nodes.forEach((node) => this.disconnected.delete(node));
-    // A server that is cut off only from a clerk can still reach its cluster.
+    // Ignore a cut between a server and a clerk, because the server can still reach its cluster.
     if (fault.verb === "cut" && fault.link.every(isServer)) this.cuts.set(fault.link.join(), fault.link);
     if (fault.verb === "mend") this.cuts.delete(fault.link.join());
     if (fault.verb === "partition") this.groups = fault.sides.map((side) => side.filter(isServer));
@@ -82,7 +82,7 @@ export class Servers<S extends ServerState = ServerState> {
     });
   }
 
-  /** Whether a server is cut off. In a partition, that is the smaller side, or both sides if they have the same size. */
+  /** Whether a server is cut off. In a partition, the smaller side counts as cut off, or both sides if they are equal in size. */
   private isCut(id: NodeId): boolean {
     if (this.disconnected.has(id) || [...this.cuts.values()].some((pair) => pair.includes(id))) return true;
     const own = this.groups.find((group) => group.includes(id));

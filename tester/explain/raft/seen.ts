@@ -57,7 +57,7 @@ class Volatile {
   pending = new Set<number>();
   /** The last accepted command that hasn't appeared in a save yet, and the number of saves since it was accepted. */
   taken: { index: number; saves: number } | undefined = undefined;
-  /** The lowest index after which an AppendEntries may have truncated the log. */
+  /** The log is intact up to this index. An AppendEntries received since the boot may have removed later entries. */
   cutAfter = Infinity;
   /** Whether the server has received a partly unreadable message. If so, its commit index is unknown. */
   hasUnread = false;
@@ -89,7 +89,7 @@ export class Seen extends Volatile implements ServerSummary {
   unreadCandidacy = -1;
   readonly told = new ReportedLog();
 
-  /** @param savesNothing whether no server saves anything in this run, as is common before Lab 2C. `disk` then proves nothing. */
+  /** @param savesNothing true if no server saves in this run, as is common before Lab 2C; `disk` is then meaningless */
   constructor(
     readonly id: NodeId,
     readonly savesNothing: boolean,
@@ -103,7 +103,7 @@ export class Seen extends Volatile implements ServerSummary {
   }
 }
 
-/** Whether a server's saved log matches its log in memory: no command or request, except the call `but`, awaits a save. */
+/** Whether a server's saved log matches its log in memory, because no command or request awaits a save. Ignores call `but`. */
 export function isSettled({ pending, taken, savesNothing }: Seen, but?: number): boolean {
   return (
     !savesNothing &&
@@ -135,7 +135,7 @@ export function isOfTurn({ trigger, waited }: Turn, { call }: EventOf<"answer">)
   return [trigger, ...waited].some((each) => each.kind === "deliver" && each.call === call);
 }
 
-/** Whether no other request arrived between a request and its reply. Then the reply is based on the log that is on disk. */
+/** Whether no other request arrived between a request and its reply. If so, the reply is based on the saved log. */
 export function isAnsweredAlone({ delivery }: SeenCall, { heard, incarnation }: Seen): boolean {
   return delivery !== undefined && delivery.incarnation === incarnation && delivery.number === heard;
 }

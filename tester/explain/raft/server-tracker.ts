@@ -287,7 +287,7 @@ function grown(before: Log | undefined, first: number, entries: readonly Entry[]
   return { first, length, entries: before.entries };
 }
 
-/** Returns the log with `later` written starting at index `from`. A conflict removes the old entries that follow. */
+/** Returns the log with the entries in `later` written from index `from` on. If one conflicts, the rest of the log is dropped. */
 function overwritten(log: Log, from: number, later: readonly Entry[]): Log {
   const entries = log.entries.slice(0, log.length);
   const before = entries.slice(0, Math.max(0, from - log.first));

@@ -5,7 +5,7 @@ import type { Finding } from "./findings";
 import type { RuleName } from "./rule";
 import type { World } from "./world";
 
-/** The rules that a timer can break if it should have been cleared. */
+/** The rules that a server can break by failing to clear a timer. */
 const TIMER_RULES: readonly RuleName[] = ["leader-leads-on", "silent-when-killed"];
 
 /** The rules that can break when a snapshot leaves the log at the wrong offset. */
@@ -26,7 +26,7 @@ export function withSuspectTurns(finding: Finding, world: World): Finding {
   return earlier === undefined ? finding : { ...finding, ranAt: [ranAt[0], earlier.n, ...ranAt.slice(1)] };
 }
 
-/** Returns the event that set the timer that started the last turn. */
+/** If the last turn was started by a timer, returns the event that set that timer. */
 function timerSetIn(turns: readonly Turn[]): TraceEvent | undefined {
   const trigger = turns.at(-1)?.trigger;
   const isIt = (each: TraceEvent): boolean =>

@@ -83,7 +83,7 @@ export class World {
     return this.starts.get(command) ?? 0;
   }
 
-  /** Whether replies are sent as separate messages. If so, silence may be a rejection, and late replies still arrive. */
+  /** Whether replies are sent as separate messages. If so, a server may reject by not replying, and late replies still arrive. */
   get isOneWay(): boolean {
     return this.readings.isOneWay;
   }
@@ -92,7 +92,7 @@ export class World {
     return this.run.servers;
   }
 
-  /** Given the other servers' indices, returns the highest index that they and this server hold as a majority, or 0. */
+  /** Returns the highest index held by a majority that includes this server, or 0. `others` has the other servers' indices. */
   reachedWith(others: readonly number[]): number {
     return [...others].sort((a, b) => b - a)[this.majority.size - 2] ?? 0;
   }
@@ -168,7 +168,7 @@ export class World {
     this.noteUnknowns(call, now);
   }
 
-  /** Records the changes that a request may make to a server without leaving any sign in the trace. */
+  /** Records that a request may have changed the server's state in ways that the trace doesn't show. */
   private noteUnknowns({ request, send }: SeenCall, now: Seen): void {
     // A message in the submission's own format may do anything. It may even be a reply sent as a separate message.
     const isUnknown = mayCarryMore(request) && send.server < this.servers;
@@ -231,14 +231,14 @@ export class World {
     now.disk = this.read(effect.state);
     now.save = effect;
     now.hasSaved = true;
-    // The first save may have started before the command was accepted.
+    // Wait until the command is on disk, or until the second save: the first may have begun before the command was accepted.
     if (now.taken !== undefined && (++now.taken.saves > 1 || lastIndex(now.disk ?? NOTHING) >= now.taken.index))
       now.taken = undefined;
     this.saves[now.disk === undefined ? "unread" : "read"]++;
     if (effect.snapshot !== undefined) now.snapshot = effect.snapshot;
   }
 
-  /** Removes a request from `pending`. A success also removes earlier requests that it covers, which may never get a reply. */
+  /** Removes a request from `pending`. A success also removes the requests whose entries it covers, as they may get no reply. */
   private settle(answer: EventOf<"answer">, { pending }: Seen): void {
     pending.delete(answer.call);
     const end = endOf(this.requestOf(answer));
@@ -251,7 +251,7 @@ export class World {
     }
   }
 
-  /** Updates the log that the server's messages report. A reply from a later turn than its request proves nothing. */
+  /** Updates the server's `ReportedLog` from its reply. A reply sent in a later turn than its request proves nothing. */
   private hearConfirmed(
     { request, delivery }: SeenCall,
     answer: EventOf<"answer">,

@@ -48,7 +48,7 @@ function lineAt({ n, atUs }: TraceEvent, text: string): StoryLine {
   return { n, atUs, text };
 }
 
-/** Describes the write that a get missed or saw twice, the server's last restore, and the operation's last attempts. */
+/** Describes an operation's last attempts. For a wrong get, adds the write that it missed or saw twice, and any restore. */
 function clientsPart(run: ServiceRun, subject: Operation, { what, n }: Violation): StoryLine[] {
   const isNamed = ({ invoke }: Operation): boolean =>
     invoke.key === subject.invoke.key && !!invoke.value && what.includes(JSON.stringify(invoke.value));

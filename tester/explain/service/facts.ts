@@ -56,7 +56,7 @@ function noEntry(run: ServiceRun, operation: Operation): string | undefined {
   return `${run.name(answer.server)} applied no entry between receiving ${run.tell(operation)} and replying to it.`;
 }
 
-/** Counts the retries of the last request that got no reply. A get that reached no leader had no effect, so it is ignored. */
+/** Reports how often the last unanswered request was sent. A get that reached no leader had no effect, so it is ignored. */
 function retries(run: ServiceRun, { invoke, attempts }: Operation): string | undefined {
   const unheard = attempts.filter(({ isReturned }) => isReturned === undefined);
   const last = unheard.findLast(({ send, isAtLeader }) => isAtLeader || !/get$/i.test(send.method))?.send;
@@ -69,7 +69,7 @@ function retries(run: ServiceRun, { invoke, attempts }: Operation): string | und
   return `${run.name(invoke.server)} sent the same request ${times} times: ${fates.filter(Boolean).join(", and ")}.`;
 }
 
-/** Reports a client that stopped sending. The text says "in this test", because an RPC to a missing server leaves no event. */
+/** Reports a client that stopped sending. The text says "in this test" because RPCs to nonexistent servers aren't traced. */
 function silence(run: ServiceRun, { invoke, ok }: Operation, { atUs }: Violation): string | undefined {
   const last = run.between(invoke.server, invoke.n).findLast(({ kind }) => kind === "send") ?? invoke;
   if (ok !== undefined || atUs - last.atUs < SILENCE_US) return undefined;
@@ -109,7 +109,7 @@ function serversAsked(run: ServiceRun, { invoke, attempts }: Operation): string 
   return `${got}. It applied ${entries} after the first of them, and ${lastAnswer(own)}.${replaced}`;
 }
 
-/** A test may make a client query a single follower. So we mention leaders only if the client tried several servers. */
+/** Some tests direct a client to one follower on purpose, so say that it reached no leader only if it tried several servers. */
 function followersAsked(run: ServiceRun, attempts: readonly Attempt[]): string {
   const asked = [...new Set(attempts.map(({ send }) => send.to))].sort((a, b) => a - b);
   if (asked.length > 1) return `${asked.map(run.name).join(", ")}. None reached a leader.`;
@@ -120,7 +120,7 @@ function followersAsked(run: ServiceRun, attempts: readonly Attempt[]): string {
 function lastAnswer(attempts: readonly Attempt[]): string {
   const reply = attempts.findLast(({ answer }) => answer !== undefined)?.answer!.reply;
   if (reply === undefined) return "never replied";
-  // Shortening the whole reply could cut off its error.
+  // Quote only the error code if there is one, because truncating the whole reply could cut it off.
   const [error = reply] = /"Err[A-Z]\w*"/.exec(reply) ?? [];
   return `last replied with ${brief(error, 40)}`;
 }

@@ -30,7 +30,7 @@ const PATIENCE_US = 1_000_000;
 export const REFUSAL =
   /"(?:err(?:or)?.?)?(?:timed?.?out|(?:wrong|not|lost).?leader(?:ship)?|fail(?:ed|ure)?|retry|try.?again)"(?::true|(?!:))|"(?:ok|success)":false/i;
 
-/** Returns at most one guess, and only if the protocol's table has its rule. */
+/** Returns at most one guess, and only if the guessed rule is among the protocol's `rules`. */
 export function serviceHints<Rule extends string>(
   view: RunView,
   violation: Violation,
@@ -117,7 +117,7 @@ class Guesses {
     return this.misread(write) ?? hint("answered-when-applied", answer, `${told} ${when}`);
   }
 
-  /** Whether a server replies to a write at once and never saves or sends its value, although it does so for other writes. */
+  /** Whether a server replies to a write at once and never saves or sends the value, although other writes' values do appear. */
   private bypassesLog(write: Operation, { arrival, answer }: Answered): boolean {
     const own = this.run.between(answer.server, 0);
     const written = own.flatMap((event) =>
@@ -136,8 +136,8 @@ class Guesses {
   }
 
   /**
-   * Whether the value `seen` shows that a write ran again after another write to the same key. Either a put erased the later
-   * write, or an append reappeared after a put.
+   * Whether the value `seen` shows that a write was executed a second time, after another write to the same key. Either a
+   * repeated put erased the other write, or a repeated append reappeared after a put.
    */
   private isRevived({ invoke: { op, key } }: Operation, entries: Operation["entries"], seen: string): boolean {
     return this.run.operations.some(({ invoke, entries: [first] }) => {

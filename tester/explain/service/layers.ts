@@ -36,7 +36,7 @@ class Replicas {
     const n = this.places.filter((place) => place <= violation.n).length - 1;
     const servers = violation.servers.filter((id) => this.has([id])).map((id) => view.numberOf(id));
     const { broken, facts = [], story, waiting, hidden } = diagnose(this.events, { ...violation, n, servers });
-    // Events that describe the tester's actions already use the whole run's names.
+    // Skip events that describe the tester's actions, because they already name servers as the whole run does.
     const renamed = ({ n, text }: StoryLine): string => ("text" in this.events[n] ? text : view.renamed(text));
     return {
       broken: broken.map((each) => brokenInWhole(each, view, this.places)),
@@ -84,8 +84,8 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
   const broken = brokenRules(events)
     .filter(({ n }) => n <= violation.n)
     .slice(0, 1);
-  // The laws that would expose a bug in the service can't read this program's messages. So we can't rule out such a bug, and
-  // don't put the blame on the replicas.
+  // This program has its own message format, so the laws that would expose a bug in the service can't read its messages. Since
+  // such a bug can't be ruled out, don't blame the replicas.
   if (broken.length > 0 && (events[0] as EventOf<"run">).facts.hasOwnMessages)
     return {
       ...plain,
@@ -103,8 +103,8 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
 }
 
 /**
- * Replicas can stall without breaking a rule, so a stall doesn't identify the layer. We look at the event's demand rather than at
- * the law, because a lab may report a stall under a law of its own.
+ * Replicas can stall without breaking a rule, so either layer may have caused a stall. A stall is recognized by the demand in the
+ * last event, not by the violated law, because a lab may report a stall under a law of its own.
  */
 function layerWithoutFinding(last: TraceEvent | undefined, below: string): string {
   const isStall = last?.kind === "unmet" && isAboutProgress({ law: last.demand });

@@ -24,7 +24,7 @@ export interface Operation {
   attempts: Attempt[];
   /** The attempt whose reply made the operation return. */
   endedBy?: Answered | undefined;
-  /** The first apply event for each index whose command contains the value that the operation writes. */
+  /** The applied entries that contain the value that the operation writes: the first apply event for each index. */
   entries: EventOf<"apply">[];
 }
 
@@ -96,7 +96,7 @@ export class ServiceRun {
     );
   }
 
-  /** Returns the server that has replaced the leader of event `n`, if any: the leader of the group's latest term. */
+  /** If `leader` has been replaced since event `n`, returns the leader of its group's latest term. */
   successorOf(leader: NodeId, n: number): NodeId | undefined {
     const group = groupsIn(this.events[0] as EventOf<"run">).find(({ servers }) => servers.includes(leader));
     const elections = this.events.filter((event) => event.kind === "state").filter(({ isLeader }) => isLeader);

@@ -1,6 +1,6 @@
 /**
- * Records each rule that a Viewstamped Replication replica certainly breaks. It recognizes messages by the starter's names. If a
- * program uses other names, the checks that need them report nothing.
+ * Records each rule that a Viewstamped Replication replica certainly breaks. It recognizes messages by the names used in the
+ * starter code. If a program uses other names, the checks that depend on those messages report nothing.
  */
 import { counted } from "../../base/text/counted";
 import { brief } from "../../engine/trace/brief";
@@ -27,7 +27,7 @@ export class Watch {
   private readonly begun = new Set([0]);
   /** Whether any backup has sent a PrepareOK that we can read. */
   private hasAnswers = false;
-  /** Whether any message has had a commit-number under the starter's name. */
+  /** Whether any message has carried a commit-number in the field that the starter code uses for it. */
   private hasCommitNumbers = false;
 
   /** @param others the number of other replicas needed for a majority: f, out of 2f + 1 replicas */
@@ -111,7 +111,7 @@ export class Watch {
     if (name === "doViewChange") this.sendsLog(event, replica, message);
     if (view > replica.asked.view || replica.asked.incarnation !== replica.incarnation) {
       replica.asked = { view: Math.max(view, replica.asked.view), incarnation: replica.incarnation, n: event.n };
-      // A message that queued up during the pause may already have started the view.
+      // If the replica has just resumed from a pause, a queued message may already have started the view.
       replica.mayBeNormal = event.atUs === replica.resumedUs;
     }
   }
@@ -140,7 +140,7 @@ export class Watch {
     else this.add("log-kept-until-replaced", event, what);
   }
 
-  /** Checks the recipient of a DoViewChange. Broadcasting is legal, so we report only repeated sends to a single backup. */
+  /** Checks who gets a DoViewChange. Broadcasting is legal, so it is an error only if it is resent to the same backup alone. */
   private directs(event: EventOf<"send">, replica: ReplicaSeen, view: number): void {
     const primary = view % this.servers;
     const sent = replica.logSentTo.get(view) ?? [];
@@ -160,7 +160,7 @@ export class Watch {
     const { isRecovering, helpers } = replica;
     if (!isRecovering) return;
     const lastAnswer = helpers.slice(-1).map(({ n }) => n);
-    // Only the primary of a view sends its log.
+    // A replica can't recover without a log, and only a view's primary includes its log in a reply to Recovery.
     if (helpers.every(({ from, view }) => view % this.servers !== from))
       return this.add("recovering-takes-no-part", event, `${action}, but no primary has answered its Recovery`, [
         event.n,
@@ -279,7 +279,7 @@ export class Watch {
     replica.prepared.set(key, Math.max(most, replica.prepared.get(key) ?? 0));
   }
 
-  /** Records replies to Recovery. Any f + 1 replies suffice if they include the primary of their latest view. */
+  /** Records replies to Recovery. Any f + 1 replies suffice if one comes from the primary of the latest view among them. */
   private helps({ from, n }: EventOf<"return">, replica: ReplicaSeen, answers: readonly Reply[]): void {
     const { helpers } = replica;
     helpers.push(...answers.map(({ view = 0 }) => ({ from, view, n })));
@@ -315,7 +315,7 @@ export class Watch {
     this.note(event, executes(replica, index));
     replica.applied = index;
     replica.committedBefore = Math.max(index, replica.committedBefore);
-    // After a gap, the index itself may be wrong.
+    // If the replica skipped an index, the index itself may be wrong, so don't compare it with the commit-number.
     if (index <= committed || !this.hasCommitNumbers || index !== (applied ?? index - 1) + 1) return;
     if (!isPrimary) {
       const what = `executes operation ${index}, but has received no commit-number above ${committed}`;

@@ -11,7 +11,7 @@ import { RULES, type RuleName } from "./rule";
 
 type Hint = Pick<Finding<RuleName>, "rule" | "what"> & Partial<Finding<RuleName>>;
 
-/** The rule that each law or demand suggests, without further evidence. */
+/** The rule to suspect when a given law or demand fails and there is no other evidence. */
 const LAWS: { readonly [law: string]: RuleName } = {
   "index-of-start": "start-keeps-its-word",
   "start-keeps-its-promise": "start-keeps-its-word",

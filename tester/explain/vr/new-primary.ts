@@ -26,7 +26,7 @@ export function begins(replica: ReplicaSeen, view: number, opNumber: number, oth
   return { rule: "best-log-wins", what };
 }
 
-/** Detects a new primary that executes an operation out of order, starting right after a commit-number that it received. */
+/** Detects a new primary that skips or repeats operations because it resumes execution after a commit-number that it received. */
 export function executes(replica: ReplicaSeen, index: number): Mistake | undefined {
   const { applied, isPrimary } = replica;
   const view = replica.forming > 0 ? replica.forming : replica.view;

@@ -18,7 +18,9 @@ function numberIn(fields: Fields, ...names: string[]): number | undefined {
   return names.map((name) => fields[name]).find((value): value is number => typeof value === "number");
 }
 
-/** Reads a log that has its own class. The class must have exactly one list, and either a base offset or no numbers. */
+/**
+ * Reads a log that is wrapped in a class. The class must have exactly one list, and a base offset if it has any numeric fields.
+ */
 function ownLogIn({ logSizes = {} }: Fields): { length?: number; base?: number | undefined } {
   const sizes = Object.entries(logSizes as Fields);
   const lists = sizes.flatMap(([, size]) => (Array.isArray(size) ? [size[0] as number] : []));

@@ -129,7 +129,7 @@ export class StallHints {
     return { rule: "state-transfer-catches-up", n: executed.n, atUs: executed.atUs, servers: [backup.id], what };
   }
 
-  /** Whether a message with this command reached the replica. Also true if no message shows the command, which may be encoded. */
+  /** Whether a message with this command reached the replica. Also true if no message shows the command, as it may be encoded. */
   private wasSent({ events }: Life, command: string): boolean {
     const carriers = this.events.flatMap((event) => {
       if (event.kind === "send") return event.args.includes(command) ? [`deliver ${event.call}`] : [];

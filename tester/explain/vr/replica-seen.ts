@@ -49,9 +49,9 @@ export class ReplicaSeen extends Volatile {
   normalAtMost = 0;
   /** The highest commit-number received in this incarnation. */
   committed = 0;
-  /** The highest op-number executed in any incarnation. The replica may have saved that number. */
+  /** The highest op-number executed in any incarnation. The replica may have saved it as its commit-number. */
   committedBefore = 0;
-  /** The longest log in any StartView for `startedView`, the newest view for which the replica received one. */
+  /** The length of the longest log received in a StartView for `startedView`, which is the newest view of any such message. */
   longestStart = 0;
   private startedView = -1;
   /** The last view in which `getState` reported the replica as primary, in any incarnation. */
@@ -75,12 +75,14 @@ export class ReplicaSeen extends Volatile {
     if (name === "prepare" && this.starting !== undefined) this.starting.prepared = opNumber;
   }
 
-  /** Records that a message may have brought operations up to `opNumber`, which is undefined if the message doesn't say. */
+  /** Records that a message may have extended the replica's log up to `opNumber`, or by any amount if that is undefined. */
   mayHave(opNumber: number | undefined): void {
     this.opNumberAtMost = Math.max(opNumber ?? Infinity, this.opNumberAtMost);
   }
 
-  /** Records a message from a view that has started. The replica may now be in that view, and have the message's operations. */
+  /**
+   * Records a message from a view that has started. The replica may have entered that view and adopted the message's operations.
+   */
   hearPrimary({ name, view, opNumber }: Message & { view: number }): void {
     this.normalAtMost = Math.max(view, this.normalAtMost);
     if (name !== "commit" && view >= this.normalIn) this.mayHave(opNumber);

@@ -16,8 +16,8 @@ function byRank(a: DescribedLog, b: DescribedLog): number {
 }
 
 /**
- * Returns a better log that the new primary ignored, if its chosen log can't be correct. A primary may start with any f + 1 logs,
- * and one of them may be its own, which no message shows.
+ * If the new primary's choice of log can't be correct, returns a better log that it ignored. A primary may choose among any f + 1
+ * logs, and one of them may be its own log, which no message shows.
  * @param normalAtMost an upper bound on the last normal view of the primary's own log
  * @param opNumber the end of the log that the primary chose
  */

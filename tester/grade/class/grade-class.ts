@@ -153,7 +153,7 @@ async function gradeInto(input: CheckedInput, copies: Copies, testing: Testing):
   const tested = await testClass(part, testing, input.again);
   if (tested === undefined) return { graded: undefined, exitCode: EXIT.unknown };
 
-  // A lab part that was removed from the settings keeps its earlier weight.
+  // If a lab part has been removed from the settings, it keeps its weight from the previous grading.
   const worth = assignment.worth({ ...past.before?.grades.at(0)?.worth, ...settings.grading.labs });
   const attributed = attribute(assignment.judged(tested, part, submissions), submissions, { late, roster, worth });
   const grades = adjusted(attributed.grades, input.adjustments);

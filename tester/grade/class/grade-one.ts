@@ -155,7 +155,7 @@ class Session {
     };
   }
 
-  /** A thrown write error would make the grader retry the run. Stop grading instead, and let the final write report it. */
+  /** If the write fails, stops grading and leaves the error for the final write to report. Throwing would cause a retry. */
   private writeDraft(): void {
     try {
       this.write(this.draft.grade());

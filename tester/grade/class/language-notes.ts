@@ -15,7 +15,7 @@ function listOf(labs: readonly string[]): string {
   return labs.join(", ").toUpperCase();
 }
 
-/** Reports which lab parts can be graded for each edition (year) of the labs that the submissions were written for. */
+/** Reports which edition (year) of the labs the submissions were written for, and which lab parts can be graded for each. */
 export function noteEditions(candidates: readonly Candidate[], labs: readonly string[], listener: Listener): void {
   const notes = candidates.flatMap(({ impl }) => {
     const files = filesIn(impl);

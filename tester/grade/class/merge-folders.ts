@@ -31,7 +31,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     throw new UsageError(`--out ${out} is one of the folders to merge. Name another one.`);
   const { provenance, absent } = found;
   const grades = adjusted(found.grades, adjustmentsIn(out, classListOf(found), listener));
-  // Use the shards' kit to identify their timelines, because the kit that merges may be a different version.
+  // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = wantedTimelines(grades, provenance?.kit ?? graderKit(), { choice: "all", showHidden });
   const asked = wantedBy(folders.find(hasGrades)!, options, listener);
   const names = [...grades.map(({ submission }) => submission), ...found.missing];
@@ -100,7 +100,7 @@ function merged(folders: readonly string[], { allowMissing = false }: MergeOptio
   return found;
 }
 
-/** Shards from version 0.1 can't be checked, and that version merged them anyway, so only warn. */
+/** Only warns about shards from version 0.1, which can't be checked, because that version also merged them without checks. */
 function warnOfOlder(ungraded: string, listener: Listener): void {
   listener.note(
     line`These grades don't record how they were made, so raftlab can't check that all shards used the same salt and kit.`,

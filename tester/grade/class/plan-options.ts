@@ -22,7 +22,7 @@ export function planFrom(options: PlanOptions, listener: Listener): Plan {
   return { labs: labPlans, runsAll: runAll, salt: key && fingerprintOf(key) };
 }
 
-/** With a salt, at least half of a test's seeds are hidden, so a test needs two seeds to have an open one. */
+/** A salt hides at least half of each test's seeds, so a test with only one seed has no open seed. */
 function tellOfMissingOpenSeeds(labs: readonly LabPlan[], listener: Listener): void {
   const count = labs.flatMap(({ tests }) => tests).filter((test) => !test.isHidden && openSeedsOf(test) === 0).length;
   if (count === 0) return;

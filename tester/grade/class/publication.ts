@@ -44,7 +44,7 @@ export class Publication {
   private readonly earlier: Earlier;
   private readonly outputs: Outputs;
   private readonly gradebook: Filled | undefined;
-  /** All outputs except the pages, which are built later because they link to the existing timelines. */
+  /** All outputs except the pages. The pages are built later, because they link only to timelines that exist by then. */
   private readonly files: ReadonlyMap<string, string>;
 
   /** Prepares the outputs without writing them. @throws UsageError if the gradebook can't be filled in */

@@ -18,7 +18,7 @@ const WARNINGS: Readonly<Record<Weakness, string>> = {
  */
 export function saltFrom(text: string | undefined, listener: Listener): Pick<SeedPlan, "key" | "phrase"> {
   if (text === undefined) return {};
-  // An editor or an email may add a newline or change the case. The checksum catches any other change.
+  // An editor or an email may add a newline or change the case, so undo both. The salt's checksum catches other changes.
   const plain = text.trim().toLowerCase();
   if (isSalt(plain)) return { key: keyOf(plain) };
   if (plain === "")

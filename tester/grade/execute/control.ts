@@ -20,15 +20,15 @@ export interface ControlConditions {
   signal: AbortSignal;
   /** The folder in which submissions are staged. The control program is staged there too, and removed afterward. */
   staging: string;
-  /** True if a submission has timed out. The control must then finish with time to spare, or the machine is too slow. */
+  /** True after a submission has timed out. The control run then fails unless it finishes with time to spare. */
   isAboutTime?: boolean;
-  /** Unset for TypeScript. In another language, the control's trace varies with the compiler, so it isn't checked. */
+  /** The control program's language; unset for TypeScript. Other languages' traces vary by compiler, so they aren't checked. */
   language?: Language | undefined;
 }
 
 /**
- * After a submission times out, the control may use only this fraction of the compile time limit, because correct programs take
- * up to twice as long as the control.
+ * After a submission times out, the control program must compile within this fraction of the time limit, because other correct
+ * programs take up to twice as long.
  */
 const CONTROL_TIME_SHARE = 1 / 2;
 

@@ -53,7 +53,7 @@ async function queueExecutor(
 ): Promise<Executor> {
   const address = queueAddress(url, env.RAFTLAB_QUEUE_PASSWORD);
   const queue = await QueueExecutor.open(address, kit, signal, (sentence) => listener.note(shownLine(sentence)));
-  // A result is removed when it is collected, so two graders must not share a job. The host and the folder tell them apart.
+  // Collecting a result removes it, so two graders must not share a job. Job keys therefore include the hostname and folder.
   const grader = `${hostname()}\n${resolve(out)}`;
   const execute: Means["execute"] = (candidate, lab, key, earlier) =>
     queue.execute(candidate, lab, `${grader}\n${key}`, earlier);

@@ -28,7 +28,7 @@ export function versionsIn(versions: ByLanguage<string>): string[] {
   return LANGUAGES.flatMap(({ id }) => versions[id] ?? []);
 }
 
-/** Identifies the code that decides a lab part's result. The version stands in for the scoring code, which isn't hashed. */
+/** Identifies the code that decides a lab part's result. The scoring code isn't hashed, so the kit's version represents it. */
 export function groundOf({ version, hash, nodeMajor, labs }: GraderKit, lab: string): string {
   return `${version}\n${labs?.[lab] ?? hash}\n${nodeMajor}`;
 }

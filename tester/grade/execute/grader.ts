@@ -105,7 +105,7 @@ class Grading {
     const groundHash = groundHashOf(kit, lab, this.candidate);
     const known = journal.get({ submission, submissionHash, groundHash, lab: lab.lab });
     const { fault } = this.candidate;
-    // If the files can't be read, their hash is that of an empty submission. Trust a stored result then only if its tests ran.
+    // Unreadable files hash like an empty submission. In that case, reuse a stored result only if its tests actually ran.
     const isOfTheseFiles = fault === undefined || known?.result.status === "graded";
     if (known !== undefined && isOfTheseFiles && counts(submission, known.result)) {
       const unit = await this.explained(known, lab);
@@ -125,7 +125,7 @@ class Grading {
     return unit.result;
   }
 
-  /** Returns the earlier results that may be for the same program, newest first. */
+  /** Returns the earlier results to reuse if the submission turns out to compile to the same program, newest first. */
   private earlier(groundHash: string): Earlier[] {
     const { journal, counts, kit } = this.means;
     const { name, hash } = this.candidate;

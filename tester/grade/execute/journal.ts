@@ -9,7 +9,7 @@ import { Journal } from "../../base/journal";
 export type UnitKey = Pick<Unit, "submission" | "submissionHash" | "groundHash"> & { lab: string };
 
 export interface Ground {
-  /** This grading's plans, by `groundHash`. Lines for other plans, such as an older kit's, may have different tests. */
+  /** This grading's plans, by `groundHash`. Journal lines for other plans, such as an older kit's, may list different tests. */
   plans: ReadonlyMap<string, LabPlan>;
   labs: readonly string[];
 }

@@ -19,7 +19,7 @@ import { doubtAboutProblems, Witness } from "./witness";
 
 type LabPart = ReturnType<typeof labPart>;
 
-/** The size of the cache of compiled programs. It is generous, and matters only for a long-running worker. */
+/** The number of compiled programs to cache. Normally only a long-running worker reaches this limit. */
 const GATES_KEPT = 64;
 
 /** Grades lab parts in child processes. It compiles and checks a submission once for each role. */

@@ -3,7 +3,7 @@ import { parseToken } from "../../course/token";
 import type { LabPlan } from "../plan";
 import type { LabGrade, TestGrade } from "../result";
 
-/** Excludes runs that the watchdog killed, which have no trace, and machine-dependent runs, which may not fail again. */
+/** False if the watchdog killed the run, which leaves no trace, or if the run depends on the machine and may not fail again. */
 function hasDiagnosis({ failure, note }: TestGrade): boolean {
   return failure !== undefined && failure.violation.n > 0 && note === undefined;
 }
@@ -18,7 +18,7 @@ export function failingRuns(result: LabGrade, plan: LabPlan): LabPlan {
   return { ...plan, tests };
 }
 
-/** Returns `kept` with the new message for each run that broke the same law in `again`. */
+/** Returns `kept`, with each failure replaced by the one in `again` if both are for the same run and the same law. */
 export function withMessages(kept: LabGrade, again: LabGrade): LabGrade {
   const tests = kept.tests.map((test) => {
     const failure = again.tests.find((each) => each.scenario === test.scenario && hasDiagnosis(each))?.failure;

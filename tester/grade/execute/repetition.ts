@@ -26,7 +26,9 @@ const WHAT =
 export const NOTE =
   "The program depends on the machine: a run of this test gave a different result when it was repeated in a fresh process.";
 
-/** Returns whether a test has the {@link NOTE}. Older grades word it differently, and a bug hunt has other notes. */
+/**
+ * Whether a test has the {@link NOTE}. Only a phrase is compared, as older grades differ in wording. Bug hunts use other notes.
+ */
 export function dependsOnMachine({ note = "" }: TestGrade): boolean {
   return note.includes("depends on the machine");
 }
@@ -81,8 +83,8 @@ function requestOf({ lab, scenario, seed, edits }: RunOutcome): RunRequest {
 }
 
 /**
- * Picks runs by a hash, which students can't predict without the hidden seeds. It picks from the later half, because the first
- * runs already had nearly fresh processes.
+ * Picks runs by a hash, which students can't predict without the hidden seeds. It picks from the later half of the runs, because
+ * the early ones ran in nearly fresh processes anyway.
  */
 function sampleOf(runs: readonly RunOutcome[], key: string): RunOutcome[] {
   const rank = ({ token }: RunOutcome): string => sha256([`${key} ${token}`]);

@@ -7,15 +7,15 @@ import { faultGrade, gradeSoFar, type UnitRun } from "./unit";
 
 type Kept = Pick<Unit, "result" | "program">;
 
-/** An earlier result for the same plan, and possibly for the same program. */
+/** An earlier result for the same plan. It can be reused only if it is also for the same program. */
 export interface Earlier extends Kept {
-  /** The result is for this submission or for identical files. A student must never see another student's failures. */
+  /** Whether the result is for this submission or identical files. If not, its failures must never be shown to this student. */
   isOwn: boolean;
   /** True if the stored failure messages are the ones that this kit would write. */
   hasThisKitsWords: boolean;
 }
 
-/** Identifies the program that a result is valid for, unless the machine or a timeout may have affected the result. */
+/** Returns the program's identity, for reusing its result. Undefined if the machine or a timeout may have affected the result. */
 export function programOf({ result, doubt, logsLines }: UnitRun, program: Program): Unit["program"] {
   const isFinal = doubt === undefined && isGraded({ labs: [result] });
   return isFinal ? { compiled: compiledHash(program), sources: program.hash, logsLines } : undefined;

@@ -30,7 +30,7 @@ export async function verify(
   for (const candidate of sample) {
     for (const before of known.get(candidate.name)!.labs) {
       const lab = plan.labs.find((each) => each.lab === before.lab)!;
-      // A fault has no grade to compare.
+      // A lab part that wasn't run or ended in a fault has no grade to compare.
       if (before.status === "not-run" || before.status === "fault" || signal.aborted) continue;
       const done = await execute(candidate, planFor(candidate, lab), "", []);
       const what = done && differenceOf(before, done.result);

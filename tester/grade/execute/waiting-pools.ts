@@ -2,8 +2,8 @@ import type { Program } from "../../engine/realm/program";
 import type { Pool } from "../../run/child/pool";
 
 /**
- * A child process that uses more memory than this is stopped between lab parts. It must fit in Gradescope's 768 MB along with the
- * parent and the fresh process that repeats some runs. Most submissions need about 200 MB, and Lab 5 up to 500 MB.
+ * A child process that uses more memory than this is stopped between lab parts. The child, the parent and the fresh process that
+ * repeats some runs must all fit in Gradescope's 768 MB. Most submissions need about 200 MB, and Lab 5 up to 500 MB.
  */
 const WAITING_MAX_MB = 256;
 
@@ -14,7 +14,7 @@ const WAITING_MAX_MB = 256;
 export class WaitingPools {
   private readonly waiting = new Map<Program, Pool>();
   private inUse = 0;
-  /** The peak number of pools in use. No more than this many stay open, and the longest-idle one is closed first. */
+  /** The peak number of pools in use at once. It limits the number of open pools; the longest-idle pool is closed first. */
   private most = 0;
 
   constructor(private readonly open: (program: Program) => Pool) {}
@@ -38,7 +38,7 @@ export class WaitingPools {
   }
 
   private keep(program: Program, pool: Pool): void {
-    // Another lab part of the same program may have finished in the meantime.
+    // Another lab part may have left an idle pool for this program in the meantime. Keep only one.
     this.end(program);
     pool.dismissAbove(WAITING_MAX_MB);
     if (!pool.isClosed) this.waiting.set(program, pool);

@@ -14,7 +14,7 @@ export function doubtAboutProblems(problems: readonly Problem[]): Doubt {
   return problems.some(isOutOfTime) ? "time" : "other";
 }
 
-/** Returns undefined if no run was killed, because all other verdicts are the same on every machine. */
+/** Returns why these results need a control run, or undefined if no run was killed. Only a kill can depend on the machine. */
 export function doubtAboutTests(results: readonly ScenarioResult[]): Doubt | undefined {
   const ended = results.flatMap(({ runs }) => runs).filter(isEndedFromOutside);
   if (ended.length === 0) return undefined;
@@ -34,7 +34,7 @@ export class Witness {
     private readonly control = runControl,
   ) {}
 
-  /** Resolves once the machine has passed a control run, provided that none has failed. @throws MachineFault */
+  /** Resolves once the first control run has passed. @throws MachineFault if any control run has failed */
   async check(staging: string): Promise<void> {
     await (this.first ??= this.vouch("none", staging));
     if (this.fault !== undefined) throw this.fault;

@@ -86,7 +86,7 @@ export class AdjustmentsTable {
   private submissionIn(row: Row): string {
     const columns = this.filled(row, this.who, "enter the student or the submission");
     const meant = columns.map((column) => this.list.meantBy(this.table.text(row, column)));
-    // If students share a name, an id or a login in another column tells them apart.
+    // If several students have the same name, use the id or login in another column to tell them apart.
     const [sure] = meant.flatMap((each) => ("entries" in each ? each.entries : []));
     const names = meant.map((each, i) =>
       "among" in each && each.among?.includes(sure) ? sure.submission : this.submissionAt(row, columns[i], each),

@@ -63,7 +63,7 @@ export interface Memory {
   fromSettings: readonly Choice[];
   /** The salt's fingerprint, or {@link SOME_SALT}; absent if no seed was hidden. */
   salt?: string | undefined;
-  /** The options such as --roster that an older version used without saving the file's path. */
+  /** File options, such as --roster, whose paths are unknown because an older version didn't save them. */
   unnamed?: readonly Choice[];
 }
 
@@ -85,7 +85,7 @@ export function namesIn(choices: Choices): Choice[] {
 export function recalled({ choices, fromSettings }: Memory, typed: Choices, forgotten: readonly Choice[]): Choices {
   const replaced = namesIn(typed).filter((name) => !LIST_CHOICES.some((each) => each === name));
   const dropped = [...replaced, ...forgotten, ...forgotten.flatMap((name) => DEPENDENT[name] ?? [])];
-  // Deadlines in the settings are per lab part, so a saved one doesn't carry over to different lab parts.
+  // The settings give each lab part its own deadline, so drop a deadline saved from them if the lab parts have changed.
   const hasOtherLabs =
     forgotten.includes("labs") || (typed.labs !== undefined && typed.labs.join() !== choices.labs?.join());
   if (hasOtherLabs) dropped.push(...fromSettings.filter((name) => name === "due" || name === "latePenalty"));

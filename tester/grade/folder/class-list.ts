@@ -15,7 +15,7 @@ export type Meant =
   | {
       objection: string;
       isUnknown?: true;
-      /** The submissions of the students who share the name. */ among?: readonly Entry[];
+      /** If several students have this name, their submissions. */ among?: readonly Entry[];
     };
 
 type Listed = Known & { entries: Entry[] };

@@ -2,7 +2,7 @@ import { nameAt } from "./json";
 
 /**
  * Returns the only path in `others` whose name contains the program's word for "term", such as `floorEra` for `era`, or
- * `mandatoPrevio` for `mandato`. The field's value may be wrong.
+ * `mandatoPrevio` for `mandato`. Only names are compared, so the field is found even if it holds a wrong value.
  * @param term the path of the server's current term, which must not be in `others`
  */
 export function namedLikeTerm(term: string | undefined, others: readonly string[]): string | undefined {

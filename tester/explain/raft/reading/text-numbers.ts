@@ -7,7 +7,7 @@ const COUNTED =
 /** The number of messages and saves to check before concluding that a program writes only plain numbers. */
 const SAMPLES = 200;
 
-/** Returns the trace with such values replaced by plain numbers, or the same array if there are none. */
+/** Replaces quoted or wrapped terms and indices in a trace with plain numbers. Returns the same array if there are none. */
 export function withNumbers(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const texts = events.flatMap((event) =>
     event.kind === "send" ? event.args : event.kind === "save" ? event.state : [],

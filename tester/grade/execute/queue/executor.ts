@@ -24,7 +24,9 @@ const POLL_EVERY_MS = 250;
 const COUNT_EVERY_MS = 10_000;
 /** How long Redis keeps a result that no grader collects, in seconds. */
 const KEPT_S = 7 * 24 * 3_600;
-/** The maximum number of a submission's own earlier results that a job carries. The whole class's results wouldn't fit. */
+/**
+ * The maximum number of earlier results in a job. Only the submission's own are sent, as the whole class's would be too large.
+ */
 const EARLIER_MAX = 3;
 
 const JOB_OPTIONS: JobsOptions = {
@@ -131,20 +133,20 @@ export class QueueExecutor {
       await this.takeEnded();
       await this.addMissing();
     } catch (error) {
-      // Nothing is lost, because the next poll starts from the grader's own list.
+      // No job is lost, because the next poll works from the grader's own list of pending jobs.
       this.refused(error);
     } finally {
       this.isPolling = false;
     }
   }
 
-  /** Collects results. It lists all finished jobs, so that other graders' results can't crowd out ours. */
+  /** Collects results. It lists all finished jobs, because a partial list might contain only other graders' jobs. */
   private async takeEnded(): Promise<void> {
     for (const id of await this.queue.getRanges(ENDED, 0, -1)) {
       const waiter = this.waiting.get(id);
       const job = waiter && (await this.queue.getJob(id));
       if (waiter === undefined || job?.finishedOn === undefined) continue;
-      // If the job failed under an earlier grader, just remove it, so that addMissing queues it again.
+      // If the job failed under an earlier grader, just remove it, so that `addMissing` queues it again.
       if (waiter.isHandedOut || job.returnvalue !== null) {
         this.waiting.delete(id);
         waiter.settle(resultOf(job, waiter.job.lab));

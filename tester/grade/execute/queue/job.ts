@@ -10,7 +10,7 @@ export interface GradingJob {
   files: { name: string; text: string }[];
   problem?: string | undefined;
   lab: LabPlan;
-  /** Earlier results of this submission, which may be for the same program. */
+  /** This submission's earlier results, which the worker reuses if the compiled program hasn't changed. */
   earlier?: Earlier[] | undefined;
 }
 
@@ -20,7 +20,7 @@ export function queueName(kit: GraderKit): string {
   return [name, ...versionsIn(kit).map((version) => version.replace(/[^\w.]/g, "-"))].join("-");
 }
 
-/** Returns the queues that a worker serves. A worker that has a compiler also serves classes that don't need one. */
+/** Returns the queues that a worker serves: one for each subset of its compilers, since a class may not need them all. */
 export function queuesOf(kit: GraderKit): string[] {
   const kits = LANGUAGES.reduce((all, { id }) => all.flatMap((each) => [{ ...each, [id]: undefined }, each]), [kit]);
   return [...new Set(kits.map(queueName))];

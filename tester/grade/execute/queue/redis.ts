@@ -7,7 +7,7 @@ const CONNECT_MS = 5_000;
 const RETRY_MS = 500;
 /** How long a closed connection may keep the process alive. */
 const DISCONNECT_MS = 200;
-/** How long to wait for a reply that we can do without. */
+/** How long to wait for a nonessential reply from Redis. */
 const ANSWER_MS = 2_000;
 
 export type Tell = (sentence: string) => void;
@@ -48,7 +48,7 @@ export function refusalReporter(address: QueueAddress, tell: Tell): (error: unkn
   const told = new Set<string>();
   return (error) => {
     if (!isRefusal(error)) return;
-    // The first word is the kind of error. The rest may name a line of a script.
+    // The first word gives the kind of error. The rest can vary, for example by naming a line of a Redis script.
     const [kind] = error.message.split(" ");
     if (!told.has(kind)) tell(`${refusalSentence(error, address)} Retrying.`);
     told.add(kind);

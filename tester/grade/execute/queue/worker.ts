@@ -14,7 +14,7 @@ import type { GraderKit } from "../grader-kit";
 
 /** A worker that is silent for this long is presumed dead, and another worker gets its job. */
 const LOCK_MS = 30_000;
-/** How many times a job may lose its worker. The limit is high, so that shutting down machines doesn't leave a job ungraded. */
+/** How often a job may be requeued after its worker dies. It is high, so that machine shutdowns don't leave a job ungraded. */
 const STALLED_MAX = 20;
 
 type Executor = Pick<LocalExecutor, "check" | "execute" | "close">;
@@ -90,7 +90,7 @@ class JobRunner {
     throw new (packages().bull.WaitingError)();
   }
 
-  /** @returns undefined if the worker is stopping, possibly because of this job */
+  /** @returns undefined if the worker is stopping, either on request or because a job hit a machine error */
   private async grade(job: GradingJob): Promise<Done | undefined> {
     if (this.signal.aborted) return undefined;
     try {
