@@ -4,7 +4,7 @@ import { differenceBetween, type Provenance } from "./provenance";
 import { type GradesFile, type Grade } from "./result";
 import type { Student } from "./roster/student";
 
-/** The grades of one shard. `absent` always covers the whole class. */
+/** The grades of one shard. Its `absent` list covers the whole class, not just the shard. */
 export type Share = Omit<GradesFile, "format"> & { folder: string };
 
 /** Several shards, combined into one class. */
@@ -14,7 +14,7 @@ export interface Merged {
   /** Absent if the shards have no provenance data. */
   provenance?: Provenance | undefined;
   absent: Student[] | undefined;
-  /** The submissions that no shard has graded. Empty if there is no provenance data, since that is what lists the class. */
+  /** The submissions that no shard has graded. Empty without provenance data, which holds the only list of the whole class. */
   missing: string[];
 }
 
@@ -91,7 +91,7 @@ export function namesOf(missing: readonly string[]): string {
   return few(missing, MISSING_SHOWN).join(", ");
 }
 
-/** Returns shard `number` of `of`, counting from 1. Each submission is in exactly one shard. */
+/** Splits `all` into shards, and returns the one with this `number`, counting from 1. Each submission is in exactly one shard. */
 export function shardOf<T>(all: readonly T[], { number, of }: { number: number; of: number }): T[] {
   return all.filter((_, i) => i % of === number - 1);
 }

@@ -132,7 +132,7 @@ function differences(one: Provenance, other: Provenance): [what: string, first: 
   const aspects: Aspect[] = [
     kitAspect(one.kit, other.kit),
     ["a different major version of Node", ({ kit }) => kit.nodeMajor],
-    // A grading with no submission in a language is compatible with any version of that language.
+    // If a grading has no submission in a language, it is compatible with any version of that language's compiler.
     ...LANGUAGES.map(({ id, name }): Aspect => [
       `a different version of ${name}`,
       ({ kit }) => one.kit[id] && other.kit[id] && kit[id],

@@ -34,9 +34,9 @@ const plainTestSchema = z.strictObject({
   /** `not-run` means that a prerequisite lab part failed. */
   verdict: z.enum(["pass", "fail", "unknown", "not-started", "not-run"]),
   seedsPlanned: count,
-  /** A test stops at the first seed that loses its points, unless each seed earns partial credit. */
+  /** May be less than `seedsPlanned`: without partial credit, a test stops at the first seed that costs it its points. */
   seedsRun: count,
-  /** With a safety cap, a seed counts as passed if only its audit or walk failed. The verdict is still `fail`. */
+  /** With a safety cap, this includes seeds whose run passed but whose audit or walk failed. The verdict is still `fail`. */
   seedsPassed: count,
   /** The number of open seeds, and how many of them passed with all their audits and walks. Absent in older grades. */
   openSeeds: z.strictObject({ planned: count, passed: count }).optional(),
@@ -53,7 +53,7 @@ const plainTestSchema = z.strictObject({
 
 type PlainTest = z.infer<typeof plainTestSchema>;
 
-/** Returns a phrase that describes an inconsistency in a test's result. Someone may have edited the file. */
+/** Returns a phrase that describes any inconsistency in a test's result, as can arise if someone edits the file. */
 function objectionToTest({
   points,
   earned,
@@ -84,7 +84,7 @@ const plainLabSchema = z.strictObject({
   cap: count.optional(),
   /** Why the lab part isn't graded, as a sentence. */
   because: z.string().optional(),
-  /** Set on a fault if the lab part has hidden tests, which `because` may quote. */
+  /** Set on a fault if the lab part has hidden tests. The `because` text may then quote them, so students must not see it. */
   hasHiddenTests: z.literal(true).optional(),
   /** Set on a fault if the kit can't test this lab part in this submission, so grading again won't help. */
   isUnsupported: z.literal(true).optional(),
@@ -125,8 +125,8 @@ export const doneSchema = z.strictObject({
   result: labSchema,
   cost: z.strictObject({ cpuMs: z.number().nonnegative(), wallMs: z.number().nonnegative(), attempts: count }),
   /**
-   * The hashes of the compiled program and of its sources, and whether a passing run printed a source location. Absent in lines
-   * from an older kit, and if the machine may have affected the result.
+   * The hashes of the compiled program and of its sources, and whether a passing run printed a source location. Absent in journal
+   * lines from an older kit, and when the machine may have affected the result.
    */
   program: z
     .strictObject({ compiled: z.string(), sources: z.string(), logsLines: z.literal(true).optional() })

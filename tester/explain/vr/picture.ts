@@ -18,9 +18,7 @@ function numberIn(fields: Fields, ...names: string[]): number | undefined {
   return names.map((name) => fields[name]).find((value): value is number => typeof value === "number");
 }
 
-/**
- * Reads a log that is wrapped in a class. The class must have exactly one list, and a base offset if it has any numeric fields.
- */
+/** Reads a log that is wrapped in a class. The class must have exactly one list, and a base offset if any field is a number. */
 function ownLogIn({ logSizes = {} }: Fields): { length?: number; base?: number | undefined } {
   const sizes = Object.entries(logSizes as Fields);
   const lists = sizes.flatMap(([, size]) => (Array.isArray(size) ? [size[0] as number] : []));

@@ -80,9 +80,7 @@ export class ReplicaSeen extends Volatile {
     this.opNumberAtMost = Math.max(opNumber ?? Infinity, this.opNumberAtMost);
   }
 
-  /**
-   * Records a message from a view that has started. The replica may have entered that view and adopted the message's operations.
-   */
+  /** Records a message from a view that has started. The replica may have entered that view and adopted the operations sent. */
   hearPrimary({ name, view, opNumber }: Message & { view: number }): void {
     this.normalAtMost = Math.max(view, this.normalAtMost);
     if (name !== "commit" && view >= this.normalIn) this.mayHave(opNumber);

@@ -26,9 +26,7 @@ const WHAT =
 export const NOTE =
   "The program depends on the machine: a run of this test gave a different result when it was repeated in a fresh process.";
 
-/**
- * Whether a test has the {@link NOTE}. Only a phrase is compared, as older grades differ in wording. Bug hunts use other notes.
- */
+/** Whether a test has the {@link NOTE}, not a bug hunt's note. It matches one phrase, as older grades word it differently. */
 export function dependsOnMachine({ note = "" }: TestGrade): boolean {
   return note.includes("depends on the machine");
 }

@@ -12,7 +12,7 @@ export class Copies {
   readonly path: string;
   private readonly aside: string;
 
-  /** Sets the old copies aside. If a killed command already did that, its backup is kept. */
+  /** Sets the old copies aside. If an interrupted command already did so, keeps that backup and discards the newer copies. */
   constructor(folder: string) {
     this.path = join(folder, COPIES);
     this.aside = `${this.path}.before`;
@@ -28,7 +28,7 @@ export class Copies {
     renameSync(this.aside, this.path);
   }
 
-  /** Moves the old copies that differ from the new ones to `earlier`, and restores files that belong to no submission. */
+  /** Moves the old copies that have changed to `earlier`. Files that belong to no submission are put back where they were. */
   settle(earlier: Earlier, isOfSubmission: IsOfSubmission): void {
     if (!existsSync(this.aside)) return;
     makeFolder(this.path);

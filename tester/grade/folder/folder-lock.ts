@@ -14,7 +14,7 @@ interface Holder {
 
 /** The offset of the locked byte. It is past the file's contents, because Windows doesn't allow reading a locked range. */
 const LOCKED_AT = 2 ** 30;
-/** The maximum number of attempts to lock. One fails if the previous holder removes the file just after we open it. */
+/** The maximum number of attempts to lock. An attempt fails if the previous holder removes the file just after we open it. */
 const TRIES_MAX = 100;
 /**
  * An operating system lock on a grades folder. Only one process can hold it, and it is released even if that process crashes. The
@@ -24,7 +24,7 @@ export class FolderLock {
   private constructor(
     private readonly file: string,
     private readonly descriptor: number,
-    /** A warning, set if locking isn't available. In that case nothing stops a second grader. */
+    /** A warning if locking isn't available, in which case nothing prevents a second grader from using the folder. */
     readonly notice?: string,
   ) {}
 
@@ -34,7 +34,7 @@ export class FolderLock {
       const descriptor = withFile(file, () => openSync(file, "a+"));
       try {
         const lock = FolderLock.with(file, descriptor);
-        // The previous holder may have removed the file, in which case another process could lock a new one.
+        // Retry if the previous holder has removed the file, because another process could create and lock a new one.
         if (isAt(file, descriptor) || tries === TRIES_MAX) return lock;
         closeSync(descriptor);
       } catch (error) {

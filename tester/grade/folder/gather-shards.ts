@@ -27,7 +27,7 @@ function namesIn(folder: string): string[] {
   return existsSync(folder) ? readdirSync(folder) : [];
 }
 
-/** Copies a file or a folder. On Windows, Node 22's `cpSync` garbles non-ASCII folder names. */
+/** Copies a file or a folder. It avoids `cpSync`, which garbles non-ASCII folder names on Windows in Node 22. */
 function copyAll(from: string, to: string): void {
   mkdirSync(dirname(to), { recursive: true });
   if (!lstatSync(from).isDirectory()) return copyFileSync(from, to);
@@ -57,7 +57,7 @@ function gatherOlderTimeline(shard: string, { submission, file, reader }: Wanted
   writeWholeFile(join(out, file), reader === "students" ? page : page.replace("<body>", () => `<body>\n${BANNER}`));
 }
 
-/** Returns the folder names of the submissions without a grade. Each shard has copies of the whole class's files. */
+/** Returns the folder names of the submissions without a grade. This works because each shard has a copy of every submission. */
 export function ungradedIn(shards: readonly string[], grades: readonly Grade[]): string[] {
   const graded = new Set(grades.flatMap(({ submission }) => [folderName(submission), olderFolderName(submission)]));
   const kept = new Set(shards.flatMap((shard) => namesIn(join(shard, "submissions"))));

@@ -43,7 +43,7 @@ export function pastOf(out: string, listener: Listener, dropped: readonly string
   return { before, memory, written, isOfSubmission };
 }
 
-/** A damaged grades.json doesn't stop a grading, because grading again is the way to repair it. */
+/** Reads the previous grades. A damaged grades.json isn't fatal, because grading again is the way to repair it. */
 function oldGradesIn(out: string, hasMemory: boolean, listener: Listener): GradesFile | undefined {
   try {
     return hasGrades(out) ? gradesFileIn(out) : undefined;

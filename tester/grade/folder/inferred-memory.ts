@@ -63,18 +63,18 @@ function averageSeeds(provenance: Provenance | undefined): number[] {
   return provenance?.labs.map(({ seeds, tests }) => seeds / tests) ?? [];
 }
 
-/** Infers --seeds from equal seed counts. Without that option, the counts differ from test to test. */
+/** Infers --seeds: if all tests have the same number of seeds, it was set, because the defaults differ from test to test. */
 function seedsOf(numbers: readonly number[]): number | undefined {
   const [first] = numbers;
   return Number.isInteger(first) && first > 0 && numbers.every((each) => each === first) ? first : undefined;
 }
 
-/** Only `--credit fraction` continues a test after a seed fails, or gives points to a test that didn't pass. */
+/** Whether a failed test earned points or kept running after a failed seed. Only `--credit fraction` allows either. */
 function showsPartialCredit({ verdict, earned, seedsRun, seedsPassed }: TestGrade): boolean {
   return verdict === "fail" && (earned > 0 || seedsRun - seedsPassed > 1);
 }
 
-/** Only --run-all grades a lab part that depends on a failed one. */
+/** Whether a lab part was graded although a part that it depends on had failed. Only --run-all allows that. */
 function ranDespiteFailedPart({ labs }: Grade): boolean {
   const earned = new Map(labs.map(({ lab, earned, points }) => [lab, points === 0 ? 1 : earned / points]));
   const needsFailedPart = (lab: string): boolean => failedNeeds(lab, { labs: [], runsAll: false }, earned).length > 0;
@@ -99,7 +99,7 @@ function outputChoices(folder: string, outputs: readonly string[]): Choices {
   });
 }
 
-/** Returns whether hidden seeds may have been used. The oldest grades don't record their salt, so only a failure proves it. */
+/** Whether it is unknown if hidden seeds were used. The oldest grades record no salt, and reveal a seed only if it failed. */
 export function mayHaveHiddenSeeds({ grades, provenance }: GradesFile): boolean {
   const tests = testsIn(grades);
   return (
@@ -108,8 +108,8 @@ export function mayHaveHiddenSeeds({ grades, provenance }: GradesFile): boolean 
 }
 
 /**
- * Returns whether the salt must have changed, because the plan has none of the hidden seeds that the old grades failed on. Tests
- * with too few seeds to reach the failed one are skipped.
+ * Returns whether the salt must have changed, because the plan has none of the hidden seeds that the old grades failed on. A test
+ * is ignored if the plan gives it too few seeds to reach the position of the failed seed.
  */
 export function hasOtherHiddenSeeds({ grades }: GradesFile, plan: Plan): boolean {
   const planned = plan.labs.flatMap(({ tests }) => tests);

@@ -64,8 +64,8 @@ function storedChoices(texts: Record<string, unknown>, file: string, dropped: re
 
 /**
  * Returns a folder's remembered options, or undefined if it has no grading.json.
- * @param dropped the options that the command sets or forgets, whose stored values may be invalid
- * @throws MachineFault if the file is damaged, and UsageError if any other value is invalid
+ * @param dropped the options that the command sets or forgets; invalid stored values are tolerated for these
+ * @throws MachineFault if the file is damaged, and UsageError if the stored value of any other option is invalid
  */
 export function memoryIn(folder: string, dropped: readonly string[] = []): Memory | undefined {
   const file = join(folder, MEMORY_FILE);

@@ -114,7 +114,7 @@ export class Recall<T extends MemoryAsked> {
     return { choices, fromSettings, salt };
   }
 
-  /** Returns the remembered matches together with those from the command line. */
+  /** Returns the values of --match and --gradebook-match: the remembered ones plus those from the command line. */
   private lists(): Choices {
     const lists = LIST_CHOICES.map(
       (name) => [name, latestOf([this.remembered[name] ?? [], this.typed[name] ?? []].flat())] as const,
@@ -159,7 +159,7 @@ export class Recall<T extends MemoryAsked> {
     for (const name of KEPT_SETTINGS.filter((each) => this.isOldSetting(each))) {
       const others = { ...this.remembered, [name]: undefined };
       const set = textsOf(withSettings({ ...choicesIn(others), ...choicesAmong(this.typed) }, zone))[name];
-      // Older versions stored 23:59 as 23:59:00 instead of 23:59:59, so accept both.
+      // Older versions stored a deadline of 23:59 as 23:59:00 instead of 23:59:59, so treat both as unchanged.
       const forms =
         name === "due" && set ? [deadlineFrom, momentFrom].map((read) => instantOf(read(set, { zone })!, zone)) : [set];
       const isSame = forms.includes(textsOf(this.remembered)[name]);

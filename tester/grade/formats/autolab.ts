@@ -11,7 +11,7 @@ import { labTitle } from "../../report/terminal/test-lines";
  */
 export function autolab(grade: Grade): Shown {
   const hasGrade = grade.labs.map((lab) => isGraded({ labs: [lab] }));
-  // Write null for a missing grade, which Autolab leaves blank. Without the line of scores, it would record a 0.
+  // Write null for a missing grade, so that Autolab leaves it blank. If we omitted the scores, Autolab would record a 0.
   const scores = Object.fromEntries(
     labScores(grade).map((score, i) => [grade.labs[i].lab, hasGrade[i] ? score : null]),
   );

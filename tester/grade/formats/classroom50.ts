@@ -5,7 +5,7 @@ import { correctionOf } from "./lab-scores";
 import { shown } from "../../base/text/shown";
 import { jsonFile } from "../../base/text/json";
 
-/** Identifies the submission, from the runner's environment. The runner later overwrites owner, assignment_type and datetime. */
+/** Identifies the submission from the environment. Classroom 50 later overwrites `owner`, `assignment_type` and `datetime`. */
 export function classroom50Context(env: NodeJS.ProcessEnv) {
   const { CLASSROOM = "-", ASSIGNMENT = "-", USERNAME = "-", SUBMISSION_TAG = "submit/-", COMMIT_URL = "-" } = env;
   return {

@@ -14,7 +14,7 @@ import { itemsOf, type Item } from "./item";
 import { cut, oneLine } from "./plain";
 import { labTitle } from "../../report/terminal/test-lines";
 
-/** The maximum length of a message. It keeps six lab parts under 1 MiB, above which GitHub drops a summary. */
+/** The maximum length of a message. It keeps a summary of six lab parts under 1 MiB, as GitHub drops larger summaries. */
 const MESSAGE_MAX = 4_000;
 
 export function githubSummary(grade: Grade): Shown {

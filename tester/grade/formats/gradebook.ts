@@ -26,7 +26,7 @@ import { inQuotes, TableError, type Cell, type Row } from "../roster/table/sheet
 import { listOf, Table, type Column, type Source } from "../roster/table/table";
 
 export interface GradebookOptions {
-  /** The column to fill. A Canvas column has a name and a number, and either one is enough. */
+  /** The column to fill. A Canvas column can be specified by either its name or its number. */
   gradebookColumn?: string | undefined;
   /** The column with the submissions' names. By default, all columns that identify a student are used. */
   gradebookStudent?: string | undefined;
@@ -161,9 +161,9 @@ function entryIn(table: Table, row: Row, student: Column | undefined): Entry[] {
   return label === "" ? [] : [{ ...found, row, label, grades: [] }];
 }
 
-/** Returns a student with only one column's value, so that no other column can match. */
+/** Returns a student who is identified only by the chosen column, so that values in other columns can't match. */
 function knownBy({ meaning }: Column, text: string, person: Person | undefined): Person {
-  // Keep the name for a Moodle participant, because the number alone could also be a team's.
+  // For a Moodle participant, keep the whole record with its name, because the number alone could also be a team's.
   if (text === person?.participant) return person;
   return {
     name: meaning === "name" ? text : "",
@@ -223,7 +223,7 @@ function countSubmissions(directory: Directory<Entry>, students: readonly Studen
       entry.submissions = student.submissions;
 }
 
-/** Returns the student whose Canvas or Moodle number ends the submission's name, if there is exactly one. */
+/** Returns the student whose Canvas or Moodle number is at the end of the submission's name, if there is exactly one. */
 function holdersOf(directory: Directory<Entry>, submission: string, clues: Clues): Entry[] {
   const own = matchOf(directory, submission, { ...clues, confirmed: undefined });
   const isHolder = (entry: Entry): boolean => submission.endsWith(`_${entry.canvasId || participantNumberOf(entry)}`);

@@ -13,7 +13,7 @@ export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" {
   return grade.labs.some(({ status }) => status === "graded") ? "graded" : "rejected";
 }
 
-/** Returns whether all of the submission's students also have another submission, so this one isn't anyone's grade yet. */
+/** Whether each of the submission's students also has another submission, so that it is still unclear which one counts. */
 function isUnsettled({ students }: Grade): boolean {
   return students?.every(({ submissions }) => submissions !== undefined) ?? false;
 }
@@ -44,7 +44,7 @@ function reasonsIn({ labs }: Grade): string {
 
 const STUDENT = ["name", "id", "login", "section"] as const;
 
-/** Returns the cells that identify the students. A team's members share each cell. */
+/** Returns the cells that identify the students. For a team, each cell lists the values of all members. */
 function studentCells(students: readonly Student[] = []): string[] {
   return STUDENT.map((column) => students.map((student) => shownLine(student[column])).join(TOGETHER));
 }

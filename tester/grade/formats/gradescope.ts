@@ -13,7 +13,7 @@ export type Visibility = (typeof VISIBILITIES)[number];
 
 export interface GradescopeOptions {
   executionSeconds?: number;
-  /** When students may see the results of hidden seeds. Absent if there are none. */
+  /** When students may see the results of hidden seeds. Absent if no seed is hidden. */
   hidden?: { visibility: Visibility };
   /** When students may see the points of hidden tests. The default is immediately. */
   hiddenTests?: Visibility;
@@ -22,8 +22,8 @@ export interface GradescopeOptions {
 /**
  * Returns results.json, with one Gradescope test per scenario. If hidden seeds are revealed later, each scenario gets two tests:
  * one without points, which shows the result of the open seeds immediately, and one with the points, which is shown later. In
- * that case the top-level score is omitted, so that Gradescope adds up the tests and shows the sum at the right time. Hidden
- * tests and safety caps are shown only later.
+ * that case the top-level score is omitted, so that Gradescope adds up the tests and shows the sum once they are visible. Hidden
+ * tests and safety caps get only the delayed test.
  */
 export function gradescope(grade: Grade, { executionSeconds, hidden, hiddenTests }: GradescopeOptions = {}): string {
   const numbered = numberedItems(grade);

@@ -28,7 +28,7 @@ export interface Item {
   law?: Shown;
   /** Absent if the run is hidden. */
   token?: Shown;
-  /** The result that students may see while the hidden seeds are still secret, if there is one. */
+  /** The result, if any, that students may see while the hidden seeds are still secret. */
   open?: { status: Status; message: Shown } | undefined;
   isHiddenTest?: true;
 }
@@ -130,7 +130,7 @@ function labItem({ lab, status, points, because = shown(""), problems, isUnsuppo
   const message =
     status === "fault" ? line`Not graded: ${because}\n${again}` : paragraph([because, ...problems.map(problemLine)]);
   const result = { status: LAB_STATUS[status as keyof typeof LAB_STATUS], message };
-  // Showing that a lab part wasn't run could reveal the results of another part's hidden seeds.
+  // Don't show early that a lab part wasn't run: that could reveal that its prerequisite failed on hidden seeds.
   const open = status === "not-run" ? undefined : result;
   return { lab, key: line`lab`, name: labTitle(lab), earned: 0, points, ...result, open };
 }

@@ -14,7 +14,7 @@ export function labScores(grade: Grade): number[] {
     if (total <= most) return earned + ((points - earned) * (total - tested)) / (most - tested);
     return most === 0 ? total / grade.labs.length : (points * total) / most;
   });
-  // Rounding the running sum keeps the sum of the parts exact.
+  // Round the running sums instead of each part, so that the rounded parts still add up to the total.
   const upTo = (count: number): number => rounded(exact.slice(0, count).reduce((sum, each) => sum + each, 0));
   return exact.map((_, i) => rounded(upTo(i + 1) - upTo(i)));
 }

@@ -35,7 +35,7 @@ function linesOf(program: Pick<BuildOptions, "entryPoints" | "stdin">): string[]
   return outputFiles[0].text.split("\n").filter((line) => !/^\s*(\/\/.*)?$/.test(line));
 }
 
-/** Returns a submission's compiled lines. esbuild resolves the imports here, so it gets a copy with exact import paths. */
+/** Returns a submission's compiled lines. It compiles a copy with exact import paths, so that esbuild can resolve them. */
 function linesIn(sources: Sources): string[] {
   const lookup = lookupAmong(sources.files);
   const exact = sources.files.map((file) => ({ name: file.name, text: withExactImports(file, lookup) }));

@@ -48,7 +48,7 @@ export function rosterOf({ exercises }: Pick<HuntKey, "exercises">): Roster {
   );
 }
 
-/** Returns the exercise of the submission's author, or undefined unless it has exactly one author. */
+/** Returns the exercise assigned to the submission's author, or undefined if the submission doesn't have exactly one author. */
 export function exerciseOf(
   submission: string,
   { exercises }: HuntKey,

@@ -58,7 +58,7 @@ export function keepsOwnReplica({ notes }: Candidate): boolean {
   return notes.some((note) => note.startsWith(KEEPS_OWN));
 }
 
-/** Stages the files. @returns the error message, if any; it affects only this submission, and the next command retries */
+/** Stages the files. @returns the error message, if any; an error affects only this submission, and the next command retries */
 function stagingFault(files: readonly SubmittedFile[], impl: string): string | undefined {
   try {
     stage(files, impl);

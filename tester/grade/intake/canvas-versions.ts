@@ -1,6 +1,6 @@
 /**
  * Restores the original names of files from Canvas. If a student uploads the same name again, Canvas appends `-1` to `-7`, and
- * after that a UUID. But `figure-8.ts` could be an original name, so we check the student's imports to tell.
+ * after that a UUID. But a suffix may be part of the original name, as in `figure-8.ts`, so the student's imports decide.
  */
 import { decodeText } from "../../base/text/decode";
 import { LooseFiles } from "./loose-files";
@@ -41,7 +41,8 @@ export function ownNames(uploads: readonly { file: string; path: string }[]): st
   const plainOf = (file: string): string => file.replace(VERSION, "");
   return files.map((file) => {
     const plain = plainOf(file);
-    // If both "./log" and "./log-2" are imported and `log-2-1.ts` exists, then `log-2.ts` is a re-upload of `log.ts`.
+    // If "./log" and "./log-2" are both imported and `log-2-1.ts` exists, that file is the real `log-2.ts`, and the upload named
+    // `log-2.ts` is a re-upload of `log.ts`.
     const isOwn =
       isWanted(file) && !(isWanted(plain) && files.some((other) => other !== file && plainOf(other) === file));
     return !isOwn && (isWanted(plain) || files.includes(plain)) ? plain : file;

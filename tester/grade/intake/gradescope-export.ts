@@ -59,7 +59,7 @@ function linesRead(yaml: string, file: string): Line[] {
     number++;
     const name = key.exec(line)?.[1];
     if (name !== undefined) isRead = name === "submitters" || name === "created_at";
-    // A multi-line string may end in the first column, so only a key in that column starts the next submission.
+    // Only an unindented key starts the next submission. Other unindented lines may be the end of a multi-line string.
     else if (/^["']?\w[^\n]*:(\s|$)/.test(line)) isRead = true;
     if (isRead && !/^(\.\.\.|---|%YAML)(\s|$)/.test(line)) lines.push([number, line]);
     if (lines.length > LINES_MAX)
@@ -108,7 +108,7 @@ function exported(folder: string, entry: unknown, place: string): Exported {
   // In YAML, a time without a zone is in UTC.
   const submittedAtMs = momentFrom(`${time} Z`) ?? momentFrom(time);
   if (time !== "" && submittedAtMs === undefined) throw damaged(place, `"${time}" is not a time`);
-  // Two students may have the same name, so a student without a number gets the submission's number.
+  // If a student has no student number, use the submission's number, because two students may have the same name.
   const number = folder.replace(/^submission_/, "");
   const owner = submitters.map(({ name, sid }) => `${name || "submission"}_${sid || number}`).join(TOGETHER);
   const listed = submitters.map(({ name, sid, email }) => ({ name, id: sid, login: email }));

@@ -4,7 +4,7 @@ export interface PlatformName {
   platform: "Canvas" | "Moodle";
   /** The student or the team, with a number: `lovelaceada_12345`. */
   owner: string;
-  /** The file's name, to which Canvas may have added a version; empty for a folder. */
+  /** The file's name, possibly with a version suffix from Canvas. Empty for a folder. */
   file: string;
   isLate: boolean;
   /** Increases with each upload. It is 0 if the platform gives no order. */
@@ -40,7 +40,7 @@ function canvasName(pattern: RegExp, name: string): PlatformName | undefined {
   };
 }
 
-/** Returns the possible parses. Three numbers in a row are ambiguous: the extra one may end a team's name or start a file's. */
+/** Returns a name's possible parses. With three numbers in a row, one belongs either to the team's name or to the file's. */
 function readingsOf(name: string): PlatformName[] {
   const [, owner, plugin, file] = MOODLE.exec(name) ?? [];
   if (owner !== undefined)
@@ -53,8 +53,8 @@ function readingsOf(name: string): PlatformName[] {
 }
 
 /**
- * Picks the parse whose attachment id is closer to the download's typical id. If there is nothing to compare with, a number of up
- * to three digits is taken as part of a team's name.
+ * Picks the parse whose attachment id is closer to the typical one in this download. If the download has no unambiguous ids, a
+ * number of up to three digits is taken as part of the team's name.
  */
 function likelier([plain, numbered]: readonly PlatformName[], usualOrder: number | undefined): PlatformName {
   if (usualOrder === undefined) return /_\d{1,3}$/.test(plain.owner) && numbered.order > plain.order ? numbered : plain;

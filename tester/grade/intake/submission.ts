@@ -78,9 +78,9 @@ function collectFrom({ tree, notes, folder }: Found, protocol: string): Submissi
 }
 
 /**
- * Collects the files to grade from a folder or a zip. If a folder's only code is one zip, it uses that zip. From a copy of the
- * handout, it uses only starter/. It runs nothing, writes nothing and never follows a link. Problems with the submission are
- * returned, not thrown.
+ * Collects the files to grade from a folder or a zip. If all of a folder's code is in one zip, that zip is used. If the
+ * submission is a copy of the handout, only starter/ is used. It runs nothing, writes nothing and never follows a link. Problems
+ * with the submission are returned, not thrown.
  * @param path a folder or a zip, or the paths of separate files by their names
  * @param protocol the protocol of the labs that are being graded
  */

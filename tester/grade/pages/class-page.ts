@@ -55,7 +55,7 @@ export function classPage(
   const named = isAnonymous ? [] : absent;
   const histograms = pointsSection(grades);
   const submissions = grades.length === 0 ? "" : submissionsSection(grades);
-  // A small class has no histograms, so its table of submissions shows how the points are distributed.
+  // A small class gets no histograms, so the table of submissions moves up to take their place.
   const [distribution, reference] = histograms === "" ? [submissions, ""] : [histograms, submissions];
   const sections = [
     grades.length === 0 ? "" : attentionSection(grades, named),

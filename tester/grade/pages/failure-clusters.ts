@@ -16,7 +16,7 @@ export interface TestCluster {
 export interface Cluster {
   /** The first rule that was broken, or the law's title if the diagnosis found none. */
   cause: string;
-  /** The cause's sections in the Raft paper. Empty unless the cause is a law, since grades store no others. */
+  /** The sections of the Raft paper that the cause refers to. Empty unless the cause is a law, as grades cite only laws. */
   sources: string[];
   /** The indexes of all affected submissions, in ascending order and without duplicates. */
   submissions: number[];

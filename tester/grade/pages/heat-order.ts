@@ -1,6 +1,6 @@
 import type { ClassData, TestColumn } from "./class-data";
 
-/** Returns the fraction of the test's submissions that didn't pass it, or 0 if it never ran. */
+/** Returns the fraction of submissions that didn't pass a test, among those that it ran on, or 0 if it never ran. */
 export function failureRate({ ran, passed }: Pick<TestColumn, "ran" | "passed">): number {
   return ran === 0 ? 0 : (ran - passed) / ran;
 }

@@ -68,7 +68,7 @@ export function timelineFile(token: string): string | undefined {
 
 /**
  * Returns the link from a page in `folder` to a failed test's timeline, or undefined if there is no such file.
- * @param beside the path from `folder` to the folder whose timelines to use, or "" for its own
+ * @param beside the relative path to another page folder whose timelines to use, or "" to use those in `folder`
  */
 function timelineIn(folder: string, beside: string, { failure }: TestGrade): string | undefined {
   const file = failure && timelineFile(failure.token);

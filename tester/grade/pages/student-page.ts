@@ -147,7 +147,7 @@ function testHeading(lab: LabGrade, test: TestGrade): string {
   return `${sign} ${escape(test.title)} <span class="faint">${escape(where)}, ${word}</span>`;
 }
 
-/** Returns a group's heading. It says "law" if there is no diagnosis, since the tests may then fail for different reasons. */
+/** Returns a group's heading. Without a diagnosis, it says only that the tests break the same law, as their causes may differ. */
 function causeHeading(lab: LabGrade, { scenario, failure }: TestGrade, tests: number): string {
   const { sign, word } = MARKS[markOf(lab, scenario)];
   const shared = failure!.cause === failure!.violation.title ? "law" : "requirement";
@@ -167,7 +167,7 @@ function cappingRun({ cappedBy, failure }: TestGrade): string {
   return `<p>In another run, ${whyCapped(cappedBy)}: <code>${escape(cappedBy.token)}</code>.</p>`;
 }
 
-/** Returns one line for a test whose cause is already explained by another test. */
+/** Returns one line for a failed test whose cause is already explained under another test. */
 function otherTest(lab: LabGrade, test: TestGrade, options: StudentPageOptions): string {
   const isWithheld = failedOnHiddenSeed(test) && !options.showHidden;
   const timeline = isWithheld ? undefined : options.timelineOf(test);

@@ -200,7 +200,7 @@ async function pageOf(wanted: WantedTimeline, means: TimelineMeans): Promise<str
     const page = pageOfRun(withAccount({ ...result, code: undefined }), DEFAULT_IMPL, parts);
     return wanted.reader === "students" ? page : page?.replace("<body>", () => `<body>\n${BANNER}`);
   } catch {
-    // The trace comes from an untrusted child process, and is malformed.
+    // The trace is malformed, which can happen because it comes from an untrusted child process.
     return undefined;
   }
 }

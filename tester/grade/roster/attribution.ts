@@ -91,7 +91,7 @@ function guessesIn(held: readonly HandedIn[], { directory }: Roster): string[] {
   return held.flatMap((each) => {
     const match = matchOf(directory, each.name, each);
     if (each.confirmed === undefined) return matchInWords(each.name, match, { directory, option: "--match" });
-    // Ignore the gradebook here. Conflicts with its ids are reported when it is filled in.
+    // Ignore the gradebook here, because conflicts with its ids are reported later, when the gradebook is filled in.
     const own = matchOf(directory, each.name, { ...each, confirmed: undefined, inGradebook: undefined });
     return overruledInWords(each.name, match.owners, isExact(own) ? own.owners : []);
   });

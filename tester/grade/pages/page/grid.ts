@@ -10,7 +10,7 @@ export interface Grid {
   columns: number;
 }
 
-/** `whole` fits the class into the view, as long as the cells stay visible. `names` leaves room for symbols and names. */
+/** `whole` shrinks the cells, down to a minimum, to fit the class in view. `names` leaves room for symbols and names. */
 export type Size = "whole" | "names";
 
 const CELL_PX = 18;

@@ -95,7 +95,7 @@ export class HeatMap {
   private point(event: MouseEvent, how: "hover" | "choose"): void {
     const { left, top } = this.frame.getBoundingClientRect();
     const [x, y] = [event.clientX - left - this.frame.clientLeft, event.clientY - top - this.frame.clientTop];
-    // The labels stay in place and cover the cells that scroll under them.
+    // Ignore the pointer over the labels, which stay in place and hide the cells that scroll under them.
     if (x < this.grid.leftPx || y < this.grid.topPx) return;
     const cell = cellAt(this.grid, x + this.frame.scrollLeft, y + this.frame.scrollTop);
     if (cell === undefined) return;

@@ -8,7 +8,7 @@ import { nameLink, replayMarkup } from "../markup";
 
 /** The number of names shown before an "and N more" button. */
 const NAMES_SHOWN = 4;
-/** Limits on the tests per cause and on the causes, which keep the page small for any class. */
+/** The maximum numbers of tests per cause and of causes to show. They keep the page small even for a large class. */
 const TESTS_SHOWN = 12;
 const CAUSES_SHOWN = 40;
 

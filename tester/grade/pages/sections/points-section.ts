@@ -9,7 +9,7 @@ interface Panel {
   /** The points of the submissions that have a grade. */
   values: number[];
   most: number;
-  /** Phrases such as "3 rejected", which count the zeros of lab parts that weren't tested. */
+  /** Phrases such as "3 rejected", which say how many submissions got zero because the lab part wasn't tested. */
   idle: string[];
 }
 

@@ -6,7 +6,7 @@ import { medianOf } from "../distribution";
 
 const HEADS = ["submissions", "runs", "situations", "seen once", "new (median)", "new (highest)"];
 
-/** Returns a row for each lab part that someone passed. A failure proves a bug, but a pass may have missed one. */
+/** Shows a row for each lab part that someone passed. Only passes matter here, because a failure has already proved a bug. */
 export function thoroughnessSection(grades: readonly Grade[]): string {
   const passed = grades.flatMap(({ labs }) => labs).filter(({ earned, points }) => earned === points);
   const rows = [...new Set(passed.map(({ lab }) => lab))].sort().flatMap((lab) => {

@@ -5,7 +5,7 @@ import type { Clues } from "../../intake/clues";
 import type { Directory, Known } from "./directory";
 import { confirmedOwners } from "./owners";
 
-/** Normalizes a submission's name as the command prints it, so that a suggested option can be pasted. */
+/** Normalizes a submission's name to its printed form, so that a suggested `--match` option still matches when pasted. */
 function keyOf(submission: string): string {
   return shownLine(submission.normalize("NFC"));
 }

@@ -9,7 +9,7 @@ export type Known = Pick<Student, "name" | "id" | "login"> & Partial<Person>;
 /** The limit on people with the same name. Each submission is compared with all of them, so this bounds the work. */
 const NAMESAKES_MAX = 50;
 
-/** Returns a function that finds people by a key. The index is built on first use, as most classes need only one. */
+/** Returns a function that finds people by a key. Each index is built on first use, as most classes need only one index. */
 function indexOf<T>(
   people: readonly T[],
   keysOf: (person: T) => readonly string[],
@@ -41,7 +41,7 @@ export function participantNumberOf({ participant = "" }: Known): string {
 }
 
 export class Directory<T extends Known> {
-  /** Finds people by any id, login or email address. Two students may have the same number in different columns. */
+  /** Finds people by any id, login or email address. Several may match, as one student's id can be another's Canvas number. */
   readonly byHandle;
   readonly byMailbox;
   readonly byCanvasId;

@@ -24,7 +24,7 @@ export function doubt<T>(candidates: readonly T[], reason: string): Match<T> | u
   return candidates.length === 0 ? undefined : { owners: [], candidates, reasons: [reason] };
 }
 
-/** Returns a match that gives one person the grade, with a reason for the instructor. If several people match, no one gets it. */
+/** Returns an inexact match: the one person found gets the grade, and `reason` says why. If several are found, no one gets it. */
 export function guess<T>(found: readonly T[], reason: string): Match<T> | undefined {
   if (found.length !== 1) return doubt(found, `${found.length} students match it equally well`);
   return { owners: found, candidates: [], reasons: [reason] };

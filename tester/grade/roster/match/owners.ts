@@ -17,11 +17,11 @@ export function matchOf<T extends Known>(directory: Directory<T>, submission: st
   return isDecided || clues.inGradebook === undefined ? own : throughGradebook(directory, clues.inGradebook, own);
 }
 
-/** Matches through the gradebook, which links a platform's number to an id and a login. These override the submission's name. */
+/** Matches through the gradebook, which maps a platform's user number to an id and login. These outrank the folder's name. */
 function throughGradebook<T extends Known>(directory: Directory<T>, student: Known, own: Match<T>): Match<T> {
   const linked = sameStudent(directory, student);
   if (isExact(linked)) return linked;
-  // Don't let a matching name override the submission's own number, which has already ruled that student out.
+  // A match by name alone doesn't count if the number in the submission's name has already ruled that student out.
   if (linked === NOBODY || (linked.reasons.includes(SAME_NAME) && own.candidates.length === 1)) return own;
   return { ...linked, reasons: [`the gradebook lists it under ${fullLabelOf(student)}`, ...linked.reasons] };
 }
@@ -34,7 +34,7 @@ function matchOfName<T extends Known>(directory: Directory<T>, submission: strin
   return search.whole(submission) ?? together(parts.map((part) => search.one(part)));
 }
 
-/** Returns the people in a `--match` value: a student, a team, or several students joined by `+`. Empty if one is ambiguous. */
+/** Returns the people in a `--match` value: a student, a team, or students joined by `+`. Empty if any name is ambiguous. */
 export function confirmedOwners<T extends Known>(directory: Directory<T>, who: string): readonly T[] {
   const found = directory.called(who);
   if (found.length > 0) return found.length === 1 ? found : [];
@@ -54,7 +54,7 @@ class OwnerFinder<T extends Known> {
     return this.identified(submission) ?? exact(this.directory.team(submission.replace(/_\d+$/, "")));
   }
 
-  /** Matches a Gradescope submitter. A student without an id is found by the submission number in Gradescope's table. */
+  /** Matches a Gradescope submitter. If the student has no id, looks up the submission's number in Gradescope's table. */
   submitter(student: Known, part: string): Match<T> {
     const match = sameStudent(this.directory, student);
     const listed = student.id === "" ? this.directory.bySubmission(part.slice(part.lastIndexOf("_") + 1)) : [];
@@ -104,7 +104,7 @@ class OwnerFinder<T extends Known> {
     return guess(this.directory.called(name), reason);
   }
 
-  /** Platforms write the name of a student or a team, and then a number: `Ada Lovelace_40213`. */
+  /** Matches a name in the platforms' format, a student or a team followed by a number: `Ada Lovelace_40213`. */
   private numbered(submission: string): Match<T> | undefined {
     const { directory } = this;
     const [, name, number] = /^(.+)_([^_\s]+)$/.exec(submission) ?? [];
@@ -125,13 +125,13 @@ class OwnerFinder<T extends Known> {
     return guess(fitting, SAME_NAME) ?? this.byNumberAlone(name, numbered);
   }
 
-  /** Guesses from the name if the platform is unknown, as it is for merged grades. */
+  /** Whether the submission comes from Canvas. If the platform is unknown, as for merged grades, guesses from the name. */
   private looksLikeCanvas(submission: string): boolean {
     const { platform } = this.clues;
     return platform === undefined ? /^[^\s\p{Lu}]+_\d+$/u.test(submission) : platform === "Canvas";
   }
 
-  /** Returns whether the submission's name contains a number that conflicts with the person's own number of that kind. */
+  /** Whether the submission's name rules the person out: it has a number of the same kind as theirs, but a different one. */
   private hasOtherNumber(person: T, number: string, looksLikeCanvas: boolean): boolean {
     const { platform } = this.clues;
     if (participantNumberOf(person) !== "")
@@ -139,7 +139,7 @@ class OwnerFinder<T extends Known> {
     return platform === undefined && (person.ids ?? []).some((id) => handleOf(id).length === handleOf(number).length);
   }
 
-  /** Requires the rest of the name to fit too, because a platform's or a team's number may equal an id by chance. */
+  /** Guesses by id if the name doesn't contradict it. A platform's or a team's number may equal a student's id by chance. */
   private byNumberAlone(name: string, numbered: readonly T[]): Match<T> | undefined {
     const isTeam = /^(team|group|gruppe)$/i.test(name) || this.clues.platform === "Moodle";
     const fits = (person: T): boolean =>
@@ -148,8 +148,8 @@ class OwnerFinder<T extends Known> {
   }
 
   /**
-   * GitHub Classroom names a repository after the assignment and the login, as in `raft-labs-ada-l`. But `mary-ann` must not
-   * match Ann.
+   * Matches a GitHub Classroom repository, which is named after the assignment and the login, as in `raft-labs-ada-l`. The prefix
+   * must look like an assignment's name, so that `mary-ann` doesn't match the login `ann`.
    */
   private afterAssignment(name: string): Match<T> | undefined {
     const { start = "" } = this.clues;

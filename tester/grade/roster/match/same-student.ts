@@ -10,7 +10,7 @@ export const SAME_NAME = "the name is the same";
 function differences({ id, login }: Known, { ids = [], logins = [] }: Known): string[] {
   const differs = (own: string, others: readonly string[]): boolean =>
     own !== "" && others.length > 0 && !others.some((other) => handleOf(other) === handleOf(own));
-  // An email address can't be compared with a login, nor a platform's own number with an id.
+  // Compare like with like: not an email address with a plain login, and not a platform's user number with an id.
   const alike = logins.filter((other) => other.includes("@") === login.includes("@"));
   return [...(!isParticipant(id) && differs(id, ids) ? ["id"] : []), ...(differs(login, alike) ? ["login"] : [])];
 }
@@ -24,7 +24,7 @@ function byIdOrLogin<T extends Known>(directory: Directory<T>, student: Known): 
   const { name, id, login } = student;
   const isNamesake = (person: T): boolean => isSameName(name, person.name);
   const isOwnId = ({ ids = [] }: T): boolean => ids.some((each) => handleOf(each) === handleOf(id));
-  // One student's Canvas or Moodle number may equal another student's id.
+  // The number alone isn't enough, because one student's Canvas or Moodle number may equal another student's id.
   const numbered = directory
     .byHandle(id)
     .filter((person) => isOwnId(person) || isParticipant(id) || mayBeOne(name, person.name));

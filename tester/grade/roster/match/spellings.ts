@@ -45,7 +45,7 @@ const TYPED: Readonly<Record<string, string>> = {
   ı: "i",
 };
 
-/** Returns a name's spellings without accents: `Müller` gives `muller` and `mueller`. Marks in other scripts are kept. */
+/** Returns a name's spellings without accents: `Müller` gives `muller` and `mueller`. Non-Latin scripts keep their accents. */
 export function plainSpellingsOf(name: string): string[] {
   const letters = name
     .toLowerCase()
