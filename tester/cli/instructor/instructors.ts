@@ -108,8 +108,8 @@ function addMutantsCommand(raftlab: Command): void {
     .option("--no-variants", "only mutants")
     .option("--fakes", "measure the points earned by programs that only imitate Raft")
     .option("--fresh", "ignore cached results and rerun everything")
-    .option("--json <file>", "write the matrix to a file (docs/internals/bank.md)")
-    .option("--html <file>", "write the matrix as a self-contained web page")
+    .option("--json <file>", "write all results to a file (docs/internals/bank.md)")
+    .option("--html <file>", "write a web page that shows which tests catch which mutants")
     .option(
       "--against <path>",
       "compare verdicts, seeds and laws with an earlier --json file, or with another built checkout of the kit",

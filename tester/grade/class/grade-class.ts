@@ -206,7 +206,7 @@ function worstOf(codes: readonly number[]): number {
 
 function submissionsOf({ submissions, strays }: Holdings, folder: string, listener: Listener): readonly HandedIn[] {
   if (strays.length > 0)
-    listener.note(line`Ignored, because these students have another submission: ${someNames(strays)}.`);
+    listener.note(line`These files were ignored, because their authors have another submission: ${someNames(strays)}.`);
   if (submissions.length > 0) return submissions;
   throw new UsageError(`${folder} has no submissions in it. It must contain a folder or a zip for each submission.`);
 }

@@ -206,7 +206,7 @@ describe("histories that make no sense are told by line", () => {
     [
       "a get without an answer",
       [PAIR[1], `{:process 1, :type :ok, :f :get, :key "k"}`],
-      "2 completes a get without the value that it read",
+      "2 completes a get but doesn't say what value was read",
     ],
     ["no key", [put(`:type :invoke, :f :get`)], "1 calls get without a key"],
     ["nothing to put", [put(`:type :invoke, :f :put, :key "k"`)], "1 calls put without a value to put"],

@@ -18,7 +18,7 @@ function inputOf({ f, key, value }: HistoryEvent): KeyValueInput | string {
 
 function outputOf({ value }: HistoryEvent, { op, value: asked }: KeyValueInput): { output: string } | string {
   if (op === "get") {
-    return value === undefined ? "completes a get without the value that it read" : { output: held(value) };
+    return value === undefined ? "completes a get but doesn't say what value was read" : { output: held(value) };
   }
   // Many clients report `nil` as the result of a write, so accept that as well as the written value.
   const isSame =

@@ -48,7 +48,7 @@ function outputOf(event: HistoryEvent, input: RegisterInput): { output: Register
     return `completes a ${input.op} with a different key than its invocation`;
   }
   if (input.op === "read") {
-    return value === undefined ? "completes a read without the value that it read" : { output: spell(value) };
+    return value === undefined ? "completes a read but doesn't say what value was read" : { output: spell(value) };
   }
   if (hasValue) {
     const again = inputOf({ ...event, f: input.op });
