@@ -2,7 +2,7 @@
 export function startWorker(script: string, name: "suite" | "runner" | "language"): Worker {
   const url = URL.createObjectURL(new Blob([script], { type: "text/javascript" }));
   const worker = new Worker(url, { name });
-  // The worker has loaded its script by the time it sends its first message.
+  // Release the URL on the first message, because the worker has loaded its script by then.
   worker.addEventListener("message", () => URL.revokeObjectURL(url), { once: true });
   return worker;
 }

@@ -60,7 +60,7 @@ function progressSender(): (done: number, total: number) => void {
   };
 }
 
-/** Sends each result to the page. It also sends the timeline of the first test to fix, as soon as that test is known. */
+/** Sends each result to the page. Once it is clear which test the student should fix first, also sends that test's timeline. */
 class ResultSender {
   private readonly results: ExplainedResult[] = [];
   private first: ExplainedResult | undefined;

@@ -30,7 +30,7 @@ export function judgeRun(protocol: Protocol, ofLab: readonly Law[], run: EventOf
   const views = groupsIn(run).map((group) => new GroupView(run, group));
   const replicated = views.filter(({ group }) => group.isPlain === undefined);
   const groups = inGroups(replicated, (view) => judged([...ofReplicas, ...points], view.run));
-  // Without replicas, only the clerks' operations can show the behavior that the test requires.
+  // If a run has no replicas, look for the test's required behavior in the clerks' operations instead.
   const last = replicated.length > 0 ? groups : judged(points);
   return (event) => whole(event) ?? last(event);
 }
@@ -42,7 +42,7 @@ function inGroups(views: readonly GroupView[], judgeOf: (view: GroupView) => Jud
     return (event) => inWhole(own(view.local(event)), view);
   });
   const ofServer = new Map(views.flatMap(({ group }, i) => group.servers.map((id) => [id, judges[i]] as const)));
-  /** The groups that each clerk's current operation has called. The operation counts as work that each of them did. */
+  /** For each clerk, the groups that its current operation has called. Each of those groups gets credit for the operation. */
   const called = new Map<number, Set<Judge>>();
   const invokes = new Map<number, TraceEvent>();
   return (event) => {
@@ -61,7 +61,7 @@ function inGroups(views: readonly GroupView[], judgeOf: (view: GroupView) => Jud
   };
 }
 
-/** Only one group needs to show the behavior that the test requires. Any other violation fails the run. */
+/** Picks the violation to report. One group showing the test's required behavior is enough, but any other violation counts. */
 function atTheEnd(breaches: readonly (Breach | undefined)[]): Breach | undefined {
   const other = breaches.find((breach) => breach !== undefined && breach.law !== showsItsPoint.name);
   return other ?? (breaches.includes(undefined) ? undefined : breaches[0]);

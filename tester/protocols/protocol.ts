@@ -11,11 +11,11 @@ export type WordsOfLaws = Readonly<Record<string, Partial<Pick<Law, "title" | "s
 export interface Protocol extends ProtocolInterface {
   /** The name for headings. The default is `name`. */
   title?: string;
-  /** The expectations of Raft's scenarios that don't apply to this protocol. */
+  /** The assumptions that Raft's scenarios make and that don't hold for this protocol. */
   differences?: Differences;
   /** The protocol's definition of a majority. The default is more than half of the servers. */
   voting?: Voting;
-  /** Describes the protocol's messages for display. By default the interface's terms are used. */
+  /** Describes the protocol's messages for display. The default is generic wording, such as `S0 calls METHOD on S1`. */
   words?: MessageWords;
   /** The topic of each RPC method, for filtering logs. */
   topics: Readonly<Partial<Record<string, "vote" | "log">>>;

@@ -41,10 +41,10 @@ export function lawsOf({ laws, lawWords, words }: Protocol, ofLab: readonly Law[
   return all.map((law) => worded(law, lawWords, words?.numbers ?? RAFT_NUMBERS));
 }
 
-/** Rewords a law for a protocol. Unmet demands are reworded one by one, because each is reported under its own name. */
+/** Rewords a law for a protocol. The `demands` law reports each demand under its own name, so each is reworded separately. */
 function worded(law: Law, words: WordsOfLaws, numbers: Numbers): Law {
   const own = law === demands ? undefined : words[law.name];
-  // Leave the other laws alone, because their messages may quote the submission.
+  // Don't touch a law that the protocol has no wording for, because its messages may quote the submission.
   if (law !== demands && own === undefined) return law;
   return {
     ...law,

@@ -7,7 +7,7 @@
 
 /** Calls `callback` once, after `delayMs` of virtual time. The delay is at least 1 ms, and the call may be up to 1 ms late. */
 declare function setTimeout<A extends unknown[]>(callback: (...args: A) => void, delayMs?: number, ...args: A): number;
-/** For `new Promise((resolve) => setTimeout(resolve, 5))`, whose `resolve` may be called without its argument. */
+/** This overload lets `new Promise((resolve) => setTimeout(resolve, 5))` compile, although `resolve` gets no argument. */
 declare function setTimeout(callback: (nothing: void) => void, delayMs?: number): number;
 declare function clearTimeout(timer: number | undefined): void;
 /** Calls `callback` repeatedly, every `delayMs` of virtual time. */
@@ -89,6 +89,6 @@ declare class TextDecoder {
   decode(bytes?: ArrayBuffer | ArrayBufferView): string;
 }
 
-/** TypeScript needs these two names wherever it meets `using`. */
+/** TypeScript requires these two interfaces to exist in any program that has a `using` declaration. */
 interface Disposable {}
 interface AsyncDisposable {}

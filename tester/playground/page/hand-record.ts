@@ -30,7 +30,7 @@ export class HandRecord {
     this.unwrittenLab = undefined;
   }
 
-  /** Explains that the servers reach a `todo` before any move, and lists that lab part's other `todo` calls. */
+  /** Tells the user that the servers reach a `todo` before any move can be made, and lists the lab part's `todo` calls. */
   showGaps({ lab, what }: { lab: string; what: string }, files: Files): void {
     const gaps = gapsIn(files, lab);
     const missing = gaps.length === 0 ? `${what}.` : `the missing parts of Lab ${lab.toUpperCase()}:`;

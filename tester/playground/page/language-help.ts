@@ -49,7 +49,7 @@ export function languageHelp(file: string, ask: Ask): Extension {
 
 async function offersFor(context: CompletionContext, file: string, ask: Ask): Promise<CompletionResult | null> {
   const { pos, explicit } = context;
-  // A dot completes members, and a quote completes the method names of an RPC.
+  // Offer completions within a word, after a dot (for members), and after a quote (for RPC method names).
   if (!explicit && context.matchBefore(/[\w$."']$/) === null) return null;
   const found = await ask("offers", file, pos);
   if (found === undefined) return null;

@@ -155,9 +155,9 @@ class Playground {
     const state = ran === undefined ? "No tests ran." : `${ran.passed} of ${counted(ran.tests, "test")} passed`;
     this.results.end(ran?.summary ?? "");
     this.setRunning(false, this.isCurrent ? state : "Ready");
-    // On a narrow screen, the results are below the cluster and the code.
+    // On a narrow screen the results are below the cluster and the code, so they may be out of view.
     find("results").scrollIntoView({ block: "nearest" });
-    // Tests compare these hashes with those from the command line.
+    // The kit's own tests compare these runs' trace hashes with the hashes that the command line produces.
     find("report").dataset["runs"] = JSON.stringify(ran?.runs ?? []);
     if (ran !== undefined) void this.showTypeErrors(this.asked!, ran.role);
   }

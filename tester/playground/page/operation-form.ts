@@ -37,7 +37,7 @@ export class OperationForm {
     if (!this.form.hidden) this.showArguments();
   }
 
-  /** Shows the fields of the selected operation. An argument keeps its value if the previous operation had one with its name. */
+  /** Shows the selected operation's fields. A field keeps its value if the previous operation had one of the same name. */
   private showArguments(): void {
     const before = new Map(this.inputs.map(({ name, value }) => [name, value]));
     this.inputs = this.offered[this.choice.selectedIndex].takes.map(([name, type], i) => {

@@ -47,7 +47,7 @@ export class SidePane {
     if (!this.isTimelineHidden) this.show("Timeline");
   }
 
-  /** Hides the timeline's tab while its run is outdated, or brings the timeline back. */
+  /** Hides or restores the Timeline tab. It is hidden while its run is from an earlier version of the code. */
   hideTimeline(isHidden: boolean): void {
     if (isHidden === this.isTimelineHidden) return;
     this.isTimelineHidden = isHidden;

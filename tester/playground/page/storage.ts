@@ -5,7 +5,7 @@ export function kept(group: Group): Record<string, string> {
   try {
     return { ...(JSON.parse(localStorage.getItem(`raftlab.${group}`) ?? "{}") as Record<string, string>) };
   } catch {
-    return {}; // Storage is disabled, or the key holds something else.
+    return {}; // Storage is disabled, or the stored value is malformed.
   }
 }
 

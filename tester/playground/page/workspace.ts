@@ -66,7 +66,7 @@ export class Workspace {
     return this.lab.starter === "" ? "submission" : `submission.${this.lab.starter}`;
   }
 
-  /** The code from a link or an example, if that is shown. It never overwrites the user's stored code. */
+  /** The code from a link or an example, if the editor is showing either. This code never overwrites the user's stored code. */
   private get foreign(): Files | undefined {
     return this.linked ?? this.kit.examples[this.example.value];
   }
@@ -143,7 +143,7 @@ export class Workspace {
     else if (confirm([...notes, question].join("\n"))) this.replace(this.withKnownNames(files));
   }
 
-  /** Renames `Raft.ts` to an existing `raft.ts`, because a submission can't have names that differ only in case. */
+  /** Renames an incoming `Raft.ts` to `raft.ts` if that file exists, because file names may not differ only in case. */
   private withKnownNames(files: Files): Files {
     const known = (name: string): string => Object.keys(this.files).find((own) => folded(own) === folded(name)) ?? name;
     return Object.fromEntries(Object.entries(files).map(([name, text]) => [known(name), text]));

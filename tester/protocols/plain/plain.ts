@@ -1,4 +1,4 @@
-/** A generic protocol, of which the kit knows only the interface. Only the general laws apply to it. */
+/** A protocol about which the kit knows nothing but its interface. Only the general laws apply to it. */
 import type { Protocol } from "../protocol";
 
 export const plain: Protocol = {

@@ -1,4 +1,4 @@
-/** Multi-Paxos, as described by Lamport and by van Renesse and Altinbuken. This folder decides its verdicts. */
+/** Multi-Paxos, as described by Lamport and by van Renesse and Altinbuken. Changes in this folder can affect verdicts. */
 import { onlyStartedCommandsOr } from "../../laws/only-started-commands";
 import { showsPoints } from "../../laws/shows-its-point";
 import type { Protocol } from "../protocol";

@@ -1,4 +1,4 @@
-/** Raft, as described by Ongaro and Ousterhout. This folder decides its verdicts. */
+/** Raft, as described by Ongaro and Ousterhout. Changes in this folder can affect verdicts. */
 import type { Protocol } from "../protocol";
 import { beginsAsFollower } from "./laws/begins-as-follower";
 import { electedByAMajority } from "./laws/elected-by-a-majority";

@@ -30,7 +30,7 @@ export const points: Readonly<Record<Point, PointWords>> = {
     source: "VR §4.3",
     expected: "a replica that executes an operation, crashes, recovers, and executes an operation afterward",
   },
-  // The log isn't on disk, so a checkpoint doesn't shrink the saved state.
+  // Check only that a checkpoint is saved. The log isn't on disk, so a checkpoint doesn't shrink the saved state.
   compaction: {
     source: "VR §5.1",
     what: "No replica saved a checkpoint in this run.",

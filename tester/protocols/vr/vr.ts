@@ -1,4 +1,4 @@
-/** Viewstamped Replication (Liskov and Cowling 2012). This folder decides its verdicts. */
+/** Viewstamped Replication (Liskov and Cowling 2012). Changes in this folder can affect verdicts. */
 import { begunByAMajority } from "./begun-by-a-majority";
 import { showsPoints } from "../../laws/shows-its-point";
 import type { Protocol } from "../protocol";

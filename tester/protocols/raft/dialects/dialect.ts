@@ -24,7 +24,7 @@ export interface Dialect extends Protocol {
   handout: readonly HandoutChange[];
 }
 
-/** The differences from standard Raft. The first law checks the changed rule, and its title begins the rule's text. */
+/** How a dialect differs from Raft. `laws[0]` checks the changed rule, and its title is the first sentence of the rule's text. */
 interface Changed extends Partial<Pick<Dialect, "without" | "differences" | "voting" | "topics">> {
   name: string;
   laws: readonly [Law, ...Law[]];

@@ -8,7 +8,7 @@ import { dialect } from "./dialect";
 
 const NO_OP = "null";
 
-/** The last entry that a server applied. It has no command if it came in a snapshot. */
+/** The last entry that a server applied. `command` is missing if the entry was part of a snapshot. */
 interface Latest {
   index: number;
   command?: JsonText;
@@ -18,7 +18,7 @@ interface Latest {
 class FirstCommands {
   private readonly asked = new Map<NodeId, JsonText>();
   private readonly begun = new Set<number>();
-  /** Maps `index command` to the term whose first command that was, or to undefined if it also was a later command of a term. */
+  /** Maps `index command` to the term whose first command it was, or to undefined if any term had it as a later command. */
   private readonly taken = new Map<string, number | undefined>();
 
   ask({ server, command }: EventOf<"start">): void {
@@ -32,7 +32,7 @@ class FirstCommands {
     this.begun.add(term);
   }
 
-  /** Returns the term whose first command is being applied, or undefined if this may be a later command of some term. */
+  /** Returns the term in which the applied command came first, or undefined if it may not have been a term's first command. */
   termOf({ index, command }: EventOf<"apply">): number | undefined {
     return this.taken.get(`${index} ${canonical(command)}`);
   }

@@ -4,7 +4,7 @@ import { methodName, nameOf, type JsonText, type NodeId } from "../../../engine/
 import { parseJson } from "../../../engine/trace/json-text";
 import { dialect } from "./dialect";
 
-/** Each RPC's name in the paper, in any spelling, and its name in this dialect. */
+/** For each RPC, a pattern that matches any spelling of the paper's name, and the name that this dialect requires. */
 const CALLS = [
   [/^request_?votes?$/i, "canvass"],
   [/^append_?entries$/i, "share"],

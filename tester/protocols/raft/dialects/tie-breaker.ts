@@ -3,7 +3,7 @@ import type { Law } from "../../../laws/law";
 import { HALF } from "../../../engine/cluster/demands";
 import { dialect } from "./dialect";
 
-/** Reports under this law's name when the half of the cluster that includes S0 elects no leader or commits nothing. */
+/** Reports an unmet demand as a violation of this law if the half of the cluster that includes S0 failed to elect or commit. */
 const server0BreaksTies: Law = {
   name: "server-0-breaks-ties",
   title: "Server 0 breaks ties",
@@ -24,7 +24,7 @@ const server0BreaksTies: Law = {
 export const tieBreaker = dialect({
   name: "raft-tie-breaker",
   laws: [server0BreaksTies],
-  // The diagnosis checks this rule by counting acknowledgments, and doesn't know that S0's counts double.
+  // The diagnosis checks this rule by counting acknowledgments, and doesn't know that an acknowledgment from S0 counts twice.
   without: ["majority-commits"],
   voting: { votes: (server, servers) => (server === 0 && servers % 2 === 0 ? 2 : 1) },
   explanation:

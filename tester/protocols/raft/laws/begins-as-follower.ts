@@ -1,7 +1,7 @@
 import { nameOf, secondsOf, type NodeId } from "../../../engine/trace/event";
 import type { Law } from "../../../laws/law";
 
-/** When a server first led a term. */
+/** When, and in which incarnation, a server first became the leader of a term. */
 interface Reign {
   incarnation: number;
   atUs: number;

@@ -24,7 +24,7 @@ class TermArrivals {
   private readonly latest = new Map<NodeId, TermArrival>();
   /** The servers that have reported no state since their restart. The crash may have hidden how they entered their term. */
   private readonly restarted = new Set<NodeId>();
-  /** The turns that a crash interrupted. Other servers may have learned of any term from them. */
+  /** The turns that a crash interrupted. The tester never saw their terms, so it assumes that they could have spread any term. */
   private readonly cut: Pick<TermArrival, "server" | "epoch">[] = [];
 
   constructor(private readonly before: HappenedBefore) {}
@@ -55,7 +55,7 @@ class TermArrivals {
     this.latest.set(server, arrival);
   }
 
-  /** A candidate may crash before it saves its term or sends a request. It may then vote in that term. */
+  /** A candidate that crashes before it saves its term or sends a request may vote for another server in that term later. */
   private forgetAfter(server: NodeId, savedTerm: number): void {
     for (const [term, arrivals] of this.byTerm)
       for (const arrival of arrivals) if (term > savedTerm && arrival.server === server) arrival.isSilent = false;
@@ -68,13 +68,13 @@ class TermArrivals {
 
 /**
  * Checks that a leader has exchanged messages with a majority since it entered its term (Raft §5.2; Figure 2, Candidates). Any
- * path counts: replies, separate RPCs, or messages through other servers. A term that a server reports again after a crash keeps
- * its original start.
+ * path counts: replies, separate RPCs, or messages through other servers. If a server restarts in the same term, the time at
+ * which it first entered that term still applies.
  *
  * A server normally enters a term by learning of it or by requesting votes. If a majority does neither (for example, because it
  * derives the term from the clock), there was no election. But a correct server may occasionally increase its term without
- * starting an election, and then vote in that term. So this check fails a run only at the end, and only if the pattern holds for
- * several terms and for most of the run's leaders.
+ * starting an election, and then vote in that term. So this second check fails a run only at the end, and only if several terms,
+ * and most of the terms that had a leader, had no election.
  */
 export const electedByAMajority: Law = {
   name: "elected-by-a-majority",
@@ -83,7 +83,7 @@ export const electedByAMajority: Law = {
   kinds: ["boot", "send", "state", "crash", "end"],
   fold: ({ servers }, before, majority) => {
     const standings = new Map<NodeId, Standing>();
-    /** The logical time of each server's turn that a crash interrupted before it reported a term. */
+    /** For each server that crashed in the middle of a turn, before it could report its term: the logical time of that turn. */
     const cut = new Map<NodeId, number>();
     const arrivals = new TermArrivals(before);
     /** The terms that had a leader, split by whether a majority had learned of the term or campaigned in it. */

@@ -12,7 +12,7 @@ interface Shown {
   sinceUs: number;
   /** The highest term that must survive a crash, because the server was still sending messages long after entering it. */
   lasting: number;
-  /** The highest term before a crash. The server may lose it, unless it has sent it to another server. */
+  /** The highest term before a crash. The server may forget this term, unless it has revealed it to another server. */
   lost: number;
 }
 

@@ -14,8 +14,8 @@ interface Answer {
 }
 
 /**
- * Infers which numeric field of a reply is the term. It must equal the sender's term in every reply to that method, and in more
- * than one term. Replies are parsed only on demand.
+ * Infers which numeric field of a reply is the term. That field must equal the sender's term in every reply of the same RPC
+ * method, and must take more than one value. Replies are parsed only on demand.
  */
 export class ToldTerms {
   private readonly methods: string[] = [];
@@ -60,7 +60,7 @@ export class ToldTerms {
     this.answers.push({ server, call, atUs, reply, shown: this.shown.get(server) ?? NaN });
   }
 
-  /** Returns the server's replies at this instant, which include those of its current turn. */
+  /** Returns the replies that the server sent at `atUs`. They include all the replies of its current turn. */
   private ofTurn({ server, atUs }: { server: NodeId; atUs: number }): Answer[] {
     let begin = this.answers.length;
     while (begin > 0 && this.answers[begin - 1].atUs === atUs) begin--;
