@@ -11,18 +11,18 @@ import { WIDTH } from "./terminal/width";
 
 const EMPTY = line``;
 
-/** Returns a part that shows a blank line and then as many of the lines as fit. */
+/** Returns a section of the report that shows a blank line, and then as many of `lines` as fit. */
 function text(lines: readonly Shown[], width: number): Part {
   return (rows) => (lines.length === 0 || rows < 2 ? [] : [EMPTY, ...clipped(lines, rows - 1, width)]);
 }
 
-/** Returns a part that shows a blank line and then all of the lines. It is dropped if it doesn't fit. */
+/** Returns a section of the report that shows a blank line, and then all of `lines`. If they don't all fit, it is dropped. */
 function whole(lines: readonly (Shown | undefined)[], width: number): Part {
   const told = lines.flatMap((each) => (each === undefined || each.length === 0 ? [] : [line`  ${each}`]));
   return () => text(told, width)(Infinity);
 }
 
-/** Returns a part that lists items under a heading. If they don't all fit, a count replaces the items in the middle. */
+/** Returns a section that lists items under a heading. If they don't all fit, a count replaces the items in the middle. */
 function list(heading: Shown, items: readonly Shown[], options: FailureOptions, firstShare = 1 / 3): Part {
   const { paint, width = WIDTH } = options;
   const lines = items.map((item) => paint.speaker(itemLine(item, width)));
@@ -41,7 +41,7 @@ function list(heading: Shown, items: readonly Shown[], options: FailureOptions, 
   };
 }
 
-/** Returns the part that describes the violation. `leastRows` is its height without the details. */
+/** Returns the section that describes the violation. `leastRows` is its height without the details. */
 function lawPart({ title, place, violation }: Failure, options: FailureOptions): { law: Part; leastRows: number } {
   const { paint, width = WIDTH } = options;
   const heading = clipped([line`  Broken law: ${title}, ${place}`], 3, width);
@@ -60,7 +60,7 @@ function lawPart({ title, place, violation }: Failure, options: FailureOptions):
   return { law, leastRows: 1 + heading.length + clipped([what], 3, width).length + clipped(ownLine, 4, width).length };
 }
 
-/** With fewer rows than this, the student's executed lines are left out. */
+/** The list of the student's lines that ran is left out if it would get fewer rows than this. */
 const RAN_ROWS_MIN = 5;
 
 function ranPart({ ran = [], width = WIDTH, impl, paint }: FailureOptions): Part {
@@ -111,7 +111,7 @@ export function briefFailure({ run, failure }: Account, options: FailureOptions,
     [waiting, rows],
     [hidden, rows],
   ] as const;
-  // A page that scrolls has no row limit, so it shows every part in full. Only the executed lines keep their limit.
+  // A scrolling page has no row limit, so it shows every section in full. Only the list of lines that ran keeps its limit.
   const unlimited = rows === Infinity ? parts.filter((part) => part !== ran).map((part) => [part, rows] as const) : [];
   // Drop the first blank line, which would follow the heading.
   return shared(parts, [...claims, ...unlimited], rows + 1, width).slice(1);

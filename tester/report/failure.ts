@@ -125,7 +125,7 @@ function failureLines(failure: Failure, audit: Shown | undefined, options: Failu
 /** Returns the "Passes:" and "Smaller:" lines. */
 export function comparedLines({ failure }: Account, options: FailureOptions): Shown[] {
   const { impl, smaller, contrast, width = WIDTH } = options;
-  // If the cause is certain, only the timeline page shows the passing run.
+  // If the cause is certain, leave the similar passing run out of this report. The timeline page still shows it.
   const isContrasted = contrast !== undefined && failure?.origin?.isCertain !== true;
   return [
     ...(isContrasted ? contrastLines(contrast, impl, width) : []),

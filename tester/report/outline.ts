@@ -6,7 +6,7 @@ import { adviceSection } from "./failure";
 
 /**
  * Describes a failed run using nothing that the submission controls: only the law, the time, the servers and the first broken
- * rule. A submission could leak a hidden run's seed through terms, indices, commands or source locations.
+ * rule. Otherwise, a submission could leak a hidden seed through terms, indices, commands or source locations.
  */
 export function outlineText({ failure, run }: Account): Shown {
   if (failure === undefined) return line``;

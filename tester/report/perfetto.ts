@@ -34,7 +34,7 @@ export interface PerfettoFile {
   traceEvents: TraceRecord[];
 }
 
-/** The width at which an event is drawn, unless the node's next event comes sooner. Events take no virtual time. */
+/** Events take no virtual time, so each is drawn with this duration, or until the node's next event if that is sooner. */
 const SLICE_US = 100;
 
 /** The tester's process ID. A node's ID is {@link FIRST_NODE} plus its number. Perfetto reserves ID 0. */
@@ -118,7 +118,7 @@ class TraceWriter {
     this.records.push({ name, ph: "X", cat, pid, tid: tidOf(pid, thread), ts: fromUs, dur: toUs - fromUs });
   }
 
-  /** Adds an async slice, for something that waits while its node does other work. */
+  /** Adds an async slice, which may overlap the node's other work. It shows a wait, such as an operation in progress. */
   private async(node: NodeId, cat: string, name: string, fromUs: number, toUs: number, args: object): void {
     const pid = pidOf(node);
     const common = { cat, name, pid, tid: tidOf(pid, "events"), id: ++this.lastId };
@@ -137,7 +137,7 @@ class TraceWriter {
   private ofNode(event: TraceEvent, node: NodeId, text: string): void {
     this.outage(event, node);
     const part = partOf(event);
-    // A resumed node handles the events that queued up during the pause, and `effect` gives those a slice.
+    // A `resume` event needs no slice. `effect` creates one for the work that queued up during the pause.
     if (part === "trigger" && event.kind !== "resume") this.slice(event, node, text);
     else if (part === "effect" || part === "error") this.effect(event, node, text);
     this.role(event, node);

@@ -17,7 +17,7 @@ function ranked(text: string): Shown {
   return /^(error|warning)\b/.test(text) ? shown(text) : words`error: ${shown(text)}`;
 }
 
-/** Formats a problem as tsc does on a terminal: `starter/raft.ts:12:5 - error TS2322: …`. `impl` adds the folder. */
+/** Formats a problem as tsc does on a terminal: `starter/raft.ts:12:5 - error TS2322: …`. `impl` is the path's folder. */
 export function clickableLine({ file, line, column = 1, text }: Problem, impl?: string): Shown {
   if (file === undefined || line === undefined) return shown(text);
   const path = impl === undefined ? shownLine(file) : pathIn(impl, file);

@@ -46,7 +46,7 @@ export function ranLines(events: readonly RanEvent[], options: RanOptions): Show
   ]);
 }
 
-/** Returns the lines that get two rows: all long rare conditions, then as many other long lines as fit, conditions first. */
+/** Picks the long lines that get two rows. Conditions with a rare outcome always do, then other conditions, then the rest. */
 function longLines(picked: readonly RanEvent[], { maxLines, width }: RanOptions): Set<RanLine> {
   const long = picked.flatMap(({ lines }) => lines.filter((each) => isLong([each], width)));
   const others = long.filter(({ rare }) => !rare).sort((a, b) => Number(!a.outcome) - Number(!b.outcome));

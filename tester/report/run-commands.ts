@@ -4,7 +4,7 @@ import { line, shownLine, type Shown } from "../base/text/shown";
 
 export const DEFAULT_IMPL = "starter";
 
-/** Whether commands use this folder by default: the starter, or another protocol's starter inside it. */
+/** Whether `impl` is a folder that commands use by default: `starter`, or another protocol's starter inside it. */
 function isStarter(impl: string): boolean {
   return /(^|\.raftlab\/kits\/\w+\/)starter(\/[a-z]+)?$/.test(impl);
 }

@@ -9,7 +9,7 @@ import { isLent } from "../submission/lent";
 /** Matches a source location as the tester prints it: `raft.ts:88:39` or `util/log.ts:3`. */
 const PLACE = /(?<![\p{L}\w./\\-])([\p{L}\w-][\p{L}\w./-]{0,99}\.m?ts):(\d+)/gu;
 
-/** Whether `file` names a file of the submission. A path with folders may belong to other code, or already be complete. */
+/** Whether `file` is relative to the submission. A path with folders may be in other code, or already start with `impl`. */
 function isOwn(impl: string, file: string): boolean {
   return !file.includes("/") || (!file.includes("..") && existsSync(join(impl, file)));
 }

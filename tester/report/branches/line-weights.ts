@@ -31,9 +31,9 @@ function closeness(code: string, sentence: string): number {
 }
 
 /**
- * Returns a line's score. A helper's return line scores nearly as high as the condition that calls it, because `if
- * (this.hasMajority())` says little on its own.
- * @param turn the position of the event among the finding's turns
+ * Returns a line's score. A helper's return line scores nearly as high as the condition that calls the helper, because a line
+ * like `if (this.hasMajority())` says little on its own.
+ * @param turn the index of `event` among the finding's turns, which are ordered by relevance
  */
 export function weightOf(line: RanLine, event: RanEvent, turn: number): number {
   const own = ownWeight(line, event, turn);

@@ -1,4 +1,4 @@
-/** Finds the submission's lines that ran in any event, using the branches logged during an inspected run. */
+/** Finds which of the submission's lines ran during a given event, using the branches logged during an inspected run. */
 import type { Branch, Code } from "../../engine/realm/program";
 import { placeIn, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
@@ -114,7 +114,7 @@ export class RunLines {
     };
     for (const branch of path) {
       const within = this.hostOf(branch, active);
-      // After an await, a loop's condition may run in a later turn than the code before the loop.
+      // Add the condition's line too. After an await, a loop's condition may run in a later turn than the code before the loop.
       const decided = branch.kind === "block" || branch.kind === "no else" ? [branch.decidedAt] : [];
       for (const line of [...decided, ...branch.lines, ...(branch.moreLines ?? [])]) add(branch, line, within);
     }
@@ -128,7 +128,7 @@ export class RunLines {
     const [taken, other] = [...branches].sort(
       (a, b) => Number(ran.has(b)) - Number(ran.has(a)) || this.countOf(a) - this.countOf(b),
     ) as [Branch, Branch?];
-    // A loop has a branch only for its body, so a missing branch means that the condition was false.
+    // A loop has only one branch, its body. If the body didn't run, the condition was false.
     if (!ran.has(taken)) return other === undefined ? { outcome: "false", turns: 0, otherTurns: 0 } : undefined;
     const outcome = other !== undefined && ran.has(other) ? "both" : taken.test!.isTrue ? "true" : "false";
     return { outcome, turns: this.countOf(taken), otherTurns: this.countOf(other) };
@@ -167,7 +167,7 @@ function inReadingOrder(lines: readonly RanLine[]): RanLine[] {
     .map(({ line }) => line);
 }
 
-/** Drops the lines after a throw in each function on its stack. They never ran, but a branch is logged as a whole on entry. */
+/** Drops the lines after the throw in each function on the stack. They never ran, but entering a branch logs all its lines. */
 function beforeThrow(lines: RanLine[], frames: readonly string[]): RanLine[] {
   const places = frames.map((frame) => placeIn([frame]) ?? "");
   const last = lines.filter(({ file, line }) => places.some((place) => place.startsWith(`${file}:${line}:`)));

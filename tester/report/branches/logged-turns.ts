@@ -19,10 +19,10 @@ interface Open {
   isPaused: boolean;
 }
 
-/** The kinds of trigger that are messages. A message's turn starts only after the other events at the same time are recorded. */
+/** The triggers that are messages. A message is handled after the other triggers that were recorded at the same time. */
 const MESSAGES: ReadonlySet<string> = new Set(["deliver", "return", "noreply"]);
 
-/** Returns the turn of each trigger and effect, by event number. The trace alone can't separate the turns after a pause. */
+/** Maps each trigger and effect to its turn, by event number. `states` is needed to separate the turns that follow a pause. */
 export function loggedTurns(events: readonly TraceEvent[], states: readonly Inspected[]): Map<number, LoggedTurn> {
   const turns = new Map<number, LoggedTurn>();
   const nodes = new Map<NodeId, Open>();

@@ -7,7 +7,7 @@ import { heightOf } from "./rows";
 /** The maximum number of lines to try, starting with the highest-scoring ones. */
 const TRIED_MAX = 200;
 
-/** Returns the lines by descending score; the earlier wins a tie. A later turn repeats a line only if its outcome differs. */
+/** Returns the lines by descending score (ties keep their order). A line that ran in several turns appears once per outcome. */
 function candidatesIn(events: readonly RanEvent[]): { line: RanLine; turn: number }[] {
   const seen = new Set<string>();
   const all = events.flatMap((event, turn) =>

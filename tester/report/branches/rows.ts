@@ -1,4 +1,4 @@
-/** Arranges source lines into terminal rows. The code that picks lines and the code that prints them both use this row count. */
+/** Arranges source lines into terminal rows. Picking lines and printing them both use this file, so their row counts agree. */
 import type { RanEvent, RanLine } from "./lines-that-ran";
 import { indentOf, isSameFunction } from "./ran-line";
 
@@ -15,7 +15,7 @@ export function isLong(row: Row, width: number): boolean {
   return MARGIN + textOf(row).length > width;
 }
 
-/** Whether a line can share a row. Short adjacent lines can, if they form one statement or are simple statements of one block. */
+/** Whether `line` may be appended to `row`. Short adjacent lines may if they are one statement, or simple ones in one block. */
 function mayJoin(row: Row, line: RanLine, width: number): boolean {
   const last = row.at(-1)!;
   const isPlain = [...row, line].every(
@@ -36,7 +36,7 @@ export function rowsOf(lines: readonly RanLine[], width: number): Row[] {
   return rows;
 }
 
-/** Counts the rows needed: one heading for each file of each turn, plus the source rows. A long rare condition takes two rows. */
+/** Counts the rows needed: a heading for each file of each turn, plus the source rows. A long line marked `rare` takes two. */
 export function heightOf(events: readonly Pick<RanEvent, "lines">[], width: number): number {
   const files = events.map(({ lines }) => new Set(lines.map(({ file }) => file)).size);
   const rows = events.flatMap(({ lines }) => rowsOf(lines, width));

@@ -54,7 +54,7 @@ function recorded(player: Player, until: number, stillStep: number | undefined, 
     said.add(sentence);
     height = Math.max(height, scene.height);
     if (isStory && player.isStill && player.step === stillStep) still ??= animation.frames;
-    // The clock changes only at events. Otherwise every frame would need its own text element.
+    // Update the displayed clock only at events. Otherwise every frame would need its own text element.
     const { atUs } = film.events[player.cursor.place];
     animation.add([...scene.layers, captionOf(player, wrapped(sentence).slice(0, caption.lines), atUs, caption.y)]);
     if (player.mode === "paused") restMs += FRAME_MS;

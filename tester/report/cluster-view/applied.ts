@@ -5,7 +5,7 @@ import { Changes } from "./changes";
 
 /** The entries that one server has applied since its latest boot. */
 export interface Applied {
-  /** The entries by index. The map is shared, so it may also hold entries that were applied later. */
+  /** The entries by index. All `Applied` values of one boot share this map, so it may also hold entries beyond `last`. */
   entries: Map<number, Entry>;
   last: number;
   /** The last index that the server's snapshot covers. */
@@ -56,7 +56,7 @@ export class AppliedLogs {
     return this.logs[server].at(place);
   }
 
-  /** A service's calls to `start` aren't traced, so its entries get the term in which they were first applied. */
+  /** Returns an entry's term. A service's `start` calls aren't traced, so its entries get the term at their first apply. */
   private termOf(index: number, command: JsonText): number | undefined {
     if (!this.firstTerms.has(index)) this.firstTerms.set(index, this.leaderTerm);
     return this.terms.get(`${index} ${command}`) ?? this.firstTerms.get(index);

@@ -84,7 +84,7 @@ function newsOf(film: Film, place: number): string | undefined {
   if (deed !== undefined || !("server" in event)) return deed;
   const who = film.name(event.server);
   if (event.kind === "throw" || event.kind === "overrun") return `${who} ${describer.label(event)!.slice(2)}`;
-  // A service's commands are long and rarely informative.
+  // Leave out a long command. It is usually a service's, and tells the reader little.
   if (event.kind === "apply" && event.command.length > COMMAND_MAX) return `${who} applies ${index} ${event.index}`;
   if (event.kind === "state") {
     const state = film.states.at(film.turnEnd(place))[event.server];
@@ -152,7 +152,7 @@ const STEP_NAMES: Readonly<Record<Step["kind"], string>> = {
   violation: "✕ Broken law",
 };
 
-/** The shortest jump that the heading mentions. */
+/** The heading mentions skipped time only if at least this much was skipped. */
 const SKIPPED_MIN_US = 50_000;
 
 /** Returns the heading above a caption: the current step, and the time that was skipped. */

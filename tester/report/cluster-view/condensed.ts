@@ -1,7 +1,7 @@
 /** Drops old events from a cluster that has run for hours, but keeps those that the current picture depends on. */
 import type { TraceEvent } from "../../engine/trace/event";
 
-/** The number of old events to keep for each node, by kind. Other kinds have no lasting effect. */
+/** For each kind of event, how many old events to keep per node. Kinds that aren't listed have no lasting effect. */
 const LASTING: { readonly [K in TraceEvent["kind"]]?: number } = {
   boot: 1,
   crash: 1,

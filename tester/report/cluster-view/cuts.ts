@@ -5,7 +5,7 @@ import { Changes } from "./changes";
 
 export type IsOpen = (from: NodeId, to: NodeId) => boolean;
 
-/** How much of its group a server can exchange messages with. */
+/** Whether a server can exchange messages with a majority of its group, with a minority, or with nobody. */
 export type Reach = "majority" | "in a minority" | "cut off";
 
 /** A made-up node that belongs to no partition. A link to it is open unless the other end is disconnected. */

@@ -191,7 +191,7 @@ export class Film {
     if (message === undefined) return undefined;
     let flight = this.flightOf.get(message);
     if (flight === undefined) {
-      // A duplicate first appears in the trace when it arrives or is lost.
+      // A duplicate first appears in the trace when it arrives or is lost, so backdate the start of its flight.
       const from = message.end === undefined ? place : this.pace.placeAt(this.pace.endMs - FLIGHT_MS);
       flight = { key: place, message, from: Math.max(from, message.sent) };
       this.flights.add(flight, place);

@@ -7,7 +7,7 @@ import { box, clipped, text, widthOf, type Shape, type Sprite } from "./sprite";
 const PADDING_PX = 8;
 const ITEM = { topPx: 25, heightPx: 16, widthMinPx: 6, widthMaxPx: 24, sizePx: 11 };
 
-/** Returns a group's heading. Items with numbers for names are called shards: `G1 owns shards 0-3, 7`. */
+/** Returns a group's heading. If the group's items are numbered, it calls them shards: `G1 owns shards 0-3, 7`. */
 export function captionOf({ name, owns }: Group): string {
   if (owns === undefined) return name;
   if (owns.length === 0) return `${name} owns nothing`;

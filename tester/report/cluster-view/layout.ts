@@ -9,7 +9,7 @@ const LABEL_PX = 44;
 const BESIDE_MIN_PX = 610;
 const RING_PX = { least: 350, most: 440 };
 const FRAME = { minPx: 176, gapPx: 8, headPx: 42 };
-/** The frame of a single server without a replica, which shares a row with the clients. */
+/** The frame size for a group that is one server and runs no replica. This frame shares a row with the clients. */
 const SMALL_FRAME = { width: 88, height: 112 };
 export const CLERK = { heightPx: 38, minPx: 128, maxPx: 240, gapPx: 8 };
 
@@ -48,7 +48,7 @@ export class Layout {
   deskPx = 0;
   /** The position of the note that counts the clients without a box. */
   more: Point | undefined;
-  /** The point toward which clients' messages travel. Each starts at the nearest point on its client's box. */
+  /** The point toward which clients' messages travel. A message leaves its client's box on the side nearest to this point. */
   hub: Point = { x: 0, y: 0 };
   readonly height: number;
 

@@ -36,7 +36,7 @@ function firstConflict(logs: readonly LogRow[]): number | undefined {
   return undefined;
 }
 
-/** Returns the indices that get a column, with 0 for a gap. Long logs show their ends and their first conflict. */
+/** Returns the log indices that get a column; 0 stands for a gap. If the logs are long, favors their ends and first conflict. */
 export function columnsOf(logs: readonly LogRow[], most: number, meant?: number): number[] {
   // One extra column shows where the longest log ends.
   const last = Math.max(meant ?? 0, ...logs.map((log) => log.last + 1));
@@ -56,7 +56,7 @@ export function columnsOf(logs: readonly LogRow[], most: number, meant?: number)
   return withGaps(chosen);
 }
 
-/** Draws the logs of one group. If the highlighted server's disk lacks an entry, the disk gets its own row. */
+/** Draws the logs of one group. If the highlighted server has an unsaved entry, an extra row shows the log on its disk. */
 export class GroupLogs {
   private readonly disk: { server: NodeId; log: LogRow; unsaved: number } | undefined;
   private readonly meant: number | undefined;

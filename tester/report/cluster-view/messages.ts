@@ -29,7 +29,7 @@ interface Call {
   replies: Message[];
 }
 
-/** Pairs events into messages, one event at a time. It ignores an RPC whose request was sent before its first event. */
+/** Pairs events into messages, one event at a time. An RPC is ignored if the tracker never saw its request being sent. */
 export class MessageTracker {
   readonly found: Message[] = [];
   private readonly calls = new Map<number, Call>();
@@ -69,7 +69,7 @@ export class MessageTracker {
     return message && Object.assign(message, ending);
   }
 
-  /** Returns the request the first time, and a new duplicate after that. */
+  /** Returns the original request the first time that one arrives or is lost, and a new duplicate each time after that. */
   private nextCopy(call: Call, copy: number | undefined): Message {
     if (!call.hasEnded) {
       call.hasEnded = true;
@@ -77,7 +77,7 @@ export class MessageTracker {
       return call.request;
     }
     const { held: _, end: __, lost: ___, ...same } = call.request;
-    // The trace doesn't say which duplicate was lost.
+    // The trace doesn't say which duplicate was lost, so assume the first.
     const repeated = { ...same, copy: copy ?? 1 };
     this.found.push(repeated);
     return repeated;

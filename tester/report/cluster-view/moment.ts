@@ -69,7 +69,7 @@ export interface Moment {
 
 /** Shorter timers belong to polling loops. They aren't drawn, because they would only flicker. */
 const TIMER_MIN_US = 25_000;
-/** A held message waits at this fraction of its path. One that is still in flight at the end of the film stops halfway. */
+/** A held message waits at this fraction of its path. A message that is still in flight when the film ends stops halfway. */
 const HELD_PART = 0.25;
 /** The maximum number of events to search for a candidate's votes. */
 const ELECTION_MAX = 600;
@@ -136,8 +136,8 @@ export function titleOf({ picture }: Film, state: ServerState): string {
 }
 
 /**
- * Picks the timer to draw. For a leader, it is the one due first. Other servers may leave stale election timers running, so for
- * them it is the one due last.
+ * Picks the timer to draw. A leader shows the timer that is due first. Any other server shows the timer that is due last, because
+ * it may have left stale election timers running.
  */
 function countdownOf(timers: readonly Timer[], role: Role, atUs: number): ServerLook["countdown"] {
   const timer = timers.filter(({ delayUs }) => delayUs >= TIMER_MIN_US).at(role === "leader" ? 0 : -1);

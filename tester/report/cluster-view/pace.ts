@@ -9,7 +9,7 @@ export const FLIGHT_MS = 700;
 /** Idle time is slowed down by this factor, but a single wait never takes longer than `WAIT_MAX_MS`. */
 const SLOWDOWN = 5;
 const WAIT_MAX_MS = 1_500;
-/** How much of each end of an idle period is played, in screen time. The middle is skipped. */
+/** A long idle period is played for this much screen time at its start and again at its end. The middle is skipped. */
 const IDLE_SHOWN_MS = 2_000;
 
 /** Screen time is the playback time in milliseconds, at normal speed. */

@@ -23,9 +23,9 @@ export function causeOf(story: readonly Step[]): number {
 
 /** The length of the lead-in before each step of a story, in screen time. */
 const LEAD_IN_MS = 2 * FLIGHT_MS;
-/** A step stays on the screen long enough to be read. */
+/** How long a step stays on the screen. The time grows with the length of its caption. */
 const READING_MS = { least: 1_500, perCharacter: 25, most: 6_000 };
-/** How long the heading mentions a jump in time. */
+/** After playback skips ahead, the heading shows the skipped time for this long. */
 const JUMP_TOLD_MS = 1_800;
 /** A player that follows a running cluster speeds up when it falls further behind than this. */
 const LAG_MS = 4_000;
@@ -52,7 +52,7 @@ export class Player {
     return this.step === undefined ? undefined : this.story[this.step];
   }
 
-  /** Whether the cursor isn't moving. An event is highlighted only then. */
+  /** Whether the cursor is at rest. Events are highlighted only while it is. */
   get isStill(): boolean {
     return this.mode === "paused" || this.holdMs > 0;
   }
@@ -133,8 +133,8 @@ export class Player {
   }
 
   /**
-   * Whether live playback may skip ahead. Playback is slower than an idle cluster, so it has to skip, but it shows a full round
-   * of messages between jumps.
+   * Whether live playback may skip ahead. Even an idle cluster outruns the playback, so skipping is unavoidable. But a full round
+   * of messages is shown between two skips.
    */
   private mayCatchUp(): boolean {
     const { film, cursor, toldMs } = this;

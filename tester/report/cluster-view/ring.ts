@@ -100,7 +100,7 @@ function cutSign(from: Point, to: Point): Shape[] {
   return [path("gap", through(at(-3, 0), at(3, 0))), path("sign", strokes)];
 }
 
-/** Draws an arrowhead that points in the direction that still works. */
+/** Draws an arrowhead on a link that is cut one way. It points in the direction that still works. */
 function oneWaySign(from: Point, to: Point): Shape {
   return path("sign", through(nearMiddle(from, to, -4, 6), nearMiddle(from, to, 4, 0), nearMiddle(from, to, -4, -6)));
 }

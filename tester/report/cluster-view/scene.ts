@@ -66,7 +66,7 @@ export function sceneOf(
   ];
   const size = { width, height: layout.height + 2 };
   const traffic = new Traffic(film, spotsOf(layout, clerks), size, layers.flat()).draw(moment.messages, emphasis);
-  // Draw arrows on top: one that passed behind a server would seem to start there.
+  // Draw arrows on top, because an arrow that passed behind a server would seem to start at that server.
   return { ...size, layers: [...layers, traffic.routes, traffic.messages, traffic.labels] };
 }
 
@@ -120,7 +120,7 @@ function messageMeant(film: Film, place: number, kind: Step["kind"] = "event"): 
   return kind === "event" ? place : arrivingLike(film, place);
 }
 
-/** If a request is lost, returns an identical one from the same turn that arrives, because its arrow shows more. */
+/** If a request is lost, prefers an identical request of the same turn that does arrive, because its arrow says more. */
 function arrivingLike(film: Film, place: number): number {
   const { label } = film.wordsOf(film.flightAt(place)!);
   for (let at = place; film.events[at]?.kind === "send"; at++) {

@@ -19,7 +19,7 @@ function hasSameLog(a: ServerState, b: ServerState): boolean {
 
 export class StatesOverTime {
   private readonly changes: Changes<ServerState>[];
-  /** Only the changes of each server's role, term and connectivity, and its crashes, restarts and pauses. */
+  /** A coarser history of each server. It changes only with the role, term or connectivity, or at a crash, restart or pause. */
   readonly spans: Changes<ServerState>[];
   private count = 0;
 
@@ -30,7 +30,7 @@ export class StatesOverTime {
 
   /** Processes the next event and the states that were inspected after it. Returns whether any server looks different now. */
   take(event: TraceEvent, told: readonly Inspected[]): boolean {
-    // The start of a long run may be omitted. A server that receives a message or fires a timer must be up.
+    // The boot may be among the omitted events of a long run. If a server receives a message or fires a timer, it must be up.
     const isActing = event.kind === "deliver" || event.kind === "fire";
     if (isActing && this.all.states[event.server]?.isUp === false)
       this.all.take({ ...event, kind: "boot", incarnation: 2 }, []);

@@ -22,7 +22,7 @@ export class Stretches<T extends Stretch> {
     for (let bucket = Math.floor(stretch.from / BUCKET); bucket <= last; bucket++) this.buckets[bucket].push(stretch);
   }
 
-  /** Returns the intervals that contain `first`, or any index from `first` to `last`. */
+  /** Returns the intervals that overlap the indices from `first` to `last`, inclusive. */
   at(first: number, last = first): T[] {
     const start = Math.min(Math.floor(first / BUCKET), this.buckets.length - 1);
     const near = new Set(this.buckets.slice(start, Math.floor(last / BUCKET) + 1).flat());

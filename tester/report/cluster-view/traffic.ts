@@ -13,9 +13,9 @@ const LABELS_MAX = 6;
 const ASIDE_PX = 5;
 /** The fraction of its path that a lost message covers. */
 const LOST_PART = 0.5;
-/** A label tries these maximum widths of its text, and these fractions of its message's path, in order. */
+/** To find room for a label, these text widths and these positions along its message's path are tried in order. */
 const LABEL = { heightPx: 18, widthsPx: [170, 110, 70], parts: [0.5, 0.35, 0.65, 0.2, 0.8] };
-/** The possible gaps between a path and a label beside it. Only the highlighted message's label uses more than the first. */
+/** The distances from its path at which a label may be placed. Only the highlighted message tries more than the first. */
 const GAPS_PX = [6, 20, 34, 48];
 
 /** A node's position, and the distance from it at which its messages start. */
@@ -109,7 +109,7 @@ export class Traffic {
 
   /** Adds a label, which stays in place while its message moves. The label is omitted if there is no room. */
   private label(flight: Flight, way: Way, className: string, gapsPx: readonly number[]): void {
-    // A clerk's box already shows its operation and the result.
+    // Don't label a clerk's messages, because its box already shows the operation and the result.
     if (Math.max(flight.message.from, flight.message.to) >= this.film.servers) return;
     const { size } = this;
     const forms = LABEL.widthsPx.map((widthPx) => clipped(this.film.wordsOf(flight).label, 11, widthPx));
@@ -133,7 +133,7 @@ function boxesAlong([from, to]: Way, width: number, gapsPx: readonly number[]): 
   // At this distance from the path, a corner of the label just touches it.
   const touchPx = (dy * width + dx * heightPx) / (2 * Math.hypot(dx, dy));
   const beside = gapsPx.flatMap((gapPx) => [touchPx + gapPx, -touchPx - gapPx]);
-  // On a short path, the label would hide the whole arrow.
+  // If the path is short, put the label beside it, or the label would hide the whole arrow.
   const isShort = dx < width + 30 && dy < 60;
   return (isShort ? beside : [0, ...beside]).flatMap((asidePx) =>
     parts.map((part) => boxAround(along(from, to, part, asidePx), width, heightPx)),

@@ -19,8 +19,8 @@ export function cutTo(text: Shown, width: number): Shown {
 const COLUMN_MAX = 16;
 
 /**
- * Wraps text to `width` columns. A continuation line is aligned with the column it continues, and is indented by at least {@link
- * HANGING}, so that a submission's text can't be mistaken for a line printed by the kit.
+ * Wraps text to `width` columns. In a table row, the wrapped part lines up under the table column that it belongs to. It is
+ * always indented by at least `HANGING`, so that a submission's text can't pass for a line printed by the kit.
  */
 export function fitted(text: Shown, width: number): Shown {
   return paragraph(text.split("\n").flatMap((line) => linesFrom(line, width) as Shown[]));

@@ -11,14 +11,14 @@ function painter(colour: Colour): Painter {
   return (text) => dressed(text, colour);
 }
 
-/** The styles of a report. They may all be plain, so color must never be the only way to convey something. */
+/** The styles of a report. Colors may be turned off, so color must never be the only way to convey something. */
 export interface Paint {
   good: Painter;
   bad: Painter;
   doubt: Painter;
   strong: Painter;
   faint: Painter;
-  /** Colors the first speaker's name in a line. Each speaker has its own color. */
+  /** Colors the first node name (or `net` or `tester`) in a line. Each node has its own color. */
   speaker: Painter;
 }
 

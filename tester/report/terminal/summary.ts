@@ -34,9 +34,9 @@ export interface SummaryOptions {
   numbers?: Numbers | undefined;
   /** Returns the points of a lab part's hidden tests, which the handout doesn't include. */
   hiddenPoints?: ((lab: string) => number) | undefined;
-  /** Returns the names of a lab part's tests that go beyond the course. */
+  /** Returns the names of a lab part's optional tests, which check more than the student's course requires. */
   beyond?: ((lab: string) => readonly string[]) | undefined;
-  /** Whether a lab part's tests recognize messages by name, although a program may rename them. */
+  /** Whether a program may rename messages that the lab part's tests look for. If it does, a test can miss one of its steps. */
   mayRename?: ((lab: string) => boolean) | undefined;
 }
 
@@ -75,7 +75,7 @@ function isBeyond({ lab, scenario }: ScenarioResult, { beyond }: SummaryOptions)
   return beyond?.(lab).includes(scenario) ?? false;
 }
 
-/** Reports the results of the tests beyond the course. If a whole lab part ran without them, explains how to run them. */
+/** Reports on the optional (`beyond`) tests. If they were skipped and all the others passed, says how to run them. */
 function beyondLines({ scenarios }: SuiteResult, scores: readonly LabScore[], options: SummaryOptions): Shown[] {
   const ran = scenarios.filter((each) => isBeyond(each, options));
   const left = scores.filter((score) => isWhole(score, options)).flatMap(({ lab }) => options.beyond?.(lab) ?? []);
@@ -192,7 +192,7 @@ export function briefSummary(suite: SuiteResult, options: SummaryOptions): Shown
   const points = labScores(counting).map((score) => pointsLine(score, counting, options));
   const what = scenarios.some(isOwnResult) ? line`Your scenarios` : line`Beyond your course`;
   const scores = points.length > 0 ? points : countLines(what, scenarios, paint);
-  // If the command runs several suites, those after the one with the printed failure get only one row.
+  // If the printed failure came from an earlier suite of the same command, this suite's summary gets only one row.
   if (scenarios.every(({ lab }) => lab !== first!.lab))
     return paragraph(clipped([joined([...scores, ...notRun(suite, options)], ", ")], 1, width));
   return paragraph([line``, ...othersLines(suite, options), ...scores]);

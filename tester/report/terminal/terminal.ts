@@ -25,7 +25,7 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   verbose: boolean;
   /** Print every failure in full as soon as it is known. */
   tellsAll?: boolean | undefined;
-  /** If set, fit the report on one screen. Returns the rows used by other output. `verbose` and `tellsAll` override it. */
+  /** Returns the rows used by other output. If given, the report fits on one screen, unless `verbose` or `tellsAll` is set. */
   rowsTaken?: (() => number) | undefined;
   progress?: Progress;
   /** Whether the course has a playground with this lab part. */
@@ -78,7 +78,7 @@ export class TerminalReport {
     this.heldWarnings = warnings;
   }
 
-  /** Prints a failure as the first to fix, before its test has finished. */
+  /** Prints a failure without waiting for its test to finish, and treats it as the first failure to fix. */
   early(failure: ExplainedResult): void {
     if (this.first === undefined) this.printFirst(failure);
   }
@@ -146,7 +146,7 @@ export class TerminalReport {
     for (const text of others) this.paragraph(text);
   }
 
-  /** Lists passed tests. The last lab part gets all rows that `below` leaves free, and an earlier part gets one row. */
+  /** Lists a lab part's passed tests. The last part gets all the rows that `below` doesn't need; earlier parts get one each. */
   private passedBriefly(passed: readonly ScenarioResult[], below: readonly Shown[] | undefined): void {
     const { paint } = this.options;
     if (below === undefined) {
@@ -157,7 +157,7 @@ export class TerminalReport {
     this.paragraph(paragraph(passedTable(passed, rows, paint, this.options.numbers)));
   }
 
-  /** Prints the first failure to fix, if known. A test beyond the course is chosen only if no other test in its part fails. */
+  /** Prints the first failure to fix, if known. A `beyond` test is chosen only if no required test in its lab part fails. */
   private choose(isAll: boolean): void {
     const counted = this.part.filter(({ lab, scenario }) => !this.options.beyond?.(lab).includes(scenario));
     const mayBeBeyond = isAll || counted.length === 0;
@@ -169,7 +169,7 @@ export class TerminalReport {
     const { impl, paint, gapIn } = this.options;
     this.first = first;
     const isGap = first.verdict === "not-started";
-    // A `todo` that no run reaches is worth mentioning only if even the most basic test fails.
+    // Mention a `todo` that no run reached only if the failing test is the lab part's first and most basic one.
     const gap = isGap ? first.shown?.violation : first === this.part[0] ? gapIn?.(first.lab) : undefined;
     const warnings = isGap || this.heldWarnings.length === 0 ? [] : [warningsText(this.heldWarnings, impl, this.width)];
     const gapText = gap === undefined ? [] : [notStartedText(gap, impl, paintFor(false), this.width)];

@@ -46,7 +46,7 @@ export function passedLine({ title, runs }: ScenarioResult, paint: Paint): Shown
   return line`${paint.good(line`Passed`)}  ${name}${joined(numbers, "")}`;
 }
 
-/** Returns a lab part's table in at most `rows` lines, but at least two. The last line counts the tests that don't fit. */
+/** Returns a lab part's table in at most `rows` lines (minimum 2). If some tests don't fit, the last line counts them. */
 export function passedTable(
   results: readonly ScenarioResult[],
   rows: number,

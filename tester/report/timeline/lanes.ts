@@ -20,7 +20,7 @@ export function lanesToHide(
     ...groups.filter((servers) => servers.some((id) => featured.has(id))).flat(),
   ]);
   let shown = new Set([...ranked].slice(0, Math.max(most, featured.size)));
-  // The remaining room goes to whole groups, and then to clients. Part of a group would look like a smaller group.
+  // Fill the remaining lanes with whole groups, and then with clients. A partly shown group would be mistaken for a smaller one.
   for (const more of [...groups, ...nodes.filter((node) => node >= film.servers).map((node) => [node])]) {
     const wider = new Set([...shown, ...more]);
     if (wider.size <= most) shown = wider;

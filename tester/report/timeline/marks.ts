@@ -12,7 +12,7 @@ import { STORY_MAX, type Mark } from "./timeline-data";
 const STORY_MIN = 5;
 /** The minimum time without progress that counts as a stall. */
 const STALL_MIN_US = 1_000_000;
-/** The checks that fail with a timeout. If any other check fails, a quiet period before it isn't suspicious. */
+/** The demands that fail by timing out. A quiet period is suspicious only if it precedes one of these failures. */
 const TIMEOUTS: readonly DemandName[] = ["leader", "same-term", "agreement", "operation", "longest-wait", "recovery"];
 const CAPTION_MAX = 300;
 
@@ -74,7 +74,7 @@ function withoutRepeats(marks: readonly Mark[], more: readonly Mark[]): Mark[] {
   return inOrder([...marks, ...more.filter(({ n }) => marks.every((mark) => mark.n !== n))]);
 }
 
-/** Returns the last mark. The headline already describes the violation, so this gives the event and the expected result. */
+/** Returns the violation's mark. It gives the event and what was expected, because the headline already says the rest. */
 function violationMark({ violation }: Failure, event: TraceEvent, narrator: Narrator): Mark {
   const { what, expected, got, servers } = violation;
   const said = ["state", "apply", "ok"].includes(event.kind) ? narrator.sentence(event) : undefined;
@@ -104,7 +104,7 @@ function causesOf({ failure, diagnosis }: Account, past: readonly TraceEvent[], 
   return [{ n: stop.n, kind: "stall", text: `${narrator.sentence(stop)}. ${quiet}` }, ...causes];
 }
 
-/** Returns the earlier events that the last one contradicts: the other leader, the other command, or the completed write. */
+/** Returns the earlier events that the last event contradicts, such as another leader's election or a completed write. */
 function counterpartsOf(past: readonly TraceEvent[], nodes: readonly NodeId[]): TraceEvent[] {
   const last = past[past.length - 1];
   if (!("server" in last)) return [];
@@ -115,7 +115,7 @@ function counterpartsOf(past: readonly TraceEvent[], nodes: readonly NodeId[]): 
     return others.filter((event) => event.kind === "state" && event.isLeader && event.term === last.term).slice(0, 1);
   }
   if (last.kind === "apply") {
-    // A server may also contradict an entry that it applied before a restart.
+    // Search this server's events too, because it may contradict an entry that it applied before a restart.
     const earlier = past.filter((event) => event.kind === "apply" && event.index === last.index && event !== last);
     return earlier.filter((event) => "server" in event && nodes.includes(event.server)).slice(0, 1);
   }

@@ -18,7 +18,7 @@ function range(indices: readonly number[]): string {
   return first === last ? `${first}` : `${first} to ${last}`;
 }
 
-/** The style of the note for each kind of event. Other kinds get no note, except that applied entries share one. */
+/** The note style for each kind of event. Unlisted kinds get no note, but a turn's `apply` events share one. */
 const LOOKS: { readonly [K in TraceEvent["kind"]]?: Note["kind"] } = {
   ...perMethod(() => "call"),
   crash: "trouble",
@@ -70,7 +70,7 @@ export function notesOf(
   const term = after?.term.value ?? "?";
   if (isNewRole) notes.push({ kind: "role", text: `◇ candidate t${term}`, short: `◇ t${term}` });
   for (const event of events) {
-    // A candidate's note already includes its new term.
+    // Skip a change of term if the note for the server's new role already states it.
     if (event.kind === "state" && !event.isLeader && (isNewRole || event.term === 0)) continue;
     if (event.kind === "save" && notes.some(({ kind }) => kind === "save")) continue;
     const note = noteOf(event, describer);

@@ -34,7 +34,7 @@ export interface Drawn {
   impl: string;
 }
 
-/** Returns the lines of the failure's text. It omits the story and the printed output, which the page draws. */
+/** Returns the lines that describe a failure, except for the story and the servers' output, which the page draws itself. */
 function factsOf(failure: Failure): Shown[] {
   const { violation, rule, often, waiting, hidden, readAgain, storm } = failure;
   const { what, expected, got, frames, evidence = [] } = violation;

@@ -97,7 +97,7 @@ export class Controls {
     const step = player.shownStep;
     const isPaused = mode === "paused";
     const text = step?.text ?? (isPaused ? turnCaption(film, cursor.place) : latestNews(film, cursor.place));
-    // A screen reader can't keep up while the run is playing.
+    // Don't announce captions while the run is playing, because a screen reader can't keep up.
     this.sentence.ariaLive = isPaused || mode === "story" ? "polite" : "off";
     say(this.sentence, shownLines(text));
     say(this.heading, headingOf(player));

@@ -39,7 +39,7 @@ export class Arrows {
     if (this.view.rowPx < WORDS_PX) return;
     const messages = this.inView();
     const important = messages.filter((message) => message.sent === chosen?.sent || this.isBad(message));
-    // Many messages may still be in flight at the end, and their labels would all be in the last row.
+    // Don't label messages that are still in flight when the run ends. There may be many, all crowded into the last row.
     const others = messages.filter((message) => message.end !== undefined && !important.includes(message));
     for (const message of [...important, ...others]) this.label(message, colours, space);
   }
@@ -54,7 +54,7 @@ export class Arrows {
     return visible.filter((_, i) => i % step === 0);
   }
 
-  /** Whether sending this message is the cause of the failure, or the violation. */
+  /** Whether the sending of this message is the failure's cause (known or suspected) or is the violation itself. */
   private isBad({ sent }: Message): boolean {
     return this.run.steps.some(({ kind, place }) => place === sent && kind !== "event" && kind !== "stall");
   }
@@ -111,7 +111,7 @@ export class Arrows {
     line(pen, x2 - 5, y2 + 5, x2 + 5, y2 - 5);
   }
 
-  /** Draws a message's label near the receiver, where each message has its own row. */
+  /** Draws a message's label near the receiver. Each delivery has its own row, so labels collide less often there. */
   private label(message: Message, colours: Palette, space: FreeSpace): void {
     const { pen } = this;
     const at = this.lineOf(message);
@@ -127,7 +127,8 @@ export class Arrows {
     if (shown === "") return;
     const width = pen.measureText(shown).width + 4;
     const x = this.view.keptInView(x2, x2 > x1 ? x2 - 12 - width : x2 + 12, width);
-    // The lower half of a row is for the receiver's notes. A message that is still in flight uses the margin below the last row.
+    // Put the label above the arrowhead, to leave room for the receiver's notes. If the message never ends, put it below the last
+    // row.
     const box = space.claim({ x, y: message.end === undefined ? y2 + 17 : y2 - 18, width, height: 12 });
     if (box !== undefined) plate(pen, shown, box, lost === undefined ? colours.ink : colours.faint, colours.paper);
   }

@@ -70,7 +70,7 @@ export class Detail {
   }
 
   private line(event: TraceEvent): string {
-    // The message's contents are shown separately below.
+    // Leave out the arguments, because the panel shows the message's contents separately.
     const text = this.run.describer.line(event.kind === "send" ? { ...event, args: "" } : event);
     return brief(shown(text).trimEnd(), 160);
   }

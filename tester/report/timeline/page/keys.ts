@@ -91,13 +91,13 @@ export function keysOf(timeline: Timeline): (event: KeyboardEvent) => void {
   return (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey || find<HTMLDialogElement>("help").open) return;
     if (event.key === "Escape" && isTyping(event)) {
-      // The browser would clear the field without an `input` event, and the filter would stay on unnoticed.
+      // On Escape, the browser would clear the search field without an `input` event, so the filter would silently stay on.
       event.preventDefault();
       find("frame").focus();
     }
     const target = event.target as Element;
     const isSlider = target.matches("[type=range]");
-    // Space activates the focused control.
+    // Don't treat Space as a shortcut here, because it activates the focused control.
     if (event.key === " " && target.matches("button, summary, [type=checkbox]")) return;
     const action = actions[event.key];
     if (action === undefined || isTyping(event) || (isSlider && /^(Arrow|Home|End)/.test(event.key))) return;

@@ -94,7 +94,7 @@ class Timeline {
     this.follow(choice, where);
   }
 
-  /** Follows the cluster view. During playback it updates only every `FOLLOW_MS`, because the timeline is slow to draw. */
+  /** Syncs the timeline with the cluster view. Drawing is slow, so during playback this happens only every `FOLLOW_MS`. */
   private followSoon(place: number): void {
     if (this.cluster.player.mode === "paused") return this.follow({ place });
     this.choice = { place };

@@ -4,7 +4,7 @@ import { isBad, type Mark } from "../timeline-data";
 import { SIGNS } from "./remarks";
 import type { Run } from "./run";
 
-/** The maximum number of marks in the list, around the selected one. */
+/** The list shows at most this many marks, taken from around the selected one. */
 const LISTED_MAX = 40;
 
 /** The clickable list of marked events. */

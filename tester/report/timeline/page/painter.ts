@@ -105,7 +105,7 @@ export class Painter {
     else this.striped(x, wide, from, to);
   }
 
-  /** Draws a candidate's band as a ladder. */
+  /** Draws a candidate's band as an outline with horizontal stripes. */
   private striped(x: number, wide: number, from: number, to: number): void {
     const { pen } = this;
     pen.lineWidth = 1.5;
@@ -158,7 +158,7 @@ export class Painter {
     pen.setLineDash([]);
   }
 
-  /** Labels the operations that started above the visible rows, at the top edge. Labels that would collide are stacked. */
+  /** Labels the running operations whose start is out of view. The labels go at the top edge, stacked if they collide. */
   private earlierOperations(colours: Palette, space: FreeSpace): void {
     const { pen, view, run } = this;
     if (view.rowPx < READABLE_PX) return;
