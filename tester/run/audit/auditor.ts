@@ -13,10 +13,10 @@ import { confirmFailure, type Run } from "../run";
 import { auditsOf, type AuditOptions } from "./choose";
 import { auditsOfGroups } from "./group-audit";
 
-/** The fraction of crash-free runs that are audited at a random event. Every run with a crash gets a power cut at one. */
+/** The fraction of crash-free runs that are audited at a random event. A run with a crash always gets such an audit. */
 const SAMPLED_RUNS_PPM = 500_000;
 
-/** Auditing a run with groups replays the whole run, so fewer of those runs are audited. */
+/** The same fraction for runs with groups. It is lower because auditing such a run replays all of it. */
 const SAMPLED_RUNS_OF_GROUPS_PPM = 250_000;
 
 /** The fraction of runs that get a sequel (an audit that plays random continuations), by kind of run. */
@@ -33,7 +33,7 @@ export class Auditor {
   count = 0;
   private readonly dice: Stream;
 
-  /** @param sample the number of unsuspicious events to audit per run; overrides the default sampling rate */
+  /** @param sample the minimum number of events to audit per run; overrides the default sampling rate */
   constructor(
     private readonly loaded: Bootable,
     private readonly scenario: Scenario,
@@ -65,8 +65,8 @@ export class Auditor {
   }
 
   /**
-   * Repeats a sequel's continuations on a run whose edits have changed. The original starting event has moved, so this tries
-   * `sample` random ones.
+   * Repeats a sequel's continuations on a run whose edits have changed. The edits have shifted the sequel's starting event, so
+   * this tries `sample` random starting events.
    */
   async continueLike(
     { draw, names }: Sequel,
@@ -108,7 +108,7 @@ export class Auditor {
     return auditsOf(events, { powerFails, sample, after: 0 }, dice);
   }
 
-  /** Decides where audits may cut the power. In a test without crashes, a program that saves nothing must still pass. */
+  /** Decides where audits may cut the power. If a test has no crashes, audits must not fail a program that saves nothing. */
   private powerFails(events: readonly TraceEvent[]): AuditOptions["powerFails"] {
     const { abilities, groups } = this.scenario;
     // A group's audit crashes that group's servers itself, while the other groups keep running.
@@ -136,8 +136,8 @@ export class Auditor {
     if (played.violation !== undefined)
       return confirmFailure(loaded, scenario, seed, printEdits(editsUpTo(Infinity)), options);
     if (audit.kind === "powerCut" || powerFails === "nowhere") return undefined;
-    // If a leader counted an acknowledgment that wasn't saved, too few disks now hold a committed entry. A power cut exposes
-    // that.
+    // If a leader counted an unsaved acknowledgment during this audit, too few disks now hold a committed entry. Look for a point
+    // at which a power cut would expose that.
     const later = auditsOf(played.trace.events, { powerFails, sample: 0, after: audit.n }, this.dice);
     const powerCut = later.find(({ kind }) => kind === "powerCut");
     return powerCut && this.make(powerCut, played.trace.events, editsUpTo(powerCut.n), powerFails);

@@ -10,7 +10,7 @@ import { majorityIn } from "../../protocols/protocols";
 const AUDITS_PER_SIGN = 2;
 
 export interface AuditOptions {
-  /** Where an audit may cut the power. Elsewhere it only disconnects servers. */
+  /** Where an audit may cut the power. At any other event, the audit only disconnects servers. */
   powerFails: "anywhere" | "when few servers have saved an entry" | "nowhere";
   /** The number of events to audit. Random ones are added if too few are suspicious. */
   sample: number;
@@ -36,7 +36,7 @@ export function auditsOf(events: readonly TraceEvent[], options: AuditOptions, d
 }
 
 function isPowerCut({ kind }: Moment, { powerFails }: AuditOptions): boolean {
-  // An acknowledgment has no effect until the leader counts it, so the leader must keep running.
+  // An unsaved acknowledgment does no harm until the leader counts it, so don't cut the power before then.
   if (powerFails === "nowhere" || kind === "acknowledged without saving") return false;
   return powerFails === "anywhere" || kind === "applied an entry that few servers had saved";
 }
@@ -53,6 +53,6 @@ function membersOf({ kind, wanted, unwanted }: Moment, servers: number, size: nu
   const first = isOrdered ? wanted : all.filter((id) => wanted.includes(id));
   const members = [...new Set([...first, ...all.filter((id) => id !== unwanted), ...all])];
   const majority = members.slice(0, size);
-  // A server whose state has just changed may show a bug as a candidate or as a voter, so vary which member campaigns first.
+  // A server whose state has just changed may reveal a bug either as a candidate or as a voter, so vary who campaigns first.
   return kind === "new term" || kind === "snapshot" ? dice.shuffle(majority) : majority;
 }

@@ -22,7 +22,7 @@ const READ_MS = 1_500;
 /** The number of most recently written keys that the clerk reads. */
 const KEYS_READ = 2;
 
-/** Returns `count` audits. Every RPC method that leaders answer is equally likely, however rarely it is called. */
+/** Returns `count` audits, each at a leader's reply. Every RPC method is equally likely to be picked, even a rare one. */
 export function auditsOfGroups(events: readonly TraceEvent[], count: number, dice: Stream): Audit[] {
   const run = events[0] as EventOf<"run">;
   const methods = new Map<number, string>();
@@ -78,7 +78,7 @@ export function readOf({ operations }: ServiceInterface): string | undefined {
   return Object.entries(operations).find(([, { isWrite, takes }]) => !isWrite && Object.keys(takes).length === 1)?.[0];
 }
 
-/** Returns the first arguments of the clerks' last writes. */
+/** Returns the `count` most recently written keys, assuming that a write's first argument is its key. */
 export function lastKeys(past: readonly TraceEvent[], { operations }: ServiceInterface, count: number): Json[] {
   const writes = past.filter(
     (event): event is EventOf<"invoke"> =>

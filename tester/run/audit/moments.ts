@@ -29,7 +29,7 @@ export interface Moment {
   unwanted?: NodeId | undefined;
 }
 
-/** An acknowledged request is searched for this many of the next commands to be committed. */
+/** To tell which entries an acknowledged request carried, we search it for this many of the commands that commit next. */
 const LOOKED_AHEAD = 3;
 
 /** A new command is usually within this many characters of the end of a save, so that part is searched first. */

@@ -21,7 +21,7 @@ const HEAD_START_MS = 2_200;
 /** The time for the first member's vote requests to arrive. */
 const ARRIVAL_MS = 3;
 
-/** How long to let the servers run when too few of them still have their logs to require progress. */
+/** If too few servers still have their logs, the audit can't require progress. It just lets them run for this long. */
 const UNASKED_MS = 1_000;
 
 /** The maximum number of unapplied entries to expect in a log. */
@@ -140,8 +140,8 @@ export class AuditStory {
   }
 
   /**
-   * Runs an operation with extra time. The usual deadline allows for the entries that running servers have applied, but after a
-   * power cut that count is 0.
+   * Runs an operation with extra time. The usual deadline grows with the number of entries that running servers have applied, but
+   * after a power cut that number is 0.
    */
   private async ask([op, ...args]: Walk["read"]): Promise<void> {
     const { cluster, clients } = this;

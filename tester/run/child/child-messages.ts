@@ -27,7 +27,7 @@ export interface RunRequest extends RunName {
   branches?: true | undefined;
   /** A law or demand to disable. */
   without?: string | undefined;
-  /** Requests each server's Raft fields after every event. They are sent only along with the trace, or if `trace` is `never`. */
+  /** Requests each server's Raft fields after every event. Unless `trace` is `never`, they are sent only if the trace is. */
   inspects?: true;
 }
 
@@ -47,8 +47,8 @@ export interface RunReply {
 export type ToChild =
   | { kind: "load"; program: Program }
   /**
-   * A child executes one run at a time. `own` carries a student's own scenario, which isn't built into the child. `scope` is the
-   * parent's setting of that name.
+   * A child executes one run at a time. `own` carries a student's own scenario, which isn't built into the child. `scope` passes
+   * on the parent's `scope` setting.
    */
   | { kind: "run"; request: RunRequest; scope?: string; own?: OwnScript | undefined };
 

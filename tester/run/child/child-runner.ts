@@ -49,7 +49,7 @@ const STUCK_SHARE = 0.5;
 /** If the kernel kills a child that is using at least this fraction of its memory limit, the run counts as out of memory. */
 const LARGE_SHARE = 0.5;
 
-/** Each follow-up gets a fresh CPU limit, so their number must be limited too. A search has a few dozen. */
+/** Each follow-up gets a fresh CPU limit, so their number must be capped too. A normal request has a few dozen. */
 const FOLLOW_UPS_MAX = 10_000;
 
 type Reason = "cpu" | "memory" | "stopped" | "distrusted" | "still";
@@ -125,7 +125,7 @@ export class ChildRunner {
     return new Promise((resolve) => {
       if (this.isGone) return resolve({ kind: "killed", how: this.printed.trim() || "it had already exited" });
       this.settle = resolve;
-      // The child's reply will name the program's protocol, so the request must match.
+      // Add the program's protocol, because the child's reply names it and is checked against this request.
       this.request = { protocol: this.program!.protocol, ...request };
       this.followUp = undefined;
       this.resetMeter();
@@ -207,7 +207,7 @@ export class ChildRunner {
     else this.finish(this.crashEnding(end));
   }
 
-  /** Detects the kernel's out-of-memory killer, which strikes first if the machine has less memory than our limit. */
+  /** Whether the kernel's out-of-memory killer ended the child. That happens if the machine has less memory than our limit. */
   private isTooLarge(end: ProcessEnd): boolean {
     return signalOf(end) === "SIGKILL" && this.residentMb > this.confinement.limits.memoryMb * LARGE_SHARE;
   }
@@ -219,8 +219,8 @@ export class ChildRunner {
   }
 
   /**
-   * Returns the child's last position report if the child is stuck in that event. Otherwise it blames no server: where a slow run
-   * is stopped depends on the machine, and any server may have used the memory.
+   * Returns the child's last position report if the child is stuck in that event. Otherwise no server is blamed: the point at
+   * which a slow run is stopped depends on the machine, and any of the servers may have used up the memory.
    */
   private announced(): PositionReport {
     const isStuck = this.verdict === "cpu" && this.positionChangedAtMs < this.allowedMs * STUCK_SHARE;
@@ -233,7 +233,7 @@ export class ChildRunner {
     settle?.({ ...ending, ...(this.followUp && { followUp: this.followUp }) });
   }
 
-  /** The watchdog. It doesn't count the CPU time before its first check, which is at most one interval. */
+  /** The watchdog's periodic check. CPU time used before the first check (at most one interval) isn't counted. */
   private checkLimits(): void {
     if (this.settle === undefined) return;
     const usage = this.meter.look(this.group.worker);

@@ -46,13 +46,13 @@ export class MainThread {
   }
 
   /**
-   * Between two promise callbacks the stack has no script code, so step into the next one. A pause that arrives after its sample
-   * timed out must be resumed too. Otherwise the thread would hang forever without using CPU time.
+   * If the thread paused between two promise callbacks, the stack has no script code, so this steps into the next callback. It
+   * also resumes a pause whose sample has timed out, or the thread would hang forever without using CPU time.
    */
   private onPaused(frames: Debugger.CallFrame[]): void {
     const places = this.placesOf(frames);
     if (this.answer !== undefined && places.length === 0) return this.session.post("Debugger.stepInto");
-    // A pause request sent before the thread resumes would be lost.
+    // Answer only after the thread has resumed. If the next pause were requested any earlier, the request would be lost.
     this.session.once("Debugger.resumed", () => this.answer?.(places));
     this.session.post("Debugger.resume");
   }

@@ -17,8 +17,8 @@ function isBefore(a: Place, b: Place): boolean {
 }
 
 /**
- * Returns the frames common to several stack samples of one loop, as stack trace lines. Each has the earliest position seen in
- * its function. Input and output are innermost first, so the first frame is the function that loops.
+ * Returns the frames that all stack samples of a loop share, as stack trace lines. Each frame gets the earliest position sampled
+ * in its function. Frames are listed innermost first, so the first one returned is the function that loops.
  */
 export function commonFrames(stacks: readonly Place[][]): string[] {
   if (stacks.length === 0) return [];

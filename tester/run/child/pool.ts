@@ -141,7 +141,7 @@ export class Pool implements Runner {
   /**
    * Executes a run in a fresh, monitored child.
    * @param before the attempt that exceeded a limit, if there was one
-   * @param failed an earlier attempt that got no reply, in which case a second such attempt isn't retried
+   * @param failed an earlier attempt that got no reply. If it is given and this attempt gets none either, there is no retry.
    */
   private async alone(request: RunRequest, before?: OverLimit, failed?: Failed): Promise<RunReply> {
     const { sandbox, limits } = this.confinement;

@@ -30,7 +30,7 @@ const OFTEN: Readonly<Record<Excess, string>> = {
   memory: "an array that grows in an endless loop.",
 };
 
-/** The usual cause for a slow run whose virtual time still advances, so that no single event is stuck. */
+/** The hint for a run that is too slow although it isn't stuck in any one event. */
 const BUSY = "too much traffic: retries have no delay, or each message carries the whole log.";
 
 /** Returns the outcome of a run that never finished, which has no statistics or trace. */
@@ -129,7 +129,7 @@ const HOW_MAX = 60;
 
 /**
  * Returns the outcome of a run whose process crashed twice, although a run without the submission works. `how` starts with the
- * exit status. Anything after a colon was printed by the process and can't be trusted.
+ * exit status. Anything after its first colon is the process's own output, which can't be trusted.
  */
 export function crashedOutcome(request: RunRequest, how: string): RunOutcome {
   const said = how.split(/[:\n]/, 1)[0].slice(0, HOW_MAX);

@@ -20,8 +20,8 @@ const SAMPLE_AT_CPU_MS = RUN_CPU_LIMIT_MS * 0.5;
 /** Sampling also starts when resident memory reaches this fraction of the heap limit. */
 const SAMPLE_AT_HEAP = 0.7;
 /**
- * The target number of samples inside the submission's code, and the maximum total. If a loop spans two functions, the samples
- * must hit both.
+ * How many samples should land in the submission's code, and how many to take at most. There must be enough samples to hit both
+ * functions if a loop spans two.
  */
 const SAMPLES_WANTED = 20;
 const SAMPLES_MAX = 60;

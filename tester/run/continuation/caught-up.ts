@@ -14,7 +14,7 @@ const LONG = 40;
 export async function caughtUp(stage: Stage): Promise<void> {
   const { cluster, dice } = stage;
   const { absent, leader, wasBusy } = await absence(stage);
-  // A newly elected leader doesn't know how far behind the absent server is.
+  // Often change the leader first, because a new leader doesn't know how far behind the absent server is.
   if (dice.chance(wasBusy ? 900_000 : 500_000))
     await stage.commit(await successor(stage, leader, absent), dice.int(0, 1));
   await stage.endFaults();
@@ -56,7 +56,7 @@ async function absence(stage: Stage): Promise<{ absent: NodeId; leader: NodeId; 
   return { absent, leader, wasBusy };
 }
 
-/** Gives the leader many commands. Usually the last replies are lost, so it doesn't know which followers have them. */
+/** Gives the leader many commands. Usually drops the last replies, so that the leader can't tell who has the entries. */
 async function burst(stage: Stage, leader: NodeId): Promise<void> {
   const { cluster, dice, workload } = stage;
   await cluster.sleep(2 * ROUND_TRIP_MS);
@@ -71,7 +71,7 @@ async function burst(stage: Stage, leader: NodeId): Promise<void> {
   sent.close();
 }
 
-/** Drops only the replies to requests that carry entries. A leader that sends small batches needs the others to continue. */
+/** Drops only the replies to requests with entries. A leader that sends small batches needs the other replies to proceed. */
 async function loseReplies({ cluster }: Stage, leader: NodeId, sent: Capture): Promise<void> {
   cluster.heal();
   const replies = cluster.hold({

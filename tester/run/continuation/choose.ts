@@ -54,7 +54,7 @@ function firstCandidates(scenario: Scenario, servers: number, waitsForService: b
   return CONTINUATION_NAMES.flatMap((name) => Array<ContinuationName>(weights[name] ?? 0).fill(name));
 }
 
-/** The weights for a lab part with a service. Earlier lab parts have already tested the replica below it. */
+/** The weights for a lab part with a service. The replica underneath has already been tested by earlier lab parts. */
 const OF_A_SERVICE: Weights = {
   "old-messages": 1,
   "second-reign": 8,
@@ -83,8 +83,8 @@ function ofReplicas(servers: number, hasLog: boolean, waitsForService: boolean):
 type Place = Pick<Sequel, "n" | "draw">;
 
 /**
- * Picks the starting event, after all servers have booted. Early events are faster, because the run is replayed up to that point.
- * `silence` gets no such bias, since it relies on the scenario's faults.
+ * Picks the starting event, after all servers have booted. It favors early events, because the run must be replayed up to the
+ * event. For `silence` it doesn't, because that continuation relies on the scenario's own faults.
  */
 function placeInCluster(events: readonly TraceEvent[], dice: Stream, first: ContinuationName): Place | undefined {
   const booted = allBootedAt(events);
@@ -97,8 +97,8 @@ function placeInCluster(events: readonly TraceEvent[], dice: Stream, first: Cont
 }
 
 /**
- * Picks the starting event and the group. A continuation can't issue a shard controller's operations itself, so it starts during
- * an existing operation, preferably a controller's. It targets the first group that the operation calls.
+ * Picks the starting event and the group. A continuation can't issue a shard controller's operations itself, so it starts while
+ * an operation is in progress, preferably a controller's. It targets the first group that this operation calls.
  */
 function placeInGroup(events: readonly TraceEvent[], dice: Stream): Place | undefined {
   const groups = replicatedGroups(groupsIn(events[0] as EventOf<"run">));

@@ -23,9 +23,9 @@ interface Continuation {
   title: string;
   /** Describes the continuation, completing a sentence that starts with "The tester". */
   summary: string;
-  /** It may start in any state, and may leave faults in place. */
+  /** Plays the continuation. The cluster may be in any state at the start, and faults may remain in place at the end. */
   play: (stage: Stage) => Promise<void>;
-  /** The continuations that may follow, each repeated according to its weight. A run's last continuation requires progress. */
+  /** The continuations that may follow, each repeated according to its weight. One that ends a run must demand progress. */
   next: readonly ContinuationName[];
 }
 
@@ -98,7 +98,7 @@ export function replicatedGroups(groups: readonly Group[]): Group[] {
   return groups.filter(({ isPlain, servers }) => !isPlain && servers.length >= SERVERS_MIN);
 }
 
-/** In a smaller cluster, every majority includes all servers. */
+/** Continuations need this many servers. With fewer, a majority is the whole cluster, so no server can be left out. */
 export const SERVERS_MIN = 3;
 
 /** Plays a sequel's continuations in order, in place of the rest of the scenario. */
@@ -117,8 +117,8 @@ export async function playSequel(cluster: ClusterEngine, { draw, names }: Sequel
 }
 
 /**
- * Crashes the shard controllers that are cut off. A continuation restores all links, but a lab may promise students that such a
- * controller never comes back.
+ * Crashes the shard controllers that are cut off. A continuation restores all links, which would reconnect them, but a lab may
+ * promise students that a cut-off controller never comes back.
  */
 function endCutOffClients(cluster: ClusterEngine, { events }: Past): void {
   for (const { server: client } of new Operations(events).open("other clients"))

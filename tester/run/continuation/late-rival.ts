@@ -22,7 +22,7 @@ export async function lateRival(stage: Stage): Promise<void> {
   // Add no entry here, since that would make the rival's log out of date.
   await stage.elect([winner, ...voters]);
   await cluster.sleep(dice.pick([1, 2]) * HEARTBEAT_MS);
-  // A voter may reject all candidates for a while after it hears from a leader.
+  // A voter may reject all candidates for a while after it hears from a leader, so wait that out with the voters paused.
   for (const id of voters) cluster.pause(id);
   stage.split([rival, ...voters]);
   await cluster.sleep(ELECTION_MS);
@@ -42,7 +42,7 @@ async function heldCampaign(stage: Stage, id: NodeId, voters: readonly NodeId[])
   stage.split([id, ...voters]);
   const first = cluster.hold({ from: id, part: "request" });
   await stage.triggerElection([id, ...voters]);
-  // With PreVote, the first requests are only pre-votes.
+  // If the term hasn't increased, the held requests are only pre-votes, and the real vote requests are still to come.
   const requests = server.term > term ? first : await afterPoll(stage, id, first);
   cluster.pause(id);
   return requests;

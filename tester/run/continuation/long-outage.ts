@@ -7,8 +7,8 @@ import { mustProgress } from "./workload";
 const OUTAGE_MS = 120_000;
 
 /**
- * The event budget for an outage. Virtual time is free, but events are not. A program that backs off stays within the budget, so
- * its outage runs to the end.
+ * An outage ends early after this many events, because events cost CPU time and virtual time doesn't. A program that backs off
+ * stays within this budget, so it gets the full outage.
  */
 const EVENTS_MAX = 2_500;
 
@@ -46,7 +46,7 @@ function hasGrown(events: readonly TraceEvent[]): () => boolean {
   };
 }
 
-/** Printed lines don't count, because they must not change a run. */
+/** Returns an event's cost against the budget. Printed lines are free, because adding one must not change a run. */
 function costOf({ kind }: TraceEvent): number {
   if (kind === "log") return 0;
   return kind === "arm" || kind === "fire" || kind === "disarm" ? 1 : TIMER_EVENTS;

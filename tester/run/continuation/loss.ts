@@ -6,7 +6,7 @@ import { AuditStory } from "../audit/story";
 import { silence } from "./silence";
 import { DRAW_MAX, type Past, type Stage } from "./stage";
 
-/** Plays an audit whose surviving majority is given, as in the token edits `a` (power cut) and `i` (isolation). */
+/** Plays an audit whose surviving majority is already chosen. In a token, this is the edit `a` (power cut) or `i` (isolation). */
 export function playLoss(
   cluster: ClusterEngine,
   audit: Audit,
@@ -19,13 +19,13 @@ export function playLoss(
 /** Plays the `loss` continuation, in which the servers that have applied the fewest entries survive. */
 export async function loss(stage: Stage): Promise<void> {
   const { cluster, dice } = stage;
-  // Include a leader that is paused.
+  // Check `isLeader` directly, so that a paused leader counts too.
   const leaders = stage.servers.filter((id) => cluster.server(id).isLeader);
   const [leader] = leaders.sort((a, b) => cluster.server(b).term - cluster.server(a).term);
   const members = dice.shuffle(stage.majorityWith(stage.laggardsFirst(stage.servers), leader));
-  // A group's audit doesn't restore the links by itself.
+  // In a run with groups, `playLoss` doesn't restore the links, so do it here.
   if (cluster.groups !== undefined) cluster.heal();
   await playLoss(cluster, { kind: "isolation", n: dice.int(1, DRAW_MAX), members }, stage.past);
-  // A group's audit doesn't require progress by itself.
+  // In a run with groups, `playLoss` doesn't require progress, so do it here.
   if (cluster.groups !== undefined) await silence(stage);
 }

@@ -63,8 +63,8 @@ export async function oldRequests(stage: Stage): Promise<void> {
 }
 
 /**
- * Redelivers the last request of each kind, and a random one. The newest usually goes first, since it could otherwise undo the
- * damage from an older one.
+ * Redelivers the last request of each kind, and a random one. It usually delivers the newest requests first, because a newer
+ * request that came last could repair the damage done by an older one.
  */
 async function repeat({ cluster, dice }: Stage, requests: readonly Message[]): Promise<void> {
   const kindOf = ({ from, to, method, text }: Message): string =>

@@ -9,7 +9,7 @@ export class Operations {
 
   constructor(private readonly events: readonly TraceEvent[]) {}
 
-  /** Returns the pending operations of the clerks or of the other clients. An operation stays pending after a crash. */
+  /** Returns the pending operations of the clerks or of the other clients. An operation stays pending if its client crashes. */
   open(of: "clerks" | "other clients"): EventOf<"invoke">[] {
     this.readOn();
     return [...this.byClient.values()].filter(({ server }) => this.otherClients.has(server) === (of !== "clerks"));

@@ -8,7 +8,7 @@ export async function secondReign(stage: Stage): Promise<void> {
   const { cluster, dice, servers, majority, workload } = stage;
   await stage.endFaults();
   const leader = await stage.leaderOf();
-  // A candidate alone in its minority gets no votes, so small clusters mostly test the leader case.
+  // In a small cluster the candidate would be alone in its minority and get no votes, so mostly use the leader instead.
   const isOnlyCandidate = dice.chance(servers.length > 3 && !cluster.hasService ? 550_000 : 200_000);
   const first = isOnlyCandidate ? dice.pick(stage.except(leader)) : leader;
   const minority = [first, ...dice.sample(stage.except(first, leader), servers.length - majority - 1)];
@@ -57,7 +57,7 @@ async function withoutItsMajority(
   unheard.drop();
 }
 
-/** Connects the intermediate leader to a different majority than the one that elected it. Returns that majority. */
+/** Gives the leader between the two reigns a different majority than the one that elected it. Returns that majority. */
 async function reign(stage: Stage, leader: NodeId, [first, ...followers]: readonly NodeId[]): Promise<NodeId[]> {
   const { cluster, dice } = stage;
   const audience = stage.majorityWith([leader, ...followers], first);

@@ -4,7 +4,7 @@ import type { NodeId } from "../../engine/trace/event";
 import { stretch } from "./caught-up";
 import type { Stage } from "./stage";
 
-/** How long the service stalls. A threaded replica may hold its lock that long, plus a 500 ms pause, and 2 s is a deadlock. */
+/** How long the service stalls. A replica may hold its lock this long and be paused for 500 ms more; 2 s counts as a deadlock. */
 const SLOW_MS = 1_400;
 
 export async function slowService(stage: Stage): Promise<void> {
@@ -44,7 +44,7 @@ async function overtake(stage: Stage, slow: NodeId, leader: NodeId): Promise<voi
 /** Starts a new term. The slow server steps down if it was leader, and otherwise may be elected. */
 async function changeLeader(stage: Stage, slow: NodeId, leader: NodeId): Promise<void> {
   const next = await stage.elect(stage.majorityWith(slow === leader ? [] : [slow], leader));
-  // The new leader's service may not have applied writes that another server has already acknowledged.
+  // Read right away, while the new leader's service may still lack writes that another server has acknowledged.
   await stage.workload.readAt(next);
   await stage.commit(next, stage.dice.int(1, 2));
 }

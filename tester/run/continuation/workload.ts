@@ -43,7 +43,7 @@ const CLERKS_MAX = 3;
 /** How long to wait for an operation that isn't required to finish. */
 const OPERATION_MS = 1_500;
 
-/** The maximum number of times that a controller's new request extends its deadline. Numbered retries would extend it forever. */
+/** How many new requests from a controller may extend its deadline. Otherwise, numbered retries would extend it forever. */
 const STEPS_MAX = 100;
 
 export function workloadOf(
@@ -101,7 +101,9 @@ class CommandWorkload implements Workload {
   }
 }
 
-/** The workload of a service. If the service defines no `walk`, no write is known to always be valid, so the clerks only read. */
+/**
+ * The workload of a service. Unless the service defines `walk`, we know of no write that is always valid, so clerks only read.
+ */
 class ClerkWorkload implements Workload {
   private readonly clerks: Clerk[] = [];
   private readonly operations: Operations;
@@ -168,7 +170,7 @@ class ClerkWorkload implements Workload {
     const lastStep = this.operations.steps() + STEPS_MAX;
     const steps = (): number => Math.min(this.operations.steps(), lastStep);
     await this.demandEnd(() => this.others().filter(({ server }) => cluster.isUp(server)), limitMs, steps);
-    // A crashed controller may have left a key partway through a move, in which case clerks can't finish.
+    // Don't demand answers while a controller's operation is pending. If it crashed partway through a move, clerks can't finish.
     if (this.others().length === 0) await this.demandEnd(() => this.waiting(), this.owedWithinMs() ?? limitMs);
   }
 
@@ -206,7 +208,7 @@ class ClerkWorkload implements Workload {
     return this.cluster.groups === undefined ? [] : this.operations.open("other clients");
   }
 
-  /** Returns the deadline for a reply, or undefined if none is required. Every group must be healthy, since any may be needed. */
+  /** Returns a reply's deadline, or undefined if none is required. An operation may need any group, so all must be healthy. */
   private owedWithinMs(): number | undefined {
     const { cluster } = this;
     if (!this.owesAnswers) return undefined;

@@ -19,7 +19,7 @@ export interface Delivery {
 
 /** Maps the kind of a trace event to the kind of input that the node's mailbox receives. */
 const WORDS: Readonly<Record<Trigger["kind"], EventIn[0] | undefined>> = {
-  // Inputs that were queued during a pause are delivered as their original kinds.
+  // `resume` isn't an input. The inputs that were queued during the pause are delivered under their own kinds.
   resume: undefined,
   boot: "boot",
   deliver: "request",
@@ -102,8 +102,8 @@ export class Deliveries {
 }
 
 /**
- * Returns the delivery that produced trace event `n`. If no node produced it, returns the next delivery. For an unmet demand or
- * at the end of the run, returns the previous one.
+ * Returns the delivery that produced trace event `n`. If no node produced the event, returns the next delivery, or the previous
+ * delivery if the event is an unmet demand or the run has no more deliveries.
  */
 export function deliveryOf(n: number, events: readonly TraceEvent[], deliveries: readonly Delivery[]): Delivery {
   const event = events[n];
