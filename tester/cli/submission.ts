@@ -63,7 +63,7 @@ export function checkImpl(impl: string, protocol = defaultProtocol()): string {
   const { files, notes, folder, problem } = collectSubmission(real, protocol);
   const language = languageOfFiles(files);
   if (language !== undefined) warnOnce(notes.filter((note) => !language.isRoutine(note)));
-  // The compiler reads the folder in the same way, and will report any problem with it.
+  // Ignore `problem` if the files are already in a folder. The compiler will find the same problem and report it.
   if (folder !== undefined) return folder === real ? impl : join(impl, relative(real, folder));
   if (problem === undefined) return unpacked(files);
   throw new UsageError(`${impl} is not a submission. ${problem}`);
@@ -75,7 +75,7 @@ export function checkExists(impl: string): void {
 
 const warned = new Set<string>();
 
-/** Prints each note only once, although every lab part looks up the folder. */
+/** Prints each note only once. The submission is looked up once per lab part, so its notes would otherwise repeat. */
 function warnOnce(notes: readonly string[]): void {
   for (const note of notes) {
     if (!warned.has(note)) sayAside(fitted(line`tester: ${shown(note)}`, widthOf(process.stderr, process.env)));
@@ -104,7 +104,7 @@ function gradedFolder(words: readonly string[]): string {
   );
 }
 
-/** Replaces the suite's hash with the hash of all files that the grader accepts, which grades and submit-check also show. */
+/** Sets `submissionHash` to the hash of all files that the grader accepts, so that it matches grades and `submit-check`. */
 export function withSubmissionHash<T extends SuiteResult>(suite: T): T {
   if (suite.submissionHash === undefined) return suite;
   return { ...suite, submissionHash: hashOf(new Sources(suite.impl, undefined, serviceFiles()).files) };

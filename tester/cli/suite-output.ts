@@ -33,7 +33,7 @@ export class SuiteOutput extends TerminalReport {
     for (const result of scenarios) this.scenario(result);
   }
 
-  /** Reports a failure's comparison with other runs, and rewrites its page to include the passing run. */
+  /** Reports how a failed run differs from other runs, and rewrites its timeline page to include the passing run. */
   override compared(result: ScenarioResult): void {
     const explained = withAccount(result);
     if (this.hasTold(result)) writeTimeline(explained, this.settings.impl, this.settings.failures);

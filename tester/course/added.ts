@@ -46,9 +46,9 @@ export function withAdded(part: LabPart, found: Found): LabPart {
     if (isLaw(law)) return { ...law, name };
     throw new UsageError(`The default export of labs/${found.lab}/laws/${name}.ts must be a law().`);
   });
-  // Students get lab.ts, so it can't name a hidden test.
+  // `walks` may name only public tests, because students can read lab.ts.
   const openNames = [...listedNames(part), ...open.map(([name]) => name)];
-  // `walks` includes the entries given under its old name `searched`, so check `searched` first to report the right field.
+  // Check the deprecated `searched` first. Its entries are copied into `walks`, so an error would otherwise name the wrong field.
   for (const field of ["searched", "walks"] as const)
     checkNames(
       `the field ${field} of labs/${found.lab}/lab.ts`,
@@ -77,8 +77,8 @@ function apportioned(weights: readonly number[], total: number): number[] {
 
 /**
  * Returns a lab part's tests with their final points. Added tests keep their points, and so do tests whose points are in the
- * settings. The other tests share the remainder of the 100 points proportionally. If the settings are the only change, the other
- * tests keep their original points.
+ * settings. The other tests share the remainder of the 100 points proportionally. Exception: if the settings give points but
+ * neither an added test nor a scope changes the list, nothing is rescaled.
  * @param isScoped whether a scope has changed the list of tests
  */
 export function withSharedPoints<T extends ScenarioDefinition>(

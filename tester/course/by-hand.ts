@@ -14,7 +14,7 @@ export const COMMAND_LABEL = "cmd";
 
 const SIZES = [1, 2, 3, 4, 5, 6, 7];
 
-/** Returns the tests that aren't hidden, so that students and the grader compute the same rules. */
+/** Returns the tests that aren't hidden. Students have only these, and must get the same `HandRules` as the grader. */
 function openTests({ scenarios }: LabPart): ScenarioDefinition[] {
   return Object.values(scenarios).filter(({ isHidden }) => !isHidden);
 }
@@ -32,7 +32,7 @@ export function handRulesOf(part: LabPart): HandRules {
     ([name, { operations }]) => [name, operations] as const,
   );
   return {
-    // A single cluster may have any size, but groups must be laid out as in one of the tests.
+    // Without groups, any size is allowed. With groups, the size must match a test, whose layout of groups is then used.
     sizes: layouts.length === 0 ? SIZES : [...new Set(layouts.map(([size]) => size))].sort((a, b) => a - b),
     plain: Object.fromEntries(layouts.reverse()),
     mayStart: service === undefined && (search?.mayStart ?? true),
@@ -54,7 +54,7 @@ export function handSettingOf(part: LabPart, servers: number): ClusterSetting {
   return { servers, groups, network: slow, bootWithinMs: 0, snapshotEvery, maxRaftState };
 }
 
-/** Returns the by-hand scenario with this name, if there is one. It plays the moves in the run's edits, or else `given`. */
+/** Returns the by-hand scenario with this name, if any. It plays the moves in the run's edits, or `given` if there are none. */
 export function byHandIn(part: LabPart, name: string, given: readonly Move[] = []): ScenarioDefinition | undefined {
   const servers = serversByHand(name);
   if (servers === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** The entry point passes a course to the kit as a value, so the kit itself refers to no particular course. */
+/** A course's lab parts and settings. The entry point passes them in, so the kit itself refers to no particular course. */
 import type { Grading, RaftRules, Scope, TestSettings } from "../settings";
 import type { LabPart } from "./lab-part";
 
@@ -9,7 +9,7 @@ export interface Course {
   raft: RaftRules;
   /** The setting `scope`, which limits what the tests require. The default is `auto`. */
   scope?: Scope | undefined;
-  /** The setting `continuations`. It is off by default, because older handouts don't state what continuations require. */
+  /** The setting `continuations`. It is off by default, because it tests requirements that older handouts don't state. */
   continuations?: boolean | undefined;
   /** Overrides of a test's points and seeds, keyed by `lab/test`. */
   tests: Readonly<Record<string, TestSettings>>;
@@ -25,7 +25,7 @@ export interface Course {
 let load: (() => Course) | undefined;
 let loaded: Course | undefined;
 
-/** Sets the course of this process. It is loaded lazily, so that `raftlab --version` stays fast. */
+/** Sets the course of this process. `loader` runs only on first use, so that `raftlab --version` stays fast. */
 export function useCourse(loader: () => Course): void {
   load = loader;
   loaded = undefined;

@@ -2,7 +2,7 @@
 import { UsageError } from "../base/usage-error";
 import { didYouMean } from "../engine/realm/near-name";
 
-/** `wanted` describes a valid value, for error messages. */
+/** A check on one field's value. `wanted` describes a valid value, for error messages. */
 export interface Rule {
   wanted: string;
   fits(value: unknown): boolean;

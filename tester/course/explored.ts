@@ -15,7 +15,7 @@ const COMMAND_EVERY_MS = 90;
 /** The length of the final period, in which no unnecessary election may occur. It spans several heartbeats. */
 const CALM_MS = 300;
 
-/** All servers boot together, so that a few deviations are enough to get two candidates at once. */
+/** All servers boot together, so that the search needs only a few edits to get two candidates at once. */
 const BOOT_WITHIN_MS = 0;
 
 /**

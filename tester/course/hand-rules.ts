@@ -13,13 +13,13 @@ export function serversByHand(name: string): number | undefined {
   return NAME.test(name) ? Number(NAME.exec(name)![1]) : undefined;
 }
 
-/** The moves that a lab part allows. They are limited to what its tests do, so a solution needs no code from a later part. */
+/** The moves that a lab part allows. Only actions that its tests take are allowed, so no move needs code from a later part. */
 export interface HandRules {
   /** The allowed cluster sizes, in ascending order. */
   sizes: readonly number[];
   mayStart: boolean;
   mayRestart: boolean;
-  /** For each size, the servers without a replica. They store nothing on disk, so they can't be restarted. */
+  /** For each cluster size, the servers that run no replica. They store nothing on disk, so they can't be restarted. */
   plain: Readonly<Record<number, readonly number[]>>;
   maySnapshot: boolean;
   /** The operations of each client class. The service's own clerk has the key "". */

@@ -44,8 +44,8 @@ export interface LawContext {
   /** The run's groups of servers. It is empty if all servers form one cluster. */
   groups: readonly Group[];
   /**
-   * Set if the submission's language lets students design the service's messages. A law about messages must then ignore any that
-   * it can't parse.
+   * Set if the submission's language lets students design the service's messages. A law that reads messages must then ignore
+   * those that it can't parse.
    */
   hasOwnMessages?: true | undefined;
 }

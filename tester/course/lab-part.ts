@@ -59,7 +59,7 @@ export interface LabDefinition {
   walks?: Readonly<Record<string, number>>;
   /** @deprecated The old name of `walks`. */
   searched?: Readonly<Record<string, number>>;
-  /** The number of chances that each audited run has to be randomly picked for a continuation. The default is 1. */
+  /** How many times each audited run is entered in the random draw for a continuation. The default is 1. */
   sequels?: number;
   /** The part's overrides for each value of the setting `scope`. A value that isn't listed changes nothing. */
   scopes?: Readonly<Record<string, LabScope>>;
@@ -67,7 +67,7 @@ export interface LabDefinition {
   gaps?: readonly string[];
   /** The benchmark's CPU time target for the median run of a classic test. */
   targetCpuMs?: number;
-  /** For each diagnosis rule, where the handout teaches it: in "What to build", or in the hint with this number. */
+  /** Where the handout teaches each rule of the diagnosis: `"build"` for the section "What to build", or a hint's number. */
   teaches?: Readonly<Record<string, "build" | number>>;
 }
 
@@ -125,7 +125,7 @@ export function lab(definition: LabDefinition): LabPart {
   return { ...definition, scenarios, laws, role, protocol, standsOn, gaps, targetCpuMs, teaches, walks };
 }
 
-/** Checks that the lab part says which operations audits and walks may issue. An audit of groups only reads, so it needs none. */
+/** Checks that audits and walks are told which operations to issue. Audits of groups are exempt, since they only read. */
 function checkFollowUps(owner: string, { service, search, isAudited, searched, walks }: LabDefinition): void {
   if ((service === undefined ? search : service.walk) !== undefined) return;
   const field = isAudited && !service?.interface.hasGroups ? "isAudited" : walks ? "walks" : searched && "searched";

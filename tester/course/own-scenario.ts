@@ -58,7 +58,7 @@ export function myScenario(title: string, settings: MySettings, body: ScenarioDe
   return scenario(title, { network: reliable, shows: [], ...settings, points: 0 }, body);
 }
 
-/** The student's tests that this process has loaded, keyed by `lab/name`. They are loaded only when a command names one. */
+/** The student's tests that this process has loaded, keyed by `lab/name`. A test is loaded only when a command asks for it. */
 const loaded = new Map<string, Scenario>();
 
 /** Replaces any earlier version of the test. */

@@ -35,7 +35,7 @@ export function labPart(name: string): LabPart {
   const { parts } = currentCourse();
   const part = parts[name];
   if (part.role === "raft" || part.service !== undefined) return part;
-  // A definition from version 0.2 names only the role. Use the service with that name from another lab part.
+  // A version 0.2 lab part has a role but no `service`. Borrow the service named after that role from another lab part.
   const service = Object.values(parts).find((each) => each.service?.interface.name === part.role)?.service;
   return service === undefined ? part : { ...part, service };
 }
@@ -69,7 +69,7 @@ export function electiveLabs(): readonly Lab[] {
   return labNames().filter((lab) => labPart(lab).isElective);
 }
 
-/** Returns the lab parts that a command runs by default. A handout may have only another protocol's parts, or only electives. */
+/** Returns the lab parts that a command runs by default. Falls back to another protocol's parts, and then to electives. */
 export function defaultLabs(): readonly Lab[] {
   const own = labsAbout(defaultProtocol());
   const [first = labNames()[0]] = labNames().filter((lab) => labPart(lab).isElective === undefined);
@@ -112,13 +112,13 @@ interface Tests {
   foreign: readonly Scenario[];
 }
 
-/** Sets the grade tier's number of seeds, if one was measured. The quick tier gets fewer than that, but may always keep 2. */
+/** Applies the measured number of grade seeds, if any, and caps the quick seeds at one fewer. The cap is never below 2. */
 function withSeeds<Test extends SeedCounts>(test: Test, grade: number | undefined): Test {
   if (grade === undefined) return test;
   return { ...test, grade, quick: Math.min(test.quick ?? DEFAULT_SEEDS.quick, Math.max(2, grade - 1)) };
 }
 
-/** Applies the course's settings and a scope to a lab part's tests. A test with points in the settings always counts. */
+/** Applies the settings and a scope to a lab part's tests. A test given points in the settings counts even outside the scope. */
 function testsOf(lab: string, part: LabPart, scopeName: string): Tests {
   const { tests, gradeSeeds } = currentCourse();
   const set = (name: string): TestSettings => tests[`${lab}/${name}`] ?? {};

@@ -27,7 +27,7 @@ export interface ScenarioData extends ClusterSetting {
   quick?: number;
   /** The number of seeds in the grade tier. The default is 20. */
   grade?: number;
-  /** The kinds of faults that occur in at least some of the scenario's runs. Some kinds can't be injected into real processes. */
+  /** The kinds of faults that occur in at least some of the scenario's runs. Some kinds rule out running on real processes. */
   promises?: readonly FaultKind[];
   /** The test measures the speed of operations, so it doesn't run on real processes. */
   measuresSpeed?: true;
@@ -60,7 +60,7 @@ export interface Abilities {
   isAudited: boolean;
   mayStart: boolean;
   mayCrash: boolean;
-  /** The number of chances that each audited run has to get a continuation, or 0 if the course disables them. */
+  /** How many times each audited run is entered in the draw for a continuation, or 0 if the course disables continuations. */
   sequels: number;
   /** The budget of the test's walks on each seed, in events. It is 0 if the test has no walks. */
   walkEvents: number;
@@ -68,7 +68,7 @@ export interface Abilities {
   servers: readonly number[] | undefined;
   /** Whether the network may duplicate a client's request. In some courses it never does. */
   repeatsRequests: boolean;
-  /** The operations that its clerks can issue. */
+  /** The operations that the lab part's clerks can issue. */
   walk: Walk | undefined;
   /** See `ServiceDefinition.outlastsFaults`. */
   outlastsFaults?: boolean | undefined;
@@ -107,7 +107,7 @@ export interface Scenario extends ScenarioDefinition {
   beyond?: string;
   /** @internal Inherited from its lab part. */
   abilities?: Abilities | undefined;
-  /** @internal Needed to replay a token with a walk. A student's test has it too, although it has no `abilities`. */
+  /** @internal Needed to replay a token that includes a walk. Unlike `abilities`, it is also set for a student's own test. */
   walkable?: Walkable;
   /** @internal Set only for a student's own test. */
   script?: OwnScript;

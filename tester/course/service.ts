@@ -54,9 +54,9 @@ export interface ServiceDefinition<State> {
   /** The clerk's operations, keyed by method name. */
   operations: Signatures;
   /**
-   * Allows its scenarios to have `groups`. A server then gets the servers of its own group, and two more arguments: the group's
-   * name, and `connect`, which returns a server by its name, such as `S4`. A client gets the servers of the first group, and
-   * `connect`.
+   * Allows the service's scenarios to have `groups`. A server's constructor then gets only its own group as `servers`, and two
+   * more arguments: the group's name, and `connect`, which looks up any server by a name such as `S4`. A client's constructor
+   * gets the first group as `servers`, and `connect`.
    */
   hasGroups?: true;
   /** Additional server classes. A group selects one by name with `runs`. */
@@ -65,11 +65,11 @@ export interface ServiceDefinition<State> {
   otherClients?: Readonly<Record<string, ExportedClass & { operations: Signatures }>>;
   /** The network never delivers a request to one of these methods twice: `["Queue.pop"]`. */
   neverTwice?: readonly string[];
-  /** Makes failures say whether the replica or the service above it is at fault. */
+  /** Makes each failure report say which layer is at fault: the replica, or the service above it. */
   tellsLayers?: true;
   /**
-   * Allows audits to redeliver old client requests. After all faults end, audits may also require that reads and the operations
-   * of `otherClients` return. If the service has a `walk`, the walk's writes must return too, and this option defaults to true.
+   * Allows audits to redeliver old client requests, and to require answers once all faults end: to reads, to the operations of
+   * `otherClients`, and to the writes of the service's `walk`. The default is true if the service has a `walk`.
    */
   outlastsFaults?: boolean;
   /** The model against which the clerks' history must be linearizable, or a law that checks the results itself. */

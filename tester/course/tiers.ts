@@ -9,13 +9,13 @@ export const DEFAULT_SEEDS: Readonly<Record<Tier, number>> = { quick: 5, grade: 
 /** The default number of quick seeds in an audited lab part. It is lower, because audits add runs. */
 export const AUDITED_QUICK_SEEDS = 3;
 
-/** The largest seed. Hidden seeds come from the whole range, which is too large to search during a run or afterward. */
+/** The largest seed. Hidden seeds come from the whole range, so nobody can find one by brute force, during a run or afterward. */
 export const MAX_SEED = Number.MAX_SAFE_INTEGER;
 
 /** The maximum number of seeds for one scenario in one command. */
 const MAX_COUNT = 1_000_000;
 
-/** The seeds that the user asked for: a tier, a count that starts at the base seed, or a range that ignores the base. */
+/** The seeds that the user asked for: a tier, a number of seeds starting at the base seed, or an explicit range. */
 export type SeedChoice =
   { kind: "tier"; tier: Tier } | { kind: "count"; count: number } | { kind: "range"; first: number; last: number };
 

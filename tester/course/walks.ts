@@ -1,4 +1,4 @@
-/** Generates the random walks of a search. They use every fault that the lab part's tests may use, and no lab lists them. */
+/** Generates the random walks of a search. A walk isn't a listed test, and may inject any fault that the lab part's tests may. */
 import type { Clerk } from "../engine/cluster/clerk";
 import type { Started } from "../engine/cluster/host";
 import type { Cluster } from "../engine/cluster/verbs";
@@ -11,19 +11,19 @@ import type { LabPart, SearchAbilities } from "./lab-part";
 import { scenario, type ScenarioContext, type ScenarioDefinition, type Walkable } from "./scenario";
 import type { Walk } from "./service";
 
-/** The walks' names, which end in the number of servers. `walk-3` finds the most bugs per run, so it is the most likely. */
+/** The walks' names, which end in the number of servers. `walk-3` finds the most bugs per run, so it is repeated for weight. */
 export const WALKS: readonly string[] = ["walk-3", "walk-3", "walk-3", "walk-3", "walk-4", "walk-5"];
 
 /** The rate and size of occasional large commands, which are too big to share a message with other commands. */
 const LARGE = { ppm: 10_000, bytes: 5_000 };
 
-/** The number of episodes in a named walk. A walk with clerks has half as many. */
+/** The number of episodes (short bursts of faults) in a walk from `WALKS`. A walk with clerks has half as many. */
 const EPISODES = 12;
 
 /** A walk starts with the minimum number of clerks, and adds one when all of them are waiting. */
 const CLERKS = { fewest: 4, most: 7 };
 
-/** The time that a clerk gets to give up on unreachable servers and try the reachable one. */
+/** How long a clerk may take to give up on unreachable servers and try the only reachable one. */
 const FOUND_WITHIN_MS = 600;
 
 /** The settings that a walk copies from a test. */
@@ -90,7 +90,7 @@ async function withCommands(
   const demand = async (): Promise<unknown> => {
     const leader = await demands.leader();
     if (!mayStart) return cluster.sleep(HEARTBEAT_MS);
-    // Check before sending a new command, which would hide a lost one.
+    // Check the leader's last command first. A new command would commit it too, and hide that the leader had stalled on it.
     if (dice.chance(500_000)) await demands.appliedWhileLeading(leader, lastTaken.get(leader));
     return demands.agree("set after_faults");
   };
@@ -98,7 +98,7 @@ async function withCommands(
   await walk(cluster, { ...route, features, work, offer, demand });
 }
 
-/** Runs a walk with clerks. Half of them only read, so that pending writes can't keep all clerks away from a deposed leader. */
+/** Runs a walk with clerks. Half of them only read, so that some are free to ask a deposed leader while writes are stuck. */
 async function withClients(
   { cluster, clients }: ScenarioContext,
   asked: Walk,
@@ -129,7 +129,7 @@ async function withClients(
   await walk(cluster, { ...route, features, work, offer, demand });
 }
 
-/** Cuts a clerk off from the group's other servers until it has sent a request to this one. */
+/** Steers a clerk to `server`, by cutting it off from the rest of `among` until it has sent `server` a request. */
 export async function leadTo(
   cluster: Cluster,
   { id: clerk }: Clerk,

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 export default function beforeSuites(): void {
-  // A cached result is replayed with /bin/cat, which Windows lacks.
+  // shared-gate.cjs prints a cached result with /bin/cat, so skip the cache on systems that lack it, such as Windows.
   if (!existsSync("/bin/cat")) return;
   const folder = mkdtempSync(join(tmpdir(), "shared-gate-"));
   process.env.SHARED_GATE_FOLDER = folder;

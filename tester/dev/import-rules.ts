@@ -183,7 +183,7 @@ function cycles(imports: Imports): string[] {
   return found;
 }
 
-/** A run depends only on its scenario, so nothing that it imports, directly or indirectly, may look up the course. */
+/** Reports any chain of imports from a run's code to the current course. A run must get all its data from its scenario. */
 function waysToTheCourse(imports: Imports): string[] {
   const ways = new Map(RUNS.map((file) => [file, [file]]));
   for (const [file, way] of ways)
@@ -231,7 +231,7 @@ function computesImport(node: ts.Node): boolean {
 }
 
 export function targetsOf(file: string, text: string): string[] {
-  // Few files have such a call, and parsing them all would take seconds.
+  // Parse a file only if it might contain a computed import. Few do, and parsing every file would take seconds.
   const mayCompute = /\b(import|require|createRequire)\(/.test(text);
   const computes = mayCompute && computesImport(ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true));
   const built = file in LOADS_BUILT ? [OUTPUTS[LOADS_BUILT[file]].entry] : [];

@@ -1,7 +1,7 @@
 import TestSequencer from "@jest/test-sequencer";
 import type { Test } from "@jest/test-result";
 
-/** Orders the kit's suites for `make test`. Slow ones go first, or the last one would run while the other workers sat idle. */
+/** Orders the kit's suites for `make test`. Slow suites go first, so that the workers finish at about the same time. */
 export default class SlowFirst extends TestSequencer {
   override async sort(tests: Test[]): Promise<Test[]> {
     const sorted = await super.sort(tests);

@@ -12,7 +12,7 @@ import "./shared-gate.cjs";
 
 const { compileFunction, createContext } = vm;
 
-/** The suites' contexts. Code that a test compiles for its own context isn't cached. */
+/** The vm contexts of the suites. Only code compiled for these is cached, not code for a context that a test creates. */
 const suiteContexts = new WeakSet<vm.Context>();
 
 /** The latest script of each file. V8 shares a script's bytecode between all contexts that run it. */

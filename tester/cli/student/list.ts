@@ -40,7 +40,7 @@ function table(scenarios: readonly Scenario[], width: number): Shown[] {
 }
 
 export function list(what: readonly string[], impl = DEFAULT_IMPL): number {
-  // The tests can be listed without a starter.
+  // Check only a folder that the user chose: listing the tests doesn't need the default starter folder.
   if (impl !== DEFAULT_IMPL) checkExists(impl);
   const edition = editionAt(impl);
   if (edition !== undefined) checkLabsSupported(what, impl, edition);

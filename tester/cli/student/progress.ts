@@ -39,7 +39,7 @@ interface Row {
   /** The number of tests that reached unwritten code. */
   notStarted: number;
   isRun: boolean;
-  /** Whether the code has changed since some of these results. */
+  /** Whether any of the lab part's results come from an older version of the code. */
   isOld: boolean;
 }
 

@@ -16,7 +16,7 @@ const RECHECK_MS = 150;
 const UNWATCHED = /(^|[/\\])(node_modules|\.git|\.raftlab)([/\\]|$)/;
 
 function sourcesIn(folder: string): string[] {
-  // Include top-level files that aren't part of the submission, since one of them may be why it is rejected.
+  // Also watch top-level files that aren't part of the submission, since a stray file can get the submission rejected.
   const beside = readdirSync(folder).filter((name) => name.endsWith(".ts"));
   return [...beside, ...new Sources(folder, undefined, serviceFiles()).files.map(({ name }) => name)];
 }

@@ -39,7 +39,7 @@ export interface TestOptions extends SubmissionAsked {
   lcov?: string;
   keepGoing?: boolean;
   verbose?: boolean;
-  /** Show how often each step of a test reached its goal. */
+  /** Show the marks: how often each test created the situations that it aims for. */
   marks?: boolean;
   /** Stop at the first test that doesn't pass. */
   first?: boolean;
@@ -55,7 +55,7 @@ export interface TestOptions extends SubmissionAsked {
 interface Watched {
   warm: WarmProcesses;
   signal: AbortSignal;
-  /** The text printed after the round. */
+  /** The text that watch mode prints after each round of tests. */
   footer: Shown;
 }
 

@@ -98,7 +98,7 @@ class Surface {
     return `interface ${name!.text} {\n${lines.join("\n")}\n}`;
   }
 
-  /** Returns the type without its literal value. Values aren't part of the API, since a course's settings can change them. */
+  /** Returns a constant's type, widened if it is a literal. Values aren't part of the API, since settings can change them. */
   private typeOf(node: ts.Declaration): string {
     const written = (node as ts.VariableDeclaration).type?.getText();
     return `${written ?? this.show(this.checker.getBaseTypeOfLiteralType(this.checker.getTypeAtLocation(node)))};`;

@@ -4,7 +4,7 @@ import type { Command } from "commander";
 /** Matches a path relative to the repository's root. `pathsIn` cuts it off before a placeholder such as `PART` or `NAME.ts`. */
 const PATH = /(?<![\w./-])(?:tester|labs|docs|starter|solutions-private|\.ci|\.vscode)(?:\/[\w.-]+)+/g;
 
-/** Whether the page asks its reader to create the file. Only a course has hidden tests. */
+/** Whether the reader, not the kit, supplies this file: the page says to create it, or it is a course's hidden test. */
 function isCreatedByReader(page: string, path: string): boolean {
   return page.includes(`Create \`${path}\``) || /\/hidden\b/.test(path);
 }
@@ -30,7 +30,7 @@ export function commandsIn(page: string): string[][] {
   return [...commands].map(([, words]) => words.trim().split(/ +/));
 }
 
-/** Returns the command or the options among these words that the program doesn't support. */
+/** Checks a command line against the program. Returns its command if that is unknown, or else its unknown options. */
 export function unknownWords(program: Command, words: readonly string[]): string[] {
   const childOf = (parent: Command, word?: string): Command | undefined =>
     parent.commands.find((each) => each.name() === word);

@@ -22,7 +22,7 @@ export function shellBlocksOf(page: string): ShellBlock[] {
   }));
 }
 
-/** Returns the first lines of other code blocks that look like commands, but that no test runs and no comment exempts. */
+/** Finds commands that no test runs, in non-shell blocks without a `not run` comment. Returns the first line of each block. */
 export function commandsElsewhere(page: string): string[] {
   const block = new RegExp(`${MARK}^\`\`\`(?:text|bash|console)?\\n((?:\\$|make|npx|npm|raftlab) .*)`, "gm");
   return [...page.matchAll(block)].filter(([, notRun]) => notRun === undefined).map(([, , line]) => line);

@@ -11,7 +11,7 @@ import { journals } from "./journals";
 import { sources, submissions } from "./submissions";
 import { tokens } from "./tokens";
 
-/** The boundaries. The cast is safe because each one receives only the cases that it generated. */
+/** The boundaries. The cast is safe because a boundary receives only the cases that it generated. */
 export const BOUNDARIES = [
   effects,
   tokens,
@@ -38,7 +38,7 @@ const anyCaseOf = (boundaries: readonly Boundary<unknown>[]): fc.Arbitrary<Drawn
     })),
   );
 
-/** Generates a seed's cases by number. Every process gets the same cases. */
+/** Generates the nth case of a seed on demand, so that processes can refer to a case by its number. */
 export class Draws {
   private readonly anyCase: fc.Arbitrary<Drawn>;
 

@@ -28,7 +28,7 @@ export interface Judged {
   finding?: string;
 }
 
-/** Matches a stack frame in the kit or in Node. A submission's own frames have no folder. */
+/** Matches a stack frame in the kit or in Node. A submission's frames don't match, because their file names have no folder. */
 const KIT_STACK =
   /an error in raftlab, not in your code|node:internal|(\.raftlab|tester|node_modules)[\\/][\w\\/.-]+\.[cm]?[jt]s:\d+/;
 

@@ -70,7 +70,7 @@ const READERS = {
   message: { text: () => messageOf(RUN), read: readMessage },
   trace: {
     text: async () => JSON.parse(await messageOf(RUN)).reply.trace as string,
-    /** Updates the hash too, as a child process that forges a trace would. */
+    /** Reads an edited trace. Recomputes the trace's hash to match, as a malicious child process would. */
     async read(trace: string, folder: string): Promise<void> {
       const { reply, ...rest } = JSON.parse(await messageOf(RUN));
       const traceHash = createHash("sha256").update(trace).digest("hex");

@@ -1,4 +1,4 @@
-/** Fuzzes the journals from which a grading or a search resumes: truncated, edited or outdated ones. */
+/** Fuzzes the journals that let grading or a search resume, by truncating them, editing them or making them outdated. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";

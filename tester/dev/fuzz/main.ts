@@ -35,7 +35,7 @@ interface CaseProgress {
 
 async function campaign(seed: number, total: number, only: string): Promise<number> {
   const file = join(kitRoot(), ".raftlab", "fuzz", `${seed}${only}.json`);
-  // Hash the built files, because the cases reach far more code than the kit's hash covers.
+  // Hash the built files to detect a change. The usual kit hash covers only a small part of the code that the cases run.
   const kit = sha256((["fuzz.js", "cli.js", "child.js", "inside.js"] as const).map((name) => builtFile(name)));
   const checkpoint = new Checkpoint<CaseProgress>(file, kit);
   const stage = (process.env.FRESH ? undefined : checkpoint.read()) ?? { done: 0, findings: 0, digest: "" };

@@ -4,7 +4,7 @@ import { NASTY } from "../../base/text/nasty.fixture";
 
 const UNITS = { character: /[^]/uy, token: /\w+|\s+|[^\w\s]/uy, line: /[^\n]*\n?/y } as const;
 
-/** One edit, which replaces `cut` units at a position with other text. */
+/** One edit, which replaces `cut` units (characters, tokens or lines) at a position with other text. */
 export interface Edit {
   unit: keyof typeof UNITS;
   /** The position, in millionths of the text's length. */
@@ -68,7 +68,7 @@ const anyEdit: fc.Arbitrary<Edit> = fc.record({
 
 export const anyEdits = fc.array(anyEdit, { maxLength: 4 });
 
-/** Returns the start of the unit at this position, which is given in millionths of the text. */
+/** Returns the offset at which the character, token or line at `share` starts. `share` is in millionths of the text's length. */
 function startOf(text: string, unit: Edit["unit"], share: number): number {
   let at = Math.floor((share * text.length) / MILLION);
   if (unit === "line") return text.lastIndexOf("\n", at - 1) + 1;

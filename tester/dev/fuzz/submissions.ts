@@ -16,7 +16,7 @@ import type { Boundary } from "./boundary";
 import { anyEdits, mangled, type Edit } from "./mangle";
 import { report } from "./play";
 
-/** A case stores only the edits and never the source, which may be a correct solution. */
+/** A case stores the edits but never the source, so that the corpus can't leak a correct solution. */
 interface Case {
   base: string;
   file: string;

@@ -14,7 +14,7 @@ const BYTES_MOST = 16 * 1024 * 1024;
 
 const takenSchema = z.object({
   format: z.literal("raftlab/hints/1"),
-  /** A failure is identified by its run and the first rule that it broke, since the rule can change with the code. */
+  /** A failure is identified by its token and its first broken rule, since new code may break another rule in the same run. */
   failures: z.array(z.object({ token: z.string(), rule: z.string(), hints: z.int().positive() })),
 });
 
@@ -27,7 +27,7 @@ function read(file: string): Taken {
   throw new UsageError(`${HINTS_FILE} is damaged. Restore it, or delete it if your instructor doesn't need it.`);
 }
 
-/** Records one more hint for a failure, up to `all`. Returns the number of hints used before. */
+/** Counts one more hint as used for a failure that has `all` hints in total. Returns the previous count. */
 export function takeHint(token: string, rule: string, all: number, folder = projectRoot()): number {
   const file = join(folder, HINTS_FILE);
   const taken = read(file);

@@ -21,7 +21,7 @@ export function variablesOf(typed: readonly string[]): Variables {
   );
 }
 
-/** Replays with the variables, keeping the original token. Warns if they change the run's outcome. */
+/** Replays with the variables set, and reports the result under the original token. Warns if the variables change the outcome. */
 export async function runWithVariables(
   chosen: ChosenRun,
   impl: string,
