@@ -8,7 +8,7 @@ import { bounds } from "../../../raftlab.config";
 /** A healthy majority elects a leader within this time, if no messages are lost. */
 export const LEADER_WITHIN_MS = bounds.leaderWithinMs.is;
 
-/** The limit for electing a leader on a lossy network, with at least one server more than a bare majority. */
+/** The time limit for an election on a lossy network. It assumes at least one more healthy server than a bare majority. */
 export const LEADER_UNDER_LOSS_WITHIN_MS = bounds.leaderUnderLossWithinMs.is;
 
 /** A leader gets a command applied within this time, if no messages are lost. */
@@ -18,8 +18,8 @@ export const AGREE_WITHIN_MS = bounds.agreeWithinMs.is;
 export const AGREE_UNDER_LOSS_WITHIN_MS = bounds.agreeUnderLossWithinMs.is;
 
 /**
- * Extra time for each entry that a leader may have to back up over. Backing up one entry per heartbeat is slow but correct
- * (Figure 2 decrements nextIndex by one), and heartbeats may be 250 ms apart.
+ * Extra time for each entry by which a leader may have to move a follower's `nextIndex` back. One entry per heartbeat is slow but
+ * correct (Figure 2 decrements `nextIndex` by one), and heartbeats may be 250 ms apart.
  */
 export const BACKUP_PER_ENTRY_MS = 250;
 
@@ -35,7 +35,7 @@ export const ELECTION_GRACE_MS = 2_000;
 /** Every healthy server learns a new leader's term within this time, which is one heartbeat plus slack. */
 export const SETTLE_MS = 1_000;
 
-/** Time limits are multiplied by this for real processes, since the machine may be busy. Passing runs take no longer. */
+/** Multiplies the time limits for real processes, since the machine may be busy. A higher limit doesn't slow a passing run. */
 export const REAL_PATIENCE = 3;
 
 /** The longest time that a real process may take to start, in ms. */

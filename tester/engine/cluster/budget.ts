@@ -46,7 +46,7 @@ export const BUDGETS = {
     unit: "characters printed within one second of virtual time",
     hint: "the code prints its whole log or state at every event",
   },
-  // Without this limit, the watchdog would have to stop an endless series of cheap events, at a different event on each machine.
+  // Stops an endless series of cheap events. The watchdog would stop it too, but at a different event on each machine.
   events: {
     limit: 200_000,
     unit: "events in one run",

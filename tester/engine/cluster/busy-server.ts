@@ -1,12 +1,12 @@
 import type { NodeId } from "../trace/event";
 import type { BusySecond } from "./budget";
 
-/** A server that constantly sets timers or sends RPCs although it has no commands, and its last such second. */
+/** A server that constantly sets timers or sends RPCs although it has no commands, with the last second in which it did so. */
 export interface Storm extends BusySecond {
   server: NodeId;
 }
 
-/** The seconds of virtual time during which commands were submitted. Processing a command takes less than a second. */
+/** The seconds of virtual time in which commands were submitted. A command accounts for work in that second and the next. */
 export type Commanded = ReadonlySet<number>;
 
 function isQuiet(second: number, commanded: Commanded): boolean {

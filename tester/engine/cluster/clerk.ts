@@ -90,7 +90,7 @@ export function eventOf(operation: number, { op, key, value, args, isWrite = fal
   return args === undefined ? ["operation", operation, op, key, value] : ["ask", operation, op, args, isWrite];
 }
 
-/** Converts a clerk's result to the fields of an `ok` event. JSON is validated, because traces embed it unquoted. */
+/** Converts a clerk's result to the fields of an `ok` event. A trace embeds `reply` as raw JSON, so it must be valid. */
 export function answerOf(isInJson: boolean, text: string | undefined): ClerkAnswer {
   return isInJson && text !== undefined && isJson(text) && !text.includes("\n") ? { reply: text } : { value: text };
 }

@@ -45,8 +45,8 @@ export class Clients {
   }
 
   /**
-   * Starts one of the service's `otherClients`. Requirements apply to this client only if they name it. Shrinking never removes
-   * its operations, because other operations may depend on them.
+   * Starts one of the service's `otherClients`. A requirement that defaults to all clerks skips this client, unless you pass it
+   * in. Shrinking never removes its operations, because other operations may depend on them.
    */
   other(name: string): Promise<Clerk> {
     return this.cluster.clerk(name);

@@ -29,7 +29,7 @@ import { Waiting } from "./waiting";
 import type { ServiceInterface } from "../realm/entries";
 import type { ClerkRequest } from "../trace/operations";
 
-/** How long a scenario waits for a `start` that blocks. Deadlocks are detected sooner, so a timeout means a pause. */
+/** How long a scenario waits for a blocked `start`. Deadlocks are detected sooner, so only a paused server times out. */
 const START_WAIT_US = 3_000_000;
 
 /** Servers boot at random times, up to this far apart (docs/students/interface.md#time). */
@@ -99,7 +99,7 @@ export class ClusterEngine implements Cluster {
   private readonly host: Hosting;
   private readonly waiting: Waiting;
   private readonly snapshotter: Snapshotter | undefined;
-  /** A cache of the majorities of the cluster and its groups, indexed by first server and then by size. */
+  /** Caches the majority rule of the cluster and of each group, indexed by its first server and then by its size. */
   private readonly majorities: Majority[][] = [];
   private commandNumber = 0;
   /** The last time that the scenario timed out, found no leader or had a command rejected, unless it has succeeded since. */
@@ -130,7 +130,7 @@ export class ClusterEngine implements Cluster {
     if (this.differences.forgets !== undefined) this.recoveries = new Recoveries(this, role === "raft");
     const { sim, snapshotter: stateMachine } = this;
     const afterEvent = (): void | Promise<void> => this.waiting.checkConditions();
-    // A server without a replica isn't required to save anything, so only the scenario may crash it, never an edit.
+    // Edits never crash a server that has no replica, since it isn't required to save anything. Only the scenario may crash it.
     const isPlain = (id: NodeId): boolean =>
       this.groups?.some((group) => group.isPlain && group.servers.includes(id)) ?? false;
     const mayCrash = (id: NodeId): boolean => this.isDispensable(id) && !isPlain(id);
@@ -296,7 +296,7 @@ export class ClusterEngine implements Cluster {
   }
 
   waitUpTo(ms: number, isOver: () => boolean): Promise<void> {
-    // An `await` here would delay the scenario by a microtask, which can reorder its branches.
+    // An `await` here would delay the scenario by a microtask, which could change the order of its concurrent steps.
     return this.until(isOver, ms) as Promise<unknown> as Promise<void>;
   }
 
@@ -352,7 +352,7 @@ export class ClusterEngine implements Cluster {
     return this.network.isHolding || this.host.servers.some(({ crashPlan }) => crashPlan !== undefined);
   }
 
-  /** Whether this node has two-way links to a majority of the servers. A running server counts toward that majority. */
+  /** Whether this node has two-way links to a majority of the servers. Only running servers count, including the node itself. */
   reachesMajority(node: NodeId): boolean {
     const { links } = this.network;
     const reached = this.servers.filter(
@@ -420,7 +420,7 @@ export class ClusterEngine implements Cluster {
 
   // ---- commands ----
 
-  /** The number of commands that leaders have accepted. No log is longer, which limits the time to repair a follower's log. */
+  /** The number of commands that leaders have accepted. It bounds the length of any log, and so the time needed to repair one. */
   accepted = 0;
 
   command(label: string, sizeBytes = 0): string {
@@ -441,7 +441,7 @@ export class ClusterEngine implements Cluster {
     });
   }
 
-  /** Calls a `start` that may block, such as on a lock. Only one call per server is open, so each result matches its command. */
+  /** Calls a `start` that may block, say on a lock. Calls to a server never overlap, so each result matches its command. */
   private async startAndWait(id: NodeId, command: unknown): Promise<Started | undefined> {
     const server = this.server(id);
     const begin = async (): Promise<Server["starting"]> => {
@@ -660,7 +660,7 @@ export class ClusterEngine implements Cluster {
     if (this.server(id).isRunning) this.injectFault(() => this.host.pause(id));
   }
 
-  /** Makes the service above this server's replica fall behind. It reads nothing for `forMs`, and only then calls `snapshot`. */
+  /** Makes the service on this server lag: it reads no applied entries for `forMs`, and only then calls `snapshot`. */
   slowDown(id: NodeId, forMs: number): void {
     this.step(`the service on ${this.name(id)} is slow for ${forMs} ms`);
     this.host.servers[id].slowUntilUs = this.nowUs + forMs * 1_000;

@@ -34,7 +34,7 @@ export interface AgreeOptions {
   command?: unknown;
 }
 
-/** Thrown when a scenario requires progress that can no longer be guaranteed because of what the servers did earlier. */
+/** Thrown when a scenario demands progress that even a correct program may be unable to make, given the run so far. */
 export class NotOwed extends Error {}
 
 function ifTaken(started: Started | undefined): Started | undefined {
@@ -59,7 +59,7 @@ export class Demands {
     return this.cluster.majorityOf(this.servers).size;
   }
 
-  /** Whether shrinking has removed a step of one of these kinds. If so, requirements that depend on such steps are skipped. */
+  /** Whether shrinking has removed a step of any kind in `parts`. Callers then skip requirements that depend on the step. */
   isWaived(...parts: readonly ScenarioPart[]): boolean {
     const { edits } = this.cluster;
     return edits.hasOmitted(...parts) || (edits.changesNodes && parts.includes("fault"));
@@ -215,8 +215,8 @@ export class Demands {
   }
 
   /**
-   * Requires every healthy server to apply the command that `leader` accepted, without any further command. An election lifts the
-   * requirement, because a new leader commits older entries only along with one of its own (Raft §5.4.2).
+   * Requires every healthy server to apply the command that `leader` accepted, even if no other command follows. An election
+   * lifts the requirement, because a new leader commits older entries only along with an entry from its own term (Raft §5.4.2).
    */
   async appliedWhileLeading(leader: NodeId, taken: Started | undefined): Promise<void> {
     if (taken === undefined) return;
@@ -230,7 +230,7 @@ export class Demands {
     const few = this.weightedMajority();
     if (few.length > 0) return void (await this.agree(`by ${this.nameOfFew(few)}`));
     const isApplied = await cluster.untilOver(() => cluster.appliedBy(index).length > 0, forMs);
-    // Another leader may have filled this index with a no-op.
+    // In a protocol with no-ops, a healthy majority may have elected another leader, which committed a no-op at this index.
     const isOwed = cluster.differences.noOps === undefined || cluster.healthy() === undefined;
     if (isApplied && isOwed && !this.isWaived("fault", "command", "wait")) {
       const expected = `no server applies index ${index}, because no majority could have stored it`;
@@ -334,7 +334,7 @@ export class Demands {
     return this.leaderWithinMs() + patience * (commitMs + accepted * BACKUP_PER_ENTRY_MS);
   }
 
-  /** Returns the time limit for an election. If leadership rotates, each server that may be down adds one more attempt. */
+  /** Returns the time limit for an election. With rotating leaders, it allows an extra try per server that may be down. */
   private leaderWithinMs(): number {
     const { isLossy, differences, size, majority, patience } = this.cluster;
     const attempts = differences.takesTurns === undefined ? 1 : size - majority + 1;
@@ -350,7 +350,7 @@ export class Demands {
   ): boolean {
     const { cluster } = this;
     const claimant = cluster.claimant(members);
-    // A leader that was deposed just as it got the command may also be the next leader, so compare the terms too.
+    // The same server may have been deposed just as it got the command and then reelected, so compare the terms too.
     if (attempt === undefined)
       return claimant !== undefined && (claimant !== leader || cluster.server(claimant).term !== askedInTerm);
     const { isLeader, term } = cluster.server(leader!);

@@ -34,7 +34,7 @@ export class Groups {
     return this.demandsOf(name);
   }
 
-  /** Records what each group owns from now on. Diagrams show `owns`, and failure messages show `text`. */
+  /** Records what each group owns from now on, such as its shards. Diagrams show `owns`, and failure messages show `text`. */
   assign(text: string, owns: Readonly<Record<string, readonly string[]>>): void {
     this.cluster.step(text, owns);
   }

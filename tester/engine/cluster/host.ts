@@ -54,7 +54,7 @@ export interface HostOptions {
   afterEvent: () => void | Promise<void>;
   /** Updated before each turn, so that a watchdog can report which server hung, and when. */
   watch?: { server: number; atUs: number } | undefined;
-  /** Called after each turn with the fields that the node changed, the locations of its prints, and the code that ran. */
+  /** Called after each turn with the fields that the node changed, the source lines that printed, and the code that ran. */
   inspected?: ((seen: Omit<Inspected, "n">) => void) | undefined;
 }
 
@@ -95,7 +95,7 @@ export class Host implements Nodes {
     if (options.remains !== undefined) this.inherit(options.remains);
   }
 
-  /** Continues the numbering from before the power cut. The earlier clerks lost power too, and stay down. */
+  /** Continues numbering clerks, operations and calls from before the power cut. The old clerks lost power, and stay down. */
   private inherit({ clerks, operations, calls }: Remains): void {
     for (let i = 0; i < clerks; i++) this.addClerk();
     this.operationNumber = operations;
@@ -115,7 +115,7 @@ export class Host implements Nodes {
     this.options.sim.stop();
   }
 
-  /** Returns a server that was busy although it had no commands. A service is exempt, since clerks may call at any time. */
+  /** Returns a server that was busy although it had no commands. Skips runs with a service, whose clerks may call at any time. */
   storm(): Storm | undefined {
     if (this.options.role !== "raft") return undefined;
     const busy = this.servers.map(({ id }) => this.budgets[id].busy);
@@ -151,7 +151,7 @@ export class Host implements Nodes {
 
   /**
    * Creates a clerk, and returns its id. The clerk boots immediately unless an edit omits it.
-   * @param runs one of the service's other clients, which edits never omit
+   * @param runs the name of a class in the service's `otherClients`, to use instead of the clerk. Edits never omit such a client.
    */
   async bootClerk(runs?: string): Promise<NodeId> {
     const clerk = this.addClerk();
@@ -181,7 +181,7 @@ export class Host implements Nodes {
     return this.servers[node] ?? this.clerks[node - this.servers.length];
   }
 
-  /** Crashes a node without calling `kill`. In a mid-event crash, `kept` effects have happened and `cut` are dropped. */
+  /** Crashes a node without calling `kill`. In mid-event, `kept` counts the effects performed, and `cut` those dropped. */
   crash(id: NodeId, kept = 0, cut = 0): void {
     const server = this.process(id);
     const { incarnation } = server;
@@ -218,7 +218,7 @@ export class Host implements Nodes {
   async start(id: NodeId, command: JsonText): Promise<Started | undefined> {
     const starting: Process["starting"] = (this.servers[id].starting = {});
     this.commanded.add(Math.floor(this.options.sim.nowUs / 1_000_000));
-    // Awaiting `call` here would delay the scenario by a microtask, which can reorder its branches.
+    // Awaiting `call` here would delay the scenario by a microtask, which could change the order of its concurrent steps.
     this.options.record(recordOf(id, ["start", command]));
     await this.turn(this.servers[id], ["start", command]);
     return starting.answer;
@@ -307,7 +307,7 @@ export class Host implements Nodes {
 
   private endTurn(server: Process, realm: Mailbox, event: EventIn): void | Promise<void> {
     const effects = realm.collect();
-    // Get the branches that ran first, because the effects may end in a crash that discards the realm.
+    // Collect coverage before performing the effects, because they may end in a crash that discards the realm.
     const ran = this.options.inspected && realm.ran?.();
     if (this.isIdle(server, effects)) this.effect(server, effects[0]);
     else if (effects.length > 0) this.perform(server, event, effects);
@@ -339,7 +339,7 @@ export class Host implements Nodes {
     if (keep !== undefined && !this.stopped) this.crash(server.id, count, effects.length - count);
   }
 
-  /** If an edit crashes this server (never a clerk), schedules its restart and returns how many effects happen first. */
+  /** If an edit crashes this server in this turn, schedules its restart and returns the number of effects before the crash. */
   private editedCrash(server: Process, effects: readonly Effect[]): number | undefined {
     const { edits, sim } = this.options;
     if (!edits.hasCrashes || this.servers[server.id] === undefined) return undefined;

@@ -39,7 +39,7 @@ export class Process {
   lastTimer = 0;
   lastCall = 0;
 
-  /** The call to `start` that hasn't returned yet. It can outlast its event only in a language with threads. */
+  /** The call to `start` that hasn't returned yet. Only in a language with threads can the call still be open after its event. */
   starting: { answer?: Started } | undefined;
 
   /** Decides, for each event, whether the process crashes during it. */

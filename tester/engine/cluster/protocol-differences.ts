@@ -8,7 +8,7 @@ export interface Differences {
    * this, and turns simultaneous crashes into consecutive ones.
    */
   forgets?: string | undefined;
-  /** Leadership rotates in a fixed order, so each unavailable successor costs one more timeout. */
+  /** Leadership rotates in a fixed order, so an election takes one more timeout whenever the next in line is unavailable. */
   takesTurns?: string;
   /** Healthy servers may be in a different term than their leader. */
   ownTerms?: string;

@@ -11,10 +11,10 @@ import type { Network } from "../net/network";
 import type { Server } from "./server";
 import type { Cluster } from "./verbs";
 
-/** How long a scenario waits for a server that may be unable to recover before continuing without it. */
+/** How long a scenario waits for the conditions that let a server recover. After that, it continues without the server. */
 const CHANCE_MS = 2_000;
 
-/** If a server has applied nothing after this time, the tester submits a command, so that it can prove its recovery. */
+/** If a restarted server has applied nothing after this time, the tester submits a command. Applying it proves the recovery. */
 const PROBE_AFTER_MS = 300;
 
 interface RecoveryCluster extends Pick<Cluster, "size" | "nowMs" | "claimant" | "command" | "name"> {
@@ -29,7 +29,7 @@ interface RecoveryCluster extends Pick<Cluster, "size" | "nowMs" | "claimant" | 
 }
 
 export class Recoveries {
-  /** For each server, the boot in which it is assumed to have recovered, because the time ran out with nothing to apply. */
+  /** For each server, the incarnation that is assumed to have recovered, because it had nothing to apply before time ran out. */
   private readonly timedOut = new Map<NodeId, number>();
 
   /** @param takesCommands whether the tester may call `start`. With a service, only clerks submit commands. */
@@ -101,7 +101,7 @@ export class Recoveries {
     if ((await cluster.until(isOver, withinMs)) || isOver()) return false;
     const owed = Math.min(cluster.server(leader).applied, Math.max(before, probe?.index ?? 0));
     const { applied, appliedBefore, incarnation, disk } = cluster.server(id);
-    // The tester can't read a service's own snapshot, so it must assume that the snapshot covers everything applied before.
+    // The tester can't read a service's snapshot, so it assumes that the snapshot covers all entries applied before the restart.
     const mayHave = !this.takesCommands && disk.snapshot !== undefined ? appliedBefore : 0;
     if (Math.max(applied, mayHave) >= owed) {
       this.timedOut.set(id, incarnation);
@@ -123,7 +123,7 @@ export class Recoveries {
     return members.includes(id) && this.cluster.majorityOf().isMadeBy(helpers) ? helpers : undefined;
   }
 
-  /** Returns a key that changes with the helpers, the leader or its term. Undefined unless all helpers are in that term. */
+  /** Returns a key that changes when the helpers, leader or term do, or undefined if a helper isn't in the leader's term. */
   private leadershipKey(id: NodeId): string | undefined {
     const { cluster } = this;
     const helpers = this.helpersOf(id);

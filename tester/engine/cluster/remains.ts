@@ -57,9 +57,9 @@ function add(event: TraceEvent, remains: Remains): void {
 }
 
 /**
- * Returns a crash event for each server that is up after event `n`. A server in the middle of its effects comes first, because
- * the laws expect its crash right after its last completed effect.
- * @param events must extend past the end of that server's effects
+ * Returns a crash event for each server that is up after event `n`. If a server is partway through a turn's effects, its crash is
+ * listed first, because the laws expect that crash right after the server's last completed effect.
+ * @param events the trace, which must include the rest of the interrupted turn
  */
 export function crashesAfter(events: readonly TraceEvent[], n: number, size: number): Happening[] {
   const up = new Map<NodeId, number>();

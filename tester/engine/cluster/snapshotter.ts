@@ -45,7 +45,7 @@ export class Snapshotter {
     }
   }
 
-  /** Returns the last index that a snapshot covers. An unknown string throws, but a law fails the run before it gets here. */
+  /** Returns the last index that a snapshot covers. Throws for an unknown snapshot, which a law should have rejected. */
   indexOf(snapshot: string): number {
     const index = this.indices.get(snapshot);
     if (index === undefined) throw new Error(`${JSON.stringify(snapshot)} isn't a snapshot that the tester made`);
@@ -70,7 +70,7 @@ export class Snapshotter {
     });
   }
 
-  /** Models a slow service, which takes a snapshot at the first entry that it gets, but passes it to Raft only much later. */
+  /** Models a slow service: it snapshots at the first entry of the slow period, but calls Raft only when that period ends. */
   private giveLateSnapshot(server: Server, index: number): void {
     const { host } = this;
     const { id, slowUntilUs } = server;

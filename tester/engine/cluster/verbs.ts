@@ -70,7 +70,7 @@ export interface Cluster extends ClusterView {
   /** Records matching messages as they are sent, to count them or to deliver them again. It doesn't delay them. */
   capture(selector: Selector): Capture;
 
-  /** Redelivers old requests, like a network that duplicates and delays messages. A mark records whether there were any. */
+  /** Redelivers old requests, like a network that duplicates messages. Records a mark, which is missed if `requests` is empty. */
   deliverAgain(requests: readonly Message[], how: Redelivery): Promise<void>;
 
   // ---- servers ----
@@ -87,7 +87,7 @@ export interface Cluster extends ClusterView {
   /** Restarts any of these servers that are down, from their disks. Waits until they are up and have had time to recover. */
   restart(...servers: readonly NodeId[]): Promise<void>;
 
-  /** Like `restart`, but doesn't wait for recovery or require it. For Raft there is no difference. */
+  /** Like `restart`, but doesn't wait for recovery or require it. The two differ only if the log is kept in memory. */
   boot(...servers: readonly NodeId[]): Promise<void>;
 
   /** Freezes a server. Its messages and timers are deferred until `resume`. */
@@ -109,7 +109,7 @@ export interface ClusterView {
   readonly servers: readonly NodeId[];
   /** The number of servers. */
   readonly size: number;
-  /** The number of servers that always form a majority: more than half, unless the protocol counts votes differently. */
+  /** How many servers are always enough for a majority: more than half, unless the protocol counts votes differently. */
   readonly majority: number;
   /** The time since the start of the run, in ms. */
   readonly nowMs: number;
@@ -119,7 +119,7 @@ export interface ClusterView {
   readonly bytes: number;
   /** Whether the network loses messages at random. */
   readonly isLossy: boolean;
-  /** Whether students who use this language design the service's messages themselves, so a scenario may not understand them. */
+  /** Whether the submission's language lets students design the service's messages. If so, their format is unknown. */
   readonly hasOwnMessages: boolean;
   /** The random number generator, derived from the seed. A scenario must not use any other source of randomness. */
   readonly dice: ScenarioDice;

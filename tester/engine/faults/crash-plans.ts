@@ -91,7 +91,7 @@ export function afterEffects(count: number): CrashPlan {
   };
 }
 
-/** Returns a random plan. Most plans crash near a save, where a server may have promised more than it has saved. */
+/** Returns a random plan. Most plans crash near a save, when a server may have told peers something that isn't on disk yet. */
 export function drawCrash(dice: ScenarioDice): CrashPlan {
   const plans = [
     beforeSave,

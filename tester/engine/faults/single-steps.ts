@@ -4,10 +4,10 @@ import type { Server } from "../cluster/server";
 import type { Cluster, Hold } from "../cluster/verbs";
 import type { NodeId } from "../trace/event";
 
-/** A server that receives no messages starts an election within this time. */
+/** The limit on fast-forwarding a clock. A server that receives no messages starts an election within this time. */
 const AHEAD_MAX_US = 5_000_000;
 
-/** The maximum number of timers to fire. A server that polls may need many per timeout, but this is far below its budget. */
+/** The maximum number of timers that `timeOut` fires: enough for a server that polls, but far below a server's budget. */
 const TIMERS_MAX = 1_000;
 
 /** The longest time that a message can be in transit. */
@@ -34,7 +34,7 @@ export async function timeOut(cluster: Cluster, id: NodeId): Promise<void> {
 
 /**
  * Advances a server's clock. A service may rely on leases (Raft §8), so if there is a service, all clocks jump together. The
- * other servers only notice that their timers fire late.
+ * other servers' timers aren't moved, so to those servers they just seem to fire late.
  */
 function runAhead(engine: ClusterEngine, server: Server, us: number): void {
   const { sim } = engine;

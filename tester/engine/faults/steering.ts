@@ -48,9 +48,9 @@ export async function elect(cluster: Cluster, wanted: NodeId): Promise<boolean> 
 }
 
 /**
- * Elects a server that uses PreVote. After a pause, the other servers may still reject pre-votes and then win an election
- * themselves. So they aren't paused, and only requests from `wanted` are delivered. If `wanted` lacks entries, it gets time to
- * catch up.
+ * Elects `wanted` in a program that uses PreVote. Pausing the other servers doesn't work: once resumed, they may reject its
+ * pre-votes and win an election themselves. Instead, the requests that they initiate are dropped. If the first try fails,
+ * `wanted` gets time to catch up on its log before a second.
  */
 async function electWithPreVote(cluster: Cluster, wanted: NodeId): Promise<void> {
   const leads = (): boolean => cluster.server(wanted).isLeader;

@@ -29,7 +29,7 @@ const KINDS = [
 const CRASHES = ["crash", "crash mid-event", "crash after commit", "crash all"] as const;
 type Kind = (typeof KINDS)[number] | (typeof CRASHES)[number];
 
-/** The faults that `swarm` causes without crashes, for a scenario's `promises`. */
+/** The faults that `swarm` injects even if `crashes` is off. List them in a scenario's `promises`. */
 export const SWARM_FAULTS = [
   "disconnect",
   "partition",
@@ -42,7 +42,7 @@ export const SWARM_FAULTS = [
   "pause",
 ] as const;
 
-/** The faults that `swarm` adds with `crashes`. */
+/** The additional faults that `swarm` injects if `crashes` is set. */
 export const SWARM_CRASHES = ["crash", "crash within", "restart"] as const;
 
 /** The probability that a crashed server restarts at each step of the schedule. */
@@ -127,7 +127,7 @@ async function restartSome(cluster: ClusterEngine): Promise<void> {
 export async function endCrashes(cluster: ClusterEngine): Promise<void> {
   cluster.callOffCrashes();
   if (cluster.differences.forgets !== undefined) {
-    // A server that has lost its log can't recover without the other servers.
+    // Heal the network first, because a server that has lost its log needs the other servers in order to recover.
     cluster.become(reliable);
     cluster.heal();
   }
@@ -192,7 +192,7 @@ export async function repeatSome(cluster: ClusterEngine, requests: readonly Mess
   await cluster.deliverAgain(again, { thenWaitMs: 1 });
 }
 
-/** Crashes the leader, and possibly one other server, right after a commit. By then the entry must be on enough disks. */
+/** Crashes the leader, and possibly one other server, right after a commit, to test that a majority saved the entry first. */
 async function crashAfterCommit(cluster: ClusterEngine, { commands }: SwarmOptions): Promise<void> {
   const leader = cluster.claimant();
   if (leader === undefined) return;

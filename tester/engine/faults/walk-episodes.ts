@@ -17,7 +17,7 @@ interface Episode {
   /** The text that is recorded in the trace when the episode starts. */
   title: string;
   play: (stage: Stage) => Promise<void>;
-  /** The relative frequency [without clerks, with clerks]. Labs with clerks need fewer elections: earlier labs test those. */
+  /** How often it is picked: [without clerks, with clerks]. Labs with clerks get fewer elections, which earlier labs test. */
   weights: readonly [number, number];
   needs?: keyof Features;
 }
@@ -54,7 +54,7 @@ export function episodesWith(features: Features): Episode[] {
   return places.sort((a, b) => a.at - b.at).map(({ episode }) => episode);
 }
 
-/** Pauses the first candidate while the other servers hold an election in its term, and then delivers its requests. */
+/** Pauses the first candidate while the others hold their own election in the same term, then delivers its vote requests. */
 async function lateCandidate(stage: Stage): Promise<void> {
   const { cluster, walker, leader, mayCrash, strike } = stage;
   const { dice } = cluster;
@@ -129,7 +129,7 @@ async function badLink(stage: Stage): Promise<void> {
   if (dice.chance(300_000)) await stage.strike(follower);
 }
 
-/** Lets the leader commit with a bare majority, and hits one member with a fault at the time of the commit. */
+/** Lets the leader commit with a bare majority, and hits one follower in that majority with a fault right at the commit. */
 async function bareMajority(stage: Stage): Promise<void> {
   const { cluster, walker, leader, follower, mayCrash, work, strike } = stage;
   const { dice, size, majority } = cluster;

@@ -21,14 +21,14 @@ export const MOVES = [
 export const CRASHES = ["bounce", "bounce several", "crash within"] as const;
 export type Move = (typeof MOVES)[number] | (typeof CRASHES)[number];
 
-/** How long a walk waits for an election, and for activity under a leader. These are not deadlines for the program. */
+/** How long a walk waits for an election, and for a heartbeat or a commit. A program that takes longer doesn't fail. */
 export const ELECTION_MS = 1_200;
 export const HEARTBEAT_MS = 150;
 
 /** The longest round trip on a healthy link, in ms. */
 export const ROUND_TRIP_MS = 4;
 
-/** Half of all `repeat` moves choose among this many of the most recent requests. */
+/** Half of the time, a `repeat` move picks only from the last `RECENT` requests. */
 const RECENT = 20;
 
 /** Performs the moves of a walk, and tracks the holds that it must release later. */
@@ -121,7 +121,7 @@ export class Walker {
     );
   }
 
-  /** Heals the network and releases all holds, and waits 1 ms for their messages. */
+  /** If any hold is pending, heals the network, releases all holds, and waits 1 ms for the held messages to arrive. */
   async flush(): Promise<void> {
     if (this.holds.size === 0) return;
     this.cluster.heal();

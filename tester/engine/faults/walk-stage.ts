@@ -81,8 +81,8 @@ export async function campaign(cluster: ClusterEngine, id: NodeId, waiting: read
 }
 
 /**
- * Holds an election in a bare majority that excludes `leader`, and lets `wanted` try first. It may still lose if its log is
- * behind, or if the protocol rotates leaders.
+ * Holds an election in a bare majority that excludes `leader`, and lets `wanted` campaign first. `wanted` may still lose if its
+ * log is behind, or if the protocol rotates leaders.
  * @param spare a server that votes only if there are too few others
  * @returns the new leader, as soon as it is elected
  */

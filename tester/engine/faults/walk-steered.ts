@@ -1,4 +1,4 @@
-/** The walk episodes that control who leads and who hears from the leader. They don't depend on a program's messages. */
+/** The walk episodes that control who leads and who hears from the leader. They never look inside a program's messages. */
 import type { Message } from "../net/message";
 import type { NodeId } from "../trace/event";
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from "./walk-moves";
@@ -48,16 +48,16 @@ async function leadFor({ cluster, walker, offer }: Stage, leader: NodeId): Promi
 }
 
 /**
- * A leader accepts commands that the next leader overwrites, and then becomes leader again. It gets the commands as late as
- * possible, and learns of no commits in between, so the clerks are still waiting when it applies different commands at the same
- * indexes.
+ * Makes a leader accept commands, has the next leader overwrite them, and then reelects the first leader. That leader gets the
+ * commands as late as possible and learns of no commits until its reelection, so its clerks are still waiting when it applies
+ * different commands at their indexes.
  */
 export async function regainedLead(stage: Stage): Promise<void> {
   const { cluster, leader, follower, offer } = stage;
   const { dice } = cluster;
   const isEarly = dice.chance(250_000);
   only(cluster, cluster.except(leader));
-  // A leader that uses CheckQuorum steps down before the next election, so it needs its commands early.
+  // Sometimes submit before the next election, since a leader that uses CheckQuorum will have stepped down by then.
   if (isEarly) await offer(leader, dice.int(1, 2));
   const next = await handOver(cluster, leader, follower);
   await cluster.sleep(2 * ROUND_TRIP_MS);
@@ -75,7 +75,7 @@ export async function regainedLead(stage: Stage): Promise<void> {
   await nextApply(cluster, last);
 }
 
-/** Delivers replies from a leader's earlier term when it is leader again and has different entries at those indexes. */
+/** Delays replies to a leader until it is reelected in a later term, and has replaced the entries that they acknowledge. */
 export async function answersOfAnEarlierLead(stage: Stage): Promise<void> {
   const { cluster, walker, leader, follower, offer } = stage;
   const { dice } = cluster;
@@ -84,7 +84,7 @@ export async function answersOfAnEarlierLead(stage: Stage): Promise<void> {
   await offer(leader, dice.int(1, 4));
   await cluster.sleep(dice.pick([ROUND_TRIP_MS, HEARTBEAT_MS]));
   late.close();
-  // It takes five servers to have a majority that lacks these entries.
+  // The leader and this follower have the entries, so a majority without them needs a cluster of at least five.
   const next = await handOver(cluster, leader, dice.pick(cluster.except(leader, follower)), follower);
   await offer(next, 1);
   only(cluster, dice.chance(500_000) ? cluster.servers : cluster.except(follower));
@@ -102,8 +102,8 @@ export async function answersOfAnEarlierLead(stage: Stage): Promise<void> {
 }
 
 /**
- * Drops a follower's replies until its snapshot is ahead of the leader's record of its log, and then makes the next commit depend
- * on that follower.
+ * Drops a follower's replies until the follower's snapshot covers entries that the leader doesn't know it has. Then makes the
+ * next commit depend on that follower.
  */
 export async function snapshotAhead(stage: Stage): Promise<void> {
   const { cluster, walker, leader, follower, offer } = stage;
@@ -130,7 +130,7 @@ export async function snapshotAhead(stage: Stage): Promise<void> {
   await offer(await handOver(cluster, leader, dice.pick(cluster.except(leader))), 1);
 }
 
-/** Delivers votes from a candidate's earlier elections during its next one, while the other servers may have another leader. */
+/** Delivers votes from a candidate's earlier elections during its current one. Meanwhile, the others may elect a leader. */
 export async function oldVotes(stage: Stage): Promise<void> {
   const { cluster, walker, leader, follower: candidate, mayCrash } = stage;
   const { dice, size, majority } = cluster;
@@ -181,7 +181,7 @@ export async function lostAnswers(stage: Stage): Promise<void> {
   await walker.repeatClerks();
 }
 
-/** Replaces a paused or isolated leader, and then sends it reads. It receives old replies before it learns of the new term. */
+/** Replaces a paused or isolated leader, and sends reads to the old one. It gets stale replies before it sees the new term. */
 export async function deposedReader(stage: Stage): Promise<void> {
   const { cluster, walker, leader, follower, offer } = stage;
   const { dice } = cluster;

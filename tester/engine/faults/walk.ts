@@ -17,7 +17,7 @@ import { CRASHES, ELECTION_MS, HEARTBEAT_MS, MOVES, ROUND_TRIP_MS, Walker, type 
 
 export interface WalkOptions extends Pick<Stage, "work" | "offer"> {
   episodes: number;
-  /** Distinguishes walks that share a seed. If set, the walk runs the episodes in list order, starting at this index. */
+  /** Distinguishes walks that share a seed. If set, episodes aren't picked at random, but in order from this index. */
   draw?: number;
   features: Features;
   /** Requires progress from a healthy majority on a reliable network. */

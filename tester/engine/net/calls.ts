@@ -110,7 +110,8 @@ export class Calls implements Receiver {
     this.record({ kind: "lose", call: message.call, part, from, to, why });
     const call = this.calls.get(message.call);
     if (call === undefined || copy > 0) return;
-    // The caller learns of a random loss after the message's delay. A dead or disconnected server takes longer to detect.
+    // After a random loss, the RPC fails when the message would have arrived. A dead or disconnected server takes longer to
+    // detect.
     this.settleLater(call, why === "lost" ? 0 : Math.max(0, message.unreachableAtUs - this.sim.nowUs));
   }
 

@@ -33,7 +33,7 @@ export class Links {
       case "heal":
         return [this.disconnected, this.cuts, this.sideOf].forEach((each) => each.clear());
       default:
-        // These verbs affect messages, not links. A new verb won't compile until this switch handles it.
+        // These faults affect messages, not links. `satisfies` makes a new kind of fault a compile error until it is handled.
         fault.verb satisfies "network" | "hold" | "release" | "echo";
     }
   }

@@ -13,8 +13,8 @@ export interface Message {
   readonly method: string;
   readonly text: JsonText;
   /**
-   * True for a reply, and for a request that is sent at the instant a message from its receiver arrives. Some programs respond
-   * with such requests instead of replies.
+   * True for a reply. Also true for a request from A to B that is sent at the instant A gets a message from B, because some
+   * programs respond with a request instead of a reply.
    */
   readonly isAnswer: boolean;
   /** 0 for the original message. Duplicates of a request are numbered from 1. */

@@ -123,7 +123,7 @@ export class Network {
     hold.closedAtUs ??= this.sim.nowUs;
   }
 
-  /** Whether an open hold blocks messages between these nodes regardless of content. If so, progress can't be required. */
+  /** Whether an open hold with no `where` condition blocks a link among these nodes. If so, progress can't be required. */
   isBlocked(nodes: readonly NodeId[]): boolean {
     return this.holds.some(
       ({ selector, closedAtUs }) =>

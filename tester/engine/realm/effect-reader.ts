@@ -17,7 +17,7 @@ export class EffectReader {
     this.checker = new EffectChecker(replica.className, servers);
   }
 
-  /** Returns the first `count` effects of an outbox. If they are malformed, the list ends with a failure of the submission. */
+  /** Returns the first `count` effects of an outbox. A malformed one ends the list with an error that blames the submission. */
   read(outbox: Readonly<Record<number, unknown>>, count: unknown): Effect[] {
     if (typeof count !== "number") return [misuse("its requests to the tester can't be read")];
     const effects = this.checker.check(outbox, count);

@@ -69,15 +69,13 @@ const CACHED_METHODS_MAX = 64;
 export class EffectChecker {
   private readonly methods = new Set<string>();
 
-  /** `replica` and `servers` name the classes that may be called. `servers` is "any" if the program designs its own messages. */
+  /** `replica` and `servers` name the classes that RPCs may call. `servers` is "any" if the program designs its own messages. */
   constructor(
     private readonly replica: string,
     private readonly servers: readonly string[] | "any" = [USUAL_SERVER],
   ) {}
 
-  /**
-   * Returns copies of the first `count` effects. A malformed one ends the list, and is replaced by an error of the submission.
-   */
+  /** Returns copies of the first `count` effects. A malformed effect ends the list with an error that blames the submission. */
   check(raw: Readonly<Record<number, unknown>>, count: number): Effect[] {
     const effects: Effect[] = [];
     try {

@@ -16,8 +16,8 @@ export interface ReplicaClass {
   /** The RPC handlers that most programs have, named as in the paper. */
   handlers: readonly string[];
   /**
-   * The handlers of other protocols. A class that has all of another protocol's handlers and none of this one's was written for a
-   * different lab.
+   * The handlers of other protocols, used to detect a class that was written for a different lab: it has all of another
+   * protocol's handlers and none of this protocol's.
    */
   others: Readonly<Record<string, readonly string[]>>;
 }
@@ -52,7 +52,7 @@ export interface OperationSignature {
   takes: Readonly<Record<string, string>>;
   /** The type of the result, without `Promise`. The default is `void`. */
   returns: string;
-  /** True if the operation changes the state. Its reply must then wait until a majority stores it and a server applies it. */
+  /** True if the operation changes the state. No reply may be sent until a majority has stored it and a server has applied it. */
   isWrite: boolean;
 }
 

@@ -4,7 +4,7 @@ import { TIMER_MAX_MS, type Field } from "../wire";
 const NS_A_US = 1_000;
 const TIMER_MIN_NS = 1_000_000;
 
-/** The tolerance when comparing with `dueNs`, which is slightly late: Go reads the clock once more before it sleeps. */
+/** The tolerance for `dueNs`, which comes out slightly too late because Go reads the clock once more before it sleeps. */
 const DUE_MARGIN_NS = 100;
 
 export class GoClock {
@@ -19,7 +19,7 @@ export class GoClock {
    */
   private readonly armed = new Map<number, number>();
   private lastTimer = 0;
-  /** The latest time that `read` may return while timers are suspended. */
+  /** The latest time that `read` may return while `holdTimers` is in effect. */
   private latestNs = Infinity;
 
   /** Returns the time. Each read advances the clock by a nanosecond, so that no two reads are equal. */
@@ -27,7 +27,7 @@ export class GoClock {
     return Math.min(this.nowNs++, this.latestNs);
   }
 
-  /** Keeps Go's timers from expiring, so that no other goroutine runs while the kit has unlocked the submission's locks. */
+  /** Keeps Go's timers from expiring, so that no goroutine wakes while inside/realm/peek.go has released the program's locks. */
   holdTimers(isHeld: boolean): void {
     this.latestNs = isHeld ? this.dueNs - DUE_MARGIN_NS : Infinity;
   }

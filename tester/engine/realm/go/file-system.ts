@@ -67,7 +67,8 @@ export class FileSystem {
   constructor() {
     for (const path of [ENVIRONMENT.PWD, ENVIRONMENT.TMPDIR]) this.create(path, "folder");
     for (const [path, kind] of Object.entries(DEVICES)) this.create(path, kind);
-    // In WebAssembly, Go's network never leaves the module. This file lets a program listen on localhost for pprof.
+    // Programs may listen on localhost for pprof, so that name must resolve. In WebAssembly, Go's network stays inside the
+    // module.
     this.write(this.create("/etc/hosts", "file"), 0, Buffer.from("127.0.0.1 localhost\n"));
   }
 
@@ -79,10 +80,7 @@ export class FileSystem {
     return this.find(path) ?? fail("notFound");
   }
 
-  /**
-   * Creates a file or folder along with any missing parents, because a program may assume that folders on its author's machine
-   * exist.
-   */
+  /** Creates a file or folder and any missing parents, since a program may rely on folders from its author's machine. */
   create(path: string, kind: FileNode["kind"]): FileNode {
     if (this.nodes.has(path)) fail("exists");
     this.makeRoomFor(path);

@@ -33,8 +33,8 @@ export function gobSize(text: string): number {
 }
 
 /**
- * Returns a number's size in gob. Zero is omitted. Other numbers take an extra byte for the field tag, and large ones another for
- * the length.
+ * Returns a number's size in gob, in bytes. Zero is omitted. Any other number takes an extra byte for the field tag, and a large
+ * number takes one more for its length.
  */
 function numberBytes(size: number): number {
   if (size < 64) return size === 0 ? 0 : 2;

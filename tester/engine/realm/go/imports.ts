@@ -51,8 +51,8 @@ const [REAL_TIME, CHARACTER_DEVICE, FILE, NON_BLOCKING, CLOCK_EVENT, READ_EVENT]
 const [SUBSCRIPTION_BYTES, EVENT_BYTES, STAT_BYTES] = [48, 32, 24];
 const WORD = 2 ** 32;
 /**
- * The start date, 2020-01-01T00:00Z, as for TypeScript programs. It is split into two 32-bit halves, because BigInt is too slow
- * to use in every clock read.
+ * The wall-clock time at the start of a run, 2020-01-01T00:00Z, as for TypeScript programs. It is split into two 32-bit halves,
+ * because BigInt is too slow to use in every clock read.
  */
 const ORIGIN_NS = 1_577_836_800n * 1_000_000_000n;
 const [ORIGIN_HIGH, ORIGIN_LOW] = [Number(ORIGIN_NS / BigInt(WORD)), Number(ORIGIN_NS % BigInt(WORD))];
@@ -60,7 +60,7 @@ const PROGRAM_NAME = "raft";
 
 type Functions = Record<string, (...args: never[]) => number | void>;
 
-/** Pointers arrive as signed integers, so a module that grows beyond 2 GB gets a RangeError, which ends the run. */
+/** The imports for time and randomness. Pointers arrive as signed integers, so past 2 GB a RangeError ends the run. */
 function clockAndRandom(served: Served): Functions {
   return {
     clock_time_get(clock: number, _precision: bigint, at: number) {
@@ -105,8 +105,8 @@ function process(served: Served): Functions {
 }
 
 /**
- * Detects an idle module. The module's `step` function waits in a read of file descriptor 0. That read returns a byte when
- * Go's runtime is about to sleep (inside/host/host.go).
+ * Detects that all goroutines are blocked. The module's `step` function waits by reading file descriptor 0, and these imports let
+ * that read return only when Go's runtime is about to sleep (inside/host/host.go).
  */
 function idling(served: Served, files: Functions): Functions {
   let isIdle = false;

@@ -9,7 +9,7 @@ interface Shape {
   fields?: [name: string, offset: number, shape: Shape][];
 }
 
-/** A Raft's address, the type pointers that identify a string and an int inside an interface, and the Raft's shape. */
+/** A Raft's address, the type pointers that tag a string and an int in a Go interface value, and the Raft's `Shape`. */
 export type Layout = [address: number, stringType: number, intType: number, shape: string];
 
 /** A value in memory. */
@@ -125,7 +125,7 @@ export class Inspection {
     return [`"${this.replica.log}":[${[kept, ...added].join(",")}]`];
   }
 
-  /** Returns a struct's fields, followed by those of nested structs. Adds each pointer to a struct to `pointers`. */
+  /** Returns a struct's fields, followed by those of nested structs. Records in `pointers` each pointer that it follows. */
   private fieldsOf({ at, shape }: Place, pointers: Places["pointers"]): Named[] {
     if (shape.kind === "pointer" && shape.elem?.fields !== undefined) {
       pointers.push([at, this.word(at)]);

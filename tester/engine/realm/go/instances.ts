@@ -56,7 +56,7 @@ export class Instance implements Served {
     return takeNotes(this.exports);
   }
 
-  /** Delivers one event. Returns the number of the tester's oldest call that is still blocked, or 0. */
+  /** Delivers one event. Returns the id of the oldest call from the tester that is still blocked, or 0 if there is none. */
   step({ kind, numbers, texts }: Step): number {
     this.world.texts = texts;
     return this.exports.step(kind, numbers[0] ?? 0, numbers[1] ?? 0, numbers[2] ?? 0);
@@ -70,7 +70,7 @@ export class Instances {
 
   constructor(private readonly module: Module) {}
 
-  /** Returns an uninitialized instance. Reuse is safe, because Go's addresses don't depend on the initial size of its memory. */
+  /** Returns an uninitialized instance. A reused one may have a larger memory, but that doesn't change Go's addresses. */
   take(world: World): Instance {
     const used = this.free.pop();
     if (used === undefined) {

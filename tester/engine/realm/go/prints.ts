@@ -1,8 +1,8 @@
-/** Limits a Go server's output. The course allows unlimited printing, so excess output is dropped and never fails a run. */
+/** Limits a Go server's output. The Go labs allow unlimited printing, so excess output is dropped and never fails a run. */
 import { isUtf8 } from "node:buffer";
 import { BUDGETS } from "../../cluster/budget";
 
-/** The fraction of a TypeScript server's print budget that each boot of a Go server may use. */
+/** The fraction of the print budget that each boot of a Go server may use. Stopping short keeps the budget from failing a run. */
 const SHARE = 0.9;
 
 const LEFT_OUT = "… (too much output: the tester omits the rest of this second)";

@@ -55,7 +55,7 @@ export function bootStep({
   return step("server", [servers, me, role === "raft" ? snapshotEvery : maxRaftState], state, snapshot);
 }
 
-/** Returns the boot step for a node of a table-defined service. The last string is a `Node` from inside/service/service.go. */
+/** Returns the boot step for a program that designs its own messages. The last string is a `Node` (inside/service/service.go). */
 export function nodeStep(boot: Boot, service: ServiceInterface): Step {
   const { me, runs, maxRaftState, state = "", snapshot = "" } = boot;
   const serverOf = (name: string | undefined): ServerClass => service.otherServers?.[name ?? ""] ?? service.server;
@@ -97,9 +97,7 @@ export function stepOf(event: Exclude<EventIn, ["boot", ...unknown[]]>): Step {
   }
 }
 
-/**
- * Returns the step for a method that the Go labs' tester doesn't have. The name is capitalized, and arguments are passed as JSON.
- */
+/** Returns the step that calls a method unknown to the Go labs' tester. Capitalizes the name, and passes arguments as JSON. */
 function methodStep([name, ...args]: MethodCall): Step {
   const texts = parametersOf(name).map(([, type], i) => (type === "Json" ? `${args[i]}` : JSON.stringify(args[i])));
   return step("method", [texts.length], exported(name), ...texts);
@@ -133,7 +131,7 @@ export const EFFECTS: readonly ((...raw: RawEffect) => Field[])[] = [
 ];
 
 /**
- * The grace period in which a killed server's calls and saves are ignored, as in the course's own tester. Students' loops check
+ * The grace period in which a killed server's calls and saves are ignored, as in the Go labs' own tester. Students' loops check
  * `killed()` only between waits, so this leaves time for one last timeout.
  */
 export const GO_KILL_GRACE_US = 2_500_000;

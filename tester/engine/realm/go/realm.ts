@@ -17,13 +17,13 @@ import { bootStep, DUMP, EFFECTS, GO_KILL_GRACE_US, nodeStep, stepOf, type Step,
 import { crashOf, deadlockOf, stackOverflow } from "./stacks";
 import { wasm } from "./web-assembly";
 
-/** A call from the tester that blocks for this long counts as a deadlock. Time limits are longer, so it is reported first. */
+/** A call from the tester that blocks this long counts as a deadlock. It is reported before any time limit can expire. */
 const DEADLOCK_S = 2;
 
-/** How often the server is checked while a call is blocked. A longer gap means a pause, which doesn't count toward a deadlock. */
+/** How often a server with a blocked call is checked. A longer gap means it was paused, and doesn't count toward a deadlock. */
 const CHECK_EVERY_NS = 500_000_000;
 
-/** The maximum skew between servers' wall clocks, which gives each a different `rand.NewSource(time.Now().UnixNano())`. */
+/** The maximum skew between wall clocks. Skew gives each server its own seed in `rand.NewSource(time.Now().UnixNano())`. */
 const SKEW_MAX_NS = 1_000_000;
 
 /** The maximum number of characters kept from the runtime's output in one event. */
@@ -85,7 +85,7 @@ class GoRealm implements Mailbox, World {
   private nowUs = 0;
   /** The output of Go's runtime in the current event. */
   private report = "";
-  /** The number of the tester's oldest blocked call (or 0), and how long it has been blocked. */
+  /** The id of the oldest call from the tester that is blocked (or 0), and how long that call has been blocked. */
   private waiting = 0;
   private waitedNs = 0;
   private killedAtUs = -Infinity;
@@ -111,7 +111,7 @@ class GoRealm implements Mailbox, World {
 
   collect(): Effect[] {
     const { effects: raw, state, failure } = this;
-    // The builtin println writes to the runtime's descriptor, so its output is in `report`.
+    // Print `report` too: Go's builtin `println` writes to the runtime's descriptor, so its output ends up there.
     if (this.line !== "" || this.report !== "")
       raw.push(...this.prints([this.line, ...this.report.split("\n")].filter((line) => line !== "")));
     const timer = this.instance && this.clock.arm(this.waiting === 0 ? Infinity : CHECK_EVERY_NS);

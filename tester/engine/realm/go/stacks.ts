@@ -47,7 +47,7 @@ function endless(goroutine: Goroutine, loops: Loops): Effect {
   return failure("endless", loops[place] ?? "", stackOf(goroutine));
 }
 
-/** Go's own message. It is also used if the JavaScript engine's stack overflows first, so both cases look the same. */
+/** Go's message for a stack overflow. It is also used if the JavaScript engine's stack overflows, so both cases look the same. */
 const OVERFLOW = "fatal error: stack overflow";
 
 export function stackOverflow(): Effect {
@@ -67,7 +67,7 @@ export function crashOf(printed: string, how: string, loops: Loops): Effect {
   return failure("throw", cause, stackOf(goroutine));
 }
 
-/** Descriptions of wait reasons. The reasons most likely to apply to the lock holder come first. */
+/** Descriptions of why a goroutine is blocked. Reasons that suggest it is the one holding the lock come first. */
 const WAITS: readonly (readonly [RegExp, string])[] = [
   [/^chan send/, "waits to send on a channel"],
   [/labrpc\.\(\*ClientEnd\)\.Call\(/, "waits for a reply"],
