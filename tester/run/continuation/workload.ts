@@ -101,9 +101,7 @@ class CommandWorkload implements Workload {
   }
 }
 
-/**
- * The workload of a service. Unless the service defines `walk`, we know of no write that is always valid, so clerks only read.
- */
+/** The workload of a service. If the service has no `walk`, we know of no write that is always valid, so clerks only read. */
 class ClerkWorkload implements Workload {
   private readonly clerks: Clerk[] = [];
   private readonly operations: Operations;
