@@ -3,7 +3,7 @@ import type { Plan } from "../plan";
 import type { GradesFile } from "../result";
 import { SOME_SALT, type Memory } from "./choices";
 import { folderWith } from "./files.fixture";
-import { hasOtherHiddenSeeds, inferredMemory, mayHaveHiddenSeeds } from "./inferred-memory";
+import { hasOtherHiddenSeeds, inferredMemory, areHiddenSeedsUnknown } from "./inferred-memory";
 import { submissionsEverIn, unlistedOutputs } from "./unlisted-outputs";
 
 const FORMAT = "raftlab/grades/1";
@@ -59,8 +59,8 @@ test("a class that passed everything doesn't tell whether seeds were hidden", ()
   };
   expect(memoryOf(file).choices.seeds).toBeUndefined();
   expect(memoryOf(file).salt).toBeUndefined();
-  expect(mayHaveHiddenSeeds(file)).toBe(true);
-  expect(mayHaveHiddenSeeds({ ...file, provenance: provenanceWith([]) })).toBe(false);
+  expect(areHiddenSeedsUnknown(file)).toBe(true);
+  expect(areHiddenSeedsUnknown({ ...file, provenance: provenanceWith([]) })).toBe(false);
 });
 
 test("raftlab's files are known by their names, also those of a student who has left, and they tell the formats", () => {

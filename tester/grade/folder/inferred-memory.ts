@@ -100,7 +100,7 @@ function outputChoices(folder: string, outputs: readonly string[]): Choices {
 }
 
 /** Whether it is unknown if hidden seeds were used. The oldest grades record no salt, and reveal a seed only if it failed. */
-export function mayHaveHiddenSeeds({ grades, provenance }: GradesFile): boolean {
+export function areHiddenSeedsUnknown({ grades, provenance }: GradesFile): boolean {
   const tests = testsIn(grades);
   return (
     provenance === undefined && tests.some(({ seedsPlanned }) => seedsPlanned > 1) && !tests.some(failedOnHiddenSeed)

@@ -16,7 +16,7 @@ import {
   type Choices,
   type Memory,
 } from "./choices";
-import { hasOtherHiddenSeeds, mayHaveHiddenSeeds } from "./inferred-memory";
+import { hasOtherHiddenSeeds, areHiddenSeedsUnknown } from "./inferred-memory";
 import { latestOf } from "../roster/match/confirmed";
 import { deadlineFrom, momentFrom } from "../roster/parse-date";
 import { machineZoneName, zoneNamed } from "../roster/time/zone";
@@ -89,7 +89,7 @@ export class Recall<T extends MemoryAsked> {
     const objection =
       isForgotten || (mayBeSame && fingerprint !== undefined) ? undefined : saltObjection(past.memory.salt, given);
     if (objection !== undefined) throw new UsageError(`${typed.out} ${objection}`);
-    if (fingerprint === undefined && !isForgotten && past.before !== undefined && mayHaveHiddenSeeds(past.before))
+    if (fingerprint === undefined && !isForgotten && past.before !== undefined && areHiddenSeedsUnknown(past.before))
       this.listener.note(
         line`The old grades don't record whether they used hidden seeds. This command has no salt, so it uses none.`,
       );
