@@ -17,14 +17,27 @@ function timesIn(csv: string) {
 
 afterEach(() => jest.restoreAllMocks());
 
-test("the new roster keeps the submission times, extensions and deadlines", async () => {
+async function withDialects(roster: string) {
   const written = jest.spyOn(process.stdout, "write").mockReturnValue(true);
   jest.spyOn(process.stderr, "write").mockReturnValue(true);
   await inScratchFolder((folder) => {
-    writeFileSync(join(folder, "class.csv"), ROSTER);
+    writeFileSync(join(folder, "class.csv"), roster);
     dialects({ roster: join(folder, "class.csv"), salt: newSalt() });
   });
-  const times = timesIn(String(written.mock.calls[0][0]));
+  return String(written.mock.calls[0][0]);
+}
+
+test("the new roster keeps the submission times, extensions and deadlines", async () => {
+  const times = timesIn(await withDialects(ROSTER));
   expect(times[0]).toEqual({ submittedAtMs: Date.UTC(2026, 11, 8, 10), extension: "3 days" });
   expect(times).toEqual(timesIn(ROSTER));
+});
+
+test.each([
+  "Submitted for grading - Extension granted until: Thursday, 10 December 2026, 11:59 PM",
+  "Zur Bewertung abgegeben - Verlängerung bis: Donnerstag, 10. Dezember 2026, 23:59",
+])("the new roster keeps the extension in Moodle's status: %s", async (status) => {
+  const worksheet = `Identifier,Full name,Status\nParticipant 7,Ada Byron,"${status}"\nParticipant 8,Bob Kahn,No submission\n`;
+  const times = timesIn(await withDialects(worksheet));
+  expect(times.map(({ extension }) => extension.slice(0, 16))).toEqual(["2026-12-10T23:59", ""]);
 });

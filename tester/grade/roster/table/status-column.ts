@@ -22,24 +22,44 @@ function timeAtEnd(text: string, { zone }: TimeOptions): string {
   return words.map((_, i) => words.slice(i).join(" ")).find((end) => readingsOf(end, zone).length > 0) ?? "";
 }
 
+function statusColumnOf(table: Table): Column | undefined {
+  return table.columns.find(({ name }) => NAMES.includes(keyOf(name)));
+}
+
+function isWorksheet(table: Table): boolean {
+  return table.columnsOf("id").some((id) => table.rows.some((row) => isParticipant(table.peek(row, id))));
+}
+
+/** Moodle separates the parts of a status with dashes. Older versions use newlines. */
+function extensionsIn(status: string, isMoodle: boolean): string[] {
+  const parts = status.split(/ -(?: |$)|[\r\n]/);
+  return parts.filter((part) => EXTENSION.test(part) || (isMoodle && DATE.test(part))).map((part) => part.trim());
+}
+
+/** Returns the extensions in each row's status, unparsed. They are worded so that they are still recognized outside a worksheet. */
+export function statusExtensions(table: Table, rows: readonly Row[]): string[] {
+  const column = statusColumnOf(table);
+  if (column === undefined) return [];
+  const isMoodle = isWorksheet(table);
+  const labelled = (part: string): string => (EXTENSION.test(part) ? part : `Extension: ${part}`);
+  return rows.map((row) => extensionsIn(table.peek(row, column), isMoodle).map(labelled).join(" - "));
+}
+
 export class StatusColumn {
   readonly times: TimeColumn;
 
   /** Returns undefined unless some row's status has an extension. */
   static of(table: Table, options: TimeOptions): StatusColumn | undefined {
-    const column = table.columns.find(({ name }) => NAMES.includes(keyOf(name)));
+    const column = statusColumnOf(table);
     if (column === undefined) return undefined;
-    const isWorksheet = table
-      .columnsOf("id")
-      .some((id) => table.rows.some((row) => isParticipant(table.peek(row, id))));
-    const status = new StatusColumn(table, column, isWorksheet, options);
+    const status = new StatusColumn(table, column, isWorksheet(table), options);
     return table.rows.some((row) => status.hasExtension(row)) ? status : undefined;
   }
 
   private constructor(
     private readonly table: Table,
     private readonly column: Column,
-    private readonly isWorksheet: boolean,
+    private readonly isMoodle: boolean,
     options: TimeOptions,
   ) {
     this.times = new TimeColumn(table, column, options, (row) => {
@@ -52,11 +72,7 @@ export class StatusColumn {
     return this.extensionsIn(row).length > 0;
   }
 
-  /** Moodle separates the parts of a status with dashes. Older versions use newlines. */
   private extensionsIn(row: Row): string[] {
-    const parts = this.table.text(row, this.column).split(/ -(?: |$)|[\r\n]/);
-    return parts
-      .filter((part) => EXTENSION.test(part) || (this.isWorksheet && DATE.test(part)))
-      .map((part) => part.trim());
+    return extensionsIn(this.table.text(row, this.column), this.isMoodle);
   }
 }

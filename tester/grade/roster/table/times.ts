@@ -6,7 +6,7 @@ import { assignmentIn, keyOf, remarkIn, type Meaning } from "./columns";
 import { LabNames, type LabColumns } from "./lab-columns";
 import { OddDates } from "./odd-dates";
 import { inQuotes, RowError, TableError, type Row } from "./sheet";
-import { StatusColumn } from "./status-column";
+import { StatusColumn, statusExtensions } from "./status-column";
 import type { Column, Table } from "./table";
 import { TimeColumn, type TimeOptions } from "./time-column";
 
@@ -101,12 +101,14 @@ export class RosterTimes {
   unread(rows: readonly Row[]): UnreadColumn[] {
     const meanings: (Meaning | undefined)[] = ["extension", "deadline", "submitted"];
     const read = this.columns;
-    return this.table.columns
+    const unread = this.table.columns
       .filter((column) => meanings.includes(this.labNames.meaningOf(column)) && !read.includes(column))
       .map((column) => ({
         name: column.name,
         cells: rows.map((row) => this.table.peek(row, column).replace(NOTHING, "")),
       }));
+    const cells = this.status === undefined ? statusExtensions(this.table, rows) : [];
+    return cells.some((cell) => cell !== "") ? [...unread, { name: "status", cells }] : unread;
   }
 
   /** Call this after the last row. @returns notes about the time zone and about odd dates @throws RowError */
