@@ -556,7 +556,10 @@ export function program(): Command {
 /** The commands that write their results to files. They keep running even if nothing reads their output. */
 const WRITERS = new Set(["grade", "grade-one", "merge", "worker", "bundle", "handout", "jplag-export", "mutants"]);
 
-/** Replaces `VARIABLES` with the options from the environment. `--watch` implies it, placed first so that typed options win. */
+/**
+ * Replaces `--variables` with the options from the environment. With `--watch`, those options are always inserted, before the
+ * typed ones, so that typed options override them.
+ */
 function withVariables(argv: readonly string[]): string[] {
   const isWatch = argv[2] === "test" && argv.includes("--watch");
   const words = isWatch ? [...argv.slice(0, 3), VARIABLES, ...argv.slice(3)] : argv;

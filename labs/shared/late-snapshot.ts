@@ -137,8 +137,8 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
   const leader = await demands.leader();
   const [late, other] = cluster.dice.shuffle(cluster.except(leader));
   const commands = Array.from({ length: extra + 4 }, () => cluster.command("set t"));
-  // Submits commands, and waits for the leader to send them. It waits only briefly, or the leader might step down without
-  // replies.
+  // Submits commands, and waits for the leader to send them. The wait is short, because a leader that gets no replies may step
+  // down.
   const start = async (some: readonly string[], to: NodeId): Promise<void> => {
     const sent = cluster.capture({ from: leader, to, where: carriesOneOf(some.slice(-1)) });
     for (const command of some) {

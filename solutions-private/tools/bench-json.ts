@@ -11,7 +11,7 @@ export type TimedRun = RunOutcome & { wallMs: number };
 export interface MeasuredTest {
   test: Scenario;
   runs: readonly TimedRun[];
-  /** The overhead of random number generation: the ratio of the runs' total time to the time spent on everything else. */
+  /** The overhead of random number generation: the total run time, divided by the run time without it. */
   drawing: number;
 }
 

@@ -7,7 +7,7 @@ import { kitRoot } from "../base/kit-root";
 /** If this environment variable is set, nothing is installed. The demo sets it, because it needs no other packages. */
 export const NEEDS_NO_MORE = "RAFTLAB_NEEDS_NO_MORE";
 
-/** Installs the remaining packages. Call it before loading any. If npm fails, the error is printed and the command continues. */
+/** Installs the remaining packages. Call it before loading one of them. If npm fails, it prints the error and returns. */
 export function installRest(): void {
   const script = join(kitRoot(), "tester", "build", "install.cjs");
   const isPartial = existsSync(join(kitRoot(), "node_modules", ".raftlab-first")) && existsSync(script);

@@ -106,7 +106,7 @@ export class Register {
     if (put.result === "ErrNoKey" && floor > 0) return this.behind(put, returned);
     if (put.result === "ErrNoKey" && version === 0)
       return { what: `${returned}, but a put with version 0 creates the key.`, expected: "OK", witnesses: [] };
-    // ErrVersion proves that the key exists. If the key had reached the put's version before the put started, it must be past it.
+    // ErrVersion proves that the key exists. If its version was at least the put's when the put started, it must now be higher.
     const reached = put.result === "ErrNoKey" ? 0 : version <= floor ? version + 1 : 1;
     const needed = version < this.proofs.length ? version + 1 : reached;
     if (this.canReach(needed)) return void this.prove(reached, put);

@@ -29,7 +29,7 @@ const FIRST_SEED: Field = {
 /** The maximum number of a program's failing runs to inspect. */
 const RUNS_TRIED = 3;
 
-/** Laws whose violations make poor exercises: an exception reveals the buggy line, and an endless loop suggests no rule. */
+/** Laws whose violations make poor exercises: an exception reveals the buggy line, and an endless loop points to no Raft rule. */
 const POOR_EXERCISES = ["submission", "budget", "endless-event", "runaway"];
 
 /** Laws that restate a rule, so that the failure message would give away the answer. */

@@ -51,8 +51,8 @@ A tester can make two kinds of mistakes: it can pass a buggy program, and it can
 generates this page.
 
 It uses [a bank of programs](../internals/bank.md) for Raft, its dialects, Viewstamped Replication and Multi-Paxos. The bank has
-${thousands(bank.wrong)} buggy programs, ${bank.correct} correct ones, and ${bank.fakes} fakes, which only imitate a protocol. No test can distinguish ${bank.indistinguishable} of the buggy
-programs from correct ones, so those are skipped. All programs are model-written, and none comes from a student.
+${thousands(bank.wrong)} buggy programs, ${bank.correct} correct ones, and ${bank.fakes} fakes, which only imitate a protocol. Of the buggy programs, ${bank.indistinguishable} are skipped, because
+no test can tell them from correct ones. All programs are model-written (by a language model), and none comes from a student.
 
 ## Results
 

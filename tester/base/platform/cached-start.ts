@@ -8,7 +8,7 @@ import { CodeCache, requireThrough } from "./code-cache";
 const [, path = "", command = ""] = process.argv;
 const program = basename(path, ".js");
 
-/** Each command has its own cache, since it calls different functions. So does each `engine`, as V8 rejects another's code. */
+/** There is one cache per command and `engine`: commands call different functions, and V8 rejects code from another engine. */
 const use = program === "cli" && /^[a-z-]{1,20}$/.test(command) ? command : program;
 const engine = `${process.version}-${process.arch}-${process.execArgv.length}`;
 const cache = new CodeCache(join(projectRoot(), BUILT, "cache", `${use}-${engine}.code`));

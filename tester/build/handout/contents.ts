@@ -42,7 +42,7 @@ function manifestOf({ root, labs }: Release, files: ReadonlySet<string>, hints: 
   const strange = [...labPackages].find((name) => !(name in kit.dependencies));
   if (strange !== undefined)
     throw new UsageError(`A file in labs/ imports the package ${strange}, which a handout doesn't install.`);
-  // A handout also needs tools such as jest, which the kit lists only as development dependencies because a course doesn't.
+  // A handout also needs tools such as jest. A course never runs them, so the kit lists them only as development dependencies.
   const installable = {
     ...kit.dependencies,
     ...only(kit.devDependencies, (name) => TOOLS.some((tool) => tool === name)),

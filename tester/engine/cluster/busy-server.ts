@@ -1,7 +1,7 @@
 import type { NodeId } from "../trace/event";
 import type { BusySecond } from "./budget";
 
-/** A server that constantly sets timers or sends RPCs although it has no commands, with the last second in which it did so. */
+/** A server that keeps setting timers or sending RPCs although it has no commands, and its most recent busy second. */
 export interface Storm extends BusySecond {
   server: NodeId;
 }

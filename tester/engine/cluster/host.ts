@@ -339,7 +339,10 @@ export class Host implements Nodes {
     if (keep !== undefined && !this.stopped) this.crash(server.id, count, effects.length - count);
   }
 
-  /** If an edit crashes this server in this turn, schedules its restart and returns the number of effects before the crash. */
+  /**
+   * If an edit crashes this server (never a clerk) in this turn, schedules its restart and returns the number of effects before
+   * the crash.
+   */
   private editedCrash(server: Process, effects: readonly Effect[]): number | undefined {
     const { edits, sim } = this.options;
     if (!edits.hasCrashes || this.servers[server.id] === undefined) return undefined;

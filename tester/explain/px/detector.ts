@@ -261,7 +261,7 @@ export class Watch {
     if (others === needed)
       acceptor.accepts(ballot, [{ slot, command: canonical(event.command) }], { incarnation, n, verb: "decided" });
     if (others >= needed || this.unread > 0 || this.hasMajority(event)) return;
-    const what = `${this.findings.name(server)} applies slot ${slot} after ${counted(others, "other server")} accepted it with ballot ${ballot}, but a majority takes ${counted(needed, "other server")}`;
+    const what = `${this.findings.name(server)} applies slot ${slot} after ${counted(others, "other server")} accepted it with ballot ${ballot}, but a majority needs ${counted(needed, "other server")}`;
     this.findings.add("majority-decides", event, [server], what, { index: slot });
   }
 

@@ -140,7 +140,7 @@ export class Watch {
     else this.add("log-kept-until-replaced", event, what);
   }
 
-  /** Checks who gets a DoViewChange. Broadcasting is legal, so it is an error only if it is resent to the same backup alone. */
+  /** Reports a DoViewChange that is sent repeatedly to one backup, and never to the primary. Broadcasting it is legal. */
   private directs(event: EventOf<"send">, replica: ReplicaSeen, view: number): void {
     const primary = view % this.servers;
     const sent = replica.logSentTo.get(view) ?? [];

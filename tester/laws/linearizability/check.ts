@@ -21,7 +21,7 @@ export type Verdict<Input, Output> =
       part: string;
       /** A small set of operations that has no valid order, sorted by invocation ({@link smallestOf}). */
       smallest: Operation<Input, Output>[];
-      /** The longest valid partial order that the search found. */
+      /** The longest partial linearization that the search found. */
       prefix: Operation<Input, Output>[];
       /** The candidates for the operation after `prefix`. None of them is valid there. */
       stuck: Operation<Input, Output>[];

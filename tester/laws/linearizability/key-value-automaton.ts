@@ -3,7 +3,7 @@ import { WRONG, type Automaton } from "./automaton";
 import type { KeyValueInput, KeyValueOutput } from "./model-operations";
 import type { Operation } from "./operation";
 
-/** Two extra states: a string, and a non-string, that isn't a prefix of any get's result. No get is valid again until a put. */
+/** Two extra states for a value that no get's result starts with: a string, or a non-string. No get is valid until a put. */
 const LOST_TEXT = -2;
 const LOST_OTHER = -3;
 /** Marks a put whose node hasn't been looked up yet. */

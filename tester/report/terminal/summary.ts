@@ -75,7 +75,7 @@ function isBeyond({ lab, scenario }: ScenarioResult, { beyond }: SummaryOptions)
   return beyond?.(lab).includes(scenario) ?? false;
 }
 
-/** Reports on the optional (`beyond`) tests. If they were skipped and all the others passed, says how to run them. */
+/** Reports on the optional (`beyond`) tests. If a whole lab part ran without them, says how to run them. */
 function beyondLines({ scenarios }: SuiteResult, scores: readonly LabScore[], options: SummaryOptions): Shown[] {
   const ran = scenarios.filter((each) => isBeyond(each, options));
   const left = scores.filter((score) => isWhole(score, options)).flatMap(({ lab }) => options.beyond?.(lab) ?? []);

@@ -13,10 +13,10 @@ import { confirmFailure, type Run } from "../run";
 import { auditsOf, type AuditOptions } from "./choose";
 import { auditsOfGroups } from "./group-audit";
 
-/** The fraction of crash-free runs that are audited at a random event. A run with a crash always gets such an audit. */
+/** The fraction of runs that are audited at a random event. If `powerFails` is "anywhere", every run is. */
 const SAMPLED_RUNS_PPM = 500_000;
 
-/** The same fraction for runs with groups. It is lower because auditing such a run replays all of it. */
+/** The fraction of runs with groups that are audited, with or without a crash. It is lower because an audit replays the run. */
 const SAMPLED_RUNS_OF_GROUPS_PPM = 250_000;
 
 /** The fraction of runs that get a sequel (an audit that plays random continuations), by kind of run. */

@@ -51,7 +51,7 @@ const REMOVED_WHOLE: readonly (readonly Edit["kind"][])[] = [
   ["pardon"],
 ];
 
-/** The sets of step kinds that the shrinker removes in chunks of decreasing size, in this order. */
+/** The shrinker goes through these groups of step kinds in order, and removes each group's steps in ever smaller chunks. */
 const REMOVED_IN_CHUNKS: typeof REMOVED_WHOLE = [["node"], REMOVED_WHOLE[0], ["command"], ["fault"], ["wait"]];
 
 /** Shrinks a run. If the search stops early, it returns the smallest run so far, or undefined if the first run was canceled. */

@@ -39,7 +39,7 @@ export async function runWithVariables(
   if (after === undefined) return suite;
   after.token = before.token;
   if (after.verdict !== before.verdict || after.violation?.what !== before.violation?.what)
-    sayAside(line`tester: These variables change the run: without them it ends differently.`);
+    sayAside(line`tester: The run ends differently without these variables.`);
   return suite;
 }
 

@@ -24,7 +24,7 @@ const POLL_EVERY_MS = 250;
 const COUNT_EVERY_MS = 10_000;
 /** How long Redis keeps a result that no grader collects, in seconds. */
 const KEPT_S = 7 * 24 * 3_600;
-/** The limit on earlier results in a job. Only the submission's own are sent, as the whole class's would be too large. */
+/** The limit on earlier results in a job. Only this submission's results are sent: those of a class would be too large. */
 const EARLIER_MAX = 3;
 
 const JOB_OPTIONS: JobsOptions = {

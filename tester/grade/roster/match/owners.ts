@@ -93,7 +93,7 @@ class OwnerFinder<T extends Known> {
     for (const [what, people] of Object.entries(others)) {
       const other = people.find((person) => person !== owner);
       if (other !== undefined)
-        return guess([owner], `it is their login or id, although it also matches the ${what} of ${fullLabelOf(other)}`);
+        return guess([owner], `it matches this student's login or id, but also the ${what} of ${fullLabelOf(other)}`);
     }
     return exact([owner]);
   }

@@ -45,7 +45,7 @@ const TYPED: Readonly<Record<string, string>> = {
   ı: "i",
 };
 
-/** Returns a name's spellings without accents: `Müller` gives `muller` and `mueller`. Non-Latin scripts keep their accents. */
+/** Returns a name's spellings without accents: `Müller` gives `muller` and `mueller`. Marks outside U+0300-036F are kept. */
 export function plainSpellingsOf(name: string): string[] {
   const letters = name
     .toLowerCase()

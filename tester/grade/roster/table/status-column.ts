@@ -36,7 +36,7 @@ function extensionsIn(status: string, isMoodle: boolean): string[] {
   return parts.filter((part) => EXTENSION.test(part) || (isMoodle && DATE.test(part))).map((part) => part.trim());
 }
 
-/** Returns the extensions in each row's status, unparsed. They are worded so that they are still recognized outside a worksheet. */
+/** Returns each row's extensions, unparsed. Adds "Extension:" where needed, so they are recognized outside a Moodle table. */
 export function statusExtensions(table: Table, rows: readonly Row[]): string[] {
   const column = statusColumnOf(table);
   if (column === undefined) return [];

@@ -13,7 +13,7 @@ const WRITTEN: Readonly<Record<Syntax, (name: string) => string>> = {
   JSON: (name) => `"${name}"`,
 };
 
-/** Normalizes `:key`, `"key"`, `":key"` and `"Key"` to `key`. Overlooking that field would merge all registers into one. */
+/** Normalizes a field's name: `:key`, `"key"`, `":key"` and `"Key"` become `key`. Missing `key` would merge all registers. */
 function plainName(spelling: string): string {
   return spelling
     .replace(/^"?\s*:?|"$/g, "")

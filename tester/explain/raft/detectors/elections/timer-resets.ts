@@ -27,7 +27,7 @@ export class TimerResets extends Detector {
   }
 }
 
-/** Whether handling this call reset the timer. If the turn also replies to another call, that call may have caused the reset. */
+/** Whether this call reset the timer. False if the turn also replies to another call, which may have caused the reset. */
 function resetsTimer({ effects }: Turn, call: number): boolean {
   return (
     effects.every((each) => each.kind !== "answer" || each.call === call) &&

@@ -1,4 +1,4 @@
-/** Checks that a server adopts any higher term that it sees, and enters that term without a vote (Raft §5.1). */
+/** Checks that a server adopts any higher term that it sees, and clears its vote when it does (Raft §5.1). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { Trigger } from "../../../../engine/trace/turns";
 import type { AppendRequest, RaftRequest } from "../../message";
