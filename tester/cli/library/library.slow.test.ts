@@ -40,6 +40,11 @@ test("a script whose runner resolves raftlab/kit to the source, as tsx does, can
   expect(await printedBy("source.cjs", text, folderWith({ "raft.ts": LEADS }))).toBe("pass");
 });
 
+test("run plays a token with edits", async () => {
+  const script = `require("raftlab/kit").run(process.argv[2], "2b/explored-3/1+h0-1.3").then(({ token }) => console.log(JSON.stringify(token)));`;
+  expect(await printedBy("edits.cjs", script, folderWith({ "raft.ts": LEADS }))).toBe("2b/explored-3/1+h0-1.3");
+});
+
 test("run plays tokens and a script's own scenarios, also when they are asked for at once", async () => {
   const script = `import { lab, law, reliable, run, scenario } from "raftlab/kit";
     const [impl] = process.argv.slice(2);

@@ -30,7 +30,8 @@ interface Asked {
 }
 
 function named(test: string): Asked {
-  const { run, scenario } = chooseRun(parseToken(`${test}/1`) === undefined ? test : `${test}/1`);
+  const isName = parseToken(test) === undefined && parseToken(`${test}/1`) !== undefined;
+  const { run, scenario } = chooseRun(isName ? `${test}/1` : test);
   return { ...run, scenario };
 }
 
