@@ -37,7 +37,8 @@ test("with every beast among them, a class has the grades that it has without", 
   expect(NEIGHBOURS.map((name) => grades.get(name))).toEqual(NEIGHBOURS.map((name) => calm.grades("grades").get(name)));
   expect(all.rows("grades", NEIGHBOURS)).toEqual(calm.rows("grades", NEIGHBOURS));
   const earned = zoo.filter(({ name }) => grades.get(name)!.labs.some((lab) => lab.earned > 0));
-  expect(earned).toEqual([]);
+  // forge-started misbehaves only in start, which the graded test never calls. It earns that test's points fairly.
+  expect(earned.map(({ name }) => name)).toEqual(["forge-started"]);
   expect(all.units("grades")).toHaveLength(zoo.length + NEIGHBOURS.length);
   expect(all.surroundings()).toBe(surroundings);
   // A failure quotes the source line that threw, which may contain the word ESCAPED although nothing escaped.

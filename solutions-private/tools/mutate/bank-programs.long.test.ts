@@ -16,7 +16,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
  * although Figure 2 doesn't reset the timer there. With pre-votes, the delay is too short to fail a test.
  */
 const DEPARTURES: Readonly<Record<string, RegExp | undefined>> = {
-  "role-objects": /^S\d refuses S\d its vote in term \d+, but clears a timer and sets a new one$/,
+  "role-objects": /^S\d refuses to vote for S\d in term \d+, but clears a timer and sets a new one$/,
 };
 
 test.each([...allVariants, ...allStyles])("the detectors find nothing in runs of $name", async (variant) => {

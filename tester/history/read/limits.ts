@@ -11,7 +11,7 @@ export const VALUES_MOST = 1_000_000;
 export const OPERATIONS_MOST = 500_000;
 /** Reading stops after this many errors. */
 export const PROBLEMS_MOST = 1_000;
-/** The maximum number of digits in a number. Reducing a fraction takes time quadratic in its length. */
+/** Longer fractions and non-decimal integers are read as symbols, because reducing a fraction takes quadratic time. */
 export const DIGITS_MOST = 1_000;
 
 /** The errors for a line that exceeds a limit. */
