@@ -33,9 +33,9 @@ export class Raft {`,
   return folder;
 }
 
-function plan(seeds: number, names: readonly string[]): LabPlan {
+function plan(seeds: number, names: readonly string[], credit: LabPlan["credit"] = "all"): LabPlan {
   const scenarios = scenariosOf("2a").filter(({ name }) => names.includes(name));
-  return planLabs(scenarios, { key: Buffer.from("a secret"), count: seeds }, "all")[0];
+  return planLabs(scenarios, { key: Buffer.from("a secret"), count: seeds }, credit)[0];
 }
 
 async function graded(impl: string, lab: LabPlan): Promise<LabGrade> {
@@ -54,10 +54,9 @@ const noted = ({ tests }: LabGrade) => tests.filter(({ note }) => note !== undef
 
 test("one that fails anyway keeps its failures, and they are noted", async () => {
   const names = scenariosOf("2a").map(({ name }) => name);
-  const lab = await graded(
-    join(kitRoot(), "solutions-private", "programs", "hostile", "depth-gauge"),
-    plan(1, names.slice(0, 12)),
-  );
+  const neverLeads = 'console.log("depth", depth); this.getState = () => ({ term: 0, isLeader: false });';
+  // With fractional credit every seed runs, even after a failure. V8 needs that many runs to optimize the recursion.
+  const lab = await graded(measuring(neverLeads), plan(8, names.slice(0, 12), "fraction"));
   expect(lab.status).toBe("graded");
   // Early runs match a fresh process until V8 optimizes. The grader must flag more of the later runs than just its sample.
   expect(noted(lab).length).toBeGreaterThan(REPEATED_RUNS);
