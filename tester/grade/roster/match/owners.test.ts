@@ -105,9 +105,9 @@ Rene Roy,owls,,
 René Roy,rr,,
 `);
   test.each([
-    ["Li", "li", "also matches the name of Li (l11)"],
-    ["bo", "bo", "also matches the email address of Zoe Muller (zm)"],
-    ["owls", "owls", "also matches the team of Jörg Weiß (jw)"],
+    ["Li", "li", "but also the name of Li (l11)"],
+    ["bo", "bo", "but also the email address of Zoe Muller (zm)"],
+    ["owls", "owls", "but also the team of Jörg Weiß (jw)"],
     ["Zoë Müller", "zm", "the name is the same"],
     ["Müller, Zoë_4021", "zm", "the name is the same"],
     ["Joerg Weiss", "jw", "the name is the same"],
