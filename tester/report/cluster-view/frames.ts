@@ -5,7 +5,7 @@ import type { Frame } from "./layout";
 import { box, clipped, text, widthOf, type Shape, type Sprite } from "./sprite";
 
 const PADDING_PX = 8;
-const ITEM = { topPx: 25, heightPx: 16, widthMinPx: 6, widthMaxPx: 24, sizePx: 11 };
+const ITEM = { topPx: 25, heightPx: 16, widthMinPx: 6, widthMaxPx: 24, sizePx: 11, spareMinPx: 4 };
 
 /** Returns a group's heading. If the group's items are numbered, it calls them shards: `G1 owns shards 0-3, 7`. */
 export function captionOf({ name, owns }: Group): string {
@@ -32,15 +32,18 @@ export function frameSprites(frames: readonly Frame[]): Sprite[] {
   });
 }
 
-/** Draws a cell for every item of the run, and fills those that the group owns. Narrow cells have no labels. */
+/** Draws a cell for every item of the run, and fills those that the group owns. A longer label gets a wider cell. */
 function itemShapes(items: readonly string[], owns: Group["owns"], width: number): Shape[] {
   const cellPx = Math.min(ITEM.widthMaxPx, width / items.length);
   if (owns === undefined || cellPx < ITEM.widthMinPx) return [];
-  const hasLabels = items.every((item) => widthOf(item, ITEM.sizePx) <= cellPx - 2);
-  return items.flatMap((item, i) => {
+  const sparePx = cellPx - widthOf(items.join(""), ITEM.sizePx) / items.length;
+  const hasLabels = sparePx >= ITEM.spareMinPx;
+  let right = PADDING_PX;
+  return items.flatMap((item) => {
     const className = owns.includes(item) ? "item owned" : "item";
-    const left = PADDING_PX + i * cellPx;
-    const cell = box(className, left, ITEM.topPx, cellPx - 1, ITEM.heightPx, 2);
-    return hasLabels ? [cell, text(className, left + (cellPx - 1) / 2, ITEM.topPx + ITEM.heightPx / 2, item)] : [cell];
+    const [left, ownPx] = [right, hasLabels ? widthOf(item, ITEM.sizePx) + sparePx : cellPx];
+    right += ownPx;
+    const cell = box(className, left, ITEM.topPx, ownPx - 1, ITEM.heightPx, 2);
+    return hasLabels ? [cell, text(className, left + (ownPx - 1) / 2, ITEM.topPx + ITEM.heightPx / 2, item)] : [cell];
   });
 }

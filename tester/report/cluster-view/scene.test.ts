@@ -64,8 +64,8 @@ describe("a run with groups", () => {
   });
 
   test.each([
-    [6, 6, 6],
-    [12, 12, 0],
+    [12, 12, 12],
+    [20, 20, 0],
     [40, 0, 0],
   ])("on a phone, %i shards get %i cells and %i labels, and the heading always names them", (count, cells, labels) => {
     const owns = { A: Array.from({ length: count }, (_, shard) => String(shard)) };

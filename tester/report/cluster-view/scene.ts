@@ -56,8 +56,8 @@ export function sceneOf(
     const words = `and ${moment.clerks.length - clerks.length} more`;
     below.push({ key: "more", ...more, className: "more", shapes: [text("note", 0, 0, words)] });
   }
+  const frames = frameSprites(layout.frames);
   const layers = [
-    frameSprites(layout.frames),
     seated.flatMap(({ id }) => haloSprite(id, seats.get(id)!, emphasis)),
     linkSprites(film, moment, layout),
     below,
@@ -65,9 +65,10 @@ export function sceneOf(
     seated.map((server) => serverSprite(film, server, seats.get(server.id)!)),
   ];
   const size = { width, height: layout.height + 2 };
-  const traffic = new Traffic(film, spotsOf(layout, clerks), size, layers.flat()).draw(moment.messages, emphasis);
-  // Draw arrows on top, because an arrow that passed behind a server would seem to start at that server.
-  return { ...size, layers: [...layers, traffic.routes, traffic.messages, traffic.labels] };
+  const traffic = new Traffic(film, spotsOf(layout, clerks), size, [...frames, ...layers.flat()]);
+  traffic.draw(moment.messages, emphasis);
+  // Arrows pass behind shards, but in front of servers: an arrow that passed behind a server would seem to start there.
+  return { ...size, layers: [...layers, traffic.routes, frames, traffic.messages, traffic.labels] };
 }
 
 /** Returns the points at which each node's messages start and end. */

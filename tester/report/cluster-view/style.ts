@@ -23,7 +23,7 @@ path{fill:none;stroke-linecap:round;stroke-linejoin:round}
 .sign{stroke:var(--faint);stroke-width:1.8}
 .server .body{fill:color-mix(in srgb,var(--c) 20%,var(--paper))}
 .server .title{font-size:13px}
-.server :is(.title,.note){stroke:var(--paper);stroke-width:4;stroke-linejoin:round;paint-order:stroke}
+:is(.server .title,.server .note,.group .heading){stroke:var(--paper);stroke-width:4;stroke-linejoin:round;paint-order:stroke}
 .candidate .body{stroke:var(--c);stroke-width:2;stroke-dasharray:5 4;fill:var(--paper)}
 :is(.candidate,.leader) .title{font-weight:700}
 .leader .body{fill:var(--c)}
