@@ -7,6 +7,13 @@ import { classHighlighter } from "@lezer/highlight";
 import { basicSetup, EditorView } from "codemirror";
 import { languageHelp, type Ask } from "./language-help";
 
+/** Without the focus, scrolls only the editor. CodeMirror would also scroll the page, which on a phone hides the cluster. */
+function scrollsInside(view: EditorView, { head }: { head: number }): boolean {
+  if (view.hasFocus) return false;
+  view.scrollDOM.scrollTop = view.lineBlockAt(head).top - view.scrollDOM.clientHeight / 2;
+  return true;
+}
+
 /** The code editor. It shows one file at a time, and each file has its own undo history. */
 export class Editor {
   private readonly view: EditorView;
@@ -66,6 +73,7 @@ export class Editor {
       extensions: [
         basicSetup,
         EditorView.lineWrapping,
+        EditorView.scrollHandler.of(scrollsInside),
         keys,
         language,
         label,
