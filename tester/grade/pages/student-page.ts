@@ -58,10 +58,10 @@ function pointsTable(labs: readonly LabGrade[]): string {
     const tests =
       lab.status === "graded" ? `${passed} of ${counted(lab.tests.length, "test")} passed` : statusWords(lab);
     const points = isGraded({ labs: [lab] }) ? String(lab.earned) : "?";
-    return `<tr><th scope="row"><a href="#lab-${lab.lab}">Lab ${lab.lab.toUpperCase()}</a></th><td class="number">${points}</td><td class="faint">of ${lab.points}</td><td>${escape(tests)}</td></tr>`;
+    return `<tr><th scope="row"><a href="#lab-${lab.lab}">Lab ${lab.lab.toUpperCase()}</a></th><td class="number">${points} <span class="faint">of ${lab.points}</span></td><td>${escape(tests)}</td></tr>`;
   });
   return `<table class="lines points">
-<thead class="unseen"><tr><th>lab</th><th>points</th><th>maximum</th><th>tests</th></tr></thead>
+<thead class="unseen"><tr><th>lab</th><th>points</th><th>tests</th></tr></thead>
 <tbody>
 ${rows.join("\n")}
 </tbody>
