@@ -64,6 +64,7 @@ describe("a run with groups", () => {
   });
 
   test.each([
+    [6, 6, 6],
     [12, 12, 12],
     [20, 20, 0],
     [40, 0, 0],
