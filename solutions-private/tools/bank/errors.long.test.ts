@@ -2,6 +2,11 @@
 import { findScenario } from "../../../tester/course/registry";
 import { allProtocols, bankOf } from "../../programs/bank";
 import { errorsWith, testsOf } from "./errors";
+import { frozenKit } from "./frozen-kit";
+import { WarmChild } from "./warm-child";
+
+const child = new WarmChild(frozenKit());
+afterAll(() => child.stop());
 
 /** Each program runs one in this many tests. Adjacent programs in the list break the same rule, and they run the other tests. */
 const ONE_IN = 10;
@@ -11,14 +16,14 @@ describe.each(allProtocols)("%s", (protocol) => {
     "%s",
     async (_, mutant, i) => {
       const tests = testsOf(mutant).filter((_, at) => at % ONE_IN === i % ONE_IN);
-      expect(await errorsWith(mutant, { seed: 1 }, tests)).toEqual([]);
+      expect(await errorsWith(mutant, child, { seed: 1 }, tests)).toEqual([]);
     },
   );
 });
 
 test("a test that doesn't fit the protocol is reported", async () => {
   const program = { ...bankOf("vr").mutants[0], changes: [], name: "reference" };
-  expect(await errorsWith(program, { seed: 1 }, [findScenario("px-2", "promise-outlives-crash")!])).toEqual([
+  expect(await errorsWith(program, child, { seed: 1 }, [findScenario("px-2", "promise-outlives-crash")!])).toEqual([
     expect.stringMatching(/^reference in .*promise-outlives-crash.*: the scenario ended early/),
   ]);
 });

@@ -7,7 +7,7 @@ import type { Scenario } from "../../../tester/course/scenario";
 import { tokenOf } from "../../../tester/course/token";
 import { diagnose } from "../../../tester/explain/explainers";
 import { Trace } from "../../../tester/engine/trace/trace";
-import { ChildRunner, type Ending } from "../../../tester/run/child/child-runner";
+import type { Ending } from "../../../tester/run/child/child-runner";
 import { EXIT } from "../../../tester/run/outcome";
 import { COMES_TO_ITS_END } from "../../../tester/run/stumble";
 import { bankOf } from "../../programs/bank";
@@ -16,6 +16,7 @@ import type { Mutant } from "../../programs/change";
 import { say } from "../commands";
 import { shuffled } from "../trust/order";
 import { frozenKit } from "./frozen-kit";
+import { WarmChild } from "./warm-child";
 
 /** Returns the tests of a mutant's lab part and of all other parts that load the same files. */
 export function testsOf({ lab, protocol = "raft" }: Mutant): Scenario[] {
@@ -26,33 +27,25 @@ export function testsOf({ lab, protocol = "raft" }: Mutant): Scenario[] {
 /** Returns a line for each test that causes an internal error or whose scenario ends early. */
 export async function errorsWith(
   mutant: Mutant,
+  child: WarmChild,
   { seed, plain = false }: Pick<ErrorsOptions, "seed" | "plain">,
   tests = testsOf(mutant),
 ): Promise<string[]> {
   const program = await buildProgram(mutant, labPart(mutant.lab).role);
-  const kit = frozenKit();
   const found: string[] = [];
-  let runner: ChildRunner | undefined;
-  try {
-    for (const { lab, name } of tests) {
-      if (runner?.isFit !== true) {
-        runner?.stop();
-        runner = new ChildRunner(program, "plain", { kit });
-      }
-      const run = { lab, scenario: name, seed, edits: "" };
-      const error = errorIn(await runner.run({ ...run, trace: "unless passed", followsUp: plain ? undefined : true }));
-      if (error !== undefined)
-        found.push(`${mutant.name} in ${tokenOf({ ...run, protocol: program.protocol })}: ${error}`);
-    }
-  } finally {
-    runner?.stop();
+  const followsUp = plain ? undefined : true;
+  for (const { lab, name } of tests) {
+    const run = { lab, scenario: name, seed, edits: "" };
+    const error = errorIn(await child.run(program, { ...run, trace: "unless passed", followsUp }));
+    if (error !== undefined)
+      found.push(`${mutant.name} in ${tokenOf({ ...run, protocol: program.protocol })}: ${error}`);
   }
   return found;
 }
 
 function errorIn(ending: Ending): string | undefined {
   if (ending.kind === "fault") return ending.text.split("\n")[0];
-  if (ending.kind === "died") return `the child process died: ${ending.how}`;
+  if (ending.kind === "died" || ending.kind === "killed") return `the child process died: ${ending.how}`;
   if (ending.kind !== "reply") return undefined;
   const { outcome, trace } = ending.reply;
   if (outcome.marks?.some(({ name }) => name === COMES_TO_ITS_END)) return "the scenario ended early";
@@ -79,11 +72,16 @@ export interface ErrorsOptions {
 export async function findErrors(options: ErrorsOptions): Promise<number> {
   const { protocol, sample = Infinity, skip = 0 } = options;
   const mutants = shuffled(bankOf(protocol).mutants, ({ name }) => name).slice(skip, skip + sample);
+  const child = new WarmChild(frozenKit());
   let errors = 0;
-  for (const mutant of mutants) {
-    const found = await errorsWith(mutant, options);
-    errors += found.length;
-    say(...(found.length > 0 ? found : [`${mutant.name}: no error`]));
+  try {
+    for (const mutant of mutants) {
+      const found = await errorsWith(mutant, child, options);
+      errors += found.length;
+      say(...(found.length > 0 ? found : [`${mutant.name}: no error`]));
+    }
+  } finally {
+    child.stop();
   }
   const runs = mutants.reduce((sum, mutant) => sum + testsOf(mutant).length, 0);
   say(`Programs: ${mutants.length}. Tests run: ${runs}. Internal errors: ${errors}.`);

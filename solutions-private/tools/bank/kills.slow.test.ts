@@ -7,6 +7,11 @@ import { frozenKit } from "./frozen-kit";
 import { isOwed } from "./matrix/matrix";
 import { partsOfMutant } from "./matrix/part";
 import { playParts } from "./matrix/play-parts";
+import { WarmChild } from "./warm-child";
+
+const kit = frozenKit();
+const child = new WarmChild(kit);
+afterAll(() => child.stop());
 
 const CHANCES: Readonly<Record<string, object | undefined>> = evidence.raft.programs;
 const GRADE = { seeds: { kind: "tier", tier: "grade" }, base: 1, isIn: () => true } as const;
@@ -14,7 +19,7 @@ const GRADE = { seeds: { kind: "tier", tier: "grade" }, base: 1, isIn: () => tru
 /** Executes the grade tier's runs until one fails, starting with the tests that have caught this mutant before. */
 async function isCaught(mutant: Mutant): Promise<boolean> {
   const likely = new Map([[mutant.name, Object.keys(CHANCES[mutant.name] ?? {})]]);
-  const settings = { until: "first", kit: frozenKit(), signal: new AbortController().signal } as const;
+  const settings = { until: "first", kit, child, signal: new AbortController().signal } as const;
   return (await playParts(mutant, partsOfMutant(mutant, { ...GRADE, likely }), settings))!.kills > 0;
 }
 

@@ -2,10 +2,12 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { allMutants } from "../../../programs/bank";
+import { allMutants, REFERENCE } from "../../../programs/bank";
 import { playRows } from "./campaign";
 import { FOR_POINTS } from "../earned";
+import { errorsWith, testsOf } from "../errors";
 import { frozenKit } from "../frozen-kit";
+import { WarmChild } from "../warm-child";
 import type { PlannedRun, Part } from "./part";
 import { playParts } from "./play-parts";
 import type { Played } from "./runner";
@@ -69,4 +71,26 @@ test("an audit kills a program, but doesn't take the points of a fake's test", a
   const means = { kit: frozenKit(), signal: new AbortController().signal };
   expect(await playParts(late, parts, { until: "cell", ...means })).toMatchObject({ kills: 1 });
   expect(await playParts(late, parts, { ...FOR_POINTS, ...means })).toMatchObject({ kills: 0, runs: 3 });
+});
+
+describe("a shared child process", () => {
+  const child = new WarmChild(frozenKit());
+  const settings = { until: "first", kit: frozenKit(), child, signal: new AbortController().signal } as const;
+  afterEach(() => jest.restoreAllMocks());
+  afterAll(() => child.stop());
+
+  test("gives each program its own verdict", async () => {
+    const kills: number[] = [];
+    for (const program of [changed, REFERENCE, changed])
+      kills.push((await playParts(program, [partOf(deadly(1))], settings))!.kills);
+    expect(kills).toEqual([1, 0, 1]);
+  });
+
+  test("that is killed from outside neither catches a bug nor counts as a clean run", async () => {
+    jest.spyOn(child, "run").mockResolvedValue({ kind: "killed", how: "SIGKILL" });
+    const died = "the child process died: SIGKILL";
+    await expect(playParts(changed, [partOf(harmless(1))], settings)).rejects.toThrow(died);
+    const errors = await errorsWith(changed, child, { seed: 1 }, testsOf(changed).slice(0, 1));
+    expect(errors).toEqual([expect.stringContaining(died)]);
+  });
 });

@@ -2,7 +2,8 @@
 import type { Program } from "../../../../tester/engine/realm/program";
 import type { RunOutcome } from "../../../../tester/run/outcome";
 import { RUN_CPU_LIMIT_MS } from "../../../../tester/run/limits";
-import { ChildRunner, type Ending } from "../../../../tester/run/child/child-runner";
+import type { Ending } from "../../../../tester/run/child/child-runner";
+import { WarmChild } from "../warm-child";
 import { nameOfCell, type Cell, type FirstKill } from "./cell";
 import type { PlannedRun } from "./part";
 import { isOver, isSettled, type Until } from "./until";
@@ -15,6 +16,8 @@ export interface RunSettings {
   ownRunsOnly?: boolean;
   /** The folder of the built kit to use. */
   kit: string;
+  /** A child process that the caller owns. By default, each part starts its own. */
+  child?: WarmChild;
   signal: AbortSignal;
 }
 
@@ -36,7 +39,7 @@ const FAULT = "tester";
 /** The `law` of a run that the watchdog killed for using too much CPU time or memory. Unlike a real law, it can't be disabled. */
 const RUNAWAY = "runaway";
 
-/** Executes one part's runs in a child process, which is replaced if it dies. Returns `undefined` after an interrupt. */
+/** Executes one part's runs in a child process. Returns `undefined` after an interrupt. */
 export async function play(
   program: Program,
   runs: readonly PlannedRun[],
@@ -45,26 +48,22 @@ export async function play(
   const { until, without, ownRunsOnly, kit, signal } = settings;
   const played: Played = { cells: [], kills: 0, cpuMs: 0, runs: 0 };
   const cells = new Map<string, Cell>();
-  let runner: ChildRunner | undefined;
-  const stop = (): void => runner?.stop();
+  const child = settings.child ?? new WarmChild(kit);
+  const stop = (): void => child.stop();
   signal.addEventListener("abort", stop);
   try {
     for (const asked of runs) {
       const cell = cellFor(asked, cells);
       if (isOver(played, until) || isSettled(cell, until)) continue;
       if (signal.aborted) return undefined;
-      if (runner?.isFit !== true) {
-        stop();
-        runner = new ChildRunner(program, "plain", { kit });
-      }
       const { lab, scenario, seed } = asked;
       const followsUp = ownRunsOnly ? undefined : true;
-      const ending = await runner.run({ lab, scenario, seed, edits: "", trace: "never", followsUp, without });
+      const ending = await child.run(program, { lab, scenario, seed, edits: "", trace: "never", followsUp, without });
       if (ending.kind === "stopped") return undefined;
       enter(endOf(ending, without !== undefined), asked, cell, played);
     }
   } finally {
-    stop();
+    if (child !== settings.child) stop();
     signal.removeEventListener("abort", stop);
   }
   return { ...played, cells: [...cells.values()].filter(({ runs: made }) => made > 0) };
@@ -82,7 +81,8 @@ function endOf(ending: Ending, isLawDisabled: boolean): RunEnd {
   if (ending.kind === "reply") return endOfOutcome(ending.reply.outcome);
   if (ending.kind === "fault") return isLawDisabled ? { cpuMs: 0 } : { cpuMs: 0, law: FAULT, what: ending.text };
   if (ending.kind === "unloadable") return { cpuMs: 0, law: "submission", what: ending.text };
-  if (ending.kind === "died") return { cpuMs: 0, law: FAULT, what: `the child process died: ${ending.how}` };
+  if (ending.kind === "died" || ending.kind === "killed")
+    return { cpuMs: 0, law: FAULT, what: `the child process died: ${ending.how}` };
   const what = ending.kind === "cpu" ? "the run exceeded its CPU time limit" : "the run exceeded its memory limit";
   return { cpuMs: ending.kind === "cpu" ? RUN_CPU_LIMIT_MS : 0, law: RUNAWAY, what };
 }
