@@ -81,7 +81,7 @@ lint: build
 	@$(TUNED) npm run --silent lint
 
 format-check: $(INSTALLED)
-	@$(TUNED) npm run --silent format:check
+	@npm run --silent format:check
 
 format: $(INSTALLED)
 	@npm run --silent format

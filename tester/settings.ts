@@ -22,7 +22,12 @@ export interface Bounds {
 
 /** Standard Raft, or a dialect with one rule changed, so that solutions from other courses don't pass. */
 export type RaftRules =
-  "raft" | "raft-by-threes" | "raft-own-terms" | "raft-no-ops" | "raft-renamed" | "raft-tie-breaker";
+  | "raft"
+  | "raft-by-threes"
+  | "raft-own-terms"
+  | "raft-no-ops"
+  | "raft-renamed"
+  | "raft-tie-breaker";
 
 /**
  * Limits what the tests require: `all` means everything that the kit can check, and `go-labs` means only what MIT's labs require.

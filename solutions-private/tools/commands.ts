@@ -43,7 +43,7 @@ export async function buildAndRun(name: OutputName, args: readonly string[], var
 
 /** Formats generated files that are checked in. */
 export function format(...files: readonly string[]): number {
-  return run(process.execPath, ["node_modules/prettier/bin/prettier.cjs", "--write", "--log-level", "warn", ...files]);
+  return run(process.execPath, ["node_modules/oxfmt/bin/oxfmt", ...files]);
 }
 
 /** Runs steps in order and returns the worst exit code. It continues after a failure, but not after an interrupt or an error. */

@@ -73,7 +73,15 @@ export interface LabDefinition {
 
 /** The fields of a lab part that have no default. */
 type WithoutDefault =
-  "walks" | "searched" | "sequels" | "laws" | "search" | "service" | "isAudited" | "isElective" | "scopes";
+  | "walks"
+  | "searched"
+  | "sequels"
+  | "laws"
+  | "search"
+  | "service"
+  | "isAudited"
+  | "isElective"
+  | "scopes";
 
 /** A lab part with its defaults filled in. */
 export interface LabPart extends Required<Omit<LabDefinition, WithoutDefault>>, Pick<LabDefinition, WithoutDefault> {

@@ -17,7 +17,9 @@ const MAX_COUNT = 1_000_000;
 
 /** The seeds that the user asked for: a tier, a number of seeds starting at the base seed, or an explicit range. */
 export type SeedChoice =
-  { kind: "tier"; tier: Tier } | { kind: "count"; count: number } | { kind: "range"; first: number; last: number };
+  | { kind: "tier"; tier: Tier }
+  | { kind: "count"; count: number }
+  | { kind: "range"; first: number; last: number };
 
 export interface SeedCounts {
   quick?: number;

@@ -1,4 +1,4 @@
-/** `make` preloads this into the linter and the formatter, for which V8 by default optimizes and collects garbage too eagerly. */
+/** `make` preloads this into the linter, for which V8 by default optimizes and collects garbage too eagerly. */
 const { setFlagsFromString } = require("node:v8");
 
 setFlagsFromString("--heap-growing-percent=300");

@@ -67,7 +67,8 @@ export interface Compared {
  * points.
  */
 export type Judged =
-  { verdict: "pass"; runs: [RunOutcome, ...RunOutcome[]] } | { verdict: Exclude<Verdict, "pass">; runs: RunOutcome[] };
+  | { verdict: "pass"; runs: [RunOutcome, ...RunOutcome[]] }
+  | { verdict: Exclude<Verdict, "pass">; runs: RunOutcome[] };
 
 /** The result of one scenario over all its seeds. */
 export type ScenarioResult = ScenarioFacts & Judged;

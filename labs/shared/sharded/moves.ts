@@ -172,7 +172,8 @@ export function movesIn(history: History): Moves {
 
 function lastQueried({ operations }: History): Config | undefined {
   return operations.filter(({ op, ended }) => op === "query" && ended !== undefined).at(-1)?.result as
-    Config | undefined;
+    | Config
+    | undefined;
 }
 
 export const whereabouts: Whereabouts = (history, key) => {

@@ -215,7 +215,9 @@ export class Replica {
     // A later view may have replaced the uncommitted operations.
     const ask: GetState = { view, opNumber: this.isIn(view) ? this.opNumber() : this.commitNumber };
     const state = (await this.peers[this.primaryOf(view)].call("Replica.newState", ask)) as
-      StartView | null | undefined;
+      | StartView
+      | null
+      | undefined;
     // Truncate the log only now: its tail may be the last copy of a committed operation.
     if (state) this.enter(state);
   }

@@ -59,7 +59,9 @@ function labsIn(out: string): string[] {
 function asBefore(out: string, options: HandoutOptions): HandoutOptions {
   const file = join(out, "package.json");
   const earlier = (existsSync(file) ? parsedJson(readFileSync(file, "utf8")) : undefined) as
-    { dependencies?: { raftlab?: string }; raftlab?: { hints?: boolean } } | null | undefined;
+    | { dependencies?: { raftlab?: string }; raftlab?: { hints?: boolean } }
+    | null
+    | undefined;
   if (!earlier) throw new UsageError(`${file} can't be read. Restore it, or use --force.`);
   const packed = options.packed || earlier.dependencies?.raftlab !== undefined;
   return { ...options, packed, hints: options.hints && earlier.raftlab?.hints !== false };

@@ -9,7 +9,7 @@ export function withModules(page: string): string {
   return `${page.slice(0, page.indexOf(BEGIN))}${BEGIN}\n\n${tableOf([["module", "contents"], ...rows])}\n\n${page.slice(page.indexOf(END))}`;
 }
 
-/** Formats a table with aligned columns, as prettier would. The first row is the header. */
+/** Formats a table with aligned columns, as the formatter would. The first row is the header. */
 function tableOf([heading, ...rows]: readonly string[][]): string {
   const widths = heading.map((_, i) => Math.max(...[heading, ...rows].map((row) => row[i].length)));
   const lineOf = (row: readonly string[]): string => `| ${row.map((cell, i) => cell.padEnd(widths[i])).join(" | ")} |`;

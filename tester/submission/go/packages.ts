@@ -51,7 +51,9 @@ export const NAMES_FOLDERS: ReadonlyMap<string, string> = new Map([
 export const API_FOLDER = "raftapi";
 
 export type Imported =
-  { kind: "own"; folder: string } | { kind: "stand-in"; name: string } | { kind: "standard" | "outside" };
+  | { kind: "own"; folder: string }
+  | { kind: "stand-in"; name: string }
+  | { kind: "standard" | "outside" };
 
 export function moduleIn(goMod: string | undefined): string | undefined {
   return /^\s*module\s+"?([^\s"]+)/m.exec(goMod ?? "")?.[1];

@@ -106,7 +106,8 @@ export class Raft {
   private async tell(id: number, peer: Peer): Promise<void> {
     const term = this.term();
     const length = (await peer.call("Raft.appendEntries", { term, log: this.log, commit: this.applied })) as
-      number | undefined;
+      | number
+      | undefined;
     if (length !== undefined && this.term() === term) this.hear(id, length);
   }
 

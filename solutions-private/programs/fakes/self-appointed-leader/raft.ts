@@ -98,7 +98,8 @@ export class Raft {
     const from = this.acknowledged[peer];
     const news: News = { term, from, entries: log.slice(from), commit };
     const reply = (await this.peers[peer].call("Raft.appendEntries", news)) as
-      { term: number; length: number } | undefined;
+      | { term: number; length: number }
+      | undefined;
     if (reply === undefined || !this.leads || this.term !== term) return;
     if (reply.term > term) {
       this.term = reply.term;

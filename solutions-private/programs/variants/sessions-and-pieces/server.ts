@@ -2,7 +2,8 @@ import { ApplyChannel, sleep, type ApplyMsg, type Json, type Peer, type Persiste
 import { Raft } from "./raft";
 
 export type Request =
-  { kind: "open" } | { kind: "get" | "put" | "append"; session: number; number: number; key: string; value: string };
+  | { kind: "open" }
+  | { kind: "get" | "put" | "append"; session: number; number: number; key: string; value: string };
 
 export interface Response {
   isDone: boolean;

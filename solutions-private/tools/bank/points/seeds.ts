@@ -74,7 +74,7 @@ export async function chooseSeedCounts(options: SeedsOptions): Promise<number> {
   }
   const table = tableOf(evidence);
   writeFileSync(TABLE, jsonFile(table));
-  // Write compact JSON, because Prettier keeps an object on one line only if it is on one line already.
+  // Write compact JSON, because the formatter keeps an object on one line only if it is on one line already.
   writeFileSync(EVIDENCE, JSON.stringify(evidence));
   say(...Object.entries(evidence).flatMap(([protocol, each]) => summaryOf(protocol, each, table)));
   return format(TABLE, EVIDENCE);

@@ -172,7 +172,9 @@ class GoRealm implements Mailbox, World {
   }
 
   draw(bytes: number): Buffer {
-    return createHash("shake256", { outputLength: bytes }).update(`${this.diceKey} ${this.draws++}`).digest();
+    return createHash("shake256", { outputLength: bytes })
+      .update(`${this.diceKey} ${this.draws++}`)
+      .digest();
   }
 
   idle(delayNs: number): void {
