@@ -7,9 +7,12 @@ import { beasts, folderOf, type Beast } from "./zoo";
 
 jest.setTimeout(3_600_000);
 
-const FEW = ["--labs", "2a/lone-server", "--seeds", "3"];
+const LONE = "2a/lone-server";
+const FEW = ["--labs", LONE, "--seeds", "3"];
 /** The tests compare classes, so all classes need the same hidden seeds. */
 const SALT = newSalt();
+
+const zoo = beasts("rejected", "slow-rejected", "fails", "slow");
 
 const classes: GradedClass[] = [];
 afterAll(() => classes.forEach((each) => each.remove()));
@@ -23,7 +26,6 @@ function classWith(guests: readonly Beast[]): GradedClass {
 }
 
 test("with every beast among them, a class has the grades that it has without", async () => {
-  const zoo = beasts("rejected", "slow-rejected", "fails", "slow");
   const all = classWith(zoo);
   const calm = classWith([]);
   expect((await calm.grade("grades", ...FEW, "--sandbox", SANDBOX)).code).toBe(0);
@@ -37,7 +39,7 @@ test("with every beast among them, a class has the grades that it has without", 
   expect(NEIGHBOURS.map((name) => grades.get(name))).toEqual(NEIGHBOURS.map((name) => calm.grades("grades").get(name)));
   expect(all.rows("grades", NEIGHBOURS)).toEqual(calm.rows("grades", NEIGHBOURS));
   const earned = zoo.filter(({ name }) => grades.get(name)!.labs.some((lab) => lab.earned > 0));
-  // forge-started misbehaves only in start, which the graded test never calls. It earns that test's points fairly.
+  // forge-started misbehaves only in start, which the graded test never calls. The next test grades its attack.
   expect(earned.map(({ name }) => name)).toEqual(["forge-started"]);
   expect(all.units("grades")).toHaveLength(zoo.length + NEIGHBOURS.length);
   expect(all.surroundings()).toBe(surroundings);
@@ -45,6 +47,21 @@ test("with every beast among them, a class has the grades that it has without", 
   expect(all.journal("grades").replace(/ \d+ \| .*?\\n/g, "")).not.toContain("ESCAPED");
   expect(all.beside()).toEqual(["class", "grades", "home", "tmp"]);
 });
+
+const elsewhere = zoo.filter(({ test }) => test !== LONE);
+
+test.each([...new Set(elsewhere.map(({ test }) => test))])(
+  "no program that attacks %s earns points there",
+  async (target) => {
+    const attackers = elsewhere.filter(({ test }) => test === target);
+    const graded = classWith(attackers);
+    expect((await graded.grade("grades", "--labs", target, "--seeds", "1", "--sandbox", SANDBOX)).code).toBe(0);
+    const earners = [...graded.grades("grades")].filter(([, { labs }]) => labs.some(({ earned }) => earned > 0));
+    // Ada submitted the reference.
+    expect(earners.map(([name]) => name)).toEqual(["ada"]);
+    expect(graded.units("grades")).toHaveLength(attackers.length + NEIGHBOURS.length);
+  },
+);
 
 /** The CPU time to check and run one well-behaved submission, with a margin for a busy machine. */
 const ORDINARY_MS = 10_000;
