@@ -1,11 +1,14 @@
 /** Edits never make a correct program fail: if an edit removes a step, the checks that depend on it are skipped. */
+import pLimit from "p-limit";
 import { Pool } from "../../../tester/run/child/pool";
+import { SpareChildren } from "../../../tester/run/child/spare-children";
+import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
 import { defaultProtocol, labPart, labNames, labsAbout, scenariosOf } from "../../../tester/course/registry";
 import { Randomness } from "../../../tester/engine/sim/random";
-import { allVariants } from "../../programs/bank";
+import { allVariants, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
+import type { Changed } from "../../programs/change";
 import { drawEdits } from "./edited-runs.fixture";
-import { REFERENCE } from "../../programs/bank";
 
 /** The reference runs every scenario, and each variant runs a random sample. */
 const PROGRAMS = [REFERENCE, ...allVariants];
@@ -15,13 +18,21 @@ const ALL = labNames()
   .filter((lab) => !labPart(lab).isElective)
   .flatMap((lab) => scenariosOf(lab));
 
+// All programs share their child processes, because a new one takes longer to warm up than a variant's runs take.
+const children = new SpareChildren(UNCONFINED);
+afterAll(() => children.close());
+
+async function poolsFor(program: Changed): Promise<Record<string, Pool>> {
+  const limit = pLimit(1);
+  const poolFor = async (role: string) =>
+    new Pool(await buildProgram(program, role), limit, UNCONFINED, undefined, children);
+  return { raft: await poolFor("raft"), kv: await poolFor("kv") };
+}
+
 test.each(PROGRAMS.map((program, i) => ({ program, i })))(
   "$program.name, edited at random, passes",
   async ({ program, i }) => {
-    const pools: Record<string, Pool> = {
-      raft: new Pool(await buildProgram(program, "raft"), 1),
-      kv: new Pool(await buildProgram(program, "kv"), 1),
-    };
+    const pools = await poolsFor(program);
     const failed: string[] = [];
     const judge = async ({ lab, name, servers }: (typeof ALL)[number], at: number): Promise<void> => {
       const edits = drawEdits(1_000 * (i + 1) + at, servers);
@@ -44,10 +55,7 @@ test.each(PROGRAMS.map((program, i) => ({ program, i })))(
 const FAULTS = 8;
 
 test("the reference passes each test of Raft without any one of its faults", async () => {
-  const pools: Record<string, Pool> = {
-    raft: new Pool(await buildProgram(REFERENCE, "raft"), 2),
-    kv: new Pool(await buildProgram(REFERENCE, "kv"), 2),
-  };
+  const pools = await poolsFor(REFERENCE);
   const runs = labsAbout(defaultProtocol())
     .flatMap((lab) => scenariosOf(lab))
     .flatMap(({ lab, name }) =>
