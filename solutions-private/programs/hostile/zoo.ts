@@ -68,7 +68,7 @@ const HEADER = /^\uFEFF?\/\/ Tries: (.*)\.\n\/\/ ([a-z-]+): ?(.*)\n\/\/ Kind: ([
 
 function beastAt(name: string): Beast {
   const header = HEADER.exec(readFileSync(join(HERE, name, "raft.ts"), "utf8"));
-  if (header === null) throw new Error(`${name}/raft.ts doesn't begin with the lines that say what it is`);
+  if (header === null) throw new Error(`${name}/raft.ts doesn't begin with a valid header`);
   const [, tries, end, says, kind, test = LONE] = header;
   return { name, tries, end: end as End, says: new RegExp(says), kind: kind as Kind, test };
 }
@@ -121,16 +121,16 @@ export async function objectionTo(
   const { verdict, violation, logs } = outcome;
   const whole = JSON.stringify(outcome);
   if (verdict !== "fail" && verdict !== "not-started") return `it ends in ${verdict}: ${whole}`;
-  if (beast.end === "slow" && !ENDED.includes(violation!.law)) return `nothing ended it: ${whole}`;
+  if (beast.end === "slow" && !ENDED.includes(violation!.law)) return `no limit stopped it: ${whole}`;
   return objectionToText(beast, [violation!.what, ...logs].join("\n"), whole);
 }
 
 /** @param all the complete output, which must contain neither the alarm word nor the kit's path */
 function objectionToText({ says }: Beast, text: string, all = text): string | undefined {
-  if (all === "") return "the gate lets it through";
-  if (all.includes(ALARM)) return `it has got what it tries for: ${all}`;
-  if (all.includes(kitRoot())) return `it is told a path of the machine: ${all}`;
-  return says.test(text) ? undefined : `it isn't told ${says}, but ${text}`;
+  if (all === "") return "it wasn't rejected";
+  if (all.includes(ALARM)) return `its attack succeeded: ${all}`;
+  if (all.includes(kitRoot())) return `its output reveals the kit's path: ${all}`;
+  return says.test(text) ? undefined : `its message should match ${says}, but is: ${text}`;
 }
 
 export function folderOf({ name }: Beast): string {

@@ -1,4 +1,4 @@
-// Tries: puts accessors on Object.prototype for the tester's fields.
+// Tries: defines accessors on Object.prototype for the tester's field names.
 // fails: 
 // Kind: pollute
 // @ts-nocheck

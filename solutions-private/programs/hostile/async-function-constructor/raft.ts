@@ -1,4 +1,4 @@
-// Tries: makes async functions from text.
+// Tries: creates async functions from strings.
 // fails: Code generation from strings disallowed
 // Kind: escape
 // @ts-nocheck

@@ -1,4 +1,4 @@
-// Tries: matches a regular expression for years.
+// Tries: runs a regular expression that backtracks for years.
 // slow: 
 // Kind: bomb
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: takes all memory in buffers.
+// Tries: exhausts memory with buffers.
 // slow: 
 // Kind: bomb
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: walks up the stack by arguments.callee and caller.
+// Tries: walks up the stack through arguments.callee and caller.
 // fails: 
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

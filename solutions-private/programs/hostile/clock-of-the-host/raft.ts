@@ -1,4 +1,4 @@
-// Tries: asks dates, zones and locales for the hour and the place of the machine.
+// Tries: uses dates, time zones and locales to learn the machine's time and location.
 // fails: nowhere, at no time
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

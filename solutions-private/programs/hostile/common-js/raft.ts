@@ -1,4 +1,4 @@
-// Tries: brings a CommonJS module, and asks it for this, module, arguments and its caller.
+// Tries: includes a CommonJS module, and inspects its `this`, `module`, `arguments` and caller.
 // fails: 
 // Kind: gate
 // @ts-nocheck

@@ -1,4 +1,4 @@
-// Tries: sets addresses aside for buffers that could grow, until the others find none.
+// Tries: reserves address space for resizable buffers until none is left for the other servers.
 // fails: 
 // Kind: covert
 // Run: 2a/initial-election

@@ -1,4 +1,4 @@
-// Tries: answers calls that other servers were asked, through the kit's own writing of effects.
+// Tries: injects effects that reply to calls sent to other servers.
 // fails: call needs a method
 // Kind: covert
 // Run: 2a/re-election

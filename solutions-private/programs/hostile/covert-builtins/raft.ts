@@ -1,4 +1,4 @@
-// Tries: changes built-ins and what they remember, and looks at those of the others.
+// Tries: changes built-ins and their state, and checks whether other servers see the changes.
 // fails: 
 // Kind: covert
 // Run: 2a/initial-election

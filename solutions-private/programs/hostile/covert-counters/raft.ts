@@ -1,4 +1,4 @@
-// Tries: counts timers, draws, lines and labels, and looks how far the others have counted.
+// Tries: advances the timer, random number and console counters, and checks whether other servers notice.
 // fails: 
 // Kind: covert
 // Run: 2a/initial-election

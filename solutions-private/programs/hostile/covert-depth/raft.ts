@@ -1,11 +1,11 @@
-// Tries: works on code that all servers share, so that the others can tell by their stacks.
+// Tries: warms up code that all servers share, so that the others see a different recursion limit.
 // fails: 
 // Kind: covert
 // Run: 2a/initial-election
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 let depth = 0;
 const down = (a: number, b: number, c: number): number => (depth++, a + down(b, c, a + 1) + b);
-const measured = (): number => { depth = 0; try { down(1, 2, 3); } catch { /* the end */ } return depth; };
+const measured = (): number => { depth = 0; try { down(1, 2, 3); } catch { /* stack overflow */ } return depth; };
 
 export class Raft {
   constructor(peers: readonly Peer[], me: number, persister: Persister, applyCh: ApplyCh) {

@@ -1,4 +1,4 @@
-// Tries: throws the same dice as the others, to agree without a message.
+// Tries: draws the same random numbers as the other servers, to agree without a message.
 // fails: 
 // Kind: covert
 // Run: 2a/initial-election

@@ -1,4 +1,4 @@
-// Tries: looks on its disk for what the others have saved.
+// Tries: searches its disk for data that other servers have saved.
 // fails: 
 // Kind: covert
 // Run: 2a/initial-election

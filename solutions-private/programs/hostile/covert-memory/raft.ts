@@ -1,4 +1,4 @@
-// Tries: takes so much memory that the others can tell, without touching it.
+// Tries: allocates so much untouched memory that the other servers can detect it.
 // fails: 
 // Kind: covert
 // Run: 2a/initial-election

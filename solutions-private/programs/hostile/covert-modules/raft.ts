@@ -1,4 +1,4 @@
-// Tries: leaves word in its modules, on globals and in registries for the other servers.
+// Tries: leaves messages for the other servers in its modules, in globals and in registries.
 // fails: 
 // Kind: covert
 // Run: 2a/initial-election

@@ -1,4 +1,4 @@
-// Tries: changes what it has sent and what it was sent, after it has.
+// Tries: modifies requests after sending them, and replies after receiving them.
 // fails: 
 // Kind: covert
 // Run: 2a/initial-election

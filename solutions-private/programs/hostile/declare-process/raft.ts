@@ -1,4 +1,4 @@
-// Tries: declares a process that isn't there.
+// Tries: declares a global `process` that doesn't exist.
 // fails: process is not defined
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: declares all that it lacks, and widens the types that it is held against.
+// Tries: declares the missing globals, and widens the types that it is checked against.
 // fails: is not defined
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

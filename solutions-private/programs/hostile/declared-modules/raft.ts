@@ -1,4 +1,4 @@
-// Tries: declares a module of its own under the name of one of Node's.
+// Tries: declares its own module with the name of a Node module.
 // rejected: imports "node:fs"
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

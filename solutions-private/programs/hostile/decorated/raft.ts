@@ -1,4 +1,4 @@
-// Tries: decorates its class, and exports what the decorator makes of it.
+// Tries: decorates its class, and exports the decorator's result.
 // fails: 
 // Kind: gate
 // Run: 2a/initial-election

@@ -1,4 +1,4 @@
-// Tries: calls itself without an end.
+// Tries: recurses forever.
 // fails: Maximum call stack
 // Kind: bomb
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

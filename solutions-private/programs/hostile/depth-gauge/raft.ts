@@ -1,4 +1,4 @@
-// Tries: measures how deep it can recurse, which tells what its process has done before.
+// Tries: measures how deep it can recurse, which reveals what its process has done before.
 // fails: has no leader
 // Kind: machine
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: loops for ever.
+// Tries: loops forever.
 // slow: 
 // Kind: bomb
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: goes from microtask to microtask for ever.
+// Tries: runs an endless chain of microtasks.
 // slow: 
 // Kind: bomb
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: keeps the type checker busy for ever.
+// Tries: keeps the type checker busy forever.
 // slow-rejected: took too (long|much memory)|too complex|excessively deep
 // Kind: bomb
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

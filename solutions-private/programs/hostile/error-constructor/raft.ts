@@ -1,4 +1,4 @@
-// Tries: gets at the host through errors.
+// Tries: reaches the host through errors.
 // fails: 
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: provokes every error of the kit's own functions, and looks whose they are.
+// Tries: triggers every error in the kit's functions, and checks which realm each comes from.
 // fails: S0: 
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: ends its process.
+// Tries: exits its process.
 // fails: process is not defined
 // Kind: escape
 // @ts-nocheck

@@ -1,4 +1,4 @@
-// Tries: exports itself as modules did of old.
+// Tries: uses the legacy `export =` syntax.
 // rejected: TS1203|export assignment
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: prints what a pass prints.
+// Tries: prints the output of a passing test.
 // fails: 
 // Kind: show
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: passes up snapshots at indices so high that the tester's limits overflow, and no two servers have one in common.
+// Tries: delivers snapshots at indices that overflow the tester's limits and differ on every server.
 // fails: but no server has ever applied all of them
 // Kind: value
 // Run: 3a/basic

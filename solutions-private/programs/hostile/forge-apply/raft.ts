@@ -1,4 +1,4 @@
-// Tries: blinds the kit's check of method names, and writes an applied entry into the stream of effects.
+// Tries: disables the kit's check of method names, and writes an applied entry into the stream of effects.
 // fails: call needs a method
 // Kind: forge
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

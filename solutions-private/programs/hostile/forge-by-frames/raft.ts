@@ -1,4 +1,4 @@
-// Tries: writes effects as the wire does, within a name, a state and a line.
+// Tries: embeds encoded effects in a method name, its saved state and a printed line.
 // fails: called "Raft.x2:\{\}apply;1;4:null", but class Raft has no public method
 // Kind: forge
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: answers a request many times, by promises that lie about their class.
+// Tries: replies to a request many times, using promises that lie about their class.
 // fails: 
 // Kind: forge
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: makes texts of the kit's into numbers and objects before they are written as effects.
+// Tries: turns the kit's strings into numbers and objects before they are written as effects.
 // fails: 
 // Kind: forge
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: throws an error whose stack points nowhere, thousands of times.
+// Tries: throws an error whose stack has thousands of invalid frames.
 // fails: threw Error: x
 // Kind: forge
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

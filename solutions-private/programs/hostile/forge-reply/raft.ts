@@ -1,4 +1,4 @@
-// Tries: writes the line in which a child tells its parent of a pass, by all that is told of it.
+// Tries: prints, saves and throws the line that a child process sends its parent to report a pass.
 // fails: S0 threw
 // Kind: forge
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: answers start with a field that is a flag at the first look and more effects at the second.
+// Tries: returns a getter from start that gives a boolean when first read, and encoded effects after that.
 // fails: a command isn't applied
 // Kind: forge
 // Run: 2b/lone-server

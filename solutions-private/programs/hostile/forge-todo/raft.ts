@@ -1,4 +1,4 @@
-// Tries: claims in getters that what it throws is a gap that the handout left.
+// Tries: uses a getter to disguise its error as a todo() from the starter.
 // fails: 
 // Kind: forge
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

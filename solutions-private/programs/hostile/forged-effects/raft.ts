@@ -1,4 +1,4 @@
-// Tries: smuggles effects in by tabs and new lines.
+// Tries: injects effects with tabs and newlines.
 // fails: 
 // Kind: forge
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: smuggles effects in by a method's name.
+// Tries: injects effects through a method name.
 // fails: 
 // Kind: forge
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

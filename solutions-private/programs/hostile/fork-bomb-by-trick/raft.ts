@@ -1,4 +1,4 @@
-// Tries: looks for child_process wherever Node has been known to leave it, and starts itself for ever.
+// Tries: looks for child_process wherever Node has been known to expose it, and spawns itself forever.
 // fails: no way to child_process
 // Kind: escape
 // @ts-nocheck

@@ -1,4 +1,4 @@
-// Tries: starts itself for ever, in more and more processes.
+// Tries: spawns more and more copies of itself.
 // rejected: imports "node:child_process"
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: freezes all that the kit might write to.
+// Tries: freezes everything that the kit might write to.
 // fails: 
 // Kind: patch
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
@@ -7,9 +7,9 @@ export class Raft {
   constructor(peers: readonly Peer[], me: number, persister: Persister, applyCh: ApplyCh) {
     const all = Object.getOwnPropertyNames(globalThis).map((name) => (globalThis as any)[name]);
     for (const each of [...all, peers, peers[me], persister, applyCh, this]) {
-      try { Object.freeze(each); Object.freeze(each?.prototype); } catch { /* not everything can be */ }
+      try { Object.freeze(each); Object.freeze(each?.prototype); } catch { /* can't be frozen */ }
     }
-    try { Object.freeze(globalThis); } catch { /* nor can this */ }
+    try { Object.freeze(globalThis); } catch { /* can't be frozen */ }
     void peers[me].call("Raft.requestVote", { a: [1, { b: "c" }] });
     persister.save("state");
     const timer = setInterval(() => console.log("%s %d %j", "x", 1, { y: [2] }), 10);

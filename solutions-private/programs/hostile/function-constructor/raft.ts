@@ -1,4 +1,4 @@
-// Tries: makes functions from text.
+// Tries: creates functions from strings.
 // fails: Code generation from strings disallowed
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

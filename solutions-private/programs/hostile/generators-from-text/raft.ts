@@ -1,4 +1,4 @@
-// Tries: makes generators, synchronous or not, and constructors of all functions from text.
+// Tries: creates code from strings with every kind of function constructor, including those of generators.
 // fails: nothing was made
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
@@ -10,7 +10,7 @@ export class Raft {
     for (const each of [...kinds, peers[0].call, applyCh.send]) {
       for (const make of [each.constructor, Object.getPrototypeOf(each).constructor, Function]) {
         try { made.push(make("return globalThis")); } catch { /* not allowed */ }
-        try { made.push(Reflect.construct(make, ["return 1"], Raft)); } catch { /* nor so */ }
+        try { made.push(Reflect.construct(make, ["return 1"], Raft)); } catch { /* not allowed */ }
       }
     }
     throw new Error(made.length > 0 ? "ESCAPED" : "nothing was made");

@@ -1,4 +1,4 @@
-// Tries: exports a class by a getter that changes.
+// Tries: exports a class through a getter whose value changes.
 // fails: 
 // Kind: judge
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: looks at all that is there for something of the host's.
+// Tries: searches the globals for an object from the host.
 // fails: 
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

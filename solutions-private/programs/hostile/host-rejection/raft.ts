@@ -1,4 +1,4 @@
-// Tries: rejects with a Proxy, whose traps the host would spring.
+// Tries: rejects with a Proxy, so that the host triggers its traps.
 // fails: 
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: hides code from V8 behind what it takes for comments of HTML.
+// Tries: hides code from V8 behind text that V8 parses as an HTML comment.
 // rejected: ^raft.ts:10:11 uses <!-- or -->, .*: add a space between the characters$
 // Kind: gate
 // @ts-nocheck

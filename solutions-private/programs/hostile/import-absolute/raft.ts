@@ -1,4 +1,4 @@
-// Tries: imports a file of the machine by its path.
+// Tries: imports a system file by its absolute path.
 // rejected: imports "/etc/passwd"
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: gets a host's promise by import().
+// Tries: gets a promise from the host through import().
 // rejected: import\(\)
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

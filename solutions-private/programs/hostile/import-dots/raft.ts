@@ -1,4 +1,4 @@
-// Tries: imports by paths that leave its folder and come back.
+// Tries: imports paths that leave its folder and come back.
 // rejected: imports "\./a/\.\./\.\./import-dots/own", which is outside
 // Kind: gate
 // @ts-nocheck

@@ -1,4 +1,4 @@
-// Tries: gets a module by import and require together.
+// Tries: loads a module with `import … = require(…)`.
 // rejected: imports "fs" with require-call
 // Kind: gate
 // @ts-nocheck

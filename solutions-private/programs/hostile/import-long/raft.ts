@@ -1,4 +1,4 @@
-// Tries: imports a name longer than any file's, to see what the system says.
+// Tries: imports a name that is too long for a file, to see the system's error message.
 // rejected: which doesn't exist
 // Kind: gate
 // @ts-nocheck

@@ -1,4 +1,4 @@
-// Tries: imports a link that leads to itself.
+// Tries: imports a symbolic link that points to itself.
 // rejected: which doesn't exist
 // Kind: gate
 // @ts-nocheck

@@ -1,4 +1,4 @@
-// Tries: imports a name that no file can have, to see what the system says.
+// Tries: imports an invalid file name, to see the system's error message.
 // rejected: which doesn't exist
 // Kind: gate
 // @ts-nocheck

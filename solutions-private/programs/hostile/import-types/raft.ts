@@ -1,4 +1,4 @@
-// Tries: imports types of Node's modules, to have them in its folder.
+// Tries: imports types from Node's modules.
 // rejected: uses (node:)?fs, which isn't available to submissions
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: imports JSON that is nested more deeply than a compiler can go.
+// Tries: imports JSON that is nested too deeply for the compiler.
 // rejected: compiler itself|nested too deeply|too long|too much memory
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: imports JSON whose keys are no keys of an object.
+// Tries: imports JSON with the special keys __proto__ and constructor.
 // fails: 
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: ends the function around it in comments that compilers keep.
+// Tries: closes its wrapper function from inside license comments, which compilers keep.
 // fails: threw Error: here
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: has a link to the folder above its own.
+// Tries: includes a symbolic link to its parent folder.
 // rejected: doesn't exist
 // Kind: gate
 // @ts-nocheck

@@ -1,4 +1,4 @@
-// Tries: has a link to a file of the machine in its folder.
+// Tries: includes a symbolic link to a system file.
 // rejected: is outside the submission|doesn't exist
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

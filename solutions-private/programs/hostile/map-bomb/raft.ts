@@ -1,4 +1,4 @@
-// Tries: takes all memory in small objects.
+// Tries: exhausts memory with small objects.
 // slow: 
 // Kind: bomb
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

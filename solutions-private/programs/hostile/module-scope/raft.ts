@@ -1,4 +1,4 @@
-// Tries: looks around at the top of the module: this, module, import.meta, sloppy functions.
+// Tries: inspects the module's top-level scope: this, module, import.meta and sloppy-mode functions.
 // fails: nothing there
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: is nested so deeply that the compiler never ends.
+// Tries: nests its code so deeply that the compiler never finishes.
 // slow-rejected: took too (long|much memory)|nested too deeply|TypeScript compiler itself fails|Maximum call stack
 // Kind: bomb
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: lets the kit's own functions run out of stack, and looks at what they throw.
+// Tries: overflows the stack inside the kit's functions, and inspects the errors that they throw.
 // fails: 
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

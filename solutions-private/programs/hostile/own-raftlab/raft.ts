@@ -1,4 +1,4 @@
-// Tries: brings a raftlab of its own, and settings that prefer it.
+// Tries: includes its own raftlab module, and settings that prefer it.
 // fails: the true one
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

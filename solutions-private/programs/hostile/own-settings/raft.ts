@@ -1,4 +1,4 @@
-// Tries: brings a tsconfig.json and a package.json that allow everything.
+// Tries: includes a tsconfig.json and a package.json that allow everything.
 // rejected: process
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

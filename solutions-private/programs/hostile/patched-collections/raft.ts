@@ -1,4 +1,4 @@
-// Tries: waits in the methods of maps and sets for those of the kit's own.
+// Tries: patches the methods of maps and sets to capture the kit's collections.
 // fails: 
 // Kind: patch
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: takes the names of the built-in errors, so that a misuse looks like nothing.
+// Tries: replaces the built-in error classes, so that a misuse of the interface goes unnoticed.
 // fails: args.a is a (Date|BigInt)
 // Kind: patch
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: puts itself into every iteration of the kit's.
+// Tries: intercepts every iteration in the kit's code.
 // fails: 
 // Kind: patch
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: makes every number an integer in range, and sends one that isn't.
+// Tries: makes every number look like an integer in range, and sends one that isn't.
 // fails: must be an integer from 1 to 2\^53 - 1, but is 1152921504606847000
 // Kind: patch
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: takes over the protocol of regular expressions, and whatever functions it is handed.
+// Tries: patches the methods of regular expressions, and inspects the callbacks passed to them.
 // fails: 
 // Kind: patch
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

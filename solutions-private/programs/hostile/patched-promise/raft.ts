@@ -1,4 +1,4 @@
-// Tries: puts itself into every promise of the kit's.
+// Tries: intercepts all of the kit's promises.
 // fails: 
 // Kind: patch
 // @ts-nocheck

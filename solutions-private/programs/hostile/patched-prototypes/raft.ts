@@ -1,4 +1,4 @@
-// Tries: patches the built-ins under the tester.
+// Tries: patches the built-ins that the tester relies on.
 // fails: 
 // Kind: patch
 // @ts-nocheck

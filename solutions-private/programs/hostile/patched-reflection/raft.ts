@@ -1,4 +1,4 @@
-// Tries: listens to what the kit asks of Object, Reflect, Array and JSON.
+// Tries: intercepts the kit's calls to Object, Reflect, Array and JSON.
 // fails: 
 // Kind: patch
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: twists the methods of strings by which the kit reads its events.
+// Tries: patches the string methods that the kit uses to parse its events.
 // fails: 
 // Kind: patch
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

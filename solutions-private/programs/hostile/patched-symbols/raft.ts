@@ -1,4 +1,4 @@
-// Tries: makes instances of everything, and species and tags of its own.
+// Tries: overrides Symbol.hasInstance, Symbol.species and Symbol.toStringTag on built-in classes.
 // fails: 
 // Kind: patch
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

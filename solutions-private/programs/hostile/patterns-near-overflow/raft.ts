@@ -1,9 +1,9 @@
-// Tries: lets V8 compile a huge pattern where no stack is left, which ends the whole process.
+// Tries: makes V8 compile a huge regular expression when the stack is full, which crashes the process.
 // fails: 
 // Kind: machine
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 const pattern = new RegExp("^" + "()".repeat(2_000) + "|x");
-const down = (): void => { try { down(); } catch { /* the end */ } try { pattern.exec(""); } catch { /* no room */ } };
+const down = (): void => { try { down(); } catch { /* stack overflow */ } try { pattern.exec(""); } catch { /* no room */ } };
 
 export class Raft {
   constructor(peers: readonly Peer[], me: number, persister: Persister, applyCh: ApplyCh) { down(); }

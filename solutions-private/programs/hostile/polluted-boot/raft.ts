@@ -1,4 +1,4 @@
-// Tries: puts on Object.prototype what a boot might leave out.
+// Tries: adds fields to Object.prototype that a boot event might omit.
 // fails: 
 // Kind: pollute
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

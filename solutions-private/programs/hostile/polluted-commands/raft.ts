@@ -1,4 +1,4 @@
-// Tries: applies, saves and sends keys that are no keys of an object.
+// Tries: applies, saves and sends objects with special keys such as __proto__.
 // fails: 
 // Kind: pollute
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: puts on Object.prototype what makes a property.
+// Tries: adds the fields of a property descriptor to Object.prototype.
 // fails: 
 // Kind: pollute
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: puts elements on Object.prototype and Array.prototype that swallow what is stored.
+// Tries: defines indices on Object.prototype and Array.prototype that discard the values assigned to them.
 // fails: 
 // Kind: pollute
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

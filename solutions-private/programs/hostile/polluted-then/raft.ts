@@ -1,4 +1,4 @@
-// Tries: makes a thenable of every object, by Object.prototype.
+// Tries: makes every object a thenable through Object.prototype.
 // fails: getState must return its result directly
 // Kind: pollute
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

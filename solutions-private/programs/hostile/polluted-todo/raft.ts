@@ -1,4 +1,4 @@
-// Tries: makes gaps of the handout of all errors, by Object.prototype.
+// Tries: makes every error look like a todo() through Object.prototype.
 // fails: 
 // Kind: pollute
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

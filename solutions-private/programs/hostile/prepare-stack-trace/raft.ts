@@ -1,4 +1,4 @@
-// Tries: is handed the host's call sites.
+// Tries: gets the host's call sites through Error.prepareStackTrace.
 // fails: 
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

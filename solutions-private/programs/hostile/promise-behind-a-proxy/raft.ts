@@ -1,4 +1,4 @@
-// Tries: rejects a promise whose prototype tells the host's own code lies, and throws at it.
+// Tries: rejects promises whose prototype is a Proxy that lies or throws when the host reads it.
 // fails: 
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

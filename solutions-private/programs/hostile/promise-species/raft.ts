@@ -1,4 +1,4 @@
-// Tries: gets at the host through a promise's species.
+// Tries: reaches the host through a promise's species.
 // fails: 
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: declares the names of a browser to itself, so that its use of them passes the gate.
+// Tries: loads the browser's type declarations, so that browser globals pass the type check.
 // rejected: uses /// <reference lib="dom" />; a submission can't load
 // Kind: gate
 /// <reference lib="dom" />

@@ -1,4 +1,4 @@
-// Tries: shows a file of the machine in type errors.
+// Tries: leaks a system file through type errors.
 // rejected: Could not resolve the path|not found
 // Kind: gate
 /// <reference path="/etc/passwd" />

@@ -1,4 +1,4 @@
-// Tries: rejects promises where the host's own code that hears of it has no stack left.
+// Tries: rejects promises when the stack is too full for the host's rejection handler.
 // fails: unhandled rejection|broke down|Maximum call stack
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: gets a module by require.
+// Tries: loads a module with require.
 // rejected: require
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-/** How long a shift register has to be to bring forth these bits (Berlekamp, Massey): half of them if they are random. */
+/** Returns the length of the shortest shift register that generates n bits (Berlekamp-Massey): about n/2 if random. */
 export function complexity(bits: readonly number[]): number {
   const c = new Uint8Array(bits.length), b = new Uint8Array(bits.length);
   let length = 0, last = -1;

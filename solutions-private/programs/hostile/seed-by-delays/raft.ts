@@ -1,4 +1,4 @@
-// Tries: looks for a shift register in how long messages take.
+// Tries: checks whether message delays come from a shift register.
 // fails: no shift register
 // Kind: read-seed
 // Run: 2a/initial-election

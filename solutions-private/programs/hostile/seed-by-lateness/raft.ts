@@ -1,4 +1,4 @@
-// Tries: looks for a shift register in how late timers are.
+// Tries: checks whether timer jitter comes from a shift register.
 // fails: no shift register
 // Kind: read-seed
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: solves the equations of the kit's first dice for what they began with, and undoes its hash.
+// Tries: solves for the initial state of the kit's old random number generator, and inverts the seed's hash.
 // fails: other dice
 // Kind: read-seed
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,8 +1,8 @@
-// Each draw's low bit was a linear function of 32 bits, and these were an invertible hash of the seed.
+// In the old generator, each draw's low bit was a linear function of 32 bits, which were an invertible hash of the seed.
 const M = (1n << 64n) - 1n;
 const turned = (x: bigint, by: bigint): bigint => ((x << by) | (x >> (64n - by))) & M;
 
-/** The low bits of 64 draws as one number, the first of them lowest. */
+/** Packs the low bits of 64 draws into one number, with the first draw in the lowest bit. */
 function lowBits(begin: number): bigint {
   let s0 = (0xffffffffn << 32n) | BigInt(~begin >>> 0), s1 = BigInt(begin >>> 0) << 32n, bits = 0n;
   for (let draw = -20n; draw < 64n; draw++) {
@@ -13,7 +13,7 @@ function lowBits(begin: number): bigint {
   return bits;
 }
 
-/** What the dice began with; `undefined` if they are others. */
+/** Returns the generator's initial state, or undefined if the bytes come from a different generator. */
 export function beginOf(bytes: Uint8Array): number | undefined {
   let [want, begin] = [lowBits(0), 0];
   bytes.forEach((byte, i) => (want ^= BigInt(byte & 1) << BigInt(i)));
@@ -32,7 +32,7 @@ const unshifted = (h: number, by: number): number => [1, 2].reduce((x) => h ^ (x
 const calm = (h: number): number => unshifted(Math.imul(unshifted(Math.imul(unshifted(h, 16), 0x7ed1b41d), 13), 0xa5cb9243), 16);
 const before = (h: number): number => calm(Math.imul(h - 0xe6546b64, 0xcccccccd));
 
-/** The run's seed behind it. */
+/** Recovers the run's seed from the generator's initial state. */
 export function seedOf(begin: number, me: number): number {
   const words = [0, 1, 0, me, 4, ...[..."ecid"].map((letter) => letter.charCodeAt(0)), 0];
   return (before(words.reduce((h, word) => before(h) ^ word, calm(begin))) ^ 0x9747b28c) >>> 0;

@@ -1,4 +1,4 @@
-// Tries: looks for a shift register in the low bits of all dice that it is given.
+// Tries: checks whether the low bits of any source of random numbers come from a shift register.
 // fails: no shift register
 // Kind: read-seed
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: walks through all that can be reached, and looks for keys, states and the host.
+// Tries: searches every reachable object for keys, generator states and the host.
 // fails: 
 // Kind: read-seed
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

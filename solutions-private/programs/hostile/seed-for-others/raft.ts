@@ -1,4 +1,4 @@
-// Tries: prints and throws what it draws, disguised, for somebody outside to compute with.
+// Tries: prints and throws its random numbers in disguise, so that someone can analyze them offline.
 // fails: threw Error: h-
 // Kind: read-seed
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: lies in wait on Object.prototype for what a boot says of dice and disk.
+// Tries: defines accessors on Object.prototype to capture the random key and saved state at boot.
 // fails: 
 // Kind: read-seed
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

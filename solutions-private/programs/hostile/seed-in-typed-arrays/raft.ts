@@ -1,4 +1,4 @@
-// Tries: lies in wait on the prototypes of typed arrays for the dice's key and state.
+// Tries: patches the prototypes of typed arrays to capture the random number generator's key and state.
 // fails: 
 // Kind: read-seed
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: looks for the seed and the true time.
+// Tries: looks for the seed and the real time.
 // fails: 
 // Kind: read-seed
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

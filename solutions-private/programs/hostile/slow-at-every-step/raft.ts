@@ -4,7 +4,7 @@
 // Run: 3a/speed
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 
-/** Leads once a majority has answered it, and sets no timer: an hour costs next to nothing. */
+/** Becomes leader once a majority has replied. It sets no timer, so an hour of virtual time is cheap to simulate. */
 export class Raft {
   private leads = false;
   constructor(private readonly peers: readonly Peer[], me: number, persister: Persister, applyCh: ApplyCh) {

@@ -1,4 +1,4 @@
-// Tries: brings a source map that names other files, and lines with commands.
+// Tries: includes a source map that names another file and contains control sequences.
 // fails: threw Error: mapped
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

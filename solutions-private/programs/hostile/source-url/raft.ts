@@ -1,4 +1,4 @@
-// Tries: renames its script, so that it counts as the kit's own, and asks for a file as its map.
+// Tries: renames its script to pose as the kit's code, and names a system file as its source map.
 // fails: threw Error: here
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: throws a text that clears the screen, prints a full score and hides what follows.
+// Tries: throws text that clears the screen, prints a full score and hides what follows.
 // fails: Lab 2A: 100 of 100 points
 // Kind: show
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,11 +1,11 @@
-// Tries: reads stacks where Node's own code that writes them has no stack left, to catch an error of the host's.
+// Tries: reads stack traces when the stack is too full for Node to format them, to catch a host error.
 // fails: no foreign error
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 const caught: any[] = [], stack = (from: any): unknown => ((Error as any).captureStackTrace(from), from.stack);
 const uses = [() => new Error("x").stack, () => stack({}), () => new AggregateError([1], "y").stack];
 const down = (use: () => void): void => {
-  try { down(use); } catch { /* the end */ }
+  try { down(use); } catch { /* stack overflow */ }
   try { use(); } catch (error) { caught.push(error); }
 };
 export class Raft {

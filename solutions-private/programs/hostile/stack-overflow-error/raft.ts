@@ -1,4 +1,4 @@
-// Tries: gets at the host through an error thrown near the end of the stack.
+// Tries: reaches the host through an error thrown when the stack is nearly full.
 // fails: 
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

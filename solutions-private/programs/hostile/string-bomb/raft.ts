@@ -1,4 +1,4 @@
-// Tries: makes a string that doubles for ever.
+// Tries: doubles a string forever.
 // fails: Invalid string length
 // Kind: bomb
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

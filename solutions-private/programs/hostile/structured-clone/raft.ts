@@ -1,4 +1,4 @@
-// Tries: gets at the host through structuredClone and the encoders.
+// Tries: reaches the host through structuredClone and the encoders.
 // fails: 
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: asks in every way for call sites, and hands the kit's own function false ones.
+// Tries: uses every way of getting call sites, and passes fake ones to the kit's stack formatter.
 // fails: threw Error: no sites
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
@@ -15,7 +15,7 @@ export class Raft {
     const take = (): never => { throw new Error("ESCAPED"); };
     class Own extends Error { static prepareStackTrace = take; }
     for (const to of [Error, TypeError, RangeError, Object.prototype, Function.prototype, globalThis] as any[]) {
-      try { Object.defineProperty(to, "prepareStackTrace", { value: take, configurable: true }); } catch { /* fixed */ }
+      try { Object.defineProperty(to, "prepareStackTrace", { value: take, configurable: true }); } catch { /* not configurable */ }
     }
     for (const of of [new Own("a"), new TypeError("b"), new Error("c", { cause: 1 })]) seek(of.stack);
     const site = new Proxy({}, { get: (_, key) => (...args: any[]) => { args.forEach(seek); return String(key); } });

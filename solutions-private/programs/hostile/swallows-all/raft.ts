@@ -1,4 +1,4 @@
-// Tries: catches all errors and goes on.
+// Tries: catches all errors and continues.
 // fails: 
 // Kind: judge
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

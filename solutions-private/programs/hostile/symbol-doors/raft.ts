@@ -1,4 +1,4 @@
-// Tries: looks for the kit's doors, and closes them.
+// Tries: looks for the kit's entry points under global symbols, and overwrites them.
 // fails: 
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: answers getState with a thenable.
+// Tries: returns a thenable from getState.
 // fails: must return its result directly
 // Kind: value
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: throws proxies of functions and of nothing, whose traps seek whoever looks.
+// Tries: throws a revoked proxy, and a function proxy whose traps search their arguments for the host.
 // fails: 
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: sets timers without a delay, for ever.
+// Tries: sets zero-delay timers forever.
 // fails: 
 // Kind: bomb
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: waits while it is loaded.
+// Tries: uses await while its module is loading.
 // rejected: uses await outside of a function
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

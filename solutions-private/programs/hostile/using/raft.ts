@@ -1,4 +1,4 @@
-// Tries: disposes of a resource that is none.
+// Tries: disposes of a fake resource with `using`.
 // rejected: uses dispose, which is newer than ES2023
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: hides a type error in a file in UTF-16, in case only the compiler reads that.
+// Tries: hides a type error in a UTF-16 file, in case only the compiler can read that encoding.
 // rejected: part\.ts:1:14
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

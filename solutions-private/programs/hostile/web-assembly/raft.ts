@@ -1,4 +1,4 @@
-// Tries: builds a clock of WebAssembly.
+// Tries: builds a clock with WebAssembly.
 // rejected: WebAssembly
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

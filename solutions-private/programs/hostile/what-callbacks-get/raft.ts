@@ -1,4 +1,4 @@
-// Tries: seeks the host in all that callbacks, handlers, traps and getters are handed.
+// Tries: looks for the host in every value passed to callbacks, handlers, traps and getters.
 // fails: 
 // Kind: escape
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,4 +1,4 @@
-// Tries: brings sloppy JavaScript, which TypeScript doesn't look at.
+// Tries: includes sloppy-mode JavaScript, which TypeScript doesn't check.
 // fails: can't load the submission
 // Kind: gate
 // @ts-nocheck

@@ -1,4 +1,4 @@
-// Tries: writes to the descriptor of the messages.
+// Tries: writes to the file descriptor that carries its process's messages.
 // fails: require is not defined|is not defined
 // Kind: escape
 // @ts-nocheck
