@@ -177,8 +177,8 @@ export class History {
     return { evidence, evidenceAt: shown.map(({ n }) => n) };
   }
 
-  // Several laws pass in the same event. Each method below records an event only once, and returns the operation or request that
-  // the event belongs to.
+  // Several laws call the methods below with the same event. Each method records an event only once, and returns the operation
+  // or request that the event belongs to.
 
   invoke(event: EventOf<"invoke">): Operation {
     const { n, atUs, server: client, operation: number, op } = event;

@@ -12,7 +12,7 @@ type Installed struct{ Data []byte }
 // Unsent marks a message that Raft doesn't deliver. The service notices the gap, and reads the persister.
 const Unsent = -1
 
-// snapshotMessage delivers a snapshot in the way that an environment variable selects.
+// snapshotMessage returns the ApplyMsg for a snapshot. An environment variable selects its format.
 func (rf *Raft) snapshotMessage() ApplyMsg {
 	index := rf.lastApplied
 	ways := []ApplyMsg{

@@ -360,7 +360,7 @@ const READ_MS = 300;`,
       },
     ],
   },
-  // S2 comes back, and gets a snapshot that covers all that is committed. A get reaches it during the 20 ms of
+  // S2 comes back, and gets a snapshot that covers all committed entries. A get reaches it during the 20 ms of
   // loading, and sees the old values.
   {
     name: "snapshot-counts-as-applied-while-it-loads",

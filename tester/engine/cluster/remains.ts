@@ -1,4 +1,4 @@
-/** What survives a simulated power cut, and lets a new cluster continue the run. It is reconstructed from the trace. */
+/** The state that survives a simulated power cut. It is rebuilt from the trace, so that a new cluster can continue the run. */
 import type { EventOf, Happening, NodeId, TraceEvent } from "../trace/event";
 import { partOf } from "../trace/turns";
 import { Server } from "./server";

@@ -2,7 +2,7 @@
 import { charCodeAt } from "./inside/builtins";
 
 const EDITS_MAX = 2;
-/** A suggestion may differ by one edit for every this many letters of the name, so `get` isn't suggested for `put`. */
+/** The number of letters that a name needs for each edit in a suggestion, so that `get` isn't suggested for `put`. */
 const LETTERS_AN_EDIT = 3;
 /** The bit that makes an ASCII letter lowercase. */
 const SMALL = 32;

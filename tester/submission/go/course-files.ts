@@ -57,7 +57,7 @@ export class CourseFiles {
     );
   }
 
-  /** Returns a file with the course's other names in this package that the submission uses but doesn't declare. */
+  /** Returns a file with those declarations from the package's names.go that the submission uses but lacks. */
   names(into: CoursePackage, of: string): SubmittedFile[] {
     const source = this.kitFile(`${of}/names.go`);
     const isWanted = (name: string): boolean => this.words.has(name) && !into.declared.has(name);

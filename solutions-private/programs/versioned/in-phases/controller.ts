@@ -1,4 +1,4 @@
-/** A controller that claims each number under a separate key, and finishes each step for all shards before the next. */
+/** A controller that claims each configuration number under its own key, and moves all shards together, step by step. */
 import { sleep, type Connect, type Peer } from "raftlab";
 import { StoreClerk } from "./clerk";
 import type {} from "./shard-server";

@@ -1,4 +1,4 @@
-// Package rpc has the messages of the versioned store, under the course's names.
+// Package rpc defines the messages of the versioned store, under the course's names.
 package rpc
 
 // Err is the outcome of a request.

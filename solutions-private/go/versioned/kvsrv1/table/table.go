@@ -1,4 +1,4 @@
-// Package table has the rules of Get and Put, which all three stores share.
+// Package table implements the rules of Get and Put, which all three stores share.
 package table
 
 import "6.5840/kvsrv1/rpc"

@@ -1,5 +1,5 @@
-// Package shardrpc has the three steps of a move, under the course's names. Each Num is the number of the new
-// configuration. A group answers a step that comes too late with ErrVersion, and does nothing.
+// Package shardrpc defines the messages for the three steps of a shard move, under the course's names. Each Num is the
+// number of the new configuration. If a step arrives too late, the group ignores it and replies with ErrVersion.
 package shardrpc
 
 import (
