@@ -1,7 +1,25 @@
+import { join } from "node:path";
+import { writeTexts } from "../../base/platform/files";
+import { inScratchFolder } from "../../base/platform/scratch-folder";
+import type { ClassOptions } from "../../run/library";
 import { library } from "./library";
 
-test("gradeClass reports a bad time zone under the option's own name", async () => {
-  await expect(library.gradeClass("class", { out: "grades", timeZone: "Mars" })).rejects.toThrow(
-    'In gradeClass, timeZone takes a name such as Europe/Berlin or UTC, not "Mars".',
-  );
+/** Grades a class of one. `out` is relative to the folder that contains the class. */
+function gradeWith({ out = "grades", ...options }: Partial<ClassOptions>): Promise<unknown> {
+  return inScratchFolder((folder) => {
+    writeTexts(folder, { "notes.txt": "" });
+    writeTexts(join(folder, "class", "ada"), { "raft.ts": "" });
+    return library.gradeClass(join(folder, "class"), { sandbox: "none", ...options, out: join(folder, out) });
+  });
+}
+
+test.each([
+  [{ timeZone: "Mars" }, 'In gradeClass, timeZone takes a name such as Europe/Berlin or UTC, not "Mars".'],
+  [{ due: "soon" }, /^In gradeClass, due takes a time, .* not "soon"\.$/],
+  [{ latePenalty: 10 }, "In gradeClass, latePenalty needs due, the deadline"],
+  [{ out: "class/grades" }, /^In gradeClass, out .*grades is inside the folder of submissions/],
+  [{ out: "notes.txt" }, /^In gradeClass, out .*notes\.txt is a file/],
+  [{ sandbox: "jail" }, 'gradeClass, sandbox must be "strict", "process", "none" or "auto"'],
+])("gradeClass reports %j under the option's own name", async (options, message) => {
+  await expect(gradeWith(options)).rejects.toThrow(message);
 });

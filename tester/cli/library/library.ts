@@ -13,6 +13,7 @@ import type { ClassOptions, Library, SubmissionGrade } from "../../run/library";
 import { timeZoneFrom } from "../instructor/grade/options";
 import { historyResults } from "../student/check-history";
 import { runInTurn } from "./one-run";
+import { OptionError } from "../../grade/option-error";
 
 const TEXTS = optional(listOf("strings", TEXT.fits));
 
@@ -40,7 +41,10 @@ const CLASS_OPTIONS: Readonly<Record<keyof ClassOptions, Rule>> = {
   }),
   formats: TEXTS,
   jobs: optional(within(1, JOBS_MAX)),
-  sandbox: optional(TEXT),
+  sandbox: optional({
+    wanted: '"strict", "process", "none" or "auto"',
+    fits: (kind) => ["strict", "process", "none", "auto"].includes(kind as string),
+  }),
   timeoutSeconds: optional(within(1, 999_999)),
   onMessage: optional(FUNCTION),
   signal: optional(OBJECT),
@@ -53,8 +57,7 @@ function gradeOptions(options: ClassOptions): GradeOptions {
   // Version 0.3 also accepted several comma-separated formats in one string.
   const format = formats?.flatMap((each) => each.split(",")).map(formatFrom);
   const deadline = typeof due === "object" ? due.toISOString() : due;
-  const timeZone =
-    options.timeZone === undefined ? undefined : timeZoneFrom(options.timeZone, "In gradeClass, timeZone");
+  const timeZone = options.timeZone === undefined ? undefined : timeZoneFrom(options.timeZone);
   const choices = choicesIn({ labs, seeds, credit, safetyCap, roster, due: deadline, timeZone, latePenalty, format });
   const resources = { jobs, timeoutMs: timeoutSeconds * 1_000, confined: confinementFrom(sandbox), env: process.env };
   return { ...choices, ...resources, out, salt };
@@ -73,11 +76,16 @@ async function gradeClass(submissions: string, options: ClassOptions): Promise<S
   });
 }
 
+/** Rethrows an error with the library's option names in place of command-line flags. */
+function rethrowWithOwnNames(error: unknown): never {
+  throw error instanceof OptionError ? new UsageError(`In gradeClass, ${error.sentence((option) => option)}`) : error;
+}
+
 export const library: Library = {
   run: runInTurn,
   checkHistory(history, options = {}) {
     checkDefinition("the options of checkHistory", options, { model: optional(TEXT), budget: optional(COUNT) });
     return historyResults(history, options.model ?? "auto", options.budget);
   },
-  gradeClass,
+  gradeClass: (submissions, options) => gradeClass(submissions, options).catch(rethrowWithOwnNames),
 };

@@ -41,6 +41,7 @@ import { someNames, submissionsIn } from "../intake/open-submissions";
 import { drawTimelines } from "./draw-timelines";
 import { nearest, UsageError } from "../../base/usage-error";
 import { noListener, type Listener } from "../listener";
+import { OptionError } from "../option-error";
 
 /** The options of `raftlab grade`. Omitted options default to those that the folder remembers, or to the course's settings. */
 export interface GradeOptions extends ExecutorOptions, MemoryAsked {
@@ -213,6 +214,8 @@ function submissionsOf({ submissions, strays }: Holdings, folder: string, listen
 
 function checkOut(folder: string, out: string): void {
   if (isWithin(folder, out)) {
-    throw new UsageError(`--out ${out} is inside the folder of submissions. Name a folder outside of it.`);
+    throw new OptionError(
+      (nameOf) => `${nameOf("out")} ${out} is inside the folder of submissions. Name a folder outside of it.`,
+    );
   }
 }

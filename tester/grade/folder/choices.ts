@@ -68,7 +68,7 @@ export interface Memory {
 }
 
 /** Returns a choice's command-line name, such as `late-penalty` for `latePenalty`. */
-export function optionOf(choice: Choice): string {
+export function optionOf(choice: Choice | "out"): string {
   return choice.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }
 

@@ -20,6 +20,7 @@ import { gradesFileIn, hasGrades } from "./grades-file";
 import { readTable, tellAccount } from "../roster/roster-options";
 import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
+import { OptionError } from "../option-error";
 
 export interface Past {
   /** The previous grades. Absent if no grading has finished in the folder. */
@@ -59,7 +60,7 @@ function oldGradesIn(out: string, hasMemory: boolean, listener: Listener): Grade
 /** Creates the grades folder. @throws UsageError if the path is a file, or if the folder can't be created */
 export function makeOut(out: string): void {
   if (existsSync(out) && !statSync(out).isDirectory())
-    throw new UsageError(`--out ${out} is a file. Choose an empty or new folder.`);
+    throw new OptionError((nameOf) => `${nameOf("out")} ${out} is a file. Choose an empty or new folder.`);
   writeTyped(out, () => makeFolder(out));
 }
 

@@ -17,14 +17,19 @@ import { joined, line, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
 import { labelOf } from "./match/match";
+import { OptionError } from "../option-error";
 
 /** @throws UsageError */
 export function lateRuleFrom({ due, latePenalty = 0, dateOrder }: Choices, zone?: Zone): LateRule {
   const dueMs = due === undefined ? undefined : deadlineFrom(due, { zone, dateOrder });
   if (due !== undefined && dueMs === undefined)
-    throw new UsageError(`--due takes a time, such as "2026-12-07 23:59" or 2026-12-07T23:59+01:00, not "${due}".`);
+    throw new OptionError(
+      (nameOf) => `${nameOf("due")} takes a time, such as "2026-12-07 23:59" or 2026-12-07T23:59+01:00, not "${due}".`,
+    );
   if (latePenalty > 0 && dueMs === undefined)
-    throw new UsageError("--late-penalty needs --due, the deadline from which late days are counted.");
+    throw new OptionError(
+      (nameOf) => `${nameOf("latePenalty")} needs ${nameOf("due")}, the deadline from which late days are counted.`,
+    );
   return { dueMs, percentADay: latePenalty, dateOrder, zone };
 }
 

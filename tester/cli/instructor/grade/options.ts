@@ -7,6 +7,7 @@ import { optionOf, type Choice } from "../../../grade/folder/choices";
 import { chooseJobs } from "../../../run/jobs";
 import { confinementFrom } from "../../../run/sandbox/choose-confinement";
 import { readFileUpTo, STANDARD_INPUT, textIn } from "../../../base/platform/text-file";
+import { OptionError } from "../../../grade/option-error";
 
 export interface ResourceOptions {
   jobs?: string;
@@ -41,9 +42,11 @@ export function forgottenFrom(typed: readonly string[] = []): (Choice | "salt")[
 }
 
 /** Returns the time zone's canonical name. @throws UsageError */
-export function timeZoneFrom(text: string, option = "--time-zone"): string {
+export function timeZoneFrom(text: string): string {
   if (!/^[a-z]/i.test(text) || !IANAZone.isValidZone(text))
-    throw new UsageError(`${option} takes a name such as Europe/Berlin or UTC, not "${text}".`);
+    throw new OptionError(
+      (nameOf) => `${nameOf("timeZone")} takes a name such as Europe/Berlin or UTC, not "${text}".`,
+    );
   return new Intl.DateTimeFormat("en", { timeZone: text }).resolvedOptions().timeZone;
 }
 

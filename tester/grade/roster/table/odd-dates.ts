@@ -36,6 +36,8 @@ export class OddDates {
   /** @throws RowError if any dates are clearly wrong; the message lists their cells */
   refuseWrong(): void {
     if (this.wrong.size > 0)
-      throw new RowError(`${few([...this.wrong], ROWS_SHOWN).join(",\n")}: check the year in the roster and in --due`);
+      throw new RowError(
+        `${few([...this.wrong], ROWS_SHOWN).join(",\n")}: check the year in the roster and in the deadline`,
+      );
   }
 }

@@ -1,0 +1,10 @@
+/** An error in a grading option, for callers that spell the options differently. */
+import { UsageError } from "../base/usage-error";
+import { optionOf, type Choice } from "./folder/choices";
+
+/** The message names command-line flags, such as `--late-penalty`. The library calls `sentence` with its own names. */
+export class OptionError extends UsageError {
+  constructor(readonly sentence: (nameOf: (option: Choice | "out") => string) => string) {
+    super(sentence((option) => `--${optionOf(option)}`));
+  }
+}
