@@ -96,9 +96,9 @@ const live: Step = async (setting) => {
   const cluster = raftlab("live", "--impl", studentsFolder(setting, "live"), "--port", "0", "--data", data);
   try {
     await cluster.prints(/Press Ctrl-C to stop/);
-    const [, leader] = await cluster.prints(/(S\d) leads term/);
+    const [, leader] = await cluster.prints(/(S\d) is the leader in term/);
     await raftlab("live", "pause", leader, "--data", data).ends();
-    await cluster.prints(new RegExp(`(?!${leader})S\\d leads term`));
+    await cluster.prints(new RegExp(`(?!${leader})S\\d is the leader in term`));
     await raftlab("live", "resume", leader, "--data", data).ends();
   } finally {
     await cluster.stop();
