@@ -13,16 +13,11 @@ import { kitRoot } from "./base/kit-root";
 import { kitVersion } from "./run/kit-identity";
 import { SHRINK_WITHIN_S } from "./run/limits";
 import { BUDGET } from "./laws/linearizability/budget";
-import type { LoadAsked } from "./cli/live/commands";
-import type { LiveAsked } from "./cli/live/options";
-import type { HostAsked } from "./cli/live/host";
-import type { LiveTestAsked } from "./cli/live/compare";
-import type { TortureAsked } from "./cli/live/torture";
 import type { SubmissionAsked } from "./cli/submission";
 import type { SearchOptions } from "./cli/student/search";
 import type { TestOptions } from "./cli/student/test";
 import { end, explain, watchOutput } from "./cli/ending";
-import { collect, jobsOf, MEMORY, SANDBOX } from "./cli/shared-options";
+import { collect, exitsWith, jobsOf, MEMORY, SANDBOX } from "./cli/shared-options";
 import { printAside } from "./cli/say";
 import { UsageError } from "./base/usage-error";
 import { optionsIn } from "./cli/make-variables";
@@ -166,13 +161,6 @@ function see(page: string): string {
 /** A placeholder that `withVariables` replaces with the options set in the environment. */
 const VARIABLES = "--variables";
 const IMPL = "the submission: a folder, a copy of the handout, or a zip";
-
-/** Returns an action that loads a command's function, passes it the arguments and options, and exits with its result. */
-function exitsWith<Args extends unknown[]>(command: () => (...args: Args) => number | Promise<number>) {
-  return async (...args: Args): Promise<void> => {
-    process.exitCode = await command()(...args);
-  };
-}
 
 function addTestCommand(raftlab: Command): void {
   raftlab
@@ -376,16 +364,14 @@ function addLiveCommand(raftlab: Command): void {
     .option("--fresh", "start with empty disks")
     .option("--respawn", "restart a server one second after it exits")
     .addHelpText("after", LIVE_NOTES)
-    .action(async (_: LiveAsked, command: Command) => {
-      process.exitCode = await load.live().live(withReleasedLab<LiveAsked>(command));
-    });
+    .action(exitsWith(() => load.live().live, withReleasedLab));
   addLiveTests(live);
   addLiveTools(live);
 }
 
 /** Returns the options of a live command. If the default lab part hasn't been released yet, a released one replaces it. */
-function withReleasedLab<Options extends { lab: string }>(command: Command): Options {
-  const options = command.optsWithGlobals<Options>();
+function withReleasedLab(command: Command): object {
+  const options = command.optsWithGlobals<{ lab: string }>();
   if (command.getOptionValueSourceWithGlobals("lab") !== "default") return options;
   return { ...options, lab: load.labs().amongReleased([options.lab])[0] };
 }
@@ -397,18 +383,14 @@ function addLiveTests(live: Command): void {
     .description("kill, pause and cut off servers under load, then check the run")
     .option("--minutes <n>", "how long to run", "1")
     .option("--clients <n>", "number of clients", "4")
-    .action(async (_: unknown, command: Command) => {
-      process.exitCode = await load.liveTorture().tortureLive(withReleasedLab<TortureAsked>(command));
-    });
+    .action(exitsWith(() => load.liveTorture().tortureLive, withReleasedLab));
   live
     .command("test")
     .description("run tests in the simulator and on real processes, and compare")
     .argument("[what...]", "lab parts (2a) and tests (2a/initial-election); all by default")
     .option("--seeds <k>", "number of seeds, or a range (1..3)", "1")
     .option(...jobsOf("runs"))
-    .action(async (what: string[], _: unknown, command: Command) => {
-      process.exitCode = await load.liveTest().testLive(what, command.optsWithGlobals<LiveTestAsked>());
-    });
+    .action(exitsWith(() => load.liveTest().testLive));
 }
 
 /** Adds the subcommands that work with a running cluster. */
@@ -418,9 +400,7 @@ function addLiveTools(live: Command): void {
     .description("run servers for a cluster on another machine (live --hosts)")
     .option("--listen <address>", "address and port to listen on", "127.0.0.1:7110")
     .option("--data <dir>", "folder for the servers' disks and recordings (default: .raftlab/host)")
-    .action(async (_: unknown, command: Command) => {
-      process.exitCode = await load.liveHost().hostLive(command.optsWithGlobals<HostAsked>());
-    });
+    .action(exitsWith(() => load.liveHost().hostLive));
   live
     .command("load")
     .description("measure the running cluster's speed and check its replies")
@@ -428,25 +408,19 @@ function addLiveTools(live: Command): void {
     .option("--seconds <n>", "how long to run", "10")
     .option("--history <file>", "write the clients' history in Jepsen's format (EDN)")
     .option(...DATA)
-    .action(async (_: unknown, command: Command) => {
-      process.exitCode = await load.liveCommands().loadLive(command.optsWithGlobals<LoadAsked>());
-    });
+    .action(exitsWith(() => load.liveCommands().loadLive));
   live
     .command("record")
     .description("save the cluster's recording as one file for raftlab replay")
     .argument("<file>", "the file to write")
     .option(...DATA)
-    .action((file: string, _: unknown, command: Command) => {
-      process.exitCode = load.liveCommands().recordLive(file, command.optsWithGlobals());
-    });
+    .action(exitsWith(() => load.liveCommands().recordLive));
   for (const verb of ["kill", "restart", "pause", "resume", "cut", "heal", "loss", "network"]) {
     live
       .command(verb, { hidden: true })
       .argument("[words...]")
       .option(...DATA)
-      .action(async (words: string[], _: unknown, command: Command) => {
-        process.exitCode = await load.liveCommands().controlLive(verb, words, command.optsWithGlobals());
-      });
+      .action(exitsWith(() => load.liveCommands().controlLive.bind(undefined, verb)));
   }
 }
 

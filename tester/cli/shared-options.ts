@@ -1,7 +1,9 @@
-/** An option that several commands share: its flag and its help text. */
+/** The options and the action that the commands share. */
+import type { Command } from "commander";
 import { MEMORY_LIMIT_MB } from "../run/limits";
 import { JOBS_DEFAULT_MAX } from "../run/jobs";
 
+/** An option's flag and its help text. */
 export type Flag = readonly [flag: string, help: string];
 
 export const SANDBOX: Flag = ["--sandbox <kind>", "strict (Linux), process, none, or auto (the best one available)"];
@@ -14,4 +16,14 @@ export function jobsOf(what: string): Flag {
 
 export function collect(value: string, before: string[] = []): string[] {
   return [...before, value];
+}
+
+/** Returns an action that loads a command's function, passes it the arguments and options, and exits with its result. */
+export function exitsWith(
+  load: () => (...args: never[]) => number | Promise<number>,
+  optionsOf = (command: Command): object => command.optsWithGlobals(),
+) {
+  return async function (this: Command): Promise<void> {
+    process.exitCode = (await Reflect.apply(load(), undefined, this.processedArgs.concat(optionsOf(this)))) as number;
+  };
 }

@@ -8,7 +8,7 @@ import { FORMAT_NAMES } from "../../grade/formats/formats";
 import { addOldOptions } from "./grade/old-options";
 import { SCOPES } from "../../course/scope";
 import { LANGUAGES } from "../../submission/languages";
-import { collect, jobsOf, MEMORY, SANDBOX } from "../shared-options";
+import { collect, exitsWith, jobsOf, MEMORY, SANDBOX } from "../shared-options";
 import type { SubmissionAsked } from "../submission";
 import { newSalt } from "../../grade/salt";
 import { shown } from "../../base/text/shown";
@@ -31,13 +31,6 @@ const load = {
   secondEngine: () => require("./second-engine") as typeof import("./second-engine"),
 };
 /* eslint-enable @typescript-eslint/no-require-imports */
-
-/** Returns an action that loads a command, runs it, and sets the exit code to its result. */
-function actionOf<Args extends unknown[]>(loadCommand: () => (...args: Args) => number | Promise<number>) {
-  return async (...args: Args): Promise<void> => {
-    process.exitCode = await loadCommand()(...args);
-  };
-}
 
 const MUTANTS_EXIT_CODES = `
 Exit codes: 0 every mutant that must be caught is caught, and no correct program
@@ -133,7 +126,7 @@ function addMutantsCommand(raftlab: Command): void {
     .option("--diagnose-folder <dir>", "run the submissions in a folder, and show the diagnosis of each")
     .option("--types", "type-check the programs as submissions instead of running them")
     .addHelpText("after", MUTANTS_EXIT_CODES)
-    .action(actionOf(() => load.mutants().mutants));
+    .action(exitsWith(() => load.mutants().mutants));
 }
 
 function withRosterOptions(grade: Command): Command {
@@ -196,7 +189,7 @@ function addGradeCommand(raftlab: Command): void {
     .option("--anonymous", "also write OUT/anonymous: the report without names, messages or files");
   withRosterOptions(grade)
     .addHelpText("after", `${GRADE_NOTES}\n${GRADE_EXIT_CODES}`)
-    .action(actionOf(() => load.grade().grade));
+    .action(exitsWith(() => load.grade().grade));
 }
 
 function addGradeOneCommand(raftlab: Command): void {
@@ -225,7 +218,7 @@ function addGradeOneCommand(raftlab: Command): void {
     .option(...SANDBOX, "auto")
     .option(...MEMORY)
     .addHelpText("after", GRADE_EXIT_CODES)
-    .action(actionOf(() => load.grade().gradeSubmission));
+    .action(exitsWith(() => load.grade().gradeSubmission));
 }
 
 function addBundleCommand(raftlab: Command): void {
@@ -248,7 +241,7 @@ function addBundleCommand(raftlab: Command): void {
   bundle
     .option(...SANDBOX, "auto")
     .option(...MEMORY)
-    .action(actionOf(() => load.bundle().bundle));
+    .action(exitsWith(() => load.bundle().bundle));
 }
 
 function addMergeCommand(raftlab: Command): void {
@@ -260,7 +253,7 @@ function addMergeCommand(raftlab: Command): void {
     .option("--allow-missing", "merge even if some students have no grades")
     .option("--show-hidden-runs", SHOW_HIDDEN_RUNS)
     .addHelpText("after", GRADE_EXIT_CODES)
-    .action(actionOf(() => load.grade().merge));
+    .action(exitsWith(() => load.grade().merge));
 }
 
 function addInitCommand(raftlab: Command): void {
@@ -277,7 +270,7 @@ function addInitCommand(raftlab: Command): void {
         SCOPES,
       ),
     )
-    .action(actionOf(() => load.init().init));
+    .action(exitsWith(() => load.init().init));
 }
 
 function addSiteCommand(raftlab: Command): void {
@@ -289,7 +282,7 @@ function addSiteCommand(raftlab: Command): void {
       "--examples <dir>",
       "add the example programs in this folder's subfolders, and write .raftlab/lecture-site instead",
     )
-    .action(actionOf(() => load.site().site));
+    .action(exitsWith(() => load.site().site));
 }
 
 function addSaltCommand(raftlab: Command): void {
@@ -304,7 +297,7 @@ function addCostsCommand(raftlab: Command): void {
     .command("costs")
     .description("show the runs and CPU time needed to grade each lab part")
     .argument("<grades>", "output folder of raftlab grade, with at least one full score")
-    .action(actionOf(() => load.costs().costs));
+    .action(exitsWith(() => load.costs().costs));
 }
 
 function addWorkerCommand(raftlab: Command): void {
@@ -316,7 +309,7 @@ function addWorkerCommand(raftlab: Command): void {
     .option("--timeout <seconds>", "time limit per lab part", "900")
     .option(...SANDBOX, "auto")
     .option(...MEMORY)
-    .action(actionOf(() => load.worker().worker));
+    .action(exitsWith(() => load.worker().worker));
 }
 
 function addHandoutCommand(raftlab: Command): void {
@@ -328,7 +321,7 @@ function addHandoutCommand(raftlab: Command): void {
     .option("--packed", "ship the tester as one npm package file instead of its sources")
     .option("--no-hints", "disable `raftlab hint`")
     .option("--force", "overwrite this command's earlier output; keep other files")
-    .action(actionOf(() => load.handout().handout));
+    .action(exitsWith(() => load.handout().handout));
 }
 
 function addJplagExportCommand(raftlab: Command): void {
@@ -338,7 +331,7 @@ function addJplagExportCommand(raftlab: Command): void {
     .argument("<submissions>", "folder with one subfolder or zip per submission")
     .argument("<out>", "an empty or new folder")
     .option("--force", "overwrite this command's earlier output; keep other files")
-    .action(actionOf(() => load.jplagExport().jplagExport));
+    .action(exitsWith(() => load.jplagExport().jplagExport));
 }
 
 function addDialectsCommand(raftlab: Command): void {
@@ -348,7 +341,7 @@ function addDialectsCommand(raftlab: Command): void {
     .requiredOption("--roster <csv>", "class roster")
     .option("--salt <text>", "secret from raftlab salt that picks the dialects (default: $RAFTLAB_SALT)")
     .option("--among <names>", "choose from these dialects, separated by commas (default: all of them)")
-    .action(actionOf(() => load.dialects().dialects));
+    .action(exitsWith(() => load.dialects().dialects));
 }
 
 function addHuntCommand(raftlab: Command): void {
@@ -363,7 +356,7 @@ function addHuntCommand(raftlab: Command): void {
     .option(...jobsOf("programs"))
     .option("--force", "overwrite this command's earlier output; keep other files")
     .addHelpText("after", HUNT_NOTES)
-    .action(actionOf(() => load.hunt().hunt));
+    .action(exitsWith(() => load.hunt().hunt));
 }
 
 /** Runs `raftlab replay TOKEN --engine quickjs`, which repeats the run in a second engine. Returns the exit code. */

@@ -35,7 +35,7 @@ export async function controlLive(
   return EXIT.pass;
 }
 
-export interface LoadAsked {
+interface LoadAsked {
   data?: string;
   clients: string;
   seconds: string;

@@ -35,7 +35,7 @@ import { say } from "../say";
 import { checkImpl } from "../submission";
 import { UsageError } from "../../base/usage-error";
 
-export interface LiveTestAsked {
+interface LiveTestAsked {
   impl: string;
   protocol?: string;
   seeds: string;

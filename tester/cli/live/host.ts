@@ -10,7 +10,7 @@ import { sharedSecret } from "./options";
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 
-export interface HostAsked {
+interface HostAsked {
   listen: string;
   data?: string;
 }

@@ -19,7 +19,7 @@ import { say } from "../say";
 import { checkImpl } from "../submission";
 import { UsageError } from "../../base/usage-error";
 
-export interface TortureAsked extends LiveAsked {
+interface TortureAsked extends LiveAsked {
   minutes: string;
   clients: string;
 }
