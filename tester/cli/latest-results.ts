@@ -13,6 +13,7 @@ import { findScenario } from "../course/registry";
 import { DEFAULT_SEEDS } from "../course/tiers";
 import { languageIn, Sources } from "../submission/sources";
 import { serviceFiles } from "../course/roles";
+import { parsedJson } from "../base/text/json";
 
 export interface LatestResult {
   verdict: Verdict;
@@ -40,13 +41,9 @@ export const LATEST_FILE = `${BUILT}/latest.json`;
 
 function read(file: string): Latest {
   if (!existsSync(file)) return {};
-  try {
-    const kept = JSON.parse(readFileSync(file, "utf8")) as { format: string; results: Latest };
-    return kept.format === FORMAT ? kept.results : {};
-  } catch (error) {
-    if (error instanceof SyntaxError) return {}; // The file is truncated. Later runs will rebuild it.
-    throw error;
-  }
+  // A truncated file counts as empty. Later runs will rebuild it.
+  const kept = parsedJson(readFileSync(file, "utf8")) as { format: string; results: Latest } | undefined;
+  return kept?.format === FORMAT ? kept.results : {};
 }
 
 /** Returns a hash of the submission's current sources. */

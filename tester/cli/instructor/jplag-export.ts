@@ -4,12 +4,13 @@ import { showName } from "../../submission/file-name";
 import { collectSubmission, type SubmittedFile } from "../../grade/intake/submission";
 import { kitRoot } from "../../base/kit-root";
 import { EXIT } from "../../run/outcome";
-import { line, shown, shownLine, type Shown } from "../../base/text/shown";
+import { line, shown } from "../../base/text/shown";
 import { say, sayAside } from "../say";
 import { submissionsIn } from "../../grade/intake/open-submissions";
 import { UsageError } from "../../base/usage-error";
 import { writeFolder } from "../../base/written-folder";
 import { printer } from "./grade/printer";
+import { quoted } from "../../report/run-commands";
 
 /** The folder that JPlag compares. It must hold one folder per submission and nothing else. */
 const ROOT = "submissions";
@@ -18,11 +19,6 @@ const BASE = "base-code";
 
 function addFiles(contents: Map<string, Buffer>, folder: string, files: readonly SubmittedFile[]): void {
   for (const { name, text } of files) contents.set(`${folder}/${name}`, Buffer.from(text));
-}
-
-/** Quotes a path if needed. Unlike single quotes, double quotes work in every shell. */
-function quoted(path: string): Shown {
-  return /^[\w./:@-]+$/.test(path) ? shownLine(path) : line`"${shownLine(path)}"`;
 }
 
 /** @throws UsageError if there are fewer than two submissions */

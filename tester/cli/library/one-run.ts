@@ -1,4 +1,5 @@
 /** Executes one run for a script, in the script's own process. */
+import pLimit from "p-limit";
 import { UsageError } from "../../base/usage-error";
 import { checkLab } from "../../course/choose-tests";
 import { checkValue } from "../../course/definition";
@@ -58,8 +59,8 @@ async function play(submission: string, { scenario, protocol, seed, edits }: Ask
   return { verdict, token, violation, message, events: trace.events, traceHash };
 }
 
-/** The previous run, which the next one waits for. All realms share one microtask queue, so runs must not overlap. */
-let latest: Promise<unknown> = Promise.resolve();
+/** All realms share one microtask queue, so runs must not overlap. */
+const oneAtATime = pLimit(1);
 
 export const runInTurn: Library["run"] = (submission, test, seed, part) => {
   if (typeof test === "string" && part !== undefined)
@@ -74,8 +75,5 @@ export const runInTurn: Library["run"] = (submission, test, seed, part) => {
     wanted: "a non-negative integer",
     fits: (value) => Number.isSafeInteger(value) && (value as number) >= 0,
   });
-  const result = latest.then(() => play(submission, asked));
-  // The caller gets the rejection through `result`.
-  latest = result.catch(() => undefined);
-  return result;
+  return oneAtATime(play, submission, asked);
 };

@@ -1,5 +1,6 @@
 /** Runs one server event inside a jest test, so that the server's unhandled rejections still reach its realm. */
 import { runInThisContext } from "node:vm";
+import pLimit from "p-limit";
 import { endOfEvent } from "../../base/platform/end-of-event";
 
 /** The real `process`. Jest listens on the real one, and gives tests a copy that never receives rejection events. */
@@ -18,11 +19,11 @@ function forwardRejections(): () => void {
   };
 }
 
-/** The previous event, which the next one waits for. All realms share one microtask queue, so events must not overlap. */
-let latest: Promise<unknown> = Promise.resolve();
+/** All realms share one microtask queue, so events must not overlap. */
+const oneAtATime = pLimit(1);
 
 export function turnInJest(deliver: () => void): Promise<void> {
-  const turn = latest.then(async () => {
+  return oneAtATime(async () => {
     const restore = forwardRejections();
     try {
       deliver();
@@ -31,7 +32,4 @@ export function turnInJest(deliver: () => void): Promise<void> {
       restore();
     }
   });
-  // The caller gets the rejection through `turn`.
-  latest = turn.catch(() => undefined);
-  return turn;
 }

@@ -5,12 +5,12 @@
 import "../../load-course";
 import { Socket } from "node:net";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
 import { interruptSignal } from "../../cli/interrupt";
 import { say, sayAside } from "../../cli/say";
 import { kitRoot } from "../../base/kit-root";
 import { progressOn } from "../../report/terminal/progress";
 import { builtFile } from "../../run/kit-identity";
-import { readLines } from "../../base/lines";
 import { EXIT } from "../../run/outcome";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { Draws, type Drawn } from "./boundaries";
@@ -82,12 +82,7 @@ function serveCases(draws: Draws): void {
     const answer: Answer = { hash: sha256([told]), ...(finding !== undefined && { finding, told }) };
     parent.write(`${JSON.stringify(answer)}\n`);
   };
-  readLines(
-    parent,
-    Infinity,
-    (text) => void hear(text),
-    () => undefined,
-  );
+  createInterface(parent).on("line", (text) => void hear(text));
   parent.on("close", () => process.exit());
 }
 
