@@ -74,7 +74,8 @@ export function terminalReport(impl: string, choice: ReportChoice, screen?: Scre
 }
 
 /** Prints a finished suite's results in full, without a summary. */
-export function printRuns(suite: SuiteResult, report: SuiteOutput): void {
+export function printRuns(suite: SuiteResult, verbose = false): void {
+  const report = terminalReport(suite.impl, { verbose, tellsAll: true });
   report.all(suite);
   report.endPart();
   if (suite.fault !== undefined) report.fault(suite.fault);

@@ -5,6 +5,7 @@ import type { SeedChoice } from "../course/tiers";
 import type { ChosenRun } from "./choose";
 import { interruptSignal } from "./interrupt";
 import { keepFailure } from "./kept-failure";
+import type { ChooseDelivery } from "../run/debugger/in-process";
 
 export function seedsOf({ run }: ChosenRun): SeedChoice {
   return { kind: "range", first: run.seed, last: run.seed };
@@ -33,4 +34,11 @@ export function runAgain(
     environment,
   };
   return runSuite(options, environment === undefined ? { scenario: keepFailure } : {});
+}
+
+/** Executes a run in this process, for a debugger. `choose` picks the event at which to pause. */
+export function runHere({ run, scenario }: ChosenRun, impl: string, choose?: ChooseDelivery): Promise<SuiteResult> {
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- load the simulator only when it is needed
+  const { runInProcess } = require("../run/debugger/in-process") as typeof import("../run/debugger/in-process");
+  return runInProcess(impl, scenario, run.seed, run.edits, { choose, protocol: run.protocol });
 }

@@ -19,7 +19,7 @@ import { Stop } from "../../run/debugger/breakpoint";
 import { exitCodeOf } from "../../run/verdict";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { nameOf, secondsOf } from "../../engine/trace/event";
-import { terminalReport } from "../output";
+import { printRuns } from "../output";
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 
@@ -70,15 +70,15 @@ export async function debugLive(file: string, impl: string, choose: ChooseDelive
 
 /** Reports the violation, if any, as a failed test. Returns the exit code. */
 function show(file: string, impl: string, judged: Judged, write?: (suite: SuiteResult) => void): number {
-  const result = resultOfRecord(file, judged);
-  const suite: SuiteResult = { impl, problems: [], scenarios: [result], isInterrupted: false, wallMs: 0 };
+  const suite = suiteOfRecord(file, impl, judged);
   write?.(suite);
-  if (judged.breach !== undefined) {
-    const report = terminalReport(impl, { verbose: false, tellsAll: true });
-    report.scenario(result);
-    report.endPart();
-  }
+  if (judged.breach !== undefined) printRuns(suite);
   return exitCodeOf(suite);
+}
+
+/** Loads a recording as if it were a simulated run. */
+export function suiteOfRecord(file: string, impl: string, judged = judgeRecord(file)): SuiteResult {
+  return { impl, problems: [], scenarios: [resultOfRecord(file, judged)], isInterrupted: false, wallMs: 0 };
 }
 
 function sameText({ events, effects }: Replayed): Shown {

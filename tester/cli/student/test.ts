@@ -22,6 +22,7 @@ import { sayAside } from "../say";
 import { endOf } from "../../run/order/early-stop";
 import { submissionFolder, withSubmissionHash, type SubmissionAsked } from "../submission";
 import { UsageError } from "../../base/usage-error";
+import { runHere } from "../rerun";
 
 /** The raw command-line options of `raftlab test`. */
 export interface TestOptions extends SubmissionAsked {
@@ -121,11 +122,11 @@ async function inProcess(
   impl: string,
   scenarios: readonly Scenario[],
   { seed, base }: TestOptions,
-  protocol: string | undefined,
+  protocol: string,
 ): Promise<SuiteResult> {
   if (scenarios.length !== 1)
     throw new UsageError("--in-process runs only one test. Name it, such as 2a/initial-election.");
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- load the simulator only when it is needed
-  const { runInProcess } = require("../../run/debugger/in-process") as typeof import("../../run/debugger/in-process");
-  return runInProcess(impl, scenarios[0], chooseSeed(seed ?? base), "", { protocol });
+  const [scenario] = scenarios;
+  const run = { lab: scenario.lab, scenario: scenario.name, seed: chooseSeed(seed ?? base), edits: "", protocol };
+  return runHere({ run, scenario }, impl);
 }

@@ -1,4 +1,3 @@
-import { judgeRecord, resultOfRecord } from "../../../live/record/judged-record";
 import type { SuiteResult } from "../../../run/result";
 import { logText, type LogLayout } from "../../../report/log";
 import { isColoured, topicPaint } from "../../../report/terminal/paint";
@@ -14,8 +13,8 @@ import type { Drawn } from "../../../report/timeline/page-content";
 import { svgOfRun, type Between } from "../../../report/timeline/run-svg";
 import { runAgain } from "../../rerun";
 import { chooseRun } from "../../choose";
-import { printRuns, terminalReport, writeAsked } from "../../output";
-import { isLiveRecord } from "../../live/replay";
+import { printRuns, writeAsked } from "../../output";
+import { isLiveRecord, suiteOfRecord } from "../../live/replay";
 import { printData, say, sayAside } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { nearest, UsageError } from "../../../base/usage-error";
@@ -109,12 +108,12 @@ export async function exportRun(token: string, options: ExportOptions): Promise<
   const format = chooseFormat(options.to);
   const topics = chooseTopics(format, options);
   const between = chooseInstants(format, options);
-  const { suite, impl } = isLiveRecord(token) ? liveRun(token, options.impl) : await simulatedRun(token, options);
+  const suite = isLiveRecord(token) ? suiteOfRecord(token, options.impl) : await simulatedRun(token, options);
   const { shown, trace, states } = suite.scenarios[0] ?? {};
-  if (shown === undefined || trace === undefined) return reportNoTrace(suite, impl);
+  if (shown === undefined || trace === undefined) return reportNoTrace(suite);
   const text =
     format === "svg"
-      ? svgText(shown, trace, states, impl, between)
+      ? svgText(shown, trace, states, suite.impl, between)
       : textOf(format, trace, shown, layoutFor(options.out, topics));
   // On a terminal, escape control characters the way JSON would.
   if (options.out === undefined) printData(process.stdout.isTTY && format !== "log" ? shownLines(text) : text);
@@ -126,21 +125,14 @@ export async function exportRun(token: string, options: ExportOptions): Promise<
   return EXIT.pass;
 }
 
-async function simulatedRun(token: string, options: ExportOptions): Promise<{ suite: SuiteResult; impl: string }> {
+function simulatedRun(token: string, options: ExportOptions): Promise<SuiteResult> {
   const chosen = chooseRun(token);
   const impl = submissionFolder(options, chosen.run.protocol);
-  return { suite: await runAgain(chosen, impl, options.to === "svg" ? "all" : undefined), impl };
-}
-
-/** Loads a live cluster's recording as if it were a simulated run. */
-function liveRun(file: string, impl: string): { suite: SuiteResult; impl: string } {
-  const result = resultOfRecord(file, judgeRecord(file));
-  return { suite: { impl, problems: [], scenarios: [result], isInterrupted: false, wallMs: 0 }, impl };
+  return runAgain(chosen, impl, options.to === "svg" ? "all" : undefined);
 }
 
 /** Reports why there is no trace: the submission doesn't compile, the run never finished, or it was interrupted. */
-function reportNoTrace(suite: SuiteResult, impl: string): number {
-  const report = terminalReport(impl, { verbose: false, tellsAll: true });
-  printRuns(suite, report);
+function reportNoTrace(suite: SuiteResult): number {
+  printRuns(suite);
   return exitCodeOf(suite);
 }

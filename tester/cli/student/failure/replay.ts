@@ -1,15 +1,14 @@
 import { traceOf } from "../../../explain/parsed-trace";
 import { logText } from "../../../report/log";
 import { pageOfRun } from "../../../report/timeline/run-page";
-import type { ChooseDelivery } from "../../../run/debugger/in-process";
 import { kitIdentity, labHashes } from "../../../run/kit-identity";
 import type { SuiteResult } from "../../../run/result";
 import { exitCodeOf } from "../../../run/verdict";
 import { line, paragraph, shown, shownLine } from "../../../base/text/shown";
-import { runAgain, seedsOf } from "../../rerun";
+import { runAgain, runHere, seedsOf } from "../../rerun";
 import { chooseRun, type ChosenRun } from "../../choose";
 import { differences, readExpected, type Identity } from "./expect";
-import { printRuns, terminalReport, writeAsked, writeResults } from "../../output";
+import { printRuns, writeAsked, writeResults } from "../../output";
 import { pageParts } from "../../../report/page-parts";
 import { debugLive, isLiveRecord, replayLive } from "../../live/replay";
 import { paintOfOutput, print, say, widthOfOutput } from "../../say";
@@ -38,12 +37,11 @@ export async function replay(token: string, options: ReplayOptions): Promise<num
   const { run } = chosen;
   const impl = submissionFolder(options, run.protocol);
   const expected = readExpected(options.expect ?? [], token);
-  const report = terminalReport(impl, { verbose: options.verbose ?? false, tellsAll: true });
   const choose = options.break === undefined ? undefined : breakpointChoice(options.break);
   const isHere = options.inProcess || choose !== undefined;
-  const ran = await (isHere ? inProcess(impl, chosen, choose) : inChild(chosen, impl, options));
+  const ran = await (isHere ? runHere(chosen, impl, choose) : inChild(chosen, impl, options));
   const suite = withSubmissionHash(ran);
-  printRuns(suite, report);
+  printRuns(suite, options.verbose);
   writeRun(suite, impl, options);
   printHashes(suite, expected, options.verbose ?? false);
   if (options.json !== undefined) writeResults(options.json, suite, seedsOf(chosen), run.seed);
@@ -67,17 +65,6 @@ function replayRecord(file: string, options: ReplayOptions): Promise<number> {
     if (options.json !== undefined) writeResults(options.json, suite, { kind: "count", count: 1 }, 0);
   };
   return replayLive(file, impl, isWritten ? write : undefined);
-}
-
-async function inProcess(
-  impl: string,
-  { run, scenario }: ChosenRun,
-  choose: ChooseDelivery | undefined,
-): Promise<SuiteResult> {
-  const { runInProcess } =
-    // eslint-disable-next-line @typescript-eslint/no-require-imports -- load the simulator only when it is needed
-    require("../../../run/debugger/in-process") as typeof import("../../../run/debugger/in-process");
-  return runInProcess(impl, scenario, run.seed, run.edits, { choose, protocol: run.protocol });
 }
 
 function writeRun(suite: SuiteResult, impl: string, options: ReplayOptions): void {
