@@ -1,11 +1,8 @@
 /** Builds the files of a bug hunt: the students' exercises and the instructor's answer key. */
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
 import type { Contents } from "../../../tester/base/written-folder";
 import { folderName } from "../../../tester/grade/intake/folder-name";
 import type { Exercise, HuntKey } from "../../../tester/grade/hunt/hunt-key";
 import { studentKey } from "../../../tester/grade/roster/student";
-import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import { compile, HUNT_FILE } from "../../../tester/run/gate/compile";
 import { Pool } from "../../../tester/run/child/pool";
 import { parseToken } from "../../../tester/course/token";
@@ -16,18 +13,15 @@ import { disguised } from "./disguise";
 import { ANSWER, taskPage } from "./page";
 import { rulesTaught, type Bug } from "./pool";
 import { jsonFile } from "../../../tester/base/text/json";
+import { MemoryTree } from "../../../tester/submission/memory-tree";
 
 /** Whether the program, exactly as handed out, fails the run that its README names. */
-function fails(program: string, token: string): Promise<boolean> {
-  return inScratchFolder(async (folder) => {
-    writeFileSync(join(folder, "raft.ts"), program);
-    writeFileSync(join(folder, HUNT_FILE), ANSWER);
-    const compiled = await compile(folder, "raft");
-    if (!compiled.ok) return false;
-    const pool = new Pool(compiled.program, 1);
-    const { outcome } = await pool.run({ ...parseToken(token)!, trace: "never" }).finally(() => pool.close());
-    return outcome.verdict === "fail";
-  });
+async function fails(program: string, token: string): Promise<boolean> {
+  const compiled = await compile(new MemoryTree({ "raft.ts": program, [HUNT_FILE]: ANSWER }), "raft");
+  if (!compiled.ok) return false;
+  const pool = new Pool(compiled.program, 1);
+  const { outcome } = await pool.run({ ...parseToken(token)!, trace: "never" }).finally(() => pool.close());
+  return outcome.verdict === "fail";
 }
 
 /** Builds one student's exercise. @throws Error if the program doesn't fail as expected, which is a bug in the kit */

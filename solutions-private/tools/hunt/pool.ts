@@ -1,16 +1,15 @@
 /** Selects the mutants that make good exercises, each with a run that exposes its bug. */
-import { progressOn } from "../../../tester/report/terminal/progress";
 import { labPart, labsAbout, type Lab } from "../../../tester/course/registry";
 import { rulesBrokenBy } from "../../programs/also-broken";
 import { allMutants } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
-import { playRows, rowOfMutant } from "../bank/matrix/campaign";
+import { rowOfMutant } from "../bank/matrix/campaign";
 import { nameOfCell, type Cell } from "../bank/matrix/cell";
 import type { Mutant, RuleName } from "../../programs/change";
 import { explain } from "../../../tester/explain/explain";
 import { tracedRun } from "../bank/traced-run";
 import { frozenKit } from "../bank/frozen-kit";
-import { matrixJournalOf } from "../bank/matrix/measurement";
+import { playAll } from "../bank/matrix/measurement";
 import type { Field } from "../bank/matrix/part";
 
 /** A mutant, and a run that exposes its bug. */
@@ -82,22 +81,12 @@ export async function bugsOf(lab: Lab, jobs: number, signal: AbortSignal): Promi
   const taught = rulesTaught(lab);
   const mutants = allMutants.filter((each) => each.lab === lab && isPlainMistake(each) && taught.has(each.rule));
   const rows = mutants.map((mutant) => rowOfMutant(mutant, FIRST_SEED));
-  const progress = progressOn(process.stderr, "programs");
-  let done = 0;
-  const played = await playRows(
-    rows,
-    { until: "cell", kit: frozenKit(), signal },
-    {
-      journal: matrixJournalOf({ seeds: FIRST_SEED.seeds, field: FIRST_SEED }, false),
-      jobs,
-      done: () => progress.update(++done, rows.length),
-    },
-  );
-  progress.clear();
-  if (signal.aborted) return undefined;
+  const settings = { until: "cell", jobs, seeds: FIRST_SEED.seeds, field: FIRST_SEED } as const;
+  const played = await playAll(rows, settings, { isFresh: false, signal, isQuiet: true });
+  if (played === undefined) return undefined;
   const caught = mutants.map((mutant, i) => ({
     mutant,
-    tests: played[i]!.cells.filter(({ kill }) => kill !== undefined && hidesAnswer(kill.law, mutant.rule)),
+    tests: played[i].cells.filter(({ kill }) => kill !== undefined && hidesAnswer(kill.law, mutant.rule)),
   }));
   const chosen = middleHalf(caught.filter(({ tests }) => tests.length > 0));
   const bugs = [];

@@ -12,7 +12,7 @@ import { labsFrom, partsOfVariant } from "./part";
 import type { RunSettings, Played } from "./runner";
 import { tally, type BankResults } from "./tally";
 import { lawNamesOf, type BankSelection } from "../selection";
-import { openMatrixJournal, type MatrixJournal } from "./matrix-journal";
+import { openMatrixJournal } from "./matrix-journal";
 
 export interface MeasureOptions {
   isFresh: boolean;
@@ -74,16 +74,7 @@ async function canariesOf(
   return canaries;
 }
 
-export function matrixJournalOf(
-  { without, seeds, field }: Pick<BankSelection, "without" | "seeds" | "field">,
-  isFresh: boolean,
-): MatrixJournal {
-  const kit = kitIdentity().hash.slice(0, 12);
-  const name = [kit, showSeeds(seeds), field.base, ...(without ? ["without", without] : [])];
-  return openMatrixJournal(join(MATRIX_FOLDER, `${name.join("-")}.jsonl`), isFresh);
-}
-
-/** Runs the rows. Shows a progress bar on a terminal, and otherwise prints a line per row. */
+/** Runs the rows. Shows a progress bar on a terminal, and otherwise prints a line per row, unless `isQuiet` is set. */
 export async function playAll(
   rows: readonly Row[],
   {
@@ -94,11 +85,17 @@ export async function playAll(
     seeds,
     field,
   }: Pick<RunSettings, "until" | "without" | "ownRunsOnly"> & Pick<BankSelection, "jobs" | "seeds" | "field">,
-  { isFresh, signal }: Pick<MeasureOptions, "isFresh" | "signal">,
+  { isFresh, signal, isQuiet }: Pick<MeasureOptions, "isFresh" | "signal"> & { isQuiet?: true },
 ): Promise<Played[] | undefined> {
   if (rows.length === 0) return [];
   const kit = frozenKit();
-  const journal = matrixJournalOf({ without, seeds, field }, isFresh);
+  const name = [
+    kitIdentity().hash.slice(0, 12),
+    showSeeds(seeds),
+    field.base,
+    ...(without ? ["without", without] : []),
+  ];
+  const journal = openMatrixJournal(join(MATRIX_FOLDER, `${name.join("-")}.jsonl`), isFresh);
   const progress = progressOn(process.stderr, "programs");
   let rowsDone = 0;
   const played = await playRows(
@@ -109,7 +106,8 @@ export async function playAll(
       jobs,
       done: (row, result) => {
         progress.update(++rowsDone, rows.length);
-        if (!process.stderr.isTTY) process.stderr.write(`${rowsDone}/${rows.length} ${lineOf(row, result)}\n`);
+        if (!process.stderr.isTTY && !isQuiet)
+          process.stderr.write(`${rowsDone}/${rows.length} ${lineOf(row, result)}\n`);
       },
     },
   );
