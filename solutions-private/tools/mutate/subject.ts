@@ -1,6 +1,5 @@
 /** A program's files in memory, with methods to compile them, type-check them and list their mutants. */
-import { mkdirSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import * as ts from "typescript";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { UsageError } from "../../../tester/base/usage-error";
@@ -13,6 +12,7 @@ import { Sources } from "../../../tester/submission/sources";
 import { findTypeErrors, optionsFor } from "../../../tester/submission/type-check/type-errors";
 import { hostFor, OWN_FOLDER } from "../../../tester/submission/type-check/type-host";
 import { mutantsOf, type Mutant } from "./mutations";
+import { writeWholeFile } from "../../../tester/base/whole-file";
 
 export class Subject {
   private readonly programs = new Map<string, Promise<Program>>();
@@ -54,10 +54,7 @@ export class Subject {
   }
 
   write(folder: string): void {
-    for (const [file, text] of Object.entries(this.files)) {
-      mkdirSync(dirname(join(folder, file)), { recursive: true });
-      writeFileSync(join(folder, file), text);
-    }
+    for (const [file, text] of Object.entries(this.files)) writeWholeFile(join(folder, file), text);
   }
 
   private sources(): Sources {

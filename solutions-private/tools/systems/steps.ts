@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { isGraded, pointsOf, type GradesFile } from "../../../tester/grade/result";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { Command, raftlab } from "./command";
+import { kitManifest } from "../../../tester/build/runtime-lock";
 
 export interface Setting {
   /** An empty folder for the steps to work in. */
@@ -12,10 +13,6 @@ export interface Setting {
   /** The number of copies of the reference to grade. */
   copies: number;
   gradeOptions: readonly string[];
-}
-
-interface Manifest {
-  scripts: Record<string, string>;
 }
 
 type Step = (setting: Setting) => Promise<string>;
@@ -46,7 +43,7 @@ const doctor: Step = async () => {
 
 /** Runs Lab 2A through jest, like `npm run test-2a`. */
 const test: Step = async (setting) => {
-  const { scripts } = JSON.parse(readFileSync(join(kitRoot(), "package.json"), "utf8")) as Manifest;
+  const { scripts } = kitManifest(kitRoot());
   const args = [
     join("node_modules", "jest", "bin", "jest.js"),
     ...scripts["jest:labs"].split(" ").slice(1),

@@ -1,5 +1,6 @@
 /** Divides a time budget among several series of samples, in proportion to their shares. */
 import type { Findings } from "./evidence";
+import type { Journal } from "../../../tester/base/journal";
 
 export interface Sample {
   program: string;
@@ -24,10 +25,7 @@ export interface Series {
 }
 
 /** Stores samples on disk, so that a campaign can resume. */
-export interface Ledger {
-  get(key: string): TimedSample | undefined;
-  add(sample: TimedSample): void;
-}
+export type Ledger = Pick<Journal<TimedSample>, "get" | "add">;
 
 export interface SpendOptions {
   /** The total budget, including the time that earlier invocations have used. */

@@ -81,13 +81,7 @@ export function partsOfVariant(variant: Changed & Partial<Variant>, field: Field
     .flatMap((lab) => scenariosOf(lab))
     .filter(({ lab, name }) => !exempt.includes(`${lab}/${name}`));
   const roles: readonly Role[] = hasReferencesRaft(variant) ? ["kv"] : ["raft", "kv"];
-  return roles.flatMap((role) => {
-    const runs = runsOf(
-      own.filter(({ lab }) => labPart(lab).role === role),
-      field,
-    );
-    return partsOf(role, runs);
-  });
+  return partsByRole(roles, own, field);
 }
 
 /** Returns the runs for the first `count` seeds. A mutant gets only the runs of its own lab part. */
@@ -100,8 +94,12 @@ export function ownRunsOf(changed: Mutant | Variant, count: number): PlannedRun[
 
 export function partsOfLabs(labs: readonly Lab[], field: Field): Part[] {
   const roles = [...new Set(labs.map((lab) => labPart(lab).role))];
+  return partsByRole(roles, labs.flatMap(scenariosOf), field);
+}
+
+function partsByRole(roles: readonly Role[], scenarios: readonly Scenario[], field: Field): Part[] {
   return roles.flatMap((role) => {
-    const own = labs.filter((lab) => labPart(lab).role === role).flatMap((lab) => scenariosOf(lab));
+    const own = scenarios.filter(({ lab }) => labPart(lab).role === role);
     return partsOf(role, runsOf(own, field));
   });
 }
