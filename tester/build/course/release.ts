@@ -10,6 +10,7 @@ import { courseSettings, type Settings } from "../../grade/settings";
 import { findLabs, type LabFiles } from "./lab-files";
 import { LAB_LIST, labList, withTexts } from "./lab-list";
 import { settingsText } from "./settings-text";
+import { only } from "../lock-part.cjs";
 
 const GRADE_SEEDS = "tester/course/grade-seeds.json";
 
@@ -37,10 +38,6 @@ export function labsFrom(typed: string | undefined): string[] {
   return names.flatMap(partsNamed);
 }
 
-function only<T>(record: Readonly<Record<string, T>>, keys: readonly string[]): Record<string, T> {
-  return Object.fromEntries(Object.entries(record).filter(([key]) => keys.includes(key)));
-}
-
 /** Returns the open tests of these parts. Excludes a test that has been moved to `hidden/` since the last build. */
 function openTests(parts: readonly LabFiles[]): { key: string; points: number; isBesideHidden: boolean }[] {
   return parts.flatMap(({ lab, hidden }) =>
@@ -60,11 +57,12 @@ function settingsFor(
   { bounds, raft, scope = "auto", continuations = false, tests, grading, playground }: Settings,
 ): Settings {
   const labs = parts.map(({ lab }) => lab);
+  const isReleased = (lab: string): boolean => labs.includes(lab);
   const open = openTests(parts).filter(({ key, isBesideHidden }) => isBesideHidden || key in tests);
   const set = open.map(
     ({ key, points, isBesideHidden }) => [key, { ...tests[key], ...(isBesideHidden && { points }) }] as const,
   );
-  const late = { ...grading.late, due: only(grading.late.due, labs) };
+  const late = { ...grading.late, due: only(grading.late.due, isReleased) };
   return {
     bounds,
     raft,
@@ -72,7 +70,7 @@ function settingsFor(
     scope: scope === "auto" ? "all" : scope,
     continuations,
     tests: Object.fromEntries(set),
-    grading: { ...grading, labs: only(grading.labs, labs), late },
+    grading: { ...grading, labs: only(grading.labs, isReleased), late },
     playground,
   };
 }
@@ -87,7 +85,7 @@ export function releaseOf(root: string, released: readonly string[] = labNames()
   const texts = new Map([
     [LAB_LIST, labList(open)],
     ["raftlab.config.ts", settingsText(settings)],
-    [GRADE_SEEDS, jsonFile(only(tableAt(GRADE_SEEDS), keys))],
+    [GRADE_SEEDS, jsonFile(only(tableAt(GRADE_SEEDS), (test) => keys.includes(test)))],
   ]);
   return {
     root,

@@ -97,9 +97,8 @@ function checkedInput(found: readonly HandedIn[], typed: GradeOptions, listener:
   const plan = planFrom({ ...recall.options, ...assignment.asked, salt }, listener);
   recall.check(plan);
   const { options } = recall;
-  const { format: formats = [], shard = { number: 1, of: 1 } } = options;
+  const { shard = { number: 1, of: 1 } } = options;
   const context = contextFrom(plan, options, options.env);
-  const pages = { choice: options.timelines, showHidden: options.showHiddenRuns };
   const submissions = withGradebook(withMatches(found, typed, options), options, listener);
   const late = lateRuleFrom(options, recall.zone);
   const labs = { graded: plan.labs.map(({ lab }) => lab), all: labNames() };
@@ -115,19 +114,11 @@ function checkedInput(found: readonly HandedIn[], typed: GradeOptions, listener:
     assignment,
     plan,
     lent: replicaFrom(options.replica, plan),
-    pages,
     late,
     roster,
     shard,
     again: { force: options.force, failed: options.failed, only },
-    wanted: {
-      ...options,
-      held: submissions,
-      memory: recall.memory(plan.salt, late.dueMs),
-      formats,
-      context,
-      showHidden: pages.showHidden,
-    },
+    wanted: { ...options, held: submissions, memory: recall.memory(plan.salt, late.dueMs), context },
     adjustments: adjustmentsIn(options.out, list, listener),
     compared: options.compare === undefined ? undefined : gradesFileIn(options.compare),
   };
@@ -159,7 +150,10 @@ async function gradeInto(input: CheckedInput, copies: Copies, testing: Testing):
   const attributed = attribute(assignment.judged(tested, part, submissions), submissions, { late, roster, worth });
   const grades = adjusted(attributed.grades, input.adjustments);
   const graded: GradesFile = { format: "raftlab/grades/1", provenance, grades, absent: attributed.absent };
-  const timelines = wantedTimelines(grades, graderKit(), input.pages);
+  const timelines = wantedTimelines(grades, graderKit(), {
+    choice: options.timelines,
+    showHidden: options.showHiddenRuns,
+  });
   const undecided = [...attributed.undecided.keys()];
   const publication = new Publication(graded, { ...wanted, timelines, undecided }, past, listener);
   publication.write(copies);

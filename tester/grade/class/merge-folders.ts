@@ -65,7 +65,7 @@ function classListOf({ grades, missing, absent }: Merged): ClassList {
 
 /** Returns the output options of one shard, so that the merged folder writes the same files and remembers the same options. */
 function wantedBy(shard: string, options: MergeOptions, listener: Listener): Omit<Wanted, "out" | "timelines"> {
-  const { showHiddenRuns: showHidden = false, env = {} } = options;
+  const { showHiddenRuns = false, env = {} } = options;
   const memory = pastOf(shard, listener).memory!;
   const choices = choicesIn({ ...memory.choices, shard: undefined, showHiddenRuns: undefined });
   const { gradebook } = choices;
@@ -75,9 +75,8 @@ function wantedBy(shard: string, options: MergeOptions, listener: Listener): Omi
   return {
     ...choices,
     memory: { ...memory, choices },
-    showHidden,
-    formats: choices.format ?? [],
-    context: contextFor({ hasHidden: memory.salt !== undefined }, { ...choices, showHiddenRuns: showHidden }, env),
+    showHiddenRuns,
+    context: contextFor({ hasHidden: memory.salt !== undefined }, { ...choices, showHiddenRuns }, env),
     gradebook: isHere ? gradebook : undefined,
   };
 }

@@ -26,9 +26,9 @@ import type { Listener } from "../listener";
 export interface Wanted extends GradebookOptions {
   out: string;
   memory: Memory;
-  showHidden: boolean;
+  showHiddenRuns: boolean;
   anonymous?: boolean | undefined;
-  formats: readonly FormatName[];
+  format?: readonly FormatName[];
   context: FormatContext;
   gradebook?: string | undefined;
   /** Set if the user typed the old --canvas option, which also writes canvas.csv. */
@@ -89,7 +89,7 @@ export class Publication {
 
   /** Reports where the optional outputs are. */
   tell(): void {
-    const { out, anonymous, formats } = this.wanted;
+    const { out, anonymous, format: formats = [] } = this.wanted;
     if (anonymous)
       this.listener.result(line`The report without names: ${shownLine(join(out, ANONYMOUS, "report.html"))}`);
     for (const name of formats) this.listener.result(line`${name}: ${shownLine(join(out, name))}`);
@@ -105,7 +105,7 @@ export class Publication {
   /** Writes all outputs, with links to the timelines that exist now. @returns the edited files that were backed up */
   writeOutputs(): string[] {
     const { grades, absent } = this.graded;
-    const pages = reportFiles(grades, this.wanted.out, { showHidden: this.wanted.showHidden, absent });
+    const pages = reportFiles(grades, this.wanted.out, { showHidden: this.wanted.showHiddenRuns, absent });
     return this.outputs.replace(new Map([...this.files, ...pages]));
   }
 
@@ -117,7 +117,7 @@ export class Publication {
   }
 
   private formatFiles(): [string, string][] {
-    const { formats, context } = this.wanted;
+    const { format: formats = [], context } = this.wanted;
     return formats.flatMap((format) =>
       classFiles(format, this.graded.grades, context).map(({ name, text }): [string, string] => [
         `${format}/${name}`,
