@@ -10,7 +10,7 @@ import { openMatrixJournal } from "./matrix/matrix-journal";
 
 const shortHash = (): string => kitIdentity().hash.slice(0, 12);
 
-/** Returns each program's result. The journal is named after `name`, which must identify the tool and all inputs but the kit. */
+/** Returns each program's result. `name` names the journal, so it must identify the tool and its options. */
 export async function resumed<Program extends { name: string }, Result>(
   name: string,
   programs: readonly Program[],

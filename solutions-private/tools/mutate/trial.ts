@@ -12,7 +12,7 @@ import { Tally } from "../../../tester/run/order/tally";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
 import type { Subject } from "./subject";
 
-/** The CPU time for later tests to find a certain cause when the first failure has none. Only message floods use it all up. */
+/** If the first failure has no proven cause, later tests get this much CPU time to find one. Only message floods use it up. */
 const LOOKAHEAD_MS = 3_000;
 
 export function runsOf(tests: readonly Scenario[], seeds: SeedChoice, base: number, followsUp: boolean): RunRequest[] {

@@ -35,7 +35,7 @@ export interface MutantsOptions {
   weights?: string;
   write?: string;
   types?: boolean;
-  /** Measure how accurate the explanations of failures are. The option accepts an argument, but ignores it. */
+  /** Checks the explanations of failures. With `json`, a value selects the bank's programs: `frozen`, `bank` or `all`. */
   diagnose?: string | true;
   listen?: string;
   writePage?: string;

@@ -110,7 +110,7 @@ export function diskFor({ disk }: LiveAsked): DiskKind {
   throw new UsageError(`There is no disk type "${disk}". Use real or lossy.`);
 }
 
-/** Prepares the data folder. Deletes data from other code or options, except that a `--data` folder requires `--fresh` first. */
+/** Prepares the data folder. Data from other code or options is deleted, but from a `--data` folder only with `--fresh`. */
 export async function prepare(
   data: string,
   { fresh, data: named }: LiveAsked,

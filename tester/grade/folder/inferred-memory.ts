@@ -63,7 +63,7 @@ function averageSeeds(provenance: Provenance | undefined): number[] {
   return provenance?.labs.map(({ seeds, tests }) => seeds / tests) ?? [];
 }
 
-/** Infers --seeds: if all tests have the same number of seeds, it was set, because the defaults differ from test to test. */
+/** Infers --seeds. The default counts differ between tests, so equal counts mean that the option was set. */
 function seedsOf(numbers: readonly number[]): number | undefined {
   const [first] = numbers;
   return Number.isInteger(first) && first > 0 && numbers.every((each) => each === first) ? first : undefined;
@@ -99,7 +99,7 @@ function outputChoices(folder: string, outputs: readonly string[]): Choices {
   });
 }
 
-/** Whether it is unknown if hidden seeds were used. The oldest grades record no salt, and reveal a seed only if it failed. */
+/** True if the grades don't show whether any seed was hidden. The oldest grades record no salt, and list only failed seeds. */
 export function areHiddenSeedsUnknown({ grades, provenance }: GradesFile): boolean {
   const tests = testsIn(grades);
   return (

@@ -22,7 +22,7 @@ export function huntKeyIn(file: string): HuntKey {
 
 /** The parts of grading that differ between labs and a bug hunt. */
 interface Assignment {
-  /** The grading options that this kind of assignment fixes, such as a hunt's lab part. */
+  /** The grading options that this kind of assignment dictates, such as a hunt's lab part. */
   asked: { labs?: string[] };
   roster?: Roster;
   /** A hash that identifies the hunt's answer key. */
