@@ -12,6 +12,7 @@ import { line, shownLine } from "../../../tester/base/text/shown";
 import { drawHunt } from "./draw";
 import { contentsOf } from "./exercise";
 import { bugsOf } from "./pool";
+import { counted } from "../../../tester/base/text/counted";
 
 async function run(request: HuntRequest): Promise<number> {
   const { out, lab, jobs, force } = request;
@@ -20,8 +21,8 @@ async function run(request: HuntRequest): Promise<number> {
   if (hunt === undefined) return EXIT.unknown;
   writeFolder(out, contentsOf(hunt), { force });
   const { exercises } = hunt;
-  const different = new Set(exercises.map(({ bug }) => bug)).size;
-  say(line`${exercises.length} programs with ${different} different bugs: ${shownLine(join(out, "students"))}`);
+  const bugs = counted(new Set(exercises.map(({ bug }) => bug)).size, "bug", "different bugs");
+  say(line`${counted(exercises.length, "program")} with ${bugs}: ${shownLine(join(out, "students"))}`);
   say(line`Keep this answer key private, and use it for grading: ${shownLine(join(out, "key.json"))}`);
   return EXIT.pass;
 }
