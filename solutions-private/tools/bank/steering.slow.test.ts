@@ -15,9 +15,15 @@ import { buildProgram } from "../../programs/build";
 import { SteeringCheck, testsOf } from "./steering";
 import { knownMisses } from "./steering-misses";
 import { nameOfTest } from "./matrix/cell";
+import { frozenKit } from "./frozen-kit";
+import { WarmChild } from "./warm-child";
+
+// Runs are faster in a child process than inside jest.
+const child = new WarmChild(frozenKit());
+afterAll(() => child.stop());
 
 describe.each(["raft", ...otherProtocols])("the marks that a design of %s never reaches are known", (protocol) => {
-  const check = new SteeringCheck(protocol);
+  const check = new SteeringCheck(protocol, child);
 
   test.each(sampleOf(bankOf(protocol).variants, 24).map((design, i) => [design.name, design, i] as const))(
     "%s",

@@ -2,13 +2,13 @@
 import { labNames, labPart, protocolOfLab, scenariosOf } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
 import { marksOfRuns, type Mark } from "../../../tester/engine/cluster/marks";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import type { Program } from "../../../tester/engine/realm/program";
 import type { RunOutcome } from "../../../tester/run/outcome";
-import { runOnce } from "../../../tester/run/run";
 import { bankOf, sourcesOf } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Variant } from "../../programs/change";
 import { nameOfTest } from "./matrix/cell";
+import type { WarmChild } from "./warm-child";
 
 /** A mark counts as never reached if seeds 1 through this number all miss it. */
 const SEEDS = 3;
@@ -24,10 +24,13 @@ export function testsOf(protocol: string): Scenario[] {
 
 export class SteeringCheck {
   private readonly reference: Variant;
-  private readonly programs = new Map<string, LoadedProgram>();
+  private readonly programs = new Map<string, Program>();
   private readonly marks = new Map<string, Mark[]>();
 
-  constructor(protocol: string) {
+  constructor(
+    protocol: string,
+    private readonly child: WarmChild,
+  ) {
     [this.reference] = bankOf(protocol).variants;
   }
 
@@ -51,17 +54,23 @@ export class SteeringCheck {
     if (!this.marks.has(key)) {
       const program = await this.programFor(design, test);
       const runs: RunOutcome[] = [];
-      do runs.push((await runOnce(program, test, runs.length + 1, "")).outcome);
+      do runs.push(await this.run(program, test, runs.length + 1));
       while (runs.length < SEEDS && marksOfRuns(runs).some(isMissed));
       this.marks.set(key, marksOfRuns(runs));
     }
     return this.marks.get(key)!;
   }
 
-  private async programFor(design: Variant, { lab }: Scenario): Promise<LoadedProgram> {
+  private async run(program: Program, { lab, name }: Scenario, seed: number): Promise<RunOutcome> {
+    const ending = await this.child.run(program, { lab, scenario: name, seed, edits: "", trace: "never" });
+    if (ending.kind !== "reply") throw new Error(`${lab}/${name}/${seed} has no outcome: ${JSON.stringify(ending)}`);
+    return ending.reply.outcome;
+  }
+
+  private async programFor(design: Variant, { lab }: Scenario): Promise<Program> {
     const { role } = labPart(lab);
     const key = `${design.name} ${role}`;
-    if (!this.programs.has(key)) this.programs.set(key, new LoadedProgram(await buildProgram(design, role)));
+    if (!this.programs.has(key)) this.programs.set(key, await buildProgram(design, role));
     return this.programs.get(key)!;
   }
 }
