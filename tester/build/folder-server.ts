@@ -1,8 +1,8 @@
 /** A web server that serves one folder on the loopback interface. */
 import { readFile } from "node:fs/promises";
 import { createServer, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
-import { listen } from "../live/sockets";
 
 const TYPES: Readonly<Record<string, string>> = {
   ".html": "text/html; charset=utf-8",
@@ -24,5 +24,6 @@ export async function serveFolder(folder: string, port: number): Promise<{ serve
       () => response.writeHead(404).end(),
     );
   });
-  return { server, address: `http://127.0.0.1:${await listen(server, port)}/` };
+  await new Promise<void>((resolve, reject) => server.once("error", reject).listen(port, "127.0.0.1", resolve));
+  return { server, address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/` };
 }
