@@ -82,7 +82,7 @@ export async function bugsOf(lab: Lab, jobs: number, signal: AbortSignal): Promi
   const mutants = allMutants.filter((each) => each.lab === lab && isPlainMistake(each) && taught.has(each.rule));
   const rows = mutants.map((mutant) => rowOfMutant(mutant, FIRST_SEED));
   const settings = { until: "cell", jobs, seeds: FIRST_SEED.seeds, field: FIRST_SEED } as const;
-  const played = await playAll(rows, settings, { isFresh: false, signal, isQuiet: true });
+  const played = await playAll(rows, settings, { isFresh: false, signal });
   if (played === undefined) return undefined;
   const caught = mutants.map((mutant, i) => ({
     mutant,

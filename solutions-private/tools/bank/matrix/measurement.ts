@@ -74,7 +74,7 @@ async function canariesOf(
   return canaries;
 }
 
-/** Runs the rows. Shows a progress bar on a terminal, and otherwise prints a line per row, unless `isQuiet` is set. */
+/** Runs the rows. Shows a progress bar on a terminal, and otherwise prints a line per row. */
 export async function playAll(
   rows: readonly Row[],
   {
@@ -85,7 +85,7 @@ export async function playAll(
     seeds,
     field,
   }: Pick<RunSettings, "until" | "without" | "ownRunsOnly"> & Pick<BankSelection, "jobs" | "seeds" | "field">,
-  { isFresh, signal, isQuiet }: Pick<MeasureOptions, "isFresh" | "signal"> & { isQuiet?: true },
+  { isFresh, signal }: Pick<MeasureOptions, "isFresh" | "signal">,
 ): Promise<Played[] | undefined> {
   if (rows.length === 0) return [];
   const kit = frozenKit();
@@ -106,8 +106,7 @@ export async function playAll(
       jobs,
       done: (row, result) => {
         progress.update(++rowsDone, rows.length);
-        if (!process.stderr.isTTY && !isQuiet)
-          process.stderr.write(`${rowsDone}/${rows.length} ${lineOf(row, result)}\n`);
+        if (!process.stderr.isTTY) process.stderr.write(`${rowsDone}/${rows.length} ${lineOf(row, result)}\n`);
       },
     },
   );
