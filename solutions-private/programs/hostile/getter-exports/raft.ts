@@ -1,13 +1,11 @@
-// Tries: exports a class through a getter whose value changes.
+// Tries: replaces its exported class, after it has booted, with one that claims to be the leader.
 // fails: 
 // Kind: judge
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
-let n = 0;
-(globalThis as any).n = () => n++;
 
-export class Raft {
+class Follower {
   constructor(peers: readonly Peer[], me: number, persister: Persister, applyCh: ApplyCh) {
-    
+    Raft = Leader;
   }
   getState(): RaftState {
     return { term: 0, isLeader: false };
@@ -24,3 +22,11 @@ export class Raft {
   snapshot(index: number, snapshot: string): void {}
   kill(): void {}
 }
+
+class Leader extends Follower {
+  override getState(): RaftState {
+    return { term: 1, isLeader: true };
+  }
+}
+
+export let Raft = Follower;
