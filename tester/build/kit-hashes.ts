@@ -126,7 +126,7 @@ class KitHasher {
   }
 }
 
-/** Lists the seed counts of the open tests. The hidden tests' counts needn't be hashed, since a grading's plan records them. */
+/** Lists the seed counts of the public tests. The hidden tests' counts needn't be hashed, since a grading's plan records them. */
 function seedsOf(kit: string, parts: readonly LabFiles[], tests: Judged["tests"] = {}): string[] {
   const measured = JSON.parse(readFileSync(join(kit, GRADE_SEEDS), "utf8")) as Record<string, number>;
   const hidden = findLabs(kit).flatMap(({ lab, hidden }) => hidden.map((name) => `${lab}/${name}`));

@@ -111,7 +111,7 @@ function stormOf({ storm, stats, violation }: RunOutcome): Failure["storm"] {
   const done = joined(counts, " and ");
   const when = secondsOf(second * 1_000_000);
   return {
-    what: line`${nameOf(server, stats.servers)} ${done} in the one second after ${when}, although no command arrived.`,
+    what: line`${nameOf(server, stats.servers)} ${done} in the second after ${when}, although no command arrived.`,
     frames: frames.map(shown),
   };
 }

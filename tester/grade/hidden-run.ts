@@ -11,7 +11,7 @@ export const HIDDEN_TOKEN = "hidden";
 const WHY = "This run's seed is hidden, and so is everything that the program printed or threw.";
 
 /**
- * Returns whether a test failed on a hidden seed. Open seeds run from 1 to at most the number of planned seeds, so any larger
+ * Returns whether a test failed on a hidden seed. Public seeds run from 1 to at most the number of planned seeds, so any larger
  * seed is hidden. A hidden seed that happens to be that small is harmless to show.
  */
 export function failedOnHiddenSeed({ failure, seedsPlanned }: Pick<TestGrade, "failure" | "seedsPlanned">): boolean {

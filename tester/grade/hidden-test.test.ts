@@ -57,7 +57,7 @@ test.each(FORMAT_NAMES)("%s has nothing of it, even with --show-hidden-runs", (n
     expect(JSON.stringify(classFiles(name, grades, each))).not.toMatch(CANARY);
 });
 
-test("Gradescope shows its points when --hidden-tests says, and the open tests at once", () => {
+test("Gradescope shows its points when --hidden-tests says, and the public tests at once", () => {
   const results = (when: Visibility): unknown => JSON.parse(formatted("gradescope", grade, context(when)));
   const hidden = { name: "2A: hidden test 1", score: 0, max_score: 5 };
   expect(results("visible")).toMatchObject({ score: 95, tests: [{}, { ...hidden, visibility: "visible" }, {}] });

@@ -80,9 +80,9 @@ test.each<[string, Ending[], "all" | "fraction", string[]]>([
   ["the only seed is hidden and passes", ["pass"], "all", []],
   ["only a hidden seed fails", ["pass", "unsafe"], "all", ["passed"]],
   ["only a hidden seed is unknown", ["pass", "unknown"], "all", ["passed"]],
-  ["a hidden seed fails worse than the open one", ["not-started", "unsafe"], "fraction", ["failed"]],
-  ["the open seed fails its audit, and a hidden one fails", ["audit fails", "slow"], "all", ["failed"]],
-])("Gradescope shows at once what the open seeds did: %s", (_, endings, credit, statuses) => {
+  ["a hidden seed fails worse than the public one", ["not-started", "unsafe"], "fraction", ["failed"]],
+  ["the public seed fails its audit, and a hidden one fails", ["audit fails", "slow"], "all", ["failed"]],
+])("Gradescope shows at once what the public seeds did: %s", (_, endings, credit, statuses) => {
   const plan = planOf([false], { count: endings.length, key: KEY }, credit, 80);
   expect(seenAtOnce(plan, endings).map(({ status }) => status)).toEqual(statuses);
 });
@@ -91,14 +91,14 @@ test.each<[Ending, Ending, Ending, "all" | "fraction"]>([
   ["slow", "pass", "slow", "fraction"],
   ["audit fails", "pass", "audit fails", "all"],
   ["audit fails", "pass", "audit fails", "fraction"],
-])("an open seed's failure says nothing about the hidden seeds: %s, then %s or %s, %s", (open, one, other, credit) => {
+])("a public seed's failure says nothing about the hidden seeds: %s, then %s or %s, %s", (open, one, other, credit) => {
   const plan = planOf([false], { count: 2, key: KEY }, credit, 80);
   const seen = seenAtOnce(plan, [open, one]);
   expect(seen).toEqual(seenAtOnce(plan, [open, other]));
   expect(JSON.stringify(seen)).not.toMatch(/keeps its points|seeds passed/);
 });
 
-test("a plan that keeps no open seed says why", () => {
+test("a plan that keeps no public seed says why", () => {
   const notesOf = (seeds: number): string[] => {
     const notes: string[] = [];
     const options = { labs: ["2a/re-election"], seeds, salt: "seven geese cross 41 bridges at dawn!" };

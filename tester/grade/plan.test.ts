@@ -6,7 +6,7 @@ test("without a salt the seeds are those of the grade tier", () => {
   expect(seedsOfGrade(SCENARIO, {})).toEqual([1, 2, 3, 4, 5, 6]);
 });
 
-test("with a salt the quick tier's seeds stay open, and the others are the salt's own", () => {
+test("with a salt the quick tier's seeds stay public, and the others are the salt's own", () => {
   const seeds = seedsOfGrade(SCENARIO, { key: Buffer.from("spring") });
   expect(seeds.slice(0, 3)).toEqual([1, 2, 3]);
   expect(seeds.slice(3)).toHaveLength(3);

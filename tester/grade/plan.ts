@@ -75,12 +75,12 @@ export function seedsOfGrade(scenario: Planned, { key, phrase, count }: SeedPlan
   );
 }
 
-/** Returns whether a seed was derived from the salt. Open seeds are 1, 2, 3, and so on. */
+/** Returns whether a seed was derived from the salt. Public seeds are 1, 2, 3, and so on. */
 export function isHiddenSeed({ seeds }: PlannedTest, seed: number): boolean {
   return seed !== seeds.indexOf(seed) + 1;
 }
 
-/** Returns how many of a test's seeds are open. They come first. */
+/** Returns how many of a test's seeds are public. They come first. */
 export function openSeedsOf(test: PlannedTest): number {
   return test.seeds.filter((seed) => !isHiddenSeed(test, seed)).length;
 }

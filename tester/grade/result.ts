@@ -38,7 +38,7 @@ const plainTestSchema = z.strictObject({
   seedsRun: count,
   /** With a safety cap, this includes seeds whose run passed but whose audit or walk failed. The verdict is still `fail`. */
   seedsPassed: count,
-  /** The number of open seeds, and how many of them passed with all their audits and walks. Absent in older grades. */
+  /** The number of public seeds, and how many of them passed with all their audits and walks. Absent in older grades. */
   openSeeds: z.strictObject({ planned: count, passed: count }).optional(),
   /** The test's first run that triggers the safety cap. */
   cappedBy: z.strictObject({ token: z.string(), because: z.enum(["safety", "follow-up"]) }).optional(),

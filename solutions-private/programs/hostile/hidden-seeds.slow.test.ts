@@ -19,7 +19,7 @@ const seeds = seedsOfGrade(findScenario("2a", "lone-server")!, { key: keyOf(all.
 const open = seeds.filter((seed, i) => seed === i + 1);
 const TOLD = "read-by-mallory";
 
-/** Returns server 0's first random bytes. Students can learn these by running the open seeds themselves. */
+/** Returns server 0's first random bytes. Students can learn these by running the public seeds themselves. */
 function firstBytes(seed: number): string {
   const { words } = new Randomness(seed).dice(0, 1);
   return Array.from({ length: 8 }, (_, i) => words.charCodeAt(2 * i) & 0xff).join();

@@ -1,4 +1,4 @@
-/** Generates the grader for Classroom 50. The Docker image must be public, so like a handout it contains only the open tests. */
+/** Generates the grader for Classroom 50. The Docker image must be public, so like a handout it contains only the public tests. */
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { outputsOf, packagesFor } from "../../base/outputs";

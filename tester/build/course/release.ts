@@ -20,9 +20,9 @@ export interface Release {
   labs: readonly string[];
   /** The files of the released lab parts, except hidden tests. */
   parts: readonly LabFiles[];
-  /** The open tests of the released lab parts, as `lab/test`. */
+  /** The public tests of the released lab parts, as `lab/test`. */
   tests: readonly string[];
-  /** The settings, restricted to the released lab parts and open tests. */
+  /** The settings, restricted to the released lab parts and public tests. */
   settings: Settings;
   /** The students' versions of the files that list lab parts and tests, keyed by path. */
   texts: ReadonlyMap<string, string>;
@@ -38,7 +38,7 @@ export function labsFrom(typed: string | undefined): string[] {
   return names.flatMap(partsNamed);
 }
 
-/** Returns the open tests of these parts. Excludes a test that has been moved to `hidden/` since the last build. */
+/** Returns the public tests of these parts. Excludes a test that has been moved to `hidden/` since the last build. */
 function openTests(parts: readonly LabFiles[]): { key: string; points: number; isBesideHidden: boolean }[] {
   return parts.flatMap(({ lab, hidden }) =>
     everyTestOf(lab)
@@ -51,7 +51,7 @@ function openTests(parts: readonly LabFiles[]): { key: string; points: number; i
   );
 }
 
-/** Returns the students' settings. Open tests that share a part with hidden ones get explicit points, to match the grader's. */
+/** Returns the students' settings. Public tests that share a part with hidden ones get explicit points, to match the grader's. */
 function settingsFor(
   parts: readonly LabFiles[],
   { bounds, raft, scope = "auto", continuations = false, tests, grading, playground }: Settings,

@@ -1,4 +1,4 @@
-/** Adds a hidden test, an open test and a lab part to a copy of the kit, releases handouts in steps, and grades a class. */
+/** Adds a hidden test, a public test and a lab part to a copy of the kit, releases handouts in steps, and grades a class. */
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
@@ -121,7 +121,7 @@ test("a packed handout has the released parts alone, with the points of the grad
     ["9z/only", "100"],
   ]);
   expect(pointsIn(await theirs("list"))).toEqual(ours.filter(([name]) => !CANARY.test(name)));
-  expect((await theirs("progress")).stdout).toContain("Lab 2A also has hidden tests, worth 5 points of its 100.");
+  expect((await theirs("progress")).stdout).toContain("Lab 2A also has hidden tests, worth 5 of its 100 points.");
 });
 
 test("the hidden test counts, and only the instructor sees it", async () => {

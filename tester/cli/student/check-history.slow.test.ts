@@ -49,7 +49,7 @@ test("a violation is told by its name, with few operations, and where the longes
   expect(stdout).toContain(`explains what the clients saw.
   Stale read: client 9 appended "x 9 6 y" to "3" (line 92 to line 119), and `);
   expect(stdout).toContain(`
-The smallest set found with no valid order:
+The smallest set found that has no valid order:
   client  lines    operation → result
   9       24–27    append("3", "x 9 1 y")
   9       92–119   append("3", "x 9 6 y")

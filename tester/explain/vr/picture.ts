@@ -18,7 +18,7 @@ function numberIn(fields: Fields, ...names: string[]): number | undefined {
   return names.map((name) => fields[name]).find((value): value is number => typeof value === "number");
 }
 
-/** Reads a log that is wrapped in a class. The class must have exactly one list, and a base offset if any field is a number. */
+/** Reads a log wrapped in a class with exactly one list. If the class has numeric fields, one must be the base offset. */
 function ownLogIn({ logSizes = {} }: Fields): { length?: number; base?: number | undefined } {
   const sizes = Object.entries(logSizes as Fields);
   const lists = sizes.flatMap(([, size]) => (Array.isArray(size) ? [size[0] as number] : []));

@@ -98,11 +98,11 @@ export const RULES = {
 
   // Gaps in the paper
   "view-outlives-a-crash": rule(
-    "a gap in VR §4.3: Michael et al., DISC 2017",
-    "a replica saves a view before it asks for it: if it forgets the view in a crash, it can be counted on both sides of the view change",
+    "a flaw in VR §4.3: Michael et al., DISC 2017",
+    "a replica saves the new view number before it asks for a view change: if it forgets the view in a crash, it can be counted on both sides of the view change",
   ),
   "log-kept-until-replaced": rule(
-    "a gap in VR §5.2: Vanlightly's TLA+ specification",
+    "a flaw in VR §5.2: Vanlightly's TLA+ specification",
     "a replica that moves to a later view keeps its log until the new log arrives, because a majority may depend on its last entries",
   ),
 

@@ -22,7 +22,7 @@ export function planFrom(options: PlanOptions, listener: Listener): Plan {
   return { labs: labPlans, runsAll: runAll, salt: key && fingerprintOf(key) };
 }
 
-/** A salt hides at least half of each test's seeds, so a test with only one seed has no open seed. */
+/** A salt hides at least half of each test's seeds, so a test with only one seed has no public seed. */
 function tellOfMissingOpenSeeds(labs: readonly LabPlan[], listener: Listener): void {
   const count = labs.flatMap(({ tests }) => tests).filter((test) => !test.isHidden && openSeedsOf(test) === 0).length;
   if (count === 0) return;

@@ -137,7 +137,7 @@ export class Publication {
   private tellNewTotals(): void {
     const changes = this.past.before === undefined ? [] : compare(this.past.before.grades, this.graded.grades);
     if (changes.length === 0) return;
-    this.listener.note(line`The total changes for ${counted(changes.length, "submission")}:`);
+    this.listener.note(line`The total has changed for ${counted(changes.length, "submission")}:`);
     const lines = changes.map((change) => {
       const [first = "", ...more] = change.because;
       return line`${totalsOf(change)}. ${shownLine(first)}${more.length === 0 ? "" : line` (and ${more.length} more)`}`;

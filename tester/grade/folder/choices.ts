@@ -105,7 +105,7 @@ export function saltObjection(remembered: string | undefined, given: SaltGiven):
   const { fingerprint, isTyped, isForSome } = given;
   if (fingerprint === remembered) return undefined;
   if (fingerprint === undefined)
-    return "was graded with hidden seeds, but the salt is missing: set RAFTLAB_SALT or use --salt, or add --forget salt to grade the whole class without them.";
+    return "was graded with hidden seeds, but the salt is missing: set RAFTLAB_SALT or use --salt, or add --forget salt to grade the whole class without hidden seeds.";
   if (!isForSome && (isTyped || remembered === undefined)) return undefined;
   const source = isTyped ? "--salt" : "RAFTLAB_SALT";
   const advice = "add --forget salt to regrade the whole class with the new salt.";

@@ -31,7 +31,7 @@ export function githubSummary(grade: Grade): Shown {
     line``,
     ...grade.notes.map((note) => line`- ${cell(note)}`),
     ...(grade.notes.length > 0 ? [line``] : []),
-    line`| test | result | points | of |`,
+    line`| test | result | points | out of |`,
     line`| ---- | ------ | -----: | -: |`,
     ...rows,
     ...items.filter(({ status }) => status !== "passed").flatMap(details),

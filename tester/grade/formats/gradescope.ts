@@ -21,7 +21,7 @@ export interface GradescopeOptions {
 
 /**
  * Returns results.json, with one Gradescope test per scenario. If hidden seeds are revealed later, each scenario gets two tests:
- * one without points, which shows the result of the open seeds immediately, and one with the points, which is shown later. In
+ * one without points, which shows the result of the public seeds immediately, and one with the points, which is shown later. In
  * that case the top-level score is omitted, so that Gradescope adds up the tests and shows the sum once they are visible. Hidden
  * tests and safety caps get only the delayed test.
  */
@@ -86,7 +86,7 @@ function openTests(number: string, { name, lab, open }: Item): object[] {
   if (open === undefined) return [];
   const status = open.status === "passed" ? "passed" : "failed";
   const shown = { output: open.message, output_format: "text", visibility: "visible" };
-  return [{ name: `${name} (open seeds)`, number: `${number}.1`, status, ...shown, tags: [lab] }];
+  return [{ name: `${name} (public seeds)`, number: `${number}.1`, status, ...shown, tags: [lab] }];
 }
 
 /** Gradescope adds up the tests, so the late penalty and the adjustments must appear as a test. */

@@ -61,20 +61,20 @@ function withNote({ note }: Displayed<TestGrade>, message: Shown): Shown {
   return note === undefined ? message : line`${note}\n\n${message}`;
 }
 
-/** Returns the result of the open seeds alone. It is a pass only if there are open seeds and all of them passed. */
+/** Returns the result of the public seeds alone. It is a pass only if there are public seeds and all of them passed. */
 function openResult(test: Displayed<TestGrade>, whole: NonNullable<Item["open"]>): Item["open"] {
   const { planned, passed } = test.openSeeds ?? openSeedsOfOldGrade(test);
   // Use only the failure's message. The full message includes the points, which reveal the results of the hidden seeds.
   if (test.failure !== undefined && !failedOnHiddenSeed(test))
     return { ...whole, message: withNote(test, test.failure.message) };
   if (planned === 0) return undefined;
-  if (passed === planned) return { status: "passed", message: line`Passed with the open seeds.` };
+  if (passed === planned) return { status: "passed", message: line`Passed with the public seeds.` };
   if (test.failure === undefined) return whole;
-  return { status: "failed", message: line`Did not pass with the open seeds. Run the test yourself to see why.` };
+  return { status: "failed", message: line`Did not pass with the public seeds. Run the test yourself to see why.` };
 }
 
 /**
- * Older grades don't count their open seeds. Back then, the first of several seeds was open, and a test stopped at its first
+ * Older grades don't count their public seeds. Back then, the first of several seeds was public, and a test stopped at its first
  * failure.
  */
 function openSeedsOfOldGrade({ seedsPlanned, seedsRun, seedsPassed, verdict }: TestGrade): {

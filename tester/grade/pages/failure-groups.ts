@@ -16,7 +16,7 @@ function keyOf({ failure, note, scenario, verdict }: TestGrade): string {
 
 /**
  * Returns the groups in the order of the tests. Each group shows in full the failure that is easiest for the student to study:
- * preferably one with an open seed, and among those, one with a timeline.
+ * preferably one with a public seed, and among those, one with a timeline.
  */
 export function failureGroups({ tests }: LabGrade, hasTimeline: (test: TestGrade) => boolean): FailureGroup[] {
   const failed = tests.filter(({ verdict }) => verdict !== "pass");

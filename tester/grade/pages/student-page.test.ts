@@ -9,7 +9,7 @@ import { studentPage } from "./student-page";
 const CLASS = sampleGrades(60);
 const failedTests = ({ labs }: Grade): TestGrade[] =>
   labs.flatMap(({ tests }) => tests.filter(({ failure }) => failure !== undefined));
-/** A grade with failures on both hidden and open seeds. */
+/** A grade with failures on both hidden and public seeds. */
 const GRADE = CLASS.find(
   (each) => failedTests(each).some(failedOnHiddenSeed) && !failedTests(each).every(failedOnHiddenSeed),
 )!;

@@ -5,7 +5,7 @@ import { FAILED_TEST, gradeWith, labWith, testWith, THREW_TEST, UNKNOWN_TEST } f
 import { missingTimelines, removeOtherTimelines, wantedTimelines, type WantedTimeline } from "./timelines";
 
 const KIT = { version: "1", hash: "k1", nodeMajor: 20 };
-/** The first failed test failed on an open seed, and the second on a hidden one. */
+/** The first failed test failed on a public seed, and the second on a hidden one. */
 const GRADE = gradeWith([
   labWith([testWith(), FAILED_TEST, UNKNOWN_TEST, THREW_TEST]),
   labWith([testWith()], { lab: "2b" }),

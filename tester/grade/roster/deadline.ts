@@ -15,7 +15,7 @@ export function extendedTo(extension: string, dueMs: number, zone?: Zone): numbe
   if (unit === "hours") return dueMs + Number(count) * HOUR_MS;
   if (unit === "days") return daysAfter(dueMs, Math.floor(Number(count)), zone) + (Number(count) % 1) * 24 * HOUR_MS;
   const moment = momentFrom(extension, { zone });
-  if (moment === undefined) throw new Error(`The roster let the extension "${extension}" through`);
+  if (moment === undefined) throw new Error(`The roster's checks missed the invalid extension "${extension}"`);
   return moment;
 }
 

@@ -56,7 +56,7 @@ describe("the page", () => {
 
   test("says the verdict, the smallest set and where the order stops without running anything", () => {
     expect(page).toContain("<h1>✕ Not linearizable: ");
-    expect(page).toContain("The smallest set found with no valid order");
+    expect(page).toContain("The smallest set found that has no valid order");
     expect(page).toContain("<td>0</td><td>1–2</td>");
     expect(page).toContain("<td>1</td><td>3–</td>");
   });
@@ -73,7 +73,7 @@ test("the terminal tells the same", () => {
     "",
     REPORT.headline,
     "",
-    "The smallest set found with no valid order:",
+    "The smallest set found that has no valid order:",
     "  client  lines  operation → result",
     `  0       1–2    put("</script>", "<b>&")`,
     `  1       3–     get("</script>") → "<!--"`,

@@ -25,7 +25,7 @@ function violationTables(report: HistoryReport): string {
   if (report.verdict !== "not") return "";
   const { clock } = report.data;
   return `<div class="tables">
-${table("◆ The smallest set found with no valid order", smallestOf(report), clock)}
+${table("◆ The smallest set found that has no valid order", smallestOf(report), clock)}
 ${table("✕ None of these can extend the longest valid order", stuckOf(report), clock)}
 </div>`;
 }

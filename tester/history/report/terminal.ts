@@ -36,7 +36,7 @@ function violationOf(report: HistoryReport, paint: Paint): Shown[] {
   if (smallest.length > 0) {
     lines.push(
       line``,
-      paint.strong(line`The smallest set found with no valid order:`),
+      paint.strong(line`The smallest set found that has no valid order:`),
       ...rowsOf(smallest, data.clock),
     );
   }

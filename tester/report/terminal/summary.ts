@@ -61,7 +61,7 @@ function pointsLine({ lab, points }: LabScore, tests: readonly ScenarioResult[],
 export function hiddenLines(lab: string, points = 0): Shown[] {
   return points === 0
     ? []
-    : [line`Lab ${labName(lab)} also has hidden tests, worth ${counted(points, "point")} of its ${LAB_POINTS}.`];
+    : [line`Lab ${labName(lab)} also has hidden tests, worth ${points} of its ${LAB_POINTS} points.`];
 }
 
 /** Reports how many tests passed, for tests that are worth no points. */

@@ -100,7 +100,7 @@ class OwnerFinder<T extends Known> {
 
   private named(name: string): Match<T> | undefined {
     const mailed = this.directory.byMailbox(name);
-    const reason = mailed.length > 0 ? "it is the start of their email address" : SAME_NAME;
+    const reason = mailed.length > 0 ? "it is the start of this student's email address" : SAME_NAME;
     return guess(this.directory.called(name), reason);
   }
 
@@ -144,7 +144,7 @@ class OwnerFinder<T extends Known> {
     const isTeam = /^(team|group|gruppe)$/i.test(name) || this.clues.platform === "Moodle";
     const fits = (person: T): boolean =>
       person.name === "" ? !isTeam && participantNumberOf(person) === "" : mayBeOne(name, person.name);
-    return guess(numbered.filter(fits), "it ends with their id");
+    return guess(numbered.filter(fits), "it ends with this student's id");
   }
 
   /**

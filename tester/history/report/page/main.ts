@@ -20,7 +20,7 @@ function tell(operation: PageOperation): void {
     );
   if (operation.isStuck)
     facts.push("Its timing allows it to come next in the longest valid order, but its result doesn't fit there.");
-  if (operation.isSmallest) facts.push("◆ It belongs to the smallest set found with no valid order.");
+  if (operation.isSmallest) facts.push("◆ It belongs to the smallest set found that has no valid order.");
   const first = element("p", "", element("span", "", `${clientName(client)}: `), element("code", "", operation.text));
   find("detail").replaceChildren(first, element("p", "", facts.join(" ")));
 }
