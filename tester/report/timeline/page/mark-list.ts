@@ -57,9 +57,9 @@ export class MarkList {
     const button = element("button", isBad(mark) ? "bad" : "");
     button.dataset.mark = String(run.marks.indexOf(mark));
     const words = element("span", "words", mark.text);
-    if (mark.rule !== undefined) words.append(element("span", "rule", mark.rule));
-    const at = element("span", "at", secondsOf(run.events[run.placeOf(mark.n)].atUs));
-    button.append(element("span", "sign", SIGNS[mark.kind]), at, words);
+    if (mark.rule !== undefined) words.append(element("span", "rule faint", mark.rule));
+    const at = element("span", "at faint", secondsOf(run.events[run.placeOf(mark.n)].atUs));
+    button.append(element("span", "sign faint", SIGNS[mark.kind]), at, words);
     return element("li", "", button);
   }
 }
