@@ -39,15 +39,9 @@ export class Overview {
     const [wide, high] = [canvas.clientWidth, canvas.clientHeight];
     // The minimap is hidden on a phone.
     if (wide === 0 || high === 0) return;
-    if (canvas.width !== wide * devicePixelRatio || canvas.height !== high * devicePixelRatio) {
-      canvas.width = wide * devicePixelRatio;
-      canvas.height = high * devicePixelRatio;
-      this.still = undefined;
-    }
     this.still ??= this.drawn(colours, wide, high);
-    pen.setTransform(1, 0, 0, 1, 0, 0);
-    pen.drawImage(this.still, 0, 0);
     pen.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
+    pen.drawImage(this.still, 0, 0, wide, high);
     const scale = high / view.contentHeightPx;
     pen.strokeStyle = colours.focus;
     pen.lineWidth = 2;
@@ -57,10 +51,10 @@ export class Overview {
   }
 
   private drawn(colours: Palette, wide: number, high: number): HTMLCanvasElement {
-    const { run, view } = this;
-    const made = document.createElement("canvas");
-    made.width = wide * devicePixelRatio;
-    made.height = high * devicePixelRatio;
+    const { run, view, canvas } = this;
+    canvas.width = wide * devicePixelRatio;
+    canvas.height = high * devicePixelRatio;
+    const made = canvas.cloneNode() as HTMLCanvasElement;
     const pen = made.getContext("2d")!;
     pen.scale(devicePixelRatio, devicePixelRatio);
     pen.fillStyle = colours.panel;
