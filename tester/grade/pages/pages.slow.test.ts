@@ -63,6 +63,9 @@ if (!hasChromium) {
     expect(await small.locator("#thoroughness").isVisible()).toBe(false);
     await small.getByRole("link", { name: "How thoroughly" }).click();
     expect(await small.locator("#thoroughness").isVisible()).toBe(true);
+    const tooWide = `[...document.querySelectorAll(".frame, details, table")].filter((each) => each.scrollWidth > each.offsetWidth)`;
+    expect(await small.evaluate(`${tooWide}.map((each) => each.closest("section").id)`)).toEqual([]);
+    expect(await small.locator("#submissions td.number").first().getAttribute("data-heading")).toBe("total");
     await small.close();
   });
 

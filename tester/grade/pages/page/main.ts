@@ -11,3 +11,9 @@ for (const table of document.querySelectorAll<HTMLTableElement>("table.sortable"
 if (data.submissions.length > 0) filterSubmissions();
 if (data.tests.length > 0) new HeatMap(data);
 enableMoreButtons(data);
+
+// On a phone, tables have no columns, so class.css shows each number with its heading.
+for (const cell of document.querySelectorAll<HTMLTableCellElement>("td.number")) {
+  const head = cell.closest("table")!.rows[0].cells[cell.cellIndex];
+  cell.dataset.heading = (head.querySelector("button") ?? head).firstChild!.textContent!.trim();
+}

@@ -26,7 +26,7 @@ function rowOf(test: TestColumn): string {
   const share = `${Math.round(rate * 100)} %`;
   const counts = [test.points, test.ran, test.passed, test.failed, test.notStarted, test.unknown];
   const bar = rate === 0 ? "" : `<span class="bar" style="width:${(rate * 100).toFixed(1)}%"></span>`;
-  return `<tr><td class="rate" data-value="${rate.toFixed(4)}"><span class="track">${bar}<span class="value">${share}</span></span></td><td>${testMarkup(test)}</td>${counts.map((each) => `<td class="number" data-value="${each}">${each || "·"}</td>`).join("")}</tr>`;
+  return `<tr><td class="rate" data-value="${rate.toFixed(4)}"><span class="track">${bar}<span class="value">${share}</span></span></td><td>${testMarkup(test)}</td>${counts.map((each) => `<td class="number" data-value="${each}">${each}</td>`).join("")}</tr>`;
 }
 
 /** Returns a test's name, such as `2b/backup`, and its title. */
