@@ -70,7 +70,7 @@ else
       cpSync(folders.add(LATE_ERROR), join(examples, "late-error"), { recursive: true });
       served = await serveFolder(await buildSite(kitRoot(), examples), 0);
       browser = await launchChromium(UNOPTIMIZED);
-      page = await (await browser.newContext()).newPage();
+      page = await (await browser.newContext({ viewport: { width: 400, height: 850 } })).newPage();
       page.setDefaultTimeout(120_000);
       page.on("request", (request) => requests.push(request.url()));
       await page.goto(served.address);
@@ -113,6 +113,10 @@ else
     test("the starter says what to write first, and the place opens in the editor", async () => {
       await isReady();
       expect(await page.innerText(".cm-activeLine")).toContain(`todo("2a", "`);
+      // On a phone, the editor is below the cluster. Only the editor may scroll to the todo, not the page.
+      await page.waitForFunction(`document.querySelector(".cm-scroller").scrollTop > 0`);
+      expect(await page.evaluate("scrollY")).toBe(0);
+      await page.setViewportSize({ width: 1280, height: 720 });
       await page.locator("#picture title", { hasText: /^S\d, leader/ }).waitFor({ state: "attached" });
       // Without a GPU, an animation keeps a core busy.
       await page.emulateMedia({ reducedMotion: "reduce" });
