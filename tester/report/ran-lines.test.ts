@@ -46,13 +46,21 @@ test("it prints each function's lines with their outcomes, and joins short neigh
 });
 
 test("prints and helpers give way to a rare test and to what the finding is about", () => {
-  const picked = (maxLines: number) => pickLines([eventOf(VOTE)], maxLines)[0].lines.map(({ line }) => line);
-  expect([picked(2), picked(4)]).toEqual([[100], [99, 100, 101, 102]]);
+  const picked = (maxLines: number) =>
+    rows([eventOf(VOTE)], maxLines)
+      .join("\n")
+      .match(/(?<=^[- ]+)\d\S*/gm);
+  expect([picked(2), picked(4)]).toEqual([["100"], ["99", "100", "101-102"]]);
+});
+
+test.each([4, 5, 8])("in %i rows, a long line is shown in full or not at all", (maxLines) => {
+  const lines = [1, 2, 3, 4].map((line) => lineOf(line, `if (${"term > 0 && ".repeat(12)}isLast)`));
+  expect(rows([eventOf(lines)], maxLines).join("\n")).toMatch(/^[^…]+isLast[^…]+$/);
 });
 
 test("a second turn repeats a line only if its outcome differs", () => {
   const again = eventOf([VOTE[0], { ...VOTE[1], outcome: "false" }]);
-  expect(pickLines([eventOf(VOTE), again], 17)[1].lines).toEqual([again.lines[1]]);
+  expect(pickLines([eventOf(VOTE), again], () => true)[1].lines).toEqual([again.lines[1]]);
 });
 
 test("in Go it names the functions", () => {

@@ -4,9 +4,9 @@ import { secondsOf } from "../engine/trace/event";
 import type { RanEvent, RanLine } from "./branches/lines-that-ran";
 import { depthsOf, functionsOf, isOfFunctions } from "./branches/ran-line";
 import { pickLines } from "./branches/pick-lines";
-import { heightOf, isLong, rowsOf, textOf, type Row } from "./branches/rows";
-import { pathIn } from "./source-lines";
-import { columnsOf, cutTo, wrapped } from "./terminal/fitted";
+import { rowsOf, textOf, type Row } from "./branches/rows";
+import { codeRows, pathIn } from "./source-lines";
+import { columnsOf, cutTo } from "./terminal/fitted";
 import type { Paint } from "./terminal/paint";
 
 /** The maximum number of rows, including headings. */
@@ -25,15 +25,17 @@ interface RanOptions {
 
 interface Layout extends RanOptions {
   digits: number;
-  /** The lines that may take two rows. */
-  long: ReadonlySet<RanLine>;
 }
 
 /** Returns at most `maxLines` rows of at most `width` columns, or none if there is nothing to show. */
 export function ranLines(events: readonly RanEvent[], options: RanOptions): Shown[] {
-  const picked = pickLines(events, options.maxLines, options.width);
+  const fits = (picked: RanEvent[]): boolean => eventRows(picked, options).length <= options.maxLines;
+  return eventRows(pickLines(events, fits), options);
+}
+
+function eventRows(picked: readonly RanEvent[], options: RanOptions): Shown[] {
   const digits = Math.max(...picked.flatMap(({ lines }) => lines.map((each) => String(each.line).length)));
-  const layout = { ...options, digits, long: longLines(picked, options) };
+  const layout = { ...options, digits };
   const firstRare = picked.find(({ lines }) => lines.some(({ rare }) => rare));
   return picked.flatMap((event) => [
     heading(event, event === firstRare, options),
@@ -44,13 +46,6 @@ export function ranLines(events: readonly RanEvent[], options: RanOptions): Show
       return [...(isNewFile ? [label] : []), ...functionRows(lines, layout)];
     }),
   ]);
-}
-
-/** Picks the long lines that get two rows. Conditions with a rare outcome always do, then other conditions, then the rest. */
-function longLines(picked: readonly RanEvent[], { maxLines, width }: RanOptions): Set<RanLine> {
-  const long = picked.flatMap(({ lines }) => lines.filter((each) => isLong([each], width)));
-  const others = long.filter(({ rare }) => !rare).sort((a, b) => Number(!a.outcome) - Number(!b.outcome));
-  return new Set([...long.filter(({ rare }) => rare), ...others.slice(0, maxLines - heightOf(picked, width))]);
 }
 
 /** Returns a file's path, or only its name if the path doesn't fit. `taken` is the number of columns already used in the row. */
@@ -68,14 +63,13 @@ function heading({ name, atUs, trigger, lines }: RanEvent, hasLegend: boolean, o
 
 /** Formats the lines of one function. A dash marks its first row, and its name is added to the first row with enough space. */
 function functionRows(lines: readonly RanLine[], layout: Layout): Shown[] {
-  const { width, paint, long } = layout;
+  const { width, paint } = layout;
   const joined = rowsOf(lines, width);
   const depths = depthsOf(joined.map(([first]) => first));
   const rows = joined.flatMap((row, i) => {
     const margin = line`  ${i === 0 ? "-" : " "} ${labelOf(row, Math.min(depths[i], DEPTH_MAX), layout)}`;
     const whole = line`${margin}${shownLine(textOf(row))}`;
-    const texts = long.has(row[0]) ? inTwoRows(whole, width, margin.length + 2) : [cutTo(whole, width)];
-    return texts.map((text) => ({ text, isRare: row[0].rare }));
+    return codeRows(whole, width, margin.length + 2).map((text) => ({ text, isRare: row[0].rare }));
   });
   const { within, part } = lines[0];
   const note = part === "head" || within.name === undefined ? line`` : line`  (in ${shownLine(within.name)})`;
@@ -92,10 +86,4 @@ function labelOf(row: Row, depth: number, { digits }: Layout): Shown {
   if (isOfFunctions(row)) return line`${number}  `;
   const more = row.length > 1 ? line`-${row.at(-1)!.line}` : line` ${outcome ?? ""}${rare ? "*" : ""}`;
   return line`${number}${padded(more, " false* ".length + depth)}`;
-}
-
-function inTwoRows(text: Shown, width: number, column: number): Shown[] {
-  const [first, ...others] = wrapped(text, width, column);
-  const second = " ".repeat(column) + others.map((row) => row.trimStart()).join(" ");
-  return (others.length === 0 ? [first] : [first, second]).map((row) => cutTo(shownLine(row), width));
 }

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Folders } from "../run/toy.fixture";
-import { pathIn, sourceLine } from "./source-lines";
+import { pathIn, quotedLine, sourceLine } from "./source-lines";
 
 const folders = new Folders();
 afterAll(() => folders.remove());
@@ -11,4 +11,11 @@ test("a loose file in Go is named and quoted from where it lies", () => {
   writeFileSync(join(impl, "raft.go"), "package raft\n");
   expect(pathIn(impl, "raft/raft.go")).toBe(`${impl}/raft.go`);
   expect(sourceLine(impl, "raft/raft.go", 1)).toEqual(["1 | package raft"]);
+});
+
+test("a long line is quoted in full", () => {
+  const impl = folders.add("const last = this.log[this.log.length].term;");
+  expect(quotedLine(impl, "raft.ts", 1, 48)).toEqual([
+    "        1 | const last =\n            this.log[this.log.length].term;",
+  ]);
 });

@@ -2,9 +2,13 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { decodeText } from "../base/text/decode";
-import { cutShown, dressed, line, shownLine, trimmed, type Shown } from "../base/text/shown";
+import { cutShown, dressed, line, paragraph, shownLine, trimmed, type Shown } from "../base/text/shown";
 import { languageOfFile } from "../submission/languages";
 import { isLent } from "../submission/lent";
+import { cutTo, wrapped } from "./terminal/fitted";
+
+/** A longer source line is cut, so that generated code can't fill the screen. */
+const CODE_MAX = 240;
 
 /** Matches a source location as the tester prints it: `raft.ts:88:39` or `util/log.ts:3`. */
 const PLACE = /(?<![\p{L}\w./\\-])([\p{L}\w-][\p{L}\w./-]{0,99}\.m?ts):(\d+)/gu;
@@ -45,8 +49,15 @@ export function sourceLine(impl: string, file: string, number: number): Shown[] 
   return text === undefined || text === "" ? [] : [trimmed(line`${number} | ${shownLine(text)}`)];
 }
 
+/** Wraps a line of code to `width` columns. Later rows start at `column`. */
+export function codeRows(code: Shown, width: number, column: number): Shown[] {
+  // A new row may start like a CI command, and escaping that makes it wider.
+  return wrapped(cutShown(code, CODE_MAX), width, column).map((row) => cutTo(shownLine(row), width));
+}
+
 export function quotedLine(impl: string, file: string, number: number, width: number): Shown[] {
-  return sourceLine(impl, file, number).map((source) => line`        ${cutShown(source, width - 8)}`);
+  const column = `        ${number} | `.length;
+  return sourceLine(impl, file, number).map((source) => paragraph(codeRows(line`        ${source}`, width, column)));
 }
 
 /** Quotes the student's source line at the first location that a text mentions. */

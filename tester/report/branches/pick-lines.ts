@@ -1,8 +1,6 @@
 /** Chooses which of the lines that ran in a finding's turns fit on the screen. */
-import { WIDTH } from "../terminal/width";
 import { weightOf } from "./line-weights";
 import type { RanEvent, RanLine } from "./lines-that-ran";
-import { heightOf } from "./rows";
 
 /** The maximum number of lines to try, starting with the highest-scoring ones. */
 const TRIED_MAX = 200;
@@ -21,14 +19,16 @@ function candidatesIn(events: readonly RanEvent[]): { line: RanLine; turn: numbe
   return all.sort((a, b) => b.weight - a.weight).slice(0, TRIED_MAX);
 }
 
-/** Returns the turns with only the lines that fit in `maxLines` rows, including headings. Empty turns are dropped. */
-export function pickLines(events: readonly RanEvent[], maxLines: number, width = WIDTH): RanEvent[] {
+/** Returns the turns with as many of their best lines as `fits` accepts. Empty turns are dropped. */
+export function pickLines(events: readonly RanEvent[], fits: (picked: RanEvent[]) => boolean): RanEvent[] {
   const picked = events.map(() => new Set<RanLine>());
   const shown = (): RanEvent[] =>
-    events.map((event, turn) => ({ ...event, lines: event.lines.filter((line) => picked[turn].has(line)) }));
+    events
+      .map((event, turn) => ({ ...event, lines: event.lines.filter((line) => picked[turn].has(line)) }))
+      .filter(({ lines }) => lines.length > 0);
   for (const { line, turn } of candidatesIn(events)) {
     picked[turn].add(line);
-    if (heightOf(shown(), width) > maxLines) picked[turn].delete(line);
+    if (!fits(shown())) picked[turn].delete(line);
   }
-  return shown().filter(({ lines }) => lines.length > 0);
+  return shown();
 }

@@ -1,5 +1,5 @@
-/** Arranges source lines into terminal rows. Picking lines and printing them both use this file, so their row counts agree. */
-import type { RanEvent, RanLine } from "./lines-that-ran";
+/** Arranges source lines into terminal rows. */
+import type { RanLine } from "./lines-that-ran";
 import { indentOf, isSameFunction } from "./ran-line";
 
 /** The maximum number of columns before a row's source text. */
@@ -11,7 +11,7 @@ export function textOf(row: Row): string {
   return row.map(({ text }) => text.trim().replaceAll("\t", " ")).join(" ");
 }
 
-export function isLong(row: Row, width: number): boolean {
+function isLong(row: Row, width: number): boolean {
   return MARGIN + textOf(row).length > width;
 }
 
@@ -34,12 +34,4 @@ export function rowsOf(lines: readonly RanLine[], width: number): Row[] {
     else rows.push([line]);
   }
   return rows;
-}
-
-/** Counts the rows needed: a heading for each file of each turn, plus the source rows. A long line marked `rare` takes two. */
-export function heightOf(events: readonly Pick<RanEvent, "lines">[], width: number): number {
-  const files = events.map(({ lines }) => new Set(lines.map(({ file }) => file)).size);
-  const rows = events.flatMap(({ lines }) => rowsOf(lines, width));
-  const heights = rows.map((row) => (row[0].rare && isLong(row, width) ? 2 : 1));
-  return [...files, ...heights].reduce((sum, height) => sum + height, 0);
 }
