@@ -57,7 +57,7 @@ function lawPart({ title, place, violation }: Failure, options: FailureOptions):
     const stack = clipped(callers, room - seen.length - comparison.length, width);
     return [EMPTY, ...heading.map(paint.strong), ...seen, ...stack, ...comparison];
   };
-  return { law, leastRows: 1 + heading.length + clipped([what], 3, width).length + clipped(ownLine, 4, width).length };
+  return { law, leastRows: 1 + heading.length + clipped([what], 3, width).length + clipped(ownLine, 7, width).length };
 }
 
 /** The list of the student's lines that ran is left out if it would get fewer rows than this. */
@@ -79,9 +79,12 @@ export function briefFailure({ run, failure }: Account, options: FailureOptions,
   const cause = text(isCertain ? causeLines(failure) : facts, width);
   const moreFacts = text(isCertain ? facts : [], width);
   const guess = text(isCertain ? [] : causeLines(failure), width);
-  const { law, leastRows } = lawPart(failure, options);
+  const note = auditNote(run);
+  // The note may not fit, so the law's heading also mentions the audit.
+  const place = note === undefined ? failure.place : line`${failure.place}, during an audit`;
+  const { law, leastRows } = lawPart({ ...failure, place }, options);
   const ran = ranPart(options);
-  const audit = whole([auditNote(run)], width);
+  const audit = whole([note], width);
   const evidence = list(line`What the clients did:`, failure.violation.evidence ?? [], options);
   const story = list(...storyOf(failure), options);
   const waiting = list(line`At the end:`, failure.facts.length > 0 ? [] : failure.waiting, options);
@@ -97,9 +100,9 @@ export function briefFailure({ run, failure }: Account, options: FailureOptions,
     [guess, 7],
     [ran, 1 + RAN_LINES_MAX],
     [moreFacts, 5],
-    [law, 10],
+    [law, Math.max(leastRows, 10)],
     [evidence, 10],
-    [audit, 4],
+    [audit, rows],
     [story, 9],
     [logs, 5],
     [waiting, 7],

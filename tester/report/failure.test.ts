@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Diagnosis } from "../explain/diagnosis";
 import { accountOf } from "../explain/account";
+import { briefFailure } from "./brief-failure";
 import { failureText, logSection } from "./failure";
 import { paintFor } from "./terminal/paint";
 import { shown } from "../base/text/shown";
@@ -133,6 +134,16 @@ test("of a flood of logs only the last lines are shown, and it says so; the same
   expect(lines[1]).toBe("  What the servers printed, the last 8 of 51 lines:");
   expect(lines).toHaveLength(10);
   expect(lines[2]).toMatch(/^ {4}43\.000 s {2}S0: x+(\n {14}x+){2}…$/);
+});
+
+test.each([
+  [6, "during an audit"],
+  [25, "cut the power"],
+])("in %i rows, an audit with many faults says: %s", (rows, words) => {
+  const audit = { ...FAILED, edits: "q9.7.second-reign.loss,a20.0-1", auditedAtUs: 1_000 };
+  const lines = briefFailure(accountOf(audit), plain, rows);
+  expect(lines.join(" ").replace(/ +/g, " ")).toContain(words);
+  expect(lines.length).toBeLessThanOrEqual(rows);
 });
 
 test("colour takes nothing away and adds no text", () => {
