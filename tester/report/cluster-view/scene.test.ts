@@ -5,6 +5,7 @@ import { ClientKinds } from "./client-kinds";
 import { Film } from "./film";
 import { momentOf } from "./moment";
 import { Player, type Step } from "./player";
+import { along } from "./ring";
 import { Run } from "./run.fixture";
 import { emphasisOf, featuredNodes, sceneOf } from "./scene";
 import type { Sprite } from "./sprite";
@@ -85,6 +86,27 @@ describe("a run with groups", () => {
     expect(sprites.get("group C")!.y).toBeLessThan(sprites.get("group B")!.y);
   });
 
+  test("the violation's shard is marked at its owner and at the failing group", () => {
+    const sprites = drawn(film, 630, { ...violation, item: "2" });
+    expect(textsOf(sprites.get("group A")!, "item bad")).toEqual([]);
+    expect(textsOf(sprites.get("group B")!, "item owned bad")).toEqual(["2"]);
+    expect(textsOf(sprites.get("group C")!, "item bad")).toEqual(["2"]);
+  });
+
+  test.each([376, 630])("no arrow from a client crosses a server, at %i px", (width) => {
+    const ids = [...Array(10).keys()];
+    for (const [server, to] of ids.flatMap((id) => [10, 11].map((client) => [client, id]))) {
+      const send = { ...film.events[place - 2], n: place + 1, call: 99, server, to };
+      const sprites = drawn(Film.of([...film.events, send]), width, { ...violation, place: send.n });
+      const corners = [...String(sprites.get("route")!.shapes[0][1].d).matchAll(/([\d.-]+) ([\d.-]+)/g)].map(
+        ([, x, y]) => ({ x: +x, y: +y }),
+      );
+      const points = corners.slice(1).flatMap((end, i) => ids.map((tenth) => along(corners[i], end, tenth / 10)));
+      const isCrossed = ({ x, y }: Sprite) => points.some((point) => Math.hypot(point.x - x, point.y - y) < 26);
+      expect(ids.filter((id) => isCrossed(sprites.get(`server ${id}`)!))).toEqual([]);
+    }
+  });
+
   test("a leader's caption names its group", () => {
     expect(turnCaption(film, elected)).toContain("S4 is leader in term 1 (B)");
   });
@@ -127,6 +149,15 @@ test.each([3, 5, 7])("among %i servers, every highlighted message has a label th
       expect(covered).toEqual([]);
     }
   }
+});
+
+test("a wrong result has an arrow from the server that sent it", () => {
+  const run = new Run();
+  run.add({ kind: "invoke", server: 3, operation: 1, op: "get", key: "x" });
+  const call = run.send(3, 1, "Server.get", {});
+  run.add({ kind: "answer", server: 1, to: 3, call, reply: "{}" }, { kind: "return", server: 3, from: 1, call });
+  const place = run.add({ kind: "ok", server: 3, operation: 1, value: "" });
+  expect(drawn(Film.of(run.events), 400, { place, text: "", kind: "violation" }).has("route")).toBe(true);
 });
 
 test("a leader that is cut off is drawn as a leader", () => {

@@ -56,7 +56,7 @@ export function sceneOf(
     const words = `and ${moment.clerks.length - clerks.length} more`;
     below.push({ key: "more", ...more, className: "more", shapes: [text("note", 0, 0, words)] });
   }
-  const frames = frameSprites(layout.frames);
+  const frames = frameSprites(layout.frames, emphasis);
   const layers = [
     seated.flatMap(({ id }) => haloSprite(id, seats.get(id)!, emphasis)),
     linkSprites(film, moment, layout),
@@ -112,11 +112,13 @@ export function emphasisOf(player: Player): Emphasis | undefined {
     isMessageBad: isBad && (isSent || event.kind === "ok"),
     index: "index" in event && event.index > 0 ? event.index : undefined,
     disk: step?.disk,
+    item: step?.item,
   };
 }
 
 /** Returns the event index of the message that an event sends, or else of the message that triggered its turn. */
 function messageMeant(film: Film, place: number, kind: Step["kind"] = "event"): number | undefined {
+  if (film.events[place].kind === "ok") return film.turnStart(place);
   if (film.flightAt(place) === undefined) return kind === "violation" ? undefined : film.turnStart(place);
   return kind === "event" ? place : arrivingLike(film, place);
 }

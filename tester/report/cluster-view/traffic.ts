@@ -17,11 +17,15 @@ const LOST_PART = 0.5;
 const LABEL = { heightPx: 18, widthsPx: [170, 110, 70], parts: [0.5, 0.35, 0.65, 0.2, 0.8] };
 /** The distances from its path at which a label may be placed. Only the highlighted message tries more than the first. */
 const GAPS_PX = [6, 20, 34, 48];
+/** How far the middle of the highlighted message's arrow may be from the straight line: 0, 10, -10, 20, and so on. */
+const BENDS_PX = Array.from({ length: 33 }, (_, i) => (i % 2 === 0 ? -10 : 10) * Math.ceil(i / 2));
+const ARROW = { segments: 32, headPx: 11 };
 
 /** A node's position, and the distance from it at which its messages start. */
 export type Spot = Point & { clearPx: number };
 
-type Way = [from: Point, to: Point];
+/** A message's path. Returns the point at a fraction of its length, shifted `asidePx` to the right. */
+type Way = (part: number, asidePx?: number) => Point;
 
 export class Traffic {
   readonly routes: Sprite[] = [];
@@ -43,9 +47,10 @@ export class Traffic {
 
   draw(messages: readonly MessageLook[], emphasis: Emphasis | undefined): this {
     const meant = emphasis?.messageAt === undefined ? undefined : this.film.flightAt(emphasis.messageAt);
-    if (meant !== undefined) this.pointAt(meant, emphasis!.isMessageBad);
+    const route = meant && this.routeOf(meant);
+    if (route !== undefined) this.pointAt(meant!, route, emphasis!.isMessageBad);
     for (const look of messages.slice(-MESSAGES_MAX)) {
-      const way = this.wayOf(look.flight);
+      const way = look.flight === meant ? route : this.wayOf(look.flight);
       if (way === undefined) continue;
       const sprite = this.message(look, way);
       if (meant !== undefined && meant !== look.flight && !look.isHeld) sprite.className += " aside";
@@ -66,12 +71,27 @@ export class Traffic {
     return before?.message.from !== flight.message.from || this.film.wordsOf(before).label !== label;
   }
 
-  private wayOf({ message }: Flight): Way | undefined {
+  private wayOf({ message }: Flight, bendPx = 0): Way | undefined {
     const [from, to] = [this.spots.get(message.from), this.spots.get(message.to)];
     if (from === undefined || to === undefined || from === to) return undefined;
-    const length = Math.hypot(to.x - from.x, to.y - from.y);
+    // A bent path is steeper at its ends, so it leaves its nodes sooner.
+    const length = Math.hypot(to.x - from.x, to.y - from.y, 3 * bendPx);
     const [start, end] = [Math.min(0.45, from.clearPx / length), Math.min(0.45, to.clearPx / length)];
-    return [along(from, to, start, ASIDE_PX), along(from, to, 1 - end, ASIDE_PX)];
+    return (part, asidePx = 0) => {
+      const at = start + part * (1 - end - start);
+      return along(from, to, at, ASIDE_PX + asidePx + 4 * bendPx * at * (1 - at));
+    };
+  }
+
+  /** Returns the straightest path that stays in the picture and crosses no server, or else the straight path. */
+  private routeOf(flight: Flight): Way | undefined {
+    const others = [...this.spots].filter(([id]) => id !== flight.message.from && id !== flight.message.to);
+    const isClear = ({ x, y }: Point): boolean =>
+      x > 0 &&
+      x < this.size.width &&
+      others.every(([, spot]) => Math.hypot(spot.x - x, spot.y - y) > spot.clearPx - ASIDE_PX);
+    const ways = BENDS_PX.flatMap((bendPx) => this.wayOf(flight, bendPx) ?? []);
+    return ways.find((way) => pointsOf(way).every(isClear)) ?? ways[0];
   }
 
   private hueOf({ message }: Flight): string {
@@ -79,16 +99,17 @@ export class Traffic {
     return hued(film.states.at(film.turnEnd(message.sent))[message.from]?.term.value);
   }
 
-  private message({ flight, part, isHeld }: MessageLook, [from, to]: Way): Sprite {
+  private message({ flight, part, isHeld }: MessageLook, way: Way): Sprite {
     const { message, key } = flight;
     const { label, gist } = this.film.wordsOf(flight);
     const isLost = (message.lost === "lost" || message.lost === "cut") && part >= LOST_PART;
+    const [from, to] = [way(part), way(part + 0.01)];
     const angle = Math.round((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
     const shapes = isLost ? LOST : signOf(message.part === "reply" ? (gist ?? "reply") : (gist ?? "request"), angle);
     const [sender, receiver] = [message.from, message.to].map(this.film.name);
     return {
       key: `message ${key}`,
-      ...along(from, to, isLost ? LOST_PART : part),
+      ...way(isLost ? LOST_PART : part),
       className: `message ${this.hueOf(flight)}`,
       shapes: [disc("hit", 12), ...shapes, ...(isHeld ? [box("hold", -12, -12, 24, 24, 6)] : [])],
       target: { kind: "message", message, isHeld },
@@ -96,13 +117,13 @@ export class Traffic {
     };
   }
 
-  private pointAt(flight: Flight, isBad: boolean): void {
-    const way = this.wayOf(flight);
-    if (way === undefined) return;
-    const [from, to] = way;
-    const back = 1 - 11 / Math.hypot(to.x - from.x, to.y - from.y);
+  private pointAt(flight: Flight, way: Way, isBad: boolean): void {
+    const to = way(1);
+    const shaft = pointsOf(way).filter(({ x, y }, i) => i === 0 || Math.hypot(to.x - x, to.y - y) > ARROW.headPx);
+    const from = shaft.at(-1)!;
+    const back = 1 - ARROW.headPx / Math.hypot(to.x - from.x, to.y - from.y);
     const head = `${through(to, along(from, to, back, 5), along(from, to, back, -5))}z`;
-    const shapes = [path("shaft", through(from, along(from, to, back))), path("head", head)];
+    const shapes = [path("shaft", through(...shaft, along(from, to, back))), path("head", head)];
     this.routes.push({ key: "route", x: 0, y: 0, className: isBad ? "route bad" : "route", shapes });
     this.label(flight, way, isBad ? "label meant bad" : "label meant", GAPS_PX);
   }
@@ -126,9 +147,14 @@ export class Traffic {
   }
 }
 
+function pointsOf(way: Way): Point[] {
+  return Array.from({ length: ARROW.segments + 1 }, (_, i) => way(i / ARROW.segments));
+}
+
 /** Returns the possible positions of a label, best first: on its message's path, and then beside it. */
-function boxesAlong([from, to]: Way, width: number, gapsPx: readonly number[]): Box[] {
+function boxesAlong(way: Way, width: number, gapsPx: readonly number[]): Box[] {
   const { heightPx, parts } = LABEL;
+  const [from, to] = [way(0), way(1)];
   const [dx, dy] = [Math.abs(to.x - from.x), Math.abs(to.y - from.y)];
   // At this distance from the path, a corner of the label just touches it.
   const touchPx = (dy * width + dx * heightPx) / (2 * Math.hypot(dx, dy));
@@ -136,7 +162,7 @@ function boxesAlong([from, to]: Way, width: number, gapsPx: readonly number[]): 
   // If the path is short, put the label beside it, or the label would hide the whole arrow.
   const isShort = dx < width + 30 && dy < 60;
   return (isShort ? beside : [0, ...beside]).flatMap((asidePx) =>
-    parts.map((part) => boxAround(along(from, to, part, asidePx), width, heightPx)),
+    parts.map((part) => boxAround(way(part, asidePx), width, heightPx)),
   );
 }
 
