@@ -5,6 +5,7 @@ import { releaseOf } from "../../build/course/release";
 import { gradescopeBundle, zipOf } from "../../build/gradescope/bundle";
 import { BUNDLED_NODE } from "../../build/gradescope/node";
 import { EXIT } from "../../run/outcome";
+import { confinementFrom } from "../../run/sandbox/choose-confinement";
 import { joined, line, shown, shownLine } from "../../base/text/shown";
 import { writeWhole } from "../../grade/class/format-options";
 import { textsOf, withValues, type ChoiceTexts } from "../../grade/folder/choice-texts";
@@ -28,6 +29,8 @@ type BundleOptions = Choices & Others;
 interface Others extends ByLanguage<string> {
   salt?: string;
   timeout: string;
+  sandbox: string;
+  memory?: string;
 }
 
 export async function bundle(platform: string, zip: string, asked: BundleAsked): Promise<number> {
@@ -47,7 +50,7 @@ async function forClassroom50(zip: string, options: BundleOptions): Promise<numb
   const labs = plan.labs.map(({ lab }) => lab);
   const hidden = plan.labs.flatMap(({ tests }) => tests.filter(({ isHidden }) => isHidden)).length;
   const open = hidden > 0 ? { ...options, labs: plan.labs.flatMap(openNamesIn) } : options;
-  const args = [...planArgs(open), "--timeout", String(secondsFrom(options.timeout))];
+  const args = [...planArgs(open), ...limitArgs(options)];
   writeWhole(zip, zipOf(await classroom50Files(releaseOf(kitRoot(), labs), args)));
   say(line`${shownLine(zip)}: labs ${joined(labs.map(shown), ", ")}, with no hidden seeds or hidden tests.`);
   if (hidden > 0) say(line`Left out: ${counted(hidden, "hidden test")}. raftlab grade runs all tests.`);
@@ -88,12 +91,19 @@ function planArgs(options: BundleOptions): string[] {
   return named.flatMap(([option, text]) => (text === undefined ? [] : [`--${option}`, text]));
 }
 
+function limitArgs({ sandbox, memory, timeout }: BundleOptions): string[] {
+  // Only validate the values. The platform may have a strict sandbox even if this machine doesn't.
+  confinementFrom(sandbox === "strict" || sandbox === "auto" ? "none" : sandbox, memory);
+  const limit = memory === undefined ? [] : ["--memory", memory];
+  return ["--sandbox", sandbox, ...limit, "--timeout", String(secondsFrom(timeout))];
+}
+
 /** Returns the arguments of the bundle's `raftlab grade-one`. Invalid options fail here rather than on the platform. */
 function argsFrom(options: BundleOptions, salt: string | undefined, hasHiddenTests: boolean): string[] {
-  const { hiddenTests: visibility = "visible", showHiddenRuns, timeout } = options;
+  const { hiddenTests: visibility = "visible", showHiddenRuns } = options;
   const plan = planArgs(options);
   // Gradescope provides half a core, and 768 MB for the parent and child processes together.
-  const resources = ["--jobs", "1", "--memory", "512", "--timeout", String(secondsFrom(timeout))];
+  const resources = ["--jobs", "1", ...limitArgs({ memory: "512", ...options })];
   if (salt === undefined && !hasHiddenTests) return [...plan, ...resources];
   // Unless results are visible, run all lab parts: a skipped part would reveal a failure on hidden seeds or tests.
   const hidden = [

@@ -240,7 +240,7 @@ function addBundleCommand(raftlab: Command): void {
     bundle.option(`--${id} <folder>`, `also accept ${name} submissions, using this unpacked ${name} for Linux x86-64`);
   bundle
     .option(...SANDBOX, "auto")
-    .option(...MEMORY)
+    .option(MEMORY[0], "memory limit per child process (default: 512 on Gradescope, otherwise as for grade)")
     .action(exitsWith(() => load.bundle().bundle));
 }
 

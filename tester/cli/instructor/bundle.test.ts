@@ -1,0 +1,27 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { strFromU8, unzipSync } from "fflate";
+import { inScratchFolder } from "../../base/platform/scratch-folder";
+import { bundle } from "./bundle";
+
+beforeAll(() => jest.spyOn(process.stdout, "write").mockReturnValue(true));
+afterAll(() => jest.restoreAllMocks());
+
+function graderOptions(platform: string, asked: { sandbox: string; memory?: string }): Promise<string> {
+  return inScratchFolder(async (folder) => {
+    const zip = join(folder, "grader.zip");
+    await bundle(platform, zip, { labs: "2a", timeout: "540", ...asked });
+    const { options } = unzipSync(readFileSync(zip), { filter: ({ name }) => name === "options" });
+    return strFromU8(options).replaceAll("\n", " ");
+  });
+}
+
+test("the grader in a bundle uses the chosen sandbox and memory limit", async () => {
+  const options = await graderOptions("gradescope", { sandbox: "strict", memory: "2048" });
+  expect(options.match(/--(sandbox|memory) \S+/g)).toEqual(["--sandbox strict", "--memory 2048"]);
+});
+
+test.each(["gradescope", "classroom50"])("invalid limits are rejected before they reach %s", async (platform) => {
+  await expect(graderOptions(platform, { sandbox: "tight" })).rejects.toThrow("--sandbox takes strict");
+  await expect(graderOptions(platform, { sandbox: "auto", memory: "2G" })).rejects.toThrow("--memory takes a number");
+});
