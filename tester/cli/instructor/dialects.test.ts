@@ -41,3 +41,12 @@ test.each([
   const times = timesIn(await withDialects(worksheet));
   expect(times.map(({ extension }) => extension.slice(0, 16))).toEqual(["2026-12-10T23:59", ""]);
 });
+
+test("a team shares one dialect, and students without a team don't", async () => {
+  const rows = Array.from({ length: 40 }, (_, i) => `s${i},${["Red", "red", "", ""][i % 4]}`);
+  const { students } = new Roster(await withDialects(["login,team", ...rows].join("\n")));
+  const countFor = (name: string) =>
+    new Set(students.filter(({ team }) => team.toLowerCase() === name).map(({ dialect }) => dialect)).size;
+  expect(countFor("red")).toBe(1);
+  expect(countFor("")).toBeGreaterThan(1);
+});

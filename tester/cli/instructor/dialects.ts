@@ -2,6 +2,7 @@
 import { createHmac } from "node:crypto";
 import { stringify } from "csv-stringify/sync";
 import { studentKey, type Student } from "../../grade/roster/student";
+import { handleOf } from "../../grade/roster/match/spellings";
 import { dialects as all } from "../../protocols/protocols";
 import type { Dialect } from "../../protocols/raft/dialects/dialect";
 import { EXIT } from "../../run/outcome";
@@ -34,7 +35,9 @@ export function dialects({ roster: file, salt, among }: DialectsOptions): number
   const head = ["name", "id", "login", "section", "extension", "dialect", "rule", ...(hasTeams ? ["team"] : [])];
   const rows = students.map((student, i) => {
     const { name, id, login, section, team, extension } = student;
-    const { name: dialect, rule } = drawnFor(student, key, chosen);
+    // The grader uses one dialect for a team's submission: that of its first member.
+    const first = team === "" ? student : students.find((each) => handleOf(each.team) === handleOf(team))!;
+    const { name: dialect, rule } = drawnFor(first, key, chosen);
     // Drop the plus sign of a value such as `+3 days`. It would be escaped as a formula, which the grader can't read.
     const times = unreadTimes.map(({ cells }) => cells[i].replace(/^\+/, ""));
     return [name, id, login, section, extension, dialect, rule, ...(hasTeams ? [team] : []), ...times];

@@ -1,3 +1,4 @@
+import { currentCourse } from "../../course/course";
 import { Roster } from "../roster/roster";
 import { withDialects } from "./dialects";
 
@@ -28,4 +29,11 @@ test("a student whom only the e-mail address finds has the roster's dialect, too
     { name: "A. King_901", path: "", isLate: false, submitters: [{ name: "A. King", id: "", login: "s0" }] },
   ];
   expect(withDialects([candidate("A. King_901")], rosterOf("raft-by-threes"), held)[0].dialect).toBe("raft-by-threes");
+});
+
+test("the roster can give a student plain Raft in a course that has a dialect", () => {
+  const dialect = jest.replaceProperty(currentCourse(), "raft", "raft-by-threes");
+  const found = withDialects(["s0", "s1"].map(candidate), rosterOf("raft", ""));
+  dialect.restore();
+  expect(found.map(({ dialect }) => dialect)).toEqual(["raft", undefined]);
 });

@@ -1,4 +1,5 @@
 /** Assigns each submission its student's dialect of Raft, as listed on the roster. */
+import { defaultProtocol } from "../../course/registry";
 import type { Candidate } from "../intake/candidate";
 import type { HandedIn } from "../intake/handed-in";
 import { type Roster } from "../roster/roster";
@@ -29,6 +30,7 @@ export function withDialects(
     const name = roster
       .ownersOf(candidate.name, clues.get(candidate.name))
       .find(({ dialect }) => dialect !== "")?.dialect;
-    return name === undefined || name === "raft" ? candidate : { ...candidate, dialect: dialectNamed(name).name };
+    if (name === undefined || (name === "raft" && defaultProtocol() === "raft")) return candidate;
+    return { ...candidate, dialect: name === "raft" ? name : dialectNamed(name).name };
   });
 }
