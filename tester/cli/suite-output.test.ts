@@ -110,6 +110,7 @@ test("without a limit of rows, tests that pass have their lines, and other failu
 test.each([
   [{ leftOut: 21 }, "21 not run (you asked to stop at a failure)"],
   [{ leftOut: 2 }, "2 not run (you asked to stop at a failure), 19 not run (not selected)"],
+  [{ leftOut: 21, problems: [{ text: "a type error" }] }, "21 not run (the code doesn't compile)"],
   [{ isInterrupted: true }, "21 not run (the tests were stopped)"],
 ])("tests that weren't run have a reason, and the total stays: %j", (changes, reason) => {
   const text = printed(suiteWith([FAILED_RESULT], changes), { testCount: 22 }).replace(/\n {8}/g, " ");

@@ -131,13 +131,16 @@ function notRun(suite: SuiteResult, options: SummaryOptions): Shown[] {
     const count = Math.max(0, missing) + scenarios.filter(isUnfinished).length;
     return count === 0 ? [] : [line`${count} not run (the tests were stopped)`];
   }
-  const why = isStuck(scenarios.at(-1)!)
-    ? "a server got stuck or used too many resources"
-    : "you asked to stop at a failure";
   return [
-    ...(leftOut > 0 ? [line`${leftOut} not run (${why})`] : []),
+    ...(leftOut > 0 ? [line`${leftOut} not run (${whyLeftOut(suite)})`] : []),
     ...(missing > leftOut ? [line`${missing - leftOut} not run (not selected)`] : []),
   ];
+}
+
+function whyLeftOut({ scenarios, problems }: SuiteResult): Shown {
+  if (problems.length > 0) return line`the code doesn't compile`;
+  if (isStuck(scenarios.at(-1)!)) return line`a server got stuck or used too many resources`;
+  return line`you asked to stop at a failure`;
 }
 
 function isUnfinished({ verdict, isComplete }: ScenarioResult): boolean {
