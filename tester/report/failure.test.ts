@@ -3,6 +3,7 @@ import type { Diagnosis } from "../explain/diagnosis";
 import { accountOf } from "../explain/account";
 import { briefFailure } from "./brief-failure";
 import { failureText, logSection } from "./failure";
+import { timelineReport } from "./timeline/page-content";
 import { paintFor } from "./terminal/paint";
 import { shown } from "../base/text/shown";
 import { RULES } from "../explain/raft/rule";
@@ -144,6 +145,12 @@ test.each([
   const lines = briefFailure(accountOf(audit), plain, rows);
   expect(lines.join(" ").replace(/ +/g, " ")).toContain(words);
   expect(lines.length).toBeLessThanOrEqual(rows);
+});
+
+test("a failure's page says that the run is an audit", () => {
+  const account = accountOf({ ...FAILED, violation: { ...VIOLATION, n: 0 }, edits: "a20.0-1", auditedAtUs: 1_000 });
+  const events = [{ n: 0, atUs: 2_000, kind: "state", server: 0, term: 1, isLeader: true }] as const;
+  expect(timelineReport({ account, events, impl: "starter" }).facts[0]).toMatch(/^This run is an audit/);
 });
 
 test("colour takes nothing away and adds no text", () => {

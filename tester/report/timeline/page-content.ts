@@ -8,6 +8,7 @@ import type { Code } from "../../engine/realm/program";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { Account, Failure } from "../../explain/account";
+import { auditNote } from "../audit-note";
 import { replayCommand } from "../run-commands";
 import { withParting } from "../contrast";
 import { ClientKinds } from "../cluster-view/client-kinds";
@@ -35,10 +36,11 @@ export interface Drawn {
 }
 
 /** Returns the lines that describe a failure, except for the story and the servers' output, which the page draws itself. */
-function factsOf(failure: Failure): Shown[] {
+function factsOf(failure: Failure, audit: Shown | undefined): Shown[] {
   const { violation, rule, often, waiting, hidden, readAgain, storm } = failure;
   const { what, expected, got, frames, evidence = [] } = violation;
   const facts = [...(what.length > HEADLINE_MAX ? [what] : []), ...frames];
+  if (audit !== undefined) facts.unshift(audit);
   if (expected.length > 0) facts.push(line`expected  ${expected}`);
   if (got.length > 0) facts.push(line`got       ${got}`);
   facts.push(...evidence);
@@ -81,7 +83,7 @@ export function timelineReport(
     headline: failure === undefined ? ending : kinds.named(cutShown(failure.violation.what, HEADLINE_MAX)),
     law: failure === undefined ? "" : line`${failure.title}, ${failure.place}`,
     isFailure: verdict === "fail",
-    facts: failure === undefined ? [] : factsOf(failure),
+    facts: failure === undefined ? [] : factsOf(failure, auditNote(account.run)),
     replay: replayCommand(token, impl),
     data: {
       protocol,
