@@ -35,7 +35,8 @@ test("what the kit builds when it is installed needs no development package", ()
 test("every entry is there, but for private ones where solutions-private was deleted", () => {
   const entries = Object.values(OUTPUTS).map(({ entry }) => entry);
   const isMissing = (entry: string) => !existsSync(join(kitRoot(), entry));
-  expect(entries.filter((entry) => !entry.startsWith("solutions-private/") && isMissing(entry))).toEqual([]);
+  const isDeleted = (entry: string) => entry.startsWith("solutions-private/") && isMissing("solutions-private");
+  expect(entries.filter((entry) => isMissing(entry) && !isDeleted(entry))).toEqual([]);
 });
 
 test("package.json has the scripts of all labs: `npm run lab-scripts` writes them", () => {

@@ -47,15 +47,16 @@ test("both engines come to the same trace, whatever the texts hold", async () =>
   expect(difference).toBeUndefined();
 });
 
-test("the reference runs in both alike, through crashes, snapshots on demand, and for clerks", async () => {
-  const folder = join(kitRoot(), "solutions-private/reference");
-  if (!existsSync(folder)) return;
+const REFERENCE = join(kitRoot(), "solutions-private/reference");
+const withReference = existsSync(REFERENCE) ? test : test.skip;
+
+withReference("the reference runs in both alike, through crashes, snapshots on demand, and for clerks", async () => {
   for (const [lab, name] of [
     ["2c", "crash-around-save"],
     ["2d", "vote-outlives-snapshot"],
     ["3a", "basic"],
   ] as const) {
-    const compiled = await compile(folder, labPart(lab).role);
+    const compiled = await compile(REFERENCE, labPart(lab).role);
     if (!compiled.ok) throw new Error("the reference doesn't compile");
     const { v8, difference } = await inBoth(compiled.program, lab, name);
     expect(v8.outcome.verdict).toBe("pass");

@@ -32,6 +32,10 @@ test("the failing seed that is reported is the lowest, and no run above it count
   for (const jobs of [1, 2, 5]) {
     const suite = await runSuite(optionsFor(impl, { jobs, scenarios: [LONE], seeds: { kind: "count", count: 60 } }));
     gists.push(suite.scenarios.map(gist));
+    const [{ runs, shown }] = suite.scenarios;
+    // Seeds start at 1, so the only failure must be the last run that counts.
+    expect(runs.filter(({ verdict }) => verdict === "fail").map(({ seed }) => seed)).toEqual([runs.length]);
+    expect(shown!.seed).toBe(runs.length);
   }
   expect(gists[1]).toEqual(gists[0]);
   expect(gists[2]).toEqual(gists[0]);

@@ -68,10 +68,11 @@ describe("leader", () => {
     };
     expect(await unmet(LED, away)).toMatchObject({ demand: "leader", servers: [1, 2] });
     const two = { 0: [[1, state(1, true)]], 2: [[1, state(3, true)]] } satisfies { [server: number]: Plan };
-    await unmet(two, async (demands, cluster) => {
+    const failed = await unmet(two, async (demands, cluster) => {
       await cluster.sleep(200);
       expect(await demands.leader()).toBe(2);
     });
+    expect(failed).toBeUndefined();
   });
 
   test("under loss there are 20,000 ms", async () => {

@@ -28,6 +28,6 @@ test("any name becomes one that every system carries, and no two are alike", () 
 });
 
 test.each(["CON", "con", "Ada", "ada", "../x", ".", "..", "a/b", "nul.txt"])("%j and its likes differ", (name) => {
-  expect(folderName(name)).not.toContain("/");
+  expect(folderName(name)).not.toMatch(/\/|^\.|^(con|nul)(\.|$)/i);
   if (name !== name.toLowerCase()) expect(folderName(name)).not.toBe(folderName(name.toLowerCase()));
 });

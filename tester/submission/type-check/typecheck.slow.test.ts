@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseConfigFileTextToJson } from "typescript";
 import { kitRoot } from "../../base/kit-root";
@@ -211,7 +211,6 @@ test("an unchanged submission is not checked again, a changed one is", async () 
 
 test("an editor sees the same language as the tester", () => {
   const path = join(kitRoot(), "starter", "tsconfig.json");
-  if (!existsSync(path)) return;
   const { config } = parseConfigFileTextToJson(path, readFileSync(path, "utf8")) as {
     config: { compilerOptions: { lib: string[] } };
   };

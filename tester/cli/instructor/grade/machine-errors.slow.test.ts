@@ -208,9 +208,10 @@ longTests(() => {
   });
 });
 
-onLinux("a disk that fills while a class is graded, and one that is read-only", async () => {
-  const disk = SmallDisk.mount(join(scratch, "disk"), "12k");
-  if (disk === undefined) return;
+const withSmallDisk = SmallDisk.canMount() ? test : test.skip;
+
+withSmallDisk("a disk that fills while a class is graded, and one that is read-only", async () => {
+  const disk = SmallDisk.mount(join(scratch, "disk"), "12k")!;
   try {
     const out = join(disk.folder, "grades");
     expectSentence(

@@ -1,6 +1,7 @@
 /** Test helper: a small disk that can be filled. */
 import { execFileSync } from "node:child_process";
-import { mkdirSync, rmSync, statfsSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, statfsSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 /** A separate in-memory file system. */
@@ -16,6 +17,14 @@ export class SmallDisk {
     } catch {
       return undefined;
     }
+  }
+
+  static canMount(): boolean {
+    const folder = mkdtempSync(join(tmpdir(), "mount-"));
+    const disk = SmallDisk.mount(join(folder, "disk"), "4k");
+    disk?.unmount();
+    rmSync(folder, { recursive: true });
+    return disk !== undefined;
   }
 
   /** Changes a mount option, such as `size=16m` or `ro`. */

@@ -23,7 +23,7 @@ test.each([
   ["null", null],
   ["Object.create({ inherited() {} }, { own: { value: 1, enumerable: true } })", { own: 1 }],
   ["JSON.parse('['.repeat(100) + ']'.repeat(100))", JSON.parse("[".repeat(100) + "]".repeat(100))],
-])("%s crosses", async (args, expected) => {
+])("%s is accepted as an RPC argument", async (args, expected) => {
   expect(await callWith(args)).toEqual({ sent: expected, told: [], caught: null });
 });
 
@@ -47,7 +47,7 @@ test.each([
   ["{ toJSON() { return 1; } }", "args is an object with a toJSON method"],
   ["(() => { const a = { b: {} }; a.b.c = a; return a; })()", "args.b.c contains itself"],
   ["(() => { const a = []; a.push(a); return a; })()", "args[0] contains itself"],
-])("%s doesn't", async (args, why) => {
+])("%s is rejected as an RPC argument", async (args, why) => {
   const text = `RPC argument of "Raft.requestVote": ${why}; only JSON values are allowed`;
   expect(await callWith(args)).toEqual({ told: [`misuse: ${text}`], caught: [true, text] });
 });
