@@ -315,7 +315,7 @@ function addSearchCommands(raftlab: Command): void {
     .option("--servers <n>", "number of servers", "3")
     .option("--deviations <n>", "maximum number of deviations in one schedule", "2")
     .option("--within <n>", "deviate only within the first n events of the run", "100")
-    .option("--random <n>", "also try n schedules with random priorities, over the whole run", "0")
+    .option("--random <n>", "also try n schedules with random link speeds", "0")
     .option("--depth <n>", "bug depth for random schedules: how many ordering constraints a bug needs", "3")
     .option("--seed <n>", "seed of the fault-free run", "1")
     .option(...jobsOf("runs"))

@@ -50,7 +50,7 @@ const SENTENCES: Readonly<Record<string, (at: string) => string>> = {
   EMFILE: (at) => `${at} can't be opened, because too many files are open: raise the limit (ulimit -n), ${AGAIN}.`,
   ENFILE: (at) =>
     `${at} can't be opened, because too many files are open on this machine: close other programs, ${AGAIN}.`,
-  ENAMETOOLONG: (at) => `${at} is too long a path for this system: choose a shorter path, ${AGAIN}.`,
+  ENAMETOOLONG: (at) => `${at} can't be reached, because its path is too long: choose a shorter one, ${AGAIN}.`,
   ELOOP: (at) => `${at} can't be reached, because its path has a loop of symbolic links: remove them, ${AGAIN}.`,
   ENOMEM: () => `The machine is out of memory: close other programs or use fewer --jobs, ${AGAIN}.`,
   EAGAIN: () => `The machine can't start another process: close other programs or use fewer --jobs, ${AGAIN}.`,

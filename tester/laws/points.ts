@@ -54,7 +54,7 @@ export const POINTS = {
     },
   },
   recovery: {
-    source: "Raft §5.6, Figure 2",
+    source: "Raft §5.5, Figure 2",
     what: "No server applied anything after a crash in this run.",
     expected: "a server that applies an entry, crashes, and applies another entry after its restart",
     fold: () => {
@@ -84,7 +84,7 @@ export const POINTS = {
   },
   failover: {
     source: "Raft §8",
-    what: "Clients got answers from only one leader's term in this run.",
+    what: "Clients got answers during only one term of this run.",
     expected: "writes that are answered in the term of one leader, and then in the term of another",
     fold: () => {
       const writes = new Writes();

@@ -134,7 +134,7 @@ export const frozen: readonly Mutant[] = [
     lab: "2c",
     rule: "saved-before-answered",
     sin: "Only every second change to the persistent state is saved.",
-    source: "Raft §5.6, Figure 2 (Persistent state)",
+    source: "Raft §5.5, Figure 2 (Persistent state)",
     changes: [
       { find: `  private killed = false;`, replace: `  private killed = false;\n  private changes = 0;` },
       {
@@ -148,7 +148,7 @@ export const frozen: readonly Mutant[] = [
     lab: "2c",
     rule: "restored-as-saved",
     sin: "After a restart, a server gives all its entries the term that it was in.",
-    source: "Raft §5.6, Figure 2 (log[])",
+    source: "Raft §5.5, Figure 2 (log[])",
     changes: [
       {
         find: `    this.log = saved.log;`,

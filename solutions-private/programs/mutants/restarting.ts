@@ -101,7 +101,7 @@ export const restarting: readonly Mutant[] = [
     lab: "2c",
     sin: "A restarted server uses the term of its last entry as currentTerm, and forgets its vote.",
     rule: "restored-as-saved",
-    source: "Raft §5.6, Figure 2 (currentTerm, votedFor)",
+    source: "Raft §5.5, Figure 2 (currentTerm, votedFor)",
     report: "Mininglamp-OSS/octo-im#42, bakwc/PySyncObj#202",
     folder: "variants/deadlines",
     changes: [
@@ -123,7 +123,7 @@ export const restarting: readonly Mutant[] = [
     lab: "2c",
     sin: "A server that restarts removes all entries after the commit index that it has saved.",
     rule: "restored-as-saved",
-    source: "Raft §5.6, Figure 2 (log[])",
+    source: "Raft §5.5, Figure 2 (log[])",
     report: "apache/kafka#2808, liftbridge-io/liftbridge#38",
     folder: "variants/lease-reads",
     changes: [
@@ -154,7 +154,7 @@ export const restarting: readonly Mutant[] = [
       "Entries are saved in a journal. Once a snapshot covers an entry, the entries that it replaced reappear after a " +
       "restart.",
     rule: "restored-as-saved",
-    source: "Raft §5.6, §7",
+    source: "Raft §5.5, §7",
     report: "etcd-io/etcd#22442",
     changes: [
       {
@@ -195,7 +195,7 @@ export const restarting: readonly Mutant[] = [
     lab: "2d",
     sin: "A restarted server reapplies entries that are still in its log, although its snapshot covers them.",
     rule: "restored-as-saved",
-    source: "Raft §5.6, §7",
+    source: "Raft §5.5, §7",
     report: "matrixorigin/matrixcube#488",
     changes: [
       ...keepsATail,
@@ -212,7 +212,7 @@ export const restarting: readonly Mutant[] = [
     lab: "2c",
     sin: "A restarted server appends the restored entries to its saved log again, so the next restart finds them twice.",
     rule: "restored-as-saved",
-    source: "Raft §5.6, Figure 2 (Persistent state)",
+    source: "Raft §5.5, Figure 2 (Persistent state)",
     report: "peterbourgon/raft#1",
     folder: "variants/closures",
     changes: [
@@ -248,7 +248,7 @@ export const restarting: readonly Mutant[] = [
       "Replaced entries stay on disk for another 300 ms. A server that restarts in that time finds its log out of " +
       "order and throws.",
     rule: "restored-as-saved",
-    source: "Raft §5.3, §5.6",
+    source: "Raft §5.3, §5.5",
     report: "ClickHouse/ClickHouse#112101",
     changes: [
       { find: `  private killed = false;`, replace: `  private killed = false;\n  private removed: LogEntry[] = [];` },
@@ -290,7 +290,7 @@ export const restarting: readonly Mutant[] = [
     lab: "2c",
     sin: "Each entry is saved under its index, and a restart reads the indices in string order: 1, 10, 2.",
     rule: "restored-as-saved",
-    source: "Raft §5.6, Figure 2 (Persistent state)",
+    source: "Raft §5.5, Figure 2 (Persistent state)",
     report: "apache/iotdb#3930, apache/iotdb#11969",
     folder: "variants/deadlines",
     changes: [
@@ -343,7 +343,7 @@ export const restarting: readonly Mutant[] = [
       "A server saves its commit index immediately but its entries in the background, and applies up to that index " +
       "after a restart.",
     rule: "restored-as-saved",
-    source: "Raft §5.6, Figure 2 (Persistent state)",
+    source: "Raft §5.5, Figure 2 (Persistent state)",
     report: "CurvineIO/curvine#1368",
     folder: "variants/background-saves",
     changes: [
@@ -369,7 +369,7 @@ export const restarting: readonly Mutant[] = [
     lab: "2d",
     sin: "A server that restarts with a snapshot and no entries assumes that its log ends at index 0.",
     rule: "restored-as-saved",
-    source: "Raft §5.6, Figure 2 (Persistent state)",
+    source: "Raft §5.5, Figure 2 (Persistent state)",
     report: "JDRaftKeeper/RaftKeeper#312, hashicorp/raft#86",
     folder: "variants/sessions-and-pieces",
     changes: [
@@ -388,7 +388,7 @@ export const restarting: readonly Mutant[] = [
       "A follower records the last chunk's size as the snapshot's size, so after a restart it rejects the snapshot as " +
       "corrupt.",
     rule: "restored-as-saved",
-    source: "Raft §5.6, Figure 2 (Persistent state)",
+    source: "Raft §5.5, Figure 2 (Persistent state)",
     report: "camunda/camunda#57874",
     folder: "variants/sessions-and-pieces",
     changes: [
@@ -463,7 +463,7 @@ export const restarting: readonly Mutant[] = [
     lab: "2c",
     sin: "A voter replies immediately, and saves its vote one tick later.",
     rule: "vote-survives-a-crash",
-    source: "Raft §5.6",
+    source: "Raft §5.5",
     report: "NodeDB-Lab/nodedb#161",
     folder: "variants/role-objects",
     changes: [
@@ -484,7 +484,7 @@ export const restarting: readonly Mutant[] = [
     lab: "2c",
     sin: "A server writes its log over the saved one without removing the old tail, so deleted entries reappear after a restart.",
     rule: "restored-as-saved",
-    source: "Raft §5.3, §5.6",
+    source: "Raft §5.3, §5.5",
     report: "etcd-io/etcd#22442",
     folder: "variants/message-ids",
     changes: [
@@ -574,7 +574,7 @@ export const restarting: readonly Mutant[] = [
     lab: "2c",
     sin: "A server that enters a new term saves its cleared vote first, and the new term in a second write.",
     rule: "vote-survives-a-crash",
-    source: "Raft §5.2, §5.6",
+    source: "Raft §5.2, §5.5",
     folder: "variants/role-objects",
     changes: [
       {

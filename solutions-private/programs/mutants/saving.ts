@@ -233,7 +233,7 @@ const unsaved: readonly Mutant[] = [
     lab: "2c",
     sin: "After a restart, a server no longer saves its votes. It takes a second crash to expose this.",
     rule: "saved-before-answered",
-    source: "Raft §5.6, Figure 2 (votedFor)",
+    source: "Raft §5.5, Figure 2 (votedFor)",
     changes: [
       { find: `  private killed = false;`, replace: `  private killed = false;\n  private isRestarted = false;` },
       {
@@ -251,7 +251,7 @@ const unsaved: readonly Mutant[] = [
     lab: "2c",
     sin: "After a restart, a follower confirms entries without saving them. It takes a second crash to expose this.",
     rule: "saved-before-answered",
-    source: "Raft §5.6, Figure 2 (log[])",
+    source: "Raft §5.5, Figure 2 (log[])",
     changes: [
       { find: `  private killed = false;`, replace: `  private killed = false;\n  private isRestarted = false;` },
       {
@@ -269,7 +269,7 @@ const unsaved: readonly Mutant[] = [
     lab: "2c",
     sin: "Entries are saved in the background. A heartbeat that arrives meanwhile is answered as if they were saved.",
     rule: "saved-before-answered",
-    source: "Raft §5.6, Figure 2",
+    source: "Raft §5.5, Figure 2",
     changes: [
       {
         find: `  appendEntries(args: AppendEntriesArgs): AppendEntriesReply {`,
@@ -398,7 +398,7 @@ const unsaved: readonly Mutant[] = [
     lab: "2c",
     sin: "A follower that already has the first entries of a message appends the rest, but doesn't save them.",
     rule: "saved-before-answered",
-    source: "Raft §5.6, Figure 2 (Persistent state)",
+    source: "Raft §5.5, Figure 2 (Persistent state)",
     report: "camunda/camunda#6784",
     changes: [
       ...unacknowledgedAgain,
@@ -415,7 +415,7 @@ const unsaved: readonly Mutant[] = [
     lab: "2c",
     sin: "A vote is saved only together with a new term or new entries.",
     rule: "saved-before-answered",
-    source: "Raft §5.6, Figure 2 (votedFor)",
+    source: "Raft §5.5, Figure 2 (votedFor)",
     report: "tikv/tikv#1610",
     folder: "variants/outbox",
     changes: [{ find: `votedFor === before.votedFor && `, replace: `` }],
@@ -427,7 +427,7 @@ const unsaved: readonly Mutant[] = [
     lab: "2c",
     sin: "A candidate's repeated request for a granted vote is answered immediately, even before that vote is saved.",
     rule: "saved-before-answered",
-    source: "Raft §5.6, Figure 2 (Persistent state)",
+    source: "Raft §5.5, Figure 2 (Persistent state)",
     report: "valkey-io/valkey#3887",
     folder: "variants/group-commit",
     changes: [
@@ -698,7 +698,7 @@ const unsaved: readonly Mutant[] = [
     lab: "2c",
     sin: "A leader saves new entries only at its next tick, but counts its own copy at once.",
     rule: "saved-before-answered",
-    source: "Raft §5.6",
+    source: "Raft §5.5",
     report: "deventlab/d-engine#329",
     folder: "variants/role-objects",
     changes: [
@@ -823,7 +823,7 @@ const unsaved: readonly Mutant[] = [
     lab: "2c",
     sin: "A server that starts an election doesn't save its new term or its own vote.",
     rule: "saved-before-answered",
-    source: "Raft §5.6",
+    source: "Raft §5.5",
     report: "wenweihu86/raft-java#57",
     folder: "variants/role-objects",
     changes: [

@@ -307,7 +307,7 @@ export const storingEntries: readonly Mutant[] = [
     lab: "2c",
     sin: "A follower removes conflicting entries from the front and saves after each one, so a crash in between shifts the rest.",
     rule: "conflicts-removed",
-    source: "Raft §5.3, §5.6, Figure 2 (AppendEntries 3)",
+    source: "Raft §5.3, §5.5, Figure 2 (AppendEntries 3)",
     report: "baidu/braft#119",
     changes: [
       {

@@ -13,7 +13,7 @@ const EDITS_FORM = [
   "x0.12        crash S0 before its 12th send, save, reply or apply",
   "e0.5         fire the fifth timer of S0 immediately",
   "p7.3.60      use priority schedule 7, with depth 3 over 60 messages",
-  "r5.7         replace random faults from the fifth on with set 7",
+  "r5.7         switch to sequence 7 at the fifth random fault",
   "g3.7         run random fault schedule 7 on three servers instead",
   "a412.2-0     crash all servers after event 412, and restart S2, S0",
   "i412.2-0     let only S2 and S0 continue after event 412",

@@ -1,4 +1,4 @@
-/** Checks that a restarted server still has the entries that it confirmed (Raft §5.6), when its saved state can't be read. */
+/** Checks that a restarted server still has the entries that it confirmed (Raft §5.5), when its saved state can't be read. */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf, type LogEnd } from "../../message";
 import type { Scene } from "../../world";

@@ -1,4 +1,4 @@
-/** Checks that a restarted server continues with the state that it saved, and reapplies the entries after its snapshot (§5.6). */
+/** Checks that a restarted server continues with the state that it saved, and reapplies the entries after its snapshot (§5.5). */
 import type { EventOf, NodeId, TraceEvent } from "../../../../engine/trace/event";
 import { keepsTail } from "../../kept-tail";
 import { lastIndex } from "../../saved-state";

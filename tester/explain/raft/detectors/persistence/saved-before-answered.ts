@@ -1,4 +1,4 @@
-/** Checks that a server saves its term, its vote and a leader's snapshot before it replies (Raft §5.6). */
+/** Checks that a server saves its term, its vote and a leader's snapshot before it replies (Raft §5.5). */
 import type { EventOf } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
 import { lastIndex } from "../../saved-state";
