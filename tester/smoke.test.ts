@@ -7,7 +7,7 @@ const folders = new Folders();
 const impl = folders.add(toyRaft(`console.log("I am", me, Math.random());`));
 afterAll(() => folders.remove());
 
-test("the command starts, and knows the labs", async () => {
+test("the CLI starts and lists all labs", async () => {
   const { stdout, code } = await raftlab(["list"]);
   expect(code).toBe(0);
   for (const each of labNames()) expect(stdout).toContain(`\n${each}/`);
@@ -16,7 +16,7 @@ test("the command starts, and knows the labs", async () => {
 // The toy program implements Raft, but a handout may have only the labs of another protocol.
 const [lab] = labNames().filter((each) => labPart(each).protocol === "raft" && labPart(each).role === "raft");
 
-(lab === undefined ? test.skip : test)("a run is judged, and twice the same", async () => {
+(lab === undefined ? test.skip : test)("replaying a run twice gives the same verdict and output", async () => {
   const replay = async () => {
     const printed = await raftlab([
       "replay",

@@ -33,11 +33,11 @@ async function run(folder: string, test: string): Promise<Run> {
 
 const changesOf = (name: string): readonly GoChange[] => WRONG_FORMS.find((form) => form.name === name)!.changes;
 
-test("every wrong form applies to the reference", () => {
+test("every mutant's patch applies to the reference", () => {
   expect(new Set(WRONG_FORMS.map(({ changes }) => JSON.stringify(changedReference(changes)))).size).toBe(30);
 });
 
-test("without Go, a submission in Go gets one sentence", async () => {
+test("a Go submission gets a one-line error if Go isn't installed", async () => {
   const { stdout, stderr, code } = await raftlab(["test", "2a", "--impl", GO_REFERENCE], { env: { PATH: scratch } });
   expect((stdout + stderr).replace(/\s+/g, " ")).toContain(
     "This submission is written in Go: install Go 1.24 or later",
@@ -45,7 +45,7 @@ test("without Go, a submission in Go gets one sentence", async () => {
   expect(code).toBe(3);
 });
 
-withGo("a run is the same in a used instance, when it is inspected, and in another process", async () => {
+withGo("a run is identical in a reused instance, under inspection, and in another process", async () => {
   const program = await loaded(GO_REFERENCE, "2d");
   const scenario = findScenario("2d", "install-after-crash")!;
   const states: Inspected[] = [];
@@ -75,12 +75,12 @@ withGo("a run is the same in a used instance, when it is inspected, and in anoth
 withGo.each([
   [2022, "2d/install-after-crash"],
   [2025, "2b/any-json-command"],
-] as const)("the edition of %d passes %s", async (year, test) => {
+] as const)("the %d edition passes %s", async (year, test) => {
   const { outcome } = await run(writeEdition(year, newFolder()), test);
   expect([outcome.verdict, outcome.violation]).toEqual(["pass", undefined]);
 });
 
-withGo("a slow service shows a snapshot that is sent under the lock, and the reference passes", async () => {
+withGo("a slow service catches a Raft that holds its lock to deliver a snapshot; the reference passes", async () => {
   const underTheLock: GoChange = [
     "raft/raft.go",
     "\t\trf.mu.Unlock()\n\t\trf.applyCh <- message\n",
@@ -107,7 +107,7 @@ withGo("without snapshots, a Raft may hold its lock while a slow service keeps i
   }
 });
 
-withGo("a loop that spins until the clock moves on is no endless loop", async () => {
+withGo("a loop that spins until the clock advances isn't reported as infinite", async () => {
   const spins: GoChange = [
     "raft/election.go",
     "time.Sleep(pause)",
@@ -116,7 +116,7 @@ withGo("a loop that spins until the clock moves on is no endless loop", async ()
   expect((await run(writeForm([spins], newFolder()), "2a/initial-election")).outcome.verdict).toBe("pass");
 });
 
-withGo("a program may print as much as it likes, also in two lives within one second", async () => {
+withGo("a program that prints too much on every boot still passes", async () => {
   const talks: GoChange = [
     "raft/raft.go",
     "\tgo rf.ticker()\n",
@@ -127,7 +127,7 @@ withGo("a program may print as much as it likes, also in two lives within one se
   expect(trace.events).toContainEqual(expect.objectContaining({ text: expect.stringContaining("too much output") }));
 });
 
-withGo("a term that rises while GetState is asked is told in the same event", async () => {
+withGo("a term increase during GetState is recorded in the same event", async () => {
   const slowly: GoChange = [
     "raft/raft.go",
     "GetState() (int, bool) {",
@@ -142,7 +142,7 @@ withGo("a term that rises while GetState is asked is told in the same event", as
   expect(trace.events.find((event) => event.kind === "state" && event.server === 0)).toMatchObject({ term: 7 });
 });
 
-withGo("a candidate may hold its lock while its votes are on their way, and Start may wait", async () => {
+withGo("a candidate may hold its lock while waiting for votes, and Start may block", async () => {
   const waits: GoChange = [
     "raft/election.go",
     "\t\t}\n\t}\n}\n\nfunc (rf *Raft) askForVote",
@@ -176,7 +176,7 @@ withGo.each([
   expect([violation?.what, ...(violation?.frames ?? [])].join("\n")).toMatch(message);
 });
 
-withGo("a class may mix both languages, and an error has its own line and column", async () => {
+withGo("a class may mix Go and TypeScript, and a compile error has its original line and column", async () => {
   const [submissions, grades] = [newFolder(), join(newFolder(), "grades")];
   cpSync(join(GO_REFERENCE, "..", "..", "reference"), join(submissions, "typescript"), { recursive: true });
   writeEdition(2022, join(submissions, "go"));

@@ -12,7 +12,7 @@ if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 const using = (name: string): GoChange[] => [["raft/election.go", "for !rf.killed {", `for !rf.killed { ${name}()`]];
 
-withGo("a gap in the kit gives no grade, and an error of the student's gives 0", () =>
+withGo("a kit limitation gives no grade, and a student's error scores 0", () =>
   inScratchFolder(async (scratch) => {
     const [submissions, grades] = [join(scratch, "class"), join(scratch, "grades")];
     writeForm(using("make_config"), join(submissions, "course-name"));
@@ -29,7 +29,7 @@ withGo("a gap in the kit gives no grade, and an error of the student's gives 0",
   }),
 );
 
-withGo("variables switch prints on in a replay, and an audit keeps its moment", () =>
+withGo("environment variables enable debug output in a replay without changing an audit's timing", () =>
   inScratchFolder(async (scratch) => {
     const laptop = writeLaptop(join(scratch, "laptop"));
     const replay = async (...more: string[]) => {

@@ -18,7 +18,7 @@ const scratch = mkdtempSync(join(tmpdir(), "raftlab-go-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 const newFolder = (): string => mkdtempSync(join(scratch, "form-"));
 
-withGo("what works on a laptop works here, and no file outlives a crash", async () => {
+withGo("code that works on a laptop works in the simulator, and no file survives a crash", async () => {
   const compiled = await compileIn({ kind: "none" }, writeLaptop(newFolder()), "raft", {
     environment: { VERBOSE: "1" },
   });
@@ -35,7 +35,7 @@ withGo("what works on a laptop works here, and no file outlives a crash", async 
   expect(kinds).toEqual(new Set(["to the file", "to both", "spun", "stands in term"]));
 });
 
-withGo("a name of the course and a lab of a newer edition are gaps in the kit", async () => {
+withGo("an unsupported course function or lab edition is reported as a kit limitation", async () => {
   const uses: GoChange = ["raft/election.go", "for !rf.killed {", "for !rf.killed { make_config()"];
   const built = (folder: string) => compileIn({ kind: "none" }, folder, "kv");
   await expect(built(writeForm([uses], newFolder()))).rejects.toThrow(
@@ -64,14 +64,14 @@ withGo.each<[string, GoChange[], RegExp]>([
   await expect(compileIn({ kind: "none" }, writeForm(changes, newFolder()), "raft")).rejects.toThrow(sentence);
 });
 
-withGo("code that only the kit's own changes break has no grade", async () => {
+withGo("code that the kit's own rewriting breaks is reported as the kit's fault", async () => {
   const hides: GoChange = ["raft/election.go", "\tvotes := 0\n", "\tvotes, raftlabTurn := 0, 0\n_ = raftlabTurn\n"];
   await expect(compileIn({ kind: "none" }, writeForm([hides], newFolder()), "raft")).rejects.toThrow(
     /^raftlab broke this code while adapting it to the simulator \(raft\/election\.go:\d+/,
   );
 });
 
-withGo("the edition of 2020 has no grade in Lab 2D", async () => {
+withGo("the 2020 edition gets no grade in Lab 2D", async () => {
   const folder = newFolder();
   const older = changedReference([["raft/snapshot.go", ") Snapshot(", ") Compact("]]).map(({ name, text }) => ({
     name,

@@ -20,7 +20,7 @@ const impl = writeForm(
 );
 const on = (...words: string[]) => raftlab([...words, "--impl", impl]);
 
-withGo("a Raft for odd clusters has all points of its course, and can run what goes beyond it", async () => {
+withGo("a Raft for odd cluster sizes gets full points in its scope, and --beyond runs the other tests", async () => {
   const tested = await on("test", "2a", "--jobs", "1", "--seeds", "1");
   expect(tested.stdout).toMatch(/^Lab 2A: 100 of 100 points\nNot run: 3 tests beyond your course/m);
   expect(tested.code).toBe(0);
@@ -30,7 +30,7 @@ withGo("a Raft for odd clusters has all points of its course, and can run what g
   expect(beyond.stdout).not.toMatch(/^(Fix|Lab 2A:) /m);
 });
 
-withGo("a grade takes all tests unless the settings name a scope, and its walks have four servers", async () => {
+withGo("grading with no scope configured suggests setting one, and runs walks with four servers", async () => {
   const out = join(scratch, "grades");
   const { stdout, stderr } = await raftlab([
     "grade",
@@ -48,7 +48,7 @@ withGo("a grade takes all tests unless the settings name a scope, and its walks 
   expect(readFileSync(join(out, "grades.json"), "utf8")).toMatch(/"2a\/random-faults\/1\+g4\./);
 });
 
-withGo("a server that remembers only a clerk's latest request is right where the network repeats none", async () => {
+withGo("a server that remembers only a clerk's latest request passes if the network never duplicates", async () => {
   const latest = writeForm(
     [["kvraft/server.go", "op.Sequence <= kv.sequences", "op.Sequence == kv.sequences"]],
     join(scratch, "latest"),
@@ -61,7 +61,7 @@ withGo("a server that remembers only a clerk's latest request is right where the
   expect((await runOnce(program, { ...late, asksOnce }, 1, "")).outcome.verdict).toBe("pass");
 });
 
-withGo("a Raft may trust the order of its snapshots, and their size", async () => {
+withGo("a Raft may rely on the order of Snapshot calls and on SnapshotSize", async () => {
   const head = "func (rf *Raft) Snapshot(index int, snapshot []byte) {";
   const checks = `if index <= last { panic("order") }
     last = index

@@ -56,26 +56,26 @@ withGo("labgob copies random values of random types as gob does", async () => {
   ]);
 });
 
-withGo("a program of 2024 may lean on every name and behavior of the course", async () => {
+withGo("a 2024 program may rely on the course's APIs and their behavior", async () => {
   const program = await built(writeForm(OF_2024, newFolder()), "3b");
   expectEveryLine("Raft and the service up to 2024", await printedBy(program, "3b/snapshot-recover-one-client"));
 });
 
-withGo("the services of 2026 may lean on every name and behavior of the course", async () => {
+withGo("the 2026 services may rely on the course's APIs and their behavior", async () => {
   const [folder, printed] = [writeChecks(newFolder()), [] as string[]];
   for (const test of ["1b/basic", "4a/basic", "5a/delete"])
     printed.push(...(await printedBy(await built(folder, test.split("/")[0]), test)));
   expectEveryLine("The services from 2025 on", printed);
 });
 
-(HAS_GO ? longTest : test.skip)("a program of 2020 finds the behavior of its edition", async () => {
+(HAS_GO ? longTest : test.skip)("a 2020 program gets the 2020 edition's behavior", async () => {
   const program = await built(writeEdition(2020, newFolder(), checks(true)), "2c");
   const printed = await printedBy(program, "2c/servers-restart");
   expect(printed).toEqual(expect.arrayContaining(["line nothing-saved true", "line copies true"]));
   expect(printed.filter((line) => line.endsWith(" false"))).toEqual([]);
 });
 
-withGo("a program of 2020 may have its own persister, and its own way to pass snapshots up", async () => {
+withGo("a 2020 program may have its own persister and its own way to deliver snapshots", async () => {
   const program = await built(writeEdition(2020, newFolder(), HOME_MADE_SNAPSHOTS), "3b");
   const ways = 9;
   for (const way of sampleOf([...Array(ways).keys()], 2)) {
@@ -84,11 +84,11 @@ withGo("a program of 2020 may have its own persister, and its own way to pass sn
   }
 });
 
-withGo("a program of 2025 may use the names of tester1, and add to its persister", async () => {
+withGo("a 2025 program may use the tester1 API and extend its persister", async () => {
   await printedBy(await built(writeEdition(2025, newFolder(), OF_2025), "2d"), "2d/install-after-crash");
 });
 
-withGo("a Raft may hide a no-op from its service, and nothing false is said of it", async () => {
+withGo("a Raft may hide a no-op from its service without being misdiagnosed", async () => {
   const losesSnapshot = WRONG_FORMS.find(({ name }) => name === "save-erases-the-snapshot")!.changes;
   const program = await built(writeForm([...HIDES_A_NO_OP, ...losesSnapshot], newFolder()), "2d");
   const passed = await run(program, "2b/backup");

@@ -5,26 +5,26 @@ import { sampleOf } from "../../tester/dev/sample.fixture";
 
 const all = [...allMutants, ...allVariants];
 
-describe("the bank of wrong and right Rafts", () => {
+describe("the bank of buggy and correct Rafts", () => {
   test("has at least 25 mutants that must be caught, and at least 8 variants", () => {
     const owed = allMutants.filter(({ indistinguishable }) => indistinguishable === undefined);
     expect(owed.length).toBeGreaterThanOrEqual(25);
     expect(allVariants.length).toBeGreaterThanOrEqual(8);
   });
 
-  test("names no two programs alike", () => {
+  test("has unique program names", () => {
     const names = all.map(({ name }) => name);
     expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([]);
     expect(names.filter((name) => !/^[a-z0-9]+(-[a-z0-9]+)*$/.test(name))).toEqual([]);
   });
 
-  test("has no two programs of the same text, and none that is the reference", () => {
+  test("has no two programs with the same source, and none identical to the reference", () => {
     const reference = { name: "reference", changes: [] };
     const texts = [reference, ...all].map((changed) => JSON.stringify(sourcesOf(changed)));
     expect(new Set(texts).size).toBe(texts.length);
   });
 
-  test("refuses a change that stands in the text nowhere or twice", () => {
+  test("rejects a patch whose search text is missing or occurs twice", () => {
     const twice = { name: "twice", changes: [{ find: "a", replace: "b" }] };
     const sources = (raft: string): Sources => ({ "raft.ts": raft, "server.ts": "s", "client.ts": "c" });
     expect(() => applyChanges(sources("a a"), twice)).toThrow(

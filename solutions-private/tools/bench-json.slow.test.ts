@@ -19,7 +19,7 @@ function fieldsOf(value: unknown, path = ""): string[] {
   return entries.flatMap(([key, each]) => fieldsOf(each, `${path}/${key}`));
 }
 
-test("the file has the fields that version 0.1 wrote, each with a figure", async () => {
+test("the file has the fields of version 0.1, each with a number", async () => {
   const released = JSON.parse(readFileSync(join(kitRoot(), "tester/released/files/0.1/bench.json"), "utf8")) as {
     scenarios: object[];
   };

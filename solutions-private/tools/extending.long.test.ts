@@ -45,7 +45,7 @@ function tested(what: string, impl: string): { status: number | null; stdout: st
   return { status, stdout: stdout + stderr };
 }
 
-test("their types are right", () => {
+test("the extension examples type-check", () => {
   const config = { extends: "./tsconfig.json", files: examples.map(([path]) => path), include: [] };
   folderWith({ "tsconfig.examples.json": JSON.stringify(config) }, copy.root);
   const tsc = [join("node_modules", "typescript-native", "bin", "tsc"), "-p", "tsconfig.examples.json"];
@@ -67,7 +67,7 @@ test("a correct counter passes its lab part, and one that repeats additions brea
   expect(status).toBe(1);
 });
 
-test("any protocol passes the lab part of the protocol plain", () => {
+test("any protocol passes a lab part that uses the `plain` protocol", () => {
   const replica = reference("raft.ts").replace(/\bRaft\b/g, "Replica");
   expect(tested("zab-1", folderWith({ "replica.ts": replica }))).toMatchObject({ status: 0 });
 });

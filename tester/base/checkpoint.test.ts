@@ -6,7 +6,7 @@ import { Checkpoint } from "./checkpoint";
 const folder = mkdtempSync(join(tmpdir(), "checkpoint-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test("only the kit that wrote a state reads it", () => {
+test("a checkpoint is read only by the kit version that wrote it", () => {
   const file = join(folder, "deeper", "state.json");
   expect(new Checkpoint(file, "k1").read()).toBeUndefined();
   new Checkpoint(file, "k1").write({ done: 7 });

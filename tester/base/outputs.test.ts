@@ -8,7 +8,7 @@ import { closureOf, packagesIn } from "../build/sources";
 const textOf = (file: string) => readFileSync(join(kitRoot(), file), "utf8");
 const manifest = JSON.parse(textOf("package.json")) as Record<string, Record<string, string>>;
 
-test("settings that can't read the table name only files that are in it", () => {
+test("config files and scripts refer only to built files listed in OUTPUTS", () => {
   const settings = [
     "package.json",
     "Makefile",
@@ -25,14 +25,14 @@ test("settings that can't read the table name only files that are in it", () => 
   expect(named.filter((name) => !(name in OUTPUTS))).toEqual([]);
 });
 
-test("what the kit builds when it is installed needs no development package", () => {
+test("the install-time build needs no dev dependencies", () => {
   const entries = outputsOf("kit").map((name) => OUTPUTS[name].entry);
   const packages = packagesIn(kitRoot(), closureOf(kitRoot(), ["tester/build/build.ts", ...entries]));
   const isBundled = (name: string) => !(name in EXTERNALS) && !name.startsWith("@jest/");
   expect([...packages].filter((name) => isBundled(name) && !(name in manifest.dependencies))).toEqual([]);
 });
 
-test("every entry is there, but for private ones where solutions-private was deleted", () => {
+test("every entry point exists, unless solutions-private was deleted", () => {
   const entries = Object.values(OUTPUTS).map(({ entry }) => entry);
   const isMissing = (entry: string) => !existsSync(join(kitRoot(), entry));
   const isDeleted = (entry: string) => entry.startsWith("solutions-private/") && isMissing("solutions-private");

@@ -11,13 +11,13 @@ function contentsOf(texts: Record<string, string>): Contents {
   return new Map(Object.entries(texts).map(([path, text]) => [path, Buffer.from(text)]));
 }
 
-test("the same contents have the same sums, in whatever order they come", () => {
+test("checksums don't depend on the order of the files", () => {
   const sums = sumsOf(contentsOf({ "b/c.ts": "two", "a.ts": "one" }));
   expect(sums).toBe(sumsOf(contentsOf({ "a.ts": "one", "b/c.ts": "two" })));
   expect(sums).toMatch(/^[0-9a-f]{64} {2}a\.ts\n[0-9a-f]{64} {2}b\/c\.ts\n$/);
 });
 
-test("a folder that holds something is left alone, unless forced; then what isn't ours stays", () => {
+test("a non-empty folder is written only when forced, and unrelated files are kept", () => {
   const folder = join(scratch, "out");
   const first = updateFolder(folder, contentsOf({ "a.ts": "one", "old/b.ts": "two" }), {}).hash;
   expect(first).toMatch(/^[0-9a-f]{64}$/);
@@ -32,7 +32,7 @@ test("a folder that holds something is left alone, unless forced; then what isn'
   expect(readFileSync(join(folder, "mine.txt"), "utf8")).toBe("mine");
 });
 
-test("nothing outside of the folder is taken away, whatever its sums say", () => {
+test("nothing outside the folder is deleted, even if the checksum file lists it", () => {
   const folder = join(scratch, "forged");
   const outside = join(scratch, "outside.txt");
   writeFolder(folder, contentsOf({ "a.ts": "" }), {});
@@ -45,7 +45,7 @@ test("nothing outside of the folder is taken away, whatever its sums say", () =>
   expect(existsSync(outside)).toBe(true);
 });
 
-test("a file is no folder", () => {
+test("a target that is a file instead of a folder is rejected", () => {
   const file = join(scratch, "file");
   writeFileSync(file, "");
   expect(() => writeFolder(file, contentsOf({}), { force: true })).toThrow(
@@ -53,7 +53,7 @@ test("a file is no folder", () => {
   );
 });
 
-describe("a file that somebody changed", () => {
+describe("a file that the user modified", () => {
   const force = { force: true };
   const FIRST = { Makefile: "make 1", "starter/raft.ts": "gaps 1", "old.md": "old" };
   let folder: string;
@@ -67,14 +67,14 @@ describe("a file that somebody changed", () => {
     write("starter/raft.ts", "a week of work");
   });
 
-  test("stays, however often the folder is written, and the other files are replaced", () => {
+  test("survives repeated updates, while the other files are replaced", () => {
     for (const Makefile of ["make 2", "make 3"]) {
       expect(update({ ...FIRST, Makefile })).toEqual([{ path: "starter/raft.ts" }]);
       expect([read("starter/raft.ts"), read("Makefile")]).toEqual(["a week of work", Makefile]);
     }
   });
 
-  test("gets a new version beside it, which is kept too once somebody changes it", () => {
+  test("gets a .new version next to it, which is also kept if modified", () => {
     for (const text of ["gaps 2", "gaps 3"]) {
       const kept = update({ ...FIRST, "starter/raft.ts": text });
       expect(kept).toEqual([{ path: "starter/raft.ts", beside: "starter/raft.ts.new" }]);
@@ -86,7 +86,7 @@ describe("a file that somebody changed", () => {
     expect(texts).toEqual(["a week of work", "half merged", "gaps 4"]);
   });
 
-  test("stays if the kit has dropped it, if no run wrote it, and if the sums are gone", () => {
+  test("is kept if the kit dropped it or never wrote it, or if the checksums are missing", () => {
     write("old.md", "my notes");
     write("README.md", "my course");
     const next = { Makefile: "make 1", "starter/raft.ts": "gaps 1", "README.md": "the kit's" };
@@ -96,7 +96,7 @@ describe("a file that somebody changed", () => {
     expect(["README.md", "old.md", "starter/raft.ts"].map(read)).toEqual(["my course", "my notes", "a week of work"]);
   });
 
-  onUnix("may be a link: nothing is written through it", () => {
+  onUnix("isn't written through if it is a link", () => {
     write("mine", "make 1");
     rmSync(join(folder, "Makefile"));
     symlinkSync("mine", join(folder, "Makefile"));
@@ -104,21 +104,21 @@ describe("a file that somebody changed", () => {
     expect([read("mine"), read("Makefile.new")]).toEqual(["make 1", "make 2"]);
   });
 
-  test("stops a command whose files belong together, before it writes anything", () => {
+  test("stops an all-or-nothing command before it writes anything", () => {
     expect(() => writeFolder(folder, contentsOf({ ...FIRST, Makefile: "make 2" }), force)).toThrow(
       /^Nothing was written, because files were changed in .*: starter\/raft\.ts\. Move them, /,
     );
     expect([read("starter/raft.ts"), read("Makefile")]).toEqual(["a week of work", "make 1"]);
   });
 
-  test("isn't deleted because another program's sums list it", () => {
+  test("isn't deleted just because another program's checksum file lists it", () => {
     write("SHA256SUMS", sumsOf(contentsOf({ "starter/raft.ts": "a week of work" })));
     expect(() => update({ "key.json": "{}" })).toThrow(/SHA256SUMS lists files that this command doesn't write/);
     expect(read("starter/raft.ts")).toBe("a week of work");
   });
 });
 
-test("a file that is given once is neither replaced nor removed, and a folder goes with its last file", () => {
+test("a write-once file is never replaced or removed, and emptied folders are deleted", () => {
   const folder = join(scratch, "once");
   const options = { force: true, isGivenOnce: (path: string) => path.startsWith("starter/") };
   updateFolder(folder, contentsOf({ "starter/a.ts": "1", "starter/b.ts": "1", "old/deep/c.ts": "1" }), options);

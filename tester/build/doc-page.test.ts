@@ -21,7 +21,7 @@ test("sources cite pages and sections that exist", () => {
   expect(dead.filter((end) => !end.includes("/hidden/"))).toEqual([]);
 });
 
-test("a page or a section that isn't there is found", () => {
+test("a missing page or section is detected", () => {
   const text =
     "See DESIGN.md, docs/internals/determinism.md#time and docs/internals/determinism.md#clocks; not notes.md.";
   expect(deadLinks(root, citationsIn(text))).toEqual(["DESIGN.md", "docs/internals/determinism.md#clocks"]);

@@ -11,7 +11,7 @@ const ids = new Map(
   pages.map(({ path, markup }) => [path, new Set([...markup.matchAll(/ id="([^"]+)"/g)].map(([, id]) => id))]),
 );
 
-test.each(pages.map((page) => [page.path, page] as const))("%s: links and pictures lead somewhere", (path, page) => {
+test.each(pages.map((page) => [page.path, page] as const))("%s has no broken links or images", (path, page) => {
   const dead = [...page.markup.matchAll(/(?:href|src)="(?!https?:)([^"#]*)#?([^"]*)"/g)].filter(([, link, anchor]) => {
     const target = link === "" ? path : posix.join(posix.dirname(path), link).replace(/\.html$/, ".md");
     return anchor === "" ? !existsSync(join(kitRoot(), target)) : !ids.get(target)?.has(anchor);
@@ -19,7 +19,7 @@ test.each(pages.map((page) => [page.path, page] as const))("%s: links and pictur
   expect(dead.map(([link]) => link)).toEqual([]);
 });
 
-test("beside the code, a handout has its pictures in itself", () => {
+test("a standalone handout page embeds its images", () => {
   const handout = standalone(
     readings,
     pages.find(({ path }) => path === "labs/2a/README.md")!,

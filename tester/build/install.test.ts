@@ -11,7 +11,7 @@ const whole = JSON.parse(readFileSync(join(kitRoot(), "package-lock.json"), "utf
 const { "": top, ...first } = firstLock(whole).packages;
 const has = (name: string): boolean => `node_modules/${name}` in first;
 
-test("the first step has what builds the kit and the tools, and what the labs load", () => {
+test("the first install step has the packages needed to build the kit and tools and run the labs", () => {
   const entries = [...outputsOf("kit"), "tools.js" as const].map((name) => OUTPUTS[name].entry);
   const imported = packagesIn(kitRoot(), closureOf(kitRoot(), ["tester/build/build.ts", ...entries]));
   const bundled = [...imported].filter((name) => `node_modules/${name}` in whole.packages && !(name in EXTERNALS));
@@ -19,11 +19,11 @@ test("the first step has what builds the kit and the tools, and what the labs lo
   expect([...bundled, ...loaded].filter((name) => !has(name))).toEqual([]);
 });
 
-test("the editor, the linter and the browser driver wait", () => {
+test("the first install step omits the editor, the linter and the browser driver", () => {
   expect(["codemirror", "esbuild-wasm", "eslint", "prettier", "playwright-core", "bullmq"].filter(has)).toEqual([]);
 });
 
-test("its packages are the lock file's, as for a handout", () => {
+test("the first install step takes its packages from the lock file, as a handout does", () => {
   const dependencies = { ...top.dependencies, ...top.optionalDependencies };
   const leftOut = new RegExp(`${NEVER_LOADED.source}|^@sinclair/typebox$`);
   const { "": _, ...expected } = lockFor({ dependencies }, whole, leftOut).packages;

@@ -50,7 +50,7 @@ test("a lab part has the same hashes in another folder, and in a kit with fewer 
   for (const lab of LABS) expect(before.labs[lab]).toEqual(kitHashes().labs[lab]);
 });
 
-test("comments, layout, line ends, moved files and a deadline change nothing", async () => {
+test("comments, formatting, line endings, moved files and a deadline don't change the hashes", async () => {
   edit(LAW, /^/, "// Another comment.\n\n");
   edit("tester/api.ts", /\/\*\*/, "/** More words.");
   for (const path of [LAW, "tester/api.ts", "tester/run/control/program.ts"]) edit(path, /\r?\n/g, "\r\n");
@@ -61,7 +61,7 @@ test("comments, layout, line ends, moved files and a deadline change nothing", a
   expect(await changed()).toEqual([]);
 });
 
-test("code that decides no grade changes no hash of a verdict", async () => {
+test("code that doesn't affect grades changes no verdict hash", async () => {
   edit("tester/course/explored.ts", "ACTIVE_MS = 800", "ACTIVE_MS = 900");
   for (const path of ["course/by-hand", "run/own/own-test", "submission/type-check/promise-warnings"])
     edit(`tester/${path}.ts`, /$/, "export const more = 1;");
@@ -75,7 +75,7 @@ test("another version of the type checker changes the hashes of all lab parts", 
   expect(await changed()).toEqual(expect.arrayContaining(VERDICTS));
 });
 
-test("the words of a hint change only the hash of the explanations", async () => {
+test("rewording a hint changes only the explanations hash", async () => {
   edit("tester/explain/raft/rule.ts", "term never decreases", "term only grows");
   expect(await changed()).toEqual(["explanations"]);
   edit("tester/run/child/runaway.ts", /often = "/, 'often = "perhaps ');
@@ -93,7 +93,7 @@ test.each([
   expect(await changed()).toEqual(expect.arrayContaining(VERDICTS));
 });
 
-test("a scenario changes the hashes of its lab part, and a hidden test only the one that grades depend on", async () => {
+test("a scenario changes its lab part's hashes, and a hidden test changes only the grading hash", async () => {
   edit("labs/2b/scenarios/disconnected-follower.ts", /servers: 3/, "servers: 5");
   expect(await changed()).toEqual(["kit", "2b open", "2b graded"]);
   write("labs/2a/hidden/secret.ts", "export default 1;");
@@ -102,7 +102,7 @@ test("a scenario changes the hashes of its lab part, and a hidden test only the 
   expect(await changed()).toEqual(["kit", "2a graded"]);
 });
 
-test("child.js has no file of explain/, nor of another room that decides no verdict", () => {
+test("child.js bundles only the folders that affect verdicts, which excludes explain/", () => {
   const rooms = [
     ...builtFile("child.js")
       .toString()

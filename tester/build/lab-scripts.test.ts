@@ -13,7 +13,7 @@ function partsChosenBy(pattern: string): string[] {
 test.each([
   ["2a", ["2a"]],
   ["2", ["2a", "2b", "2c", "2d"]],
-])("test-%s runs its own parts alone, wherever the kit lies", (name, parts) => {
+])("test-%s runs only its own lab parts, regardless of the kit's path", (name, parts) => {
   const ofNpm = withLabScripts(labParts(kitRoot()), {})[`test-${name}`].split(" ").at(-1)!;
   expect(partsChosenBy(ofNpm)).toEqual(parts);
 });

@@ -12,17 +12,17 @@ const LOCK = {
   },
 };
 
-test("what is needed is kept, each package as the one that needs it finds it, and nothing else", () => {
+test("only required packages are kept, each at the path where its dependent resolves it", () => {
   const { manifest, lock } = runtimeManifests("0.1.0", ["a"], LOCK);
   expect(manifest).toEqual({ name: "raftlab", version: "0.1.0", private: true, dependencies: { a: "1.0.0" } });
   expect(Object.keys(lock.packages)).toEqual(["", "node_modules/a", "node_modules/a/node_modules/b", "node_modules/c"]);
 });
 
-test("a package that the lock doesn't have is named", () => {
+test("a package missing from the lock file is reported", () => {
   expect(() => runtimeManifests("0.1.0", ["x"], LOCK)).toThrow("package-lock.json has no package x");
 });
 
-test("a package that is left out is nobody's dependency any more, and takes with it what only it needs", () => {
+test("an excluded package is removed from dependency lists, along with packages that only it needs", () => {
   const { packages } = lockFor({ dependencies: { a: "1.0.0" } }, LOCK, /^b$/);
   expect(packages).toEqual({
     "": { dependencies: { a: "1.0.0" } },
@@ -31,7 +31,7 @@ test("a package that is left out is nobody's dependency any more, and takes with
   });
 });
 
-test("a peer comes along, unless it is optional", () => {
+test("a peer dependency is included unless it is optional", () => {
   const packages = {
     "node_modules/a": {
       version: "1.0.0",

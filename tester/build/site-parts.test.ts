@@ -45,7 +45,7 @@ test("a checkout builds the parts again only if a source or the lock file has ch
   expect((await pageOf(kit)).text).toContain("newer");
 });
 
-test("a package has the parts and their licenses without their packages, or says that it lacks them", async () => {
+test("a packaged kit uses prebuilt parts and licenses, or reports that they are missing", async () => {
   const kit = toyCheckout();
   const built = await siteParts(kit);
   expect(built.licenses.match(/(?<=The terms of ).*/g)).toEqual([
@@ -61,7 +61,7 @@ test("a package has the parts and their licenses without their packages, or says
   await expect(siteParts(kit)).rejects.toThrow("This raftlab package is missing the site's assets.");
 });
 
-test("a checkout without the development packages uses fresh parts, and refuses stale ones", async () => {
+test("a checkout without dev dependencies uses up-to-date parts, and rejects stale ones", async () => {
   const kit = toyCheckout();
   const first = await pageOf(kit);
   rmSync(join(kit, "node_modules"), { recursive: true });
@@ -70,7 +70,7 @@ test("a checkout without the development packages uses fresh parts, and refuses 
   await expect(siteParts(kit)).rejects.toThrow("older than their sources");
 });
 
-test("no part may know the course", async () => {
+test("a site part may not import the course's settings", async () => {
   const kit = folderWith(
     { [PAGE]: 'import { scope } from "../../../raftlab.config"; console.log(scope);' },
     toyCheckout(),

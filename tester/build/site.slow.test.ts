@@ -110,7 +110,7 @@ else
       return page.innerText("#report");
     }
 
-    test("the starter says what to write first, and the place opens in the editor", async () => {
+    test("the starter says what to write first, and that location opens in the editor", async () => {
       await isReady();
       expect(await page.innerText(".cm-activeLine")).toContain(`todo("2a", "`);
       // On a phone, the editor is below the cluster. Only the editor may scroll to the todo, not the page.
@@ -162,7 +162,7 @@ else
       await page.selectOption("#lab", "2a");
     });
 
-    longTest("TypeScript offers the names that fit, and finds errors", async () => {
+    longTest("the editor offers TypeScript completions, and reports errors", async () => {
       await edit('import type { ApplyMsg } from "raftlab";\nexport const message: ApplyMsg = { index: 1, ');
       requests.length = 0;
       await page.click(".cm-content");
@@ -178,7 +178,7 @@ else
       expect(requests.filter((url) => !url.startsWith("blob:"))).toEqual([]);
     });
 
-    test("a run has the trace that it has on the command line, and its failure a timeline", async () => {
+    test("a run has the same trace as on the command line, and its failure has a timeline", async () => {
       await upload(TALKATIVE);
       expect(await run("initial-election", "2..2")).toContain("FAILED");
       const compiled = await compile(folders.add(TALKATIVE), "raft");
@@ -195,7 +195,7 @@ else
       ["4c", "restart"],
       ["5a", "join"],
     ])
-      longTest(`${lab}/${name} has the trace that it has on the command line`, async () => {
+      longTest(`${lab}/${name} has the same trace as on the command line`, async () => {
         const impl = join(kitRoot(), "solutions-private/versioned/reference");
         const compiled = await compile(impl, labPart(lab).role);
         if (!compiled.ok) throw new Error("it doesn't compile");
@@ -208,7 +208,7 @@ else
         await page.selectOption("#lab", "2a");
       });
 
-    longTest("an example fails, a click on an event opens its line, and one's own code stays", async () => {
+    longTest("an example fails, clicking an event opens its line, and the user's code is kept", async () => {
       await edit("// my own");
       await page.selectOption("#example", "late-error");
       expect(await run("initial-election", "1")).toContain("too late");
@@ -223,7 +223,7 @@ else
       expect(await page.innerText(".cm-content")).toBe("// my own");
     });
 
-    longTest("an endless loop is named, and whatever runs can be stopped", async () => {
+    longTest("an infinite loop is reported, and a run can be stopped", async () => {
       await edit(toyRaft("while (me >= 0);"));
       expect(await run("initial-election", "1")).toContain("stuck in a loop at");
       await edit(toyRaft("const wait = () => setTimeout(wait, 1); wait();"));
@@ -235,7 +235,7 @@ else
       expect(await run("initial-election", "1")).toContain("FAILED");
     });
 
-    longTest("a link opens somebody's code and runs it, and one's own stays", async () => {
+    longTest("a shared link opens and runs its code, and the user's own code is kept", async () => {
       await edit("// my own");
       const folder = folders.add(TALKATIVE);
       const { stdout } = await raftlab(["link", "2a/initial-election/2", "--impl", folder, "--site", served.address]);
@@ -248,20 +248,23 @@ else
       expect(await page.innerText(".cm-content")).toBe("// my own");
     });
 
-    longTest("bad seeds run nothing, a token repeats its run, and a type error stands above the report", async () => {
-      await edit(`${TALKATIVE}\nexport const wrong: boolean = 0;`);
-      await run("", "9..2");
-      expect(await page.isVisible("#results")).toBe(false);
-      await run("", "2a/re-election/3");
-      await page.waitForSelector("#errors >> text=not assignable to type 'boolean'");
-      await page.fill("#seeds", "quick");
-      await page.click("#report button >> text=2a/re-election/3");
-      expect(await page.inputValue("#seeds")).toBe("3..3");
-      await page.waitForSelector("#run:enabled");
-      expect(linkedIn((await page.getAttribute("#link", "href"))!)?.token).toBe("2a/re-election/3");
-    });
+    longTest(
+      "invalid seeds run nothing, a token replays its run, and a type error appears above the report",
+      async () => {
+        await edit(`${TALKATIVE}\nexport const wrong: boolean = 0;`);
+        await run("", "9..2");
+        expect(await page.isVisible("#results")).toBe(false);
+        await run("", "2a/re-election/3");
+        await page.waitForSelector("#errors >> text=not assignable to type 'boolean'");
+        await page.fill("#seeds", "quick");
+        await page.click("#report button >> text=2a/re-election/3");
+        expect(await page.inputValue("#seeds")).toBe("3..3");
+        await page.waitForSelector("#run:enabled");
+        expect(linkedIn((await page.getAttribute("#link", "href"))!)?.token).toBe("2a/re-election/3");
+      },
+    );
 
-    longTest("two tabs keep each other's work", async () => {
+    longTest("two tabs don't overwrite each other's work", async () => {
       const other = await page.context().newPage();
       await other.goto(served.address);
       await other.click("role=tab[name='server.ts']");
@@ -297,7 +300,7 @@ else
       return { code, hash: /^trace +(\w+)$/m.exec(stdout + stderr)?.[1] };
     }
 
-    test("Figure 8 by hand breaks a law, and the command line fails its token and its saved test alike", async () => {
+    test("a hand-driven Figure 8 breaks a law, and its token and saved test both fail on the command line", async () => {
       const name = "older-term-committed-by-counting";
       const wrong = join(folders.add(), name);
       await raftlab(["mutants", name, "--write", join(wrong, "..")]);
@@ -350,7 +353,7 @@ else
     });
 
     longTest(
-      "in VR, a message is held and released, a move in the past replaces later ones, and a link goes on",
+      "in VR, a message can be held and released, a past move replaces later ones, and a link resumes",
       async () => {
         const replica = readFileSync(join(kitRoot(), "solutions-private/vr/reference/replica.ts"), "utf8");
         const own = await driving("vr-2", "submission.vr", { "replica.ts": replica });
@@ -388,7 +391,7 @@ else
       await own.context().close();
     });
 
-    longTest("every lab part has a starter that compiles, and names its first gap", async () => {
+    longTest("every lab part's starter compiles, and reports its first stub", async () => {
       await page.evaluate("localStorage.clear()");
       await page.goto(served.address);
       await isReady();
@@ -406,7 +409,7 @@ else
       await page.selectOption("#lab", "2a");
     });
 
-    test("work leaves as a zip that is a submission, and comes back", async () => {
+    test("work can be exported as a submission zip and imported again", async () => {
       page.on("dialog", (dialog) => void dialog.accept("log.ts"));
       await page.click("#add");
       const [download] = await Promise.all([page.waitForEvent("download"), page.click("#download")]);
@@ -422,7 +425,7 @@ else
       await page.waitForSelector("#files >> text=log.ts");
     });
 
-    test("the handbook finds sections, and leads back to the work", async () => {
+    test("the handbook's search finds sections, and it links back to the playground", async () => {
       await page.goto(`${served.address}labs/2a/README.html`);
       await page.fill("#search", "restart persister");
       expect(await graveFaults(page)).toEqual([]);

@@ -22,7 +22,7 @@ test("the kit and the starter are checked", () => {
   expect(projects()).toEqual(expect.arrayContaining([".", "starter"]));
 });
 
-test("no project overwrites what another remembers: then nothing would be checked faster the second time", () => {
+test("no project overwrites another project's incremental build cache", () => {
   const files = projects().map(memoryOf);
   const written = files.filter((file) => file !== undefined);
   expect(new Set(written).size).toBe(written.length);

@@ -50,7 +50,7 @@ test.each([
     'raftlab: --expect takes kit:HASH, submission:HASH, trace:HASH (a prefix of the hash is enough), node:MAJOR, or a file that --json wrote, not "gold".\n',
   ],
   [["test", "--sees", "5"], "error: unknown option '--sees'\n(Did you mean one of --seed, --seeds?)\n"],
-])("%j is refused in a sentence", async (args, sentence) => {
+])("%j is rejected with a one-line error", async (args, sentence) => {
   expect(await raftlab(args)).toEqual({ stdout: "", stderr: sentence, code: 1 });
 });
 
@@ -61,7 +61,7 @@ test("--version and --help", async () => {
   expect(stdout).toContain("Exit codes: 0 passed");
 });
 
-test("list shows every scenario with its points, a hundred a lab, in 80 columns", async () => {
+test("list shows every scenario with its points, 100 per lab, within 80 columns", async () => {
   const { stdout } = await raftlab(["list", "2a"]);
   const lines = stdout.split("\n");
   const points = lines.filter((line) => line.startsWith("2a/")).map((line) => Number(line.split(/\s+/)[1]));
@@ -69,7 +69,7 @@ test("list shows every scenario with its points, a hundred a lab, in 80 columns"
   expect(points.reduce((sum, each) => sum + each, 0)).toBe(100);
 });
 
-test("replay: the same token twice is the same trace, in a child, in this process, and in the file", async () => {
+test("replay gives the same trace for a token in a child process, in-process, and in the trace file", async () => {
   const [json, trace] = [join(scratch, "r.json"), join(scratch, "t.jsonl")];
   const first = await raftlab([
     "replay",
@@ -92,7 +92,7 @@ test("replay: the same token twice is the same trace, in a child, in this proces
   expect(again.stdout).not.toContain("differs");
 });
 
-test("replay says what differs", async () => {
+test("replay --expect reports each mismatch", async () => {
   const args = ["replay", "2a/lone-server/7", "--impl", impl, "--expect", "trace:00", "--expect", "node:6"];
   const { stdout } = await raftlab(args);
   expect(stdout).toMatch(
@@ -100,13 +100,13 @@ test("replay says what differs", async () => {
   );
 });
 
-test("replay --log shows the run, a column a server", async () => {
+test("replay --log shows the run with one column per server", async () => {
   const { stdout } = await raftlab(["replay", "2a/initial-election/7", "--impl", impl, "--log"]);
   expect(stdout).toMatch(/\n {12}S0 +S1 +S2\n/);
   expect(stdout).toContain("| I am 1");
 });
 
-longTest("after an endless loop it leaves out the other tests, unless --all asks for them", async () => {
+longTest("after an infinite loop the other tests are skipped, unless --all is given", async () => {
   const loop = ["--seed", "1", "--no-shrink", "--impl", badSubmission("endless-loop")];
   const run = ["test", "2a/initial-election", "2a/re-election", ...loop];
   expect((await raftlab(run)).stdout).toContain(
@@ -115,7 +115,7 @@ longTest("after an endless loop it leaves out the other tests, unless --all asks
   expect((await raftlab([...run, "--all"])).stdout).toMatch(/\n2 runs of 2 tests in [\d.]+ s\n/);
 });
 
-test("interrupted, it says what is done so far, and ends", async () => {
+test("when interrupted, it prints the results so far and exits", async () => {
   // Every server starts as leader. That passes with one server, but fails the test with three, which is reported first.
   const leader = toyRaft("").replace("{ term: 0, isLeader: false };", "{ term: 1, isLeader: true };");
   const args = [

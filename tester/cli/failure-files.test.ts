@@ -8,4 +8,4 @@ test.each([
   ["/class/bob/src/raft", "bob-src-raft-"],
   ["/class/eve/starter/", "eve-starter-"],
   [join(kitRoot(), "starter"), "starter-"],
-])("the pages of %s begin with %s", (impl, prefix) => expect(filePrefixOf(impl)).toBe(prefix));
+])("failure files for %s have the prefix %s", (impl, prefix) => expect(filePrefixOf(impl)).toBe(prefix));

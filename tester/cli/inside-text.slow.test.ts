@@ -44,13 +44,13 @@ test.each([
   expectHarmless(printed);
 });
 
-test("the log of a failed run", async () => {
+test("student text is escaped in a failed run's log", async () => {
   const { stdout } = await raftlab(["test", "2a/initial-election", "--seed", "2", "--impl", SPOOF, "--no-shrink"]);
   const [, page] = /Timeline: {2}(\S+)\.html/.exec(stdout)!;
   expectHarmless({ stdout: readFileSync(`${page}.log`, "utf8"), stderr: "" });
 });
 
-longTest("what make test-2a prints, and jest's own reporter", async () => {
+longTest("student text is escaped by make test-2a and by jest's default reporter", async () => {
   const jest = [
     "node_modules/jest/bin/jest.js",
     "--config",
@@ -91,7 +91,7 @@ test.each([
   [["grade-one", SPOOF, "--write", `${ODD}=x`]],
   [["bundle", ODD, "x.zip"]],
   [["merge", ODD, "--out", ODD]],
-])("raftlab %j is refused, and what was typed is shown", async (args) => {
+])("raftlab %j is rejected, and the input is echoed safely", async (args) => {
   const printed = await raftlab(args);
   expect(printed.code).toBeGreaterThan(0);
   expectHarmless(printed);
@@ -114,7 +114,7 @@ test("histories", async () => {
   expect(obeyed(readFileSync(html, "utf8"), { isMarkup: true })).toEqual([]);
 });
 
-longTest("a class whose folders and files are called so", async () => {
+longTest("hostile folder and file names in a class are escaped", async () => {
   const submissions = join(scratch, "class");
   for (const name of ["spoof", ODD.replaceAll("/", ""), `a\n${FROM_INSIDE}`, "::error::x", "##[error]x"]) {
     mkdirSync(join(submissions, name), { recursive: true });

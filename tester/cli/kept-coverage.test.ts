@@ -63,7 +63,7 @@ test("it lists the outermost blocks that never ran, but no assertion and no func
   ]);
 });
 
-test("it leaves out the lines and the files that the starter gave", async () => {
+test("it omits lines and files that came with the starter", async () => {
   const steps = { labs: ["2a"], unrun: ["block 14"] };
   const given = raftWith("boot(saved) {\n  if (saved !== undefined) this.readPersist(saved);\n}", AT_2A);
   expect((await afterText(given, steps)).told).toBe("The tests ran 1 of your 2 branches: see lcov.info.");
@@ -76,7 +76,7 @@ test("it lists nothing while a later lab part is written and has not run", async
   );
 });
 
-test("commands add up, and unused functions show when all lab parts have run", async () => {
+test("coverage accumulates across commands, and unused functions are listed once all lab parts have run", async () => {
   const { told } = await after("", { labs: ["2a", "2b"], unrun: ["function 21"] }, { labs: ["2c", "2d"] });
   expect(told!.split("\n").slice(1)).toEqual([
     "This code never ran, so it is untested or unnecessary:",

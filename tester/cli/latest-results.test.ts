@@ -7,7 +7,7 @@ import { keepLatest, LATEST_FILE, latestResults } from "./latest-results";
 const project = mkdtempSync(join(tmpdir(), "project-"));
 afterAll(() => rmSync(project, { recursive: true }));
 
-test("a file that a full disk has cut short keeps nobody from running tests", () => {
+test("a results file truncated by a full disk doesn't prevent running tests", () => {
   const file = join(project, LATEST_FILE);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, '{"format":"raftlab/latest/1","resu');

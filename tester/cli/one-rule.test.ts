@@ -66,17 +66,20 @@ const TAKEN: Record<string, Files> = {
   },
 };
 
-test.each(Object.keys(TAKEN))("%s: the same program everywhere, without a type error", async (name) => {
-  const { impl, candidate, opened, tested } = await outcomesOf(TAKEN[name]);
-  expect(tested).toMatchObject({ ok: true, program: { script: expect.stringContaining("4711") } });
-  expect(await compile(candidate.impl, "raft")).toEqual(tested);
-  expect(await compile(new MemoryTree(opened.files), "raft")).toEqual(tested);
-  expect(stagedFiles(candidate).map((file) => file.name)).toEqual(Object.keys(opened.files));
-  const { diagnostics, contract, warnings } = findTypeErrors(impl, "raft", interfaceOf().replica, kitRoot());
-  expect([...diagnostics, ...contract].map(showProblem)).toEqual([]);
-  expect(warnings).toHaveLength(name === "another letter case" ? 2 : 0);
-  expect(candidate.notes).toEqual(expect.arrayContaining(warnings.map(({ text }) => text)));
-});
+test.each(Object.keys(TAKEN))(
+  "%s: the tester, grader and playground load the same program, with no type errors",
+  async (name) => {
+    const { impl, candidate, opened, tested } = await outcomesOf(TAKEN[name]);
+    expect(tested).toMatchObject({ ok: true, program: { script: expect.stringContaining("4711") } });
+    expect(await compile(candidate.impl, "raft")).toEqual(tested);
+    expect(await compile(new MemoryTree(opened.files), "raft")).toEqual(tested);
+    expect(stagedFiles(candidate).map((file) => file.name)).toEqual(Object.keys(opened.files));
+    const { diagnostics, contract, warnings } = findTypeErrors(impl, "raft", interfaceOf().replica, kitRoot());
+    expect([...diagnostics, ...contract].map(showProblem)).toEqual([]);
+    expect(warnings).toHaveLength(name === "another letter case" ? 2 : 0);
+    expect(candidate.notes).toEqual(expect.arrayContaining(warnings.map(({ text }) => text)));
+  },
+);
 
 test.each<[Files, string]>([
   [
@@ -85,14 +88,14 @@ test.each<[Files, string]>([
   ],
   [{ "lab/raft.ts": "x".repeat(300_000) }, "raft.ts can't be used: larger than 256 KiB."],
   [{ "raft.ts": "\0" }, "raft.ts can't be used: not a text file."],
-])("refusal %#: the same words everywhere", async (files, words) => {
+])("rejection %#: the tester, grader and playground give the same error message", async (files, words) => {
   const { candidate, opened, tested } = await outcomesOf(files);
   expect(candidate.problem).toContain(words);
   expect(tested).toEqual({ ok: false, problems: [{ text: candidate.problem }] });
   expect(opened).toEqual({ files: {}, notes: [expect.stringContaining(`. ${candidate.problem}`)] });
 });
 
-test("the playground takes single files in any encoding, and says why it doesn't take one", () => {
+test("the playground accepts single files in any encoding, and explains why it rejects a file", () => {
   const bytes = Buffer.from(`\ufeff${BEAT}`, "utf16le");
   expect(filesIn(["log.ts", "notes.md", "broken.zip"].map((name) => ({ name, bytes })))).toEqual({
     files: { "log.ts": BEAT },

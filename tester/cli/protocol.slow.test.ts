@@ -23,12 +23,12 @@ describe("a program with a class and methods of its own, under `plain`", () => {
     suite = await runSuite({ ...options, inspects: "failed" });
   }, 60_000);
 
-  test("goes through the gate to verdicts", () => {
+  test("passes the gate and gets verdicts", () => {
     expect([suite.problems, suite.fault]).toEqual([[], undefined]);
     expect(suite.scenarios.map(({ verdict }) => verdict)).toEqual(["pass", "pass", "fail"]);
   });
 
-  test("has a story that tells its messages by their own names, and a picture", () => {
+  test("gets a failure report that uses its own message names, and a timeline", () => {
     const failed = suite.scenarios[2];
     const account = explain({ shown: failed.shown!, trace: failed.trace });
     expect(account.diagnosis).toMatchObject({ broken: [], hidden: [], readAgain: "" });
@@ -56,7 +56,7 @@ describe("a program with a class and methods of its own, under `plain`", () => {
   });
 });
 
-test("under the labs' own protocol the same program is refused, as the file is missing", async () => {
+test("the default protocol rejects the same program because a required file is missing", async () => {
   const scenarios = chooseScenarios(["2a/initial-election"]);
   const seeds = { kind: "range", first: 1, last: 1 } as const;
   const { problems } = await runSuite({ impl, scenarios, seeds, base: 1, jobs: 1, keepGoing: false });
@@ -65,13 +65,13 @@ test("under the labs' own protocol the same program is refused, as the file is m
   expect(problems).toEqual([{ file: "raft.ts", text }]);
 });
 
-test("a protocol that nobody knows is refused by name", () => {
+test("an unknown protocol is rejected, and the error names it", () => {
   expect(() => chooseRun("paxos:2a/initial-election/1")).toThrow(
     'There is no protocol "paxos". The protocols are raft, ',
   );
 });
 
-test("a run that comes to a gap has no hint: what to write first is said instead", async () => {
+test("for a run that reaches a stub, hint says what to write first", async () => {
   const { stdout, code } = await raftlab(["hint", "px-1/duel/1"]);
   expect(stdout).toContain("Not started: you still have to write the constructor of Replica for Lab PX-1.");
   expect(stdout).toContain("labs/px-1/README.md");

@@ -51,7 +51,7 @@ It goes here:       starter/raft.ts:69:5
 What to build:      labs/2a/README.md
 `;
 
-test("an untouched starter is told what to do first, once", () => {
+test("for an untouched starter, the first step is printed once", () => {
   expect(printed(suiteWith([gap("initial election"), gap("re-election")]))).toBe(
     `${GAP}
 Other tests: 1 not started. See all with ALL=1 or --all.
@@ -60,7 +60,7 @@ Lab 2A: 0 of 100 points
   );
 });
 
-test("a lab part that isn't begun says so first, whatever else fails", () => {
+test("a lab part that isn't started is reported before any other failure", () => {
   expect(printed(suiteWith([gap("basic"), FAILED_RESULT, PASSED_RESULT]))).toBe(
     `${GAP}
 Other tests: 1 failed, 1 passed. See all with ALL=1 or --all.
@@ -100,7 +100,7 @@ Lab 2A: 40 of 100 points
 `);
 });
 
-test("without a limit of rows, tests that pass have their lines, and other failures are listed", () => {
+test("with no row limit, each passing test gets a line, and the other failures are listed", () => {
   const text = printed(suiteWith([PASSED_RESULT, failed("long", 900), failed("short", 90)]), { isBrief: false });
   expect(text).toMatch(/^Lab 2A +time.*\nPassed {2}initial election.*\n\nFAILED {2}long/);
   expect(text).toContain("\n\nFAILED in Lab 2A: At most one leader per term\n     1.204 s  2a/short/7\n\nLab 2A: 20");
@@ -112,37 +112,37 @@ test.each([
   [{ leftOut: 2 }, "2 not run (you asked to stop at a failure), 19 not run (not selected)"],
   [{ leftOut: 21, problems: [{ text: "a type error" }] }, "21 not run (the code doesn't compile)"],
   [{ isInterrupted: true }, "21 not run (the tests were stopped)"],
-])("tests that weren't run have a reason, and the total stays: %j", (changes, reason) => {
+])("skipped tests are reported with a reason, and still count toward the maximum points: %j", (changes, reason) => {
   const text = printed(suiteWith([FAILED_RESULT], changes), { testCount: 22 }).replace(/\n {8}/g, " ");
   expect(text).toContain(`Other tests: ${reason}.`);
   expect(text).toMatch(/\nLab 2A: 0 of 100 points\n$/);
 });
 
-test("likely mistakes stand first, and only where a test fails", () => {
+test("warnings are printed first, and only if a test fails", () => {
   const warnings = [{ file: "raft.ts", line: 1, column: 2, text: "warning: nothing waits here" }];
   expect(printed(suiteWith([FAILED_RESULT]), { warnings })).toMatch(/^starter\/raft.ts:1:2 - warning: nothing waits/);
   expect(printed(suiteWith([PASSED_RESULT]), { warnings })).not.toContain("warning");
 });
 
-test("with tellsAll each failure is told in full", () => {
+test("with tellsAll, each failure is reported in full", () => {
   const text = printed(suiteWith([failed("long", 900), failed("short", 90)]), { tellsAll: true });
   expect(text.match(/Replay: .*/g)).toEqual(
     ["long", "short"].map((name) => `Replay:    npx raftlab replay 2a/${name}/7`),
   );
 });
 
-test("after all points it says what is next", () => {
+test("after a full score it suggests the next step", () => {
   const text = printed(suiteWith([{ ...PASSED_RESULT, points: 100, earned: 100 }]));
   expect(text).toMatch(/Lab 2A: 100 of 100 points\n.*\nNext: Lab 2B\. Read labs\/2b\/README\.md\.\n$/);
   expect(printed(suiteWith([PASSED_RESULT]))).not.toContain("Next:");
 });
 
-test("points are summed a lab, runs and time over all", () => {
+test("points are totaled per lab, and runs and time across all labs", () => {
   const text = printed(suiteWith([PASSED_RESULT, PASSED_RESULT, { ...PASSED_RESULT, lab: "2b" }]));
   expect(text).toMatch(/\n\nLab 2A: 40 of 100 points\nLab 2B: 20 of 100 points\n24 runs of 3 tests in 1\.9 s\n/);
 });
 
-test("a type error comes alone", () => {
+test("a type error is printed with no other output", () => {
   const suite = suiteWith([], { problems: [{ file: "raft.ts", line: 1, column: 2, text: "error TS1: no" }] });
   expect(printed(suite)).toBe(
     `starter/raft.ts:1:2 - error TS1: no
@@ -153,7 +153,7 @@ Fix the error in starter first: no test counts until then.
   );
 });
 
-test("an error of the kit's own says so", () => {
+test("an internal error is reported as the kit's fault", () => {
   expect(printed(suiteWith([], { fault: "oops" }))).toBe("tester: an error in raftlab, not in your code: oops\n");
 });
 
@@ -169,7 +169,7 @@ test("a failed run leaves a timeline, and the report names it", () => {
   }
 });
 
-test("what servers print in a run that passed is shown when asked for", () => {
+test("server output from a passing run is shown on request", () => {
   const trace = new Trace();
   trace.record(0, runEvent({ scenario: "re-election", seed: 7 }));
   trace.record(1_000, { kind: "log", server: 2, level: "log", text: "hello" });
@@ -178,7 +178,7 @@ test("what servers print in a run that passed is shown when asked for", () => {
   expect(printed(suite)).not.toContain("hello");
 });
 
-test("a very long run's log is written only on request: its file says how", () => {
+test("a very long run's log is written only on request, and the log file explains how", () => {
   const trace = new Trace();
   trace.record(0, runEvent({ scenario: "re-election" }));
   for (let i = 0; i < 6; i++) trace.record(i, { kind: "log", server: 0, level: "log", text: "x".repeat(1_000_000) });

@@ -10,7 +10,7 @@ function shared(tests: ScenarioDefinition[], set: ScenarioDefinition[] = []): nu
   return withSharedPoints(tests, (test) => set.includes(test)).map(({ points }) => points);
 }
 
-test.each(labNames())("without additions, lab %s has the points of its files", (lab) => {
+test.each(labNames())("with no added tests, lab %s keeps the points that its files declare", (lab) => {
   const own = Object.values(labPart(lab).scenarios).filter(({ isAdded }) => !isAdded);
   expect(shared(own)).toEqual(own.map(({ points }) => points));
 });
@@ -20,13 +20,13 @@ test("an added test keeps its points, and the others share the rest", () => {
   expect(shared([worth(98), worth(1), worth(1), worth(0), added(90)])).toEqual([8, 1, 1, 0, 90]);
 });
 
-test("a test whose points the settings name keeps them, and settings alone move no points", () => {
+test("a test keeps its configured points, and settings alone don't rescale other tests", () => {
   const set = worth(50);
   expect(shared([set, worth(20), worth(20), added(10)], [set])).toEqual([50, 20, 20, 10]);
   expect(shared([set, worth(60)], [set])).toEqual([50, 60]);
 });
 
-test("hidden tests come last, and a file must export what its folder says", () => {
+test("hidden tests come last, and a file's export must match its folder", () => {
   const { scenarios } = withAdded(part, { lab: "2a", hidden: { a: worth(5) }, scenarios: { b: worth(2) } });
   expect(Object.entries(scenarios).slice(-2)).toMatchObject([
     ["b", { isAdded: true }],
@@ -39,7 +39,7 @@ test("hidden tests come last, and a file must export what its folder says", () =
   expect(() => withAdded(part, { lab: "2a", laws: { a: worth(1) as never } })).toThrow("must be a law().");
 });
 
-test("walks names a listed test or an open file, and a misspelled name is refused", () => {
+test("the walks field accepts listed or added public tests, and rejects a misspelled name", () => {
   const files = { lab: "2a", scenarios: { ours: worth(2) }, hidden: { secret: worth(5) } };
   const searching = (name: string) => () => withAdded({ ...part, walks: { [name]: 100 } }, files);
   expect(searching("random-faults")).not.toThrow();

@@ -41,7 +41,7 @@ test.each([
   [() => JSON.parse("{") as never, /^In the law "x", state threw at event \d+: SyntaxError/],
   [() => true as never, /the result of state must be a sentence, a finding or undefined, but is true\.$/],
   [() => ({ servers: [0] }) as never, /^In a finding of the law "x", what must be a string, but is missing\.$/],
-])("a law that is itself wrong gives no verdict (%#)", async (state, sentence) => {
+])("a buggy law gives no verdict (%#)", async (state, sentence) => {
   const wrong = law("x", {}, () => ({ state }));
   await expect(outcomeWith(wrong, 1)).rejects.toThrow(sentence);
 });
@@ -65,7 +65,7 @@ test.each([
     () => scenario("x", { ...DATA, shows: ["fun" as never] }, idle.body),
     "shows must be a list of values from election, ",
   ],
-])("a bad definition gets one sentence (%#)", (define, sentence) => {
+])("an invalid definition gives a one-line error (%#)", (define, sentence) => {
   expect(define).toThrow(sentence);
 });
 

@@ -65,10 +65,10 @@ test.each([
   `const mayCrash = lab !== "2a";`,
   `const NEEDS = { "2b": [] };`,
   `switch (lab) { case "3b": }`,
-])("a comparison is seen: %s", (text) => {
+])("a comparison is detected: %s", (text) => {
   expect(comparisonsIn(text)).not.toEqual([]);
 });
 
-test("a canvas isn't taken for a lab", () => {
+test("a canvas's 2d context isn't mistaken for a lab name", () => {
   expect(comparisonsIn(`canvas.getContext("2d")`)).toEqual([]);
 });

@@ -11,21 +11,21 @@ const LABS = join(__dirname, "..", "..", "labs");
 describe.each(labNames())("lab %s", (lab) => {
   const scenarios = scenariosOf(lab);
 
-  test("has a handout and a suite, and stands on labs before it", () => {
+  test("has a handout and a suite, and builds on earlier labs", () => {
     for (const file of ["README.md", `${lab}.test.ts`]) expect(existsSync(join(LABS, lab, file))).toBe(true);
     for (const needed of labPart(lab).standsOn) expect(labNames().slice(0, labNames().indexOf(lab))).toContain(needed);
   });
 
-  test("names its scenarios' lab part", () => {
+  test("labels its scenarios with their lab part", () => {
     for (const scenario of scenarios) expect(scenario.lab).toBe(lab);
   });
 
-  test("is worth 100 points, each scenario some", () => {
+  test("is worth 100 points, and every scenario has points", () => {
     expect(scenarios.reduce((sum, { points }) => sum + points, 0)).toBe(100);
     for (const { points } of scenarios) expect(Number.isInteger(points) && points >= 0).toBe(true);
   });
 
-  test.each(scenarios)("$name has a point, and a run in which nothing happens doesn't show it", (scenario) => {
+  test.each(scenarios)("$name declares what a run must show, and an empty run doesn't satisfy it", (scenario) => {
     const { name, servers, shows } = scenario;
     expect(shows).not.toEqual([]);
     const run: Happening = runEvent({ lab, scenario: name, servers, shows });
@@ -48,7 +48,7 @@ describe.each(labNames())("lab %s", (lab) => {
     }
   });
 
-  test("hands out the same objects each time", () => {
+  test("returns the same objects each time", () => {
     expect(scenariosOf(lab)).toBe(scenarios);
     expect(findScenario(lab, scenarios[0].name)).toBe(scenarios[0]);
   });
@@ -74,7 +74,7 @@ test("every folder of labs/ but shared/ is a lab part in the list, in order", ()
   expect(folders.map(({ name }) => name).sort()).toEqual(labNames());
 });
 
-test("there is nothing under a name that isn't there", () => {
+test("looking up an unknown name finds nothing", () => {
   expect(scenariosOf("9z")).toEqual([]);
   expect(findScenario("2a", "backup")).toBeUndefined();
   expect(findScenario("toString", "x")).toBeUndefined();

@@ -26,18 +26,21 @@ afterEach(() => {
 const namesOf = (tests: readonly { name: string }[]): string[] => tests.map(({ name }) => name);
 const pointsOf = (part: string): number => scenariosOf(part).reduce((sum, { points }) => sum + points, 0);
 
-test.each(["2a", "2b", "2c", "2d", "3a", "3b"])("go-labs leaves %s 100 points, odd clusters and no kill", (part) => {
-  limit();
-  expect(pointsOf(part)).toBe(100);
-  for (const { points, servers, promises = [] } of scenariosOf(part)) {
-    expect(Number.isInteger(points) && points > 0).toBe(true);
-    expect([3, 5, 7]).toContain(servers);
-    expect(promises).not.toContain("kill");
-  }
-  expect([1, 2, 3, 4, 5, 6, 7].filter((size) => allowsServers(part, size))).toEqual([3, 5, 7]);
-});
+test.each(["2a", "2b", "2c", "2d", "3a", "3b"])(
+  "under go-labs, %s has 100 points, only odd cluster sizes, and no kills",
+  (part) => {
+    limit();
+    expect(pointsOf(part)).toBe(100);
+    for (const { points, servers, promises = [] } of scenariosOf(part)) {
+      expect(Number.isInteger(points) && points > 0).toBe(true);
+      expect([3, 5, 7]).toContain(servers);
+      expect(promises).not.toContain("kill");
+    }
+    expect([1, 2, 3, 4, 5, 6, 7].filter((size) => allowsServers(part, size))).toEqual([3, 5, 7]);
+  },
+);
 
-test.each(["3a", "3b"])("go-labs repeats no request of a clerk in %s, and still searches", (part) => {
+test.each(["3a", "3b"])("go-labs never duplicates a clerk's request in %s, and still runs searches", (part) => {
   limit();
   const searching = scenariosOf(part).filter(({ name }) => labPart(part).walks![name] !== undefined);
   const repeating = scenariosOf(part).filter(({ promises }) => promises?.includes("duplicate"));
@@ -45,16 +48,19 @@ test.each(["3a", "3b"])("go-labs repeats no request of a clerk in %s, and still 
   expect([...searching, ...repeating].filter(({ asksOnce }) => !asksOnce)).toEqual([]);
 });
 
-test.each(["auto", "all", undefined] as const)("%s leaves every lab part as it lists itself", (scope) => {
-  set({ scope });
-  for (const part of labNames()) {
-    const listed = Object.entries(whole.parts[part].scenarios).map(([name, { points }]) => ({ name, points }));
-    expect(scenariosOf(part)).toMatchObject(listed);
-    expect([testsBeyond(part), allowsServers(part, 4)]).toEqual([[], true]);
-  }
-});
+test.each(["auto", "all", undefined] as const)(
+  "scope %s leaves every lab part's tests and points unchanged",
+  (scope) => {
+    set({ scope });
+    for (const part of labNames()) {
+      const listed = Object.entries(whole.parts[part].scenarios).map(([name, { points }]) => ({ name, points }));
+      expect(scenariosOf(part)).toMatchObject(listed);
+      expect([testsBeyond(part), allowsServers(part, 4)]).toEqual([[], true]);
+    }
+  },
+);
 
-test("a token names the same story under every scope", () => {
+test("a token refers to the same scenario under every scope", () => {
   const storiesIn = (part: string) =>
     Object.fromEntries(everyTestOf(part).map(({ name }) => [name, findScenario(part, name)!.body]));
   const before = labNames().map(storiesIn);
@@ -63,20 +69,20 @@ test("a token names the same story under every scope", () => {
   expect(before.flatMap(Object.keys)).toEqual(expect.arrayContaining(["lone-server", "deposed-with-waiters"]));
 });
 
-test("a test beyond the scope runs without points if somebody names it", () => {
+test("an out-of-scope test runs for no points if it is selected by name", () => {
   limit();
   expect(namesOf(chooseScenarios(["2a"]))).not.toContain("lone-server");
   expect(chooseScenarios(["2a/lone-server"])).toMatchObject([{ name: "lone-server", points: 0 }]);
   expect(namesOf(filterScenarios(scenariosOf("2a"), "lone-s"))).toEqual(["lone-server"]);
 });
 
-test("points in the settings bring a test back, and the others make room", () => {
+test("configuring points for an out-of-scope test restores it, and rescales the others", () => {
   limit({ "3a/speed": { points: 10 } });
   expect(scenariosOf("3a")).toContainEqual(expect.objectContaining({ name: "speed", points: 10 }));
   expect([pointsOf("3a"), namesOf(testsBeyond("3a")).includes("speed")]).toEqual([100, false]);
 });
 
-test("a process may take another scope than its course's, and return", () => {
+test("a process can override the course's scope and restore it", () => {
   useScope("go-labs");
   expect(namesOf(testsBeyond("2d"))).toEqual(["lone-server"]);
   useScope(undefined);
@@ -89,6 +95,6 @@ test.each([
   [{ beyond: { stroy: "so." } }, /"stroy" isn't a test that the lab part lists/],
   [{ servers: [2, 4] }, /servers must be a list of cluster sizes that includes 3 or 5/],
   [{ scenarios: { story } }, /the name of a scenario must be unique/],
-])("a lab part with the scope %j is refused", (scope, sentence) => {
+])("a lab part with the scope %j is rejected", (scope, sentence) => {
   expect(() => lab({ title: "a lab", scenarios: { story }, scopes: { "go-labs": scope } })).toThrow(sentence);
 });

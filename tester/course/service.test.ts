@@ -103,7 +103,7 @@ test("the contract names the service's own files, classes and operations", async
   );
 });
 
-test("the type check holds a clerk to the types of the operations, and a misspelled type is the course's fault", () => {
+test("a clerk is type-checked against the operations, and a misspelled type is the course's error", () => {
   const teller = `export class Teller { async add(amount: string) { return { total: 1 }; } }`;
   const sources = new Sources(new MemoryTree({ "raft.ts": "", "tally.ts": "export {};", "teller.ts": teller }));
   const check = ({ interface: role } = counter) => findTypeErrors(sources, role, DEMANDING.replica, kitRoot());
@@ -144,7 +144,7 @@ describe("a store with versions", () => {
     ["ErrMaybe", "x", 0, undefined],
     ["ErrMaybe", "x", 1, undefined],
     ["ErrMaybe", "x", 2, "linearizable"],
-  ])("a first put of x says %s, and %s then has version %d: %s", (said, key, version, broken) => {
+  ])("the first put of x returns %s, then %s has version %d; law broken: %s", (said, key, version, broken) => {
     const history = [...asked(1, "put", ["x", 0], said), ...asked(2, "get", [key], version)];
     expect(breach([...history, { kind: "end" }], [law], "versioned")?.law).toBe(broken);
   });
@@ -155,6 +155,6 @@ test.each([
   [{ server: { file: "Tally.ts", className: "Tally" } }, 'must be a lowercase file name such as server.ts, but is "'],
   [{ operations: { add: { return: "number" } } }, `"return" isn't a known field. Did you mean returns?`],
   [{ model: { initial: 0 } }, 'In the model of the service "counter", step must be a function, but is missing.'],
-])("a bad definition gets one sentence (%#)", (change, sentence) => {
+])("an invalid definition gives a one-line error (%#)", (change, sentence) => {
   expect(() => service({ ...COUNTER, ...(change as object) })).toThrow(sentence);
 });

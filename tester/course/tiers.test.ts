@@ -5,19 +5,19 @@ test.each([
   ["grade", { kind: "tier", tier: "grade" }],
   ["50", { kind: "count", count: 50 }],
   ["7..9", { kind: "range", first: 7, last: 9 }],
-])("%s is a choice of seeds, and is shown as it is read", (text, choice) => {
+])("the seed selection %s round-trips through parsing and formatting", (text, choice) => {
   expect(parseSeeds(text)).toEqual(choice);
   expect(showSeeds(parseSeeds(text)!)).toBe(text);
 });
 
 test.each(["", "fast", "0", "9..7", "1..", "-3", "1.5", "1..99999999999999999", "0..9007199254740991"])(
-  "%p is none",
+  "%p isn't a valid seed selection",
   (text) => {
     expect(parseSeeds(text)).toBeUndefined();
   },
 );
 
-test("a tier counts from the base, as many as the scenario says", () => {
+test("a tier's seeds start at the base, and the scenario sets their count", () => {
   expect(seedsFor({ kind: "tier", tier: "quick" }, 5, { quick: 3 })).toEqual([5, 6, 7]);
   expect(seedsFor({ kind: "tier", tier: "quick" }, 1, {})).toHaveLength(5);
   expect(seedsFor({ kind: "tier", tier: "grade" }, 1, {})).toHaveLength(20);
@@ -27,7 +27,7 @@ test("a range ignores the base", () => {
   expect(seedsFor({ kind: "range", first: 2, last: 4 }, 100, { quick: 9 })).toEqual([2, 3, 4]);
 });
 
-test("a seed is an integer that numbers hold exactly", () => {
+test("a seed must be a safe integer", () => {
   expect(parseSeed("9007199254740991")).toBe(9007199254740991);
   expect(parseSeed("9007199254740992")).toBeUndefined();
   expect(parseSeed("-1")).toBeUndefined();

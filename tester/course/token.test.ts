@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { parseToken, tokenOf } from "./token";
 
-test("a token is read back as it was written", () => {
+test("a token round-trips through formatting and parsing", () => {
   const name = fc.stringMatching(/^[a-z0-9-]+$/);
   const protocol = fc.constantFrom("plain", "other");
   const edits = fc.stringMatching(/^[a-z0-9.,-]*$/);
@@ -21,4 +21,4 @@ test.each([
   "2A/x/1",
   "2a/x/1/2",
   "2a/x/1+",
-])("%p is no token", (text) => expect(parseToken(text)).toBeUndefined());
+])("%p isn't a valid token", (text) => expect(parseToken(text)).toBeUndefined());

@@ -21,23 +21,23 @@ function isSent(path: string): boolean {
   return last === undefined || last.startsWith("!");
 }
 
-test("the rules are of the kinds that this test knows, and no other file replaces them", () => {
+test(".dockerignore uses only patterns that this test supports, and no other file overrides it", () => {
   expect(rules.filter((rule) => !/^(\*|!?[\w.-]+)$/.test(rule))).toEqual([]);
   expect(existsSync(join(kitRoot(), "docs/instructors/recipes/Dockerfile.dockerignore"))).toBe(false);
 });
 
-test("no solution, submission, grade or salt is sent", () => {
+test("the build context excludes solutions, submissions, grades and the salt", () => {
   const secrets = ["solutions-private/reference/raft.ts", "class/ada/raft.ts", "grades-2/grades.csv"];
   expect([...secrets, "salt.txt", "autograder.zip", ".git/HEAD", ".raftlab/bank.js"].filter(isSent)).toEqual([]);
 });
 
-test("all that builds the kit is sent", () => {
+test("the build context includes everything needed to build the kit", () => {
   const entries = ["tester/build/build.ts", ...outputsOf("kit").map((name) => OUTPUTS[name].entry)];
   const needed = [...closureOf(kitRoot(), entries), "package.json", "package-lock.json", "tsconfig.json", "LICENSE"];
   expect(needed.filter((path) => !isSent(path))).toEqual([]);
 });
 
-test("the image for Classroom 50 has what its job calls", () => {
+test("the Classroom 50 image has the commands that its job calls", () => {
   const installed = /apt-get install (.*)/.exec(textOf("tester/build/classroom50/Dockerfile"))![1].split(" ");
   expect(installed).toEqual(expect.arrayContaining(["ca-certificates", "curl", "gh", "git", "python3"]));
 });

@@ -6,7 +6,7 @@ function violationsOf(texts: Readonly<Record<string, string>>): string[] {
   return violationsIn(new Map(Object.entries(texts).map(([file, text]) => [file, targetsOf(file, text)])));
 }
 
-test("the kit keeps the rules", () => {
+test("the kit follows the import rules", () => {
   const imports = importsIn(kitRoot());
   expect(imports.get("tester/run/suite.ts")).toContain("tester/run/runner.ts");
   expect(RUNS.filter((file) => !imports.has(file))).toEqual([]);
@@ -77,7 +77,7 @@ test.each([
   expect(violationsOf({ "tester/grade/course-code.ts": text })).toEqual([]);
 });
 
-test("a built file that is loaded by its path counts as its entry", () => {
+test("loading a built file by path counts as importing its entry point", () => {
   expect(targetsOf("tester/old-front.ts", "require(path)")).toContain("tester/cli.ts");
 });
 
@@ -90,7 +90,7 @@ test("a run may not reach the registry, even through another file", () => {
   expect(violationsOf(texts)).toEqual([expect.stringMatching(/^a run imports the course.*run\/a\.ts → .*registry/)]);
 });
 
-test("a circle is found, even if a type closes it", () => {
+test("an import cycle is detected, even through a type-only import", () => {
   const texts = { "tester/run/a.ts": 'import "./b";', "tester/run/b.ts": 'type A = import("./a").A;' };
   expect(violationsOf(texts)).toEqual(["an import cycle: tester/run/a.ts → tester/run/b.ts → tester/run/a.ts"]);
 });
@@ -104,7 +104,7 @@ test("a folder may have 27 source files, and any number of tests or scenarios", 
   ).toEqual([]);
 });
 
-test("every way of importing is seen", () => {
+test("every form of import is detected", () => {
   const text = `
     import "./a"; import type { B } from "./b"; export * from "./c"; const d = require("./d");
     const e = () => import("./e"); type F = typeof import("./f");`;

@@ -71,7 +71,7 @@ test("the kit's own workflow is valid, covers each system and Node, and names sc
   for (const name of named) expect(scripts).toHaveProperty([name]);
 });
 
-test("the recipes and the dev container have the Node of .nvmrc", () => {
+test("the recipes and the dev container use the Node version in .nvmrc", () => {
   const major = readFileSync(join(kitRoot(), ".nvmrc"), "utf8").trim();
   const texts = [
     "Dockerfile",
@@ -85,7 +85,7 @@ test("the recipes and the dev container have the Node of .nvmrc", () => {
 describe("github-matrix.yml", () => {
   const text = textOf("github-matrix.yml");
 
-  test("GitHub's parser finds nothing", () => expect(errorsOf(text)).toEqual([]));
+  test("GitHub's parser reports no errors", () => expect(errorsOf(text)).toEqual([]));
 
   test.each([
     ["a key that there is none of", ["runs-on:", "run-on:"], /Unexpected value 'run-on'/],
@@ -95,12 +95,12 @@ describe("github-matrix.yml", () => {
       /Unrecognized named-value: 'matrixx'/,
     ],
     ["an indent", ["\n    steps:", "\n  steps:"], /./],
-  ])("spoiled by %s, it does", (_what, [from, to], message) => {
+  ])("GitHub's parser rejects a copy broken by %s", (_what, [from, to], message) => {
     expect(text).toContain(from);
     expect(errorsOf(text.replace(from, to)).join()).toMatch(message);
   });
 
-  test("its scripts are bash, and its numbers are 1 to 8", () => {
+  test("its scripts are valid bash, and its shards are numbered 1 to 8", () => {
     interface Jobs {
       jobs: Record<string, { strategy?: { matrix: { shard: number[] } }; steps: { run?: string }[] }>;
     }
@@ -158,18 +158,18 @@ const jobSchema = z.strictObject({
 describe("kubernetes-job.yaml", () => {
   const text = textOf("kubernetes-job.yaml");
 
-  test("is a Job", () => expect(jobSchema.safeParse(parse(text)).error?.issues).toBeUndefined());
+  test("is a valid Job", () => expect(jobSchema.safeParse(parse(text)).error?.issues).toBeUndefined());
 
   test.each([
     ["a misspelt field", ["completionMode", "completionMod"]],
     ["a number for a text", [`value: "8"`, "value: 8"]],
     ["what a Job may not have", ["restartPolicy: Never", "restartPolicy: Always"]],
-  ])("spoiled by %s, it isn't", (_what, [from, to]) => {
+  ])("fails validation with %s", (_what, [from, to]) => {
     expect(text).toContain(from);
     expect(jobSchema.safeParse(parse(text.replace(from, to))).success).toBe(false);
   });
 
-  test("as many completions as it says shards, and its script is bash", () => {
+  test("has one completion per shard, and its script is valid bash", () => {
     const { spec } = jobSchema.parse(parse(text));
     const [{ env, command }] = spec.template.spec.containers;
     expect(env).toContainEqual({ name: "SHARDS", value: String(spec.completions) });
@@ -179,7 +179,7 @@ describe("kubernetes-job.yaml", () => {
 });
 
 describe.each(["slurm-array.sh", "slurm-merge.sh"])("%s", (file) => {
-  test("is bash, and options of sbatch before its first command", () => {
+  test("is valid bash, with all sbatch options before the first command", () => {
     expect(scriptErrors(textOf(file))).toBe("");
     const head = textOf(file).split(/^[^#\n]/m)[0];
     expect(head.match(/^#SBATCH --[a-z-]+=\S+$/gm)?.length).toBe(textOf(file).match(/#SBATCH/g)!.length);
@@ -187,7 +187,7 @@ describe.each(["slurm-array.sh", "slurm-merge.sh"])("%s", (file) => {
     expect(/--array=1-(\d+)$/m.exec(head)?.[1]).toBe(count);
   });
 
-  test("spoiled by a bracket that is missing, it isn't", () => {
+  test("fails the syntax check if a brace is missing", () => {
     expect(scriptErrors(textOf(file).replace("KIT:-kit}", "KIT:-kit"))).toContain("unexpected EOF");
   });
 });
@@ -243,7 +243,7 @@ describe("run on a class of two", () => {
   });
 
   test.each(sampleOf(SYSTEMS, 3))(
-    "%s: its shards, merged, are the class graded as a whole",
+    "%s: merging its shards gives the same result as grading the whole class",
     async (_system, shardOf) => {
       const { out } = shardOf(1);
       // The last shard has no students to grade, and reports that.
@@ -318,7 +318,7 @@ describe("on platforms that grade one submission", () => {
 
   test.each(sampleOf(platforms, 3))("%s", (_title, check) => check());
 
-  test("GitHub, in a student's own repository: a workflow whose scripts a handout has", () => {
+  test("the GitHub workflow for a student's repository uses only scripts that a handout has", () => {
     const text = textOf("github-student.yml");
     expect(errorsOf(text)).toEqual([]);
     const { jobs } = parse(text) as { jobs: { test: { steps: { run?: string }[] } } };

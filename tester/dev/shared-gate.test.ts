@@ -21,13 +21,13 @@ async function printedBy(shell: string, script: string, folder = folders.add("")
   return text;
 }
 
-onLinux("the same files get the same answer, but only from the same program", async () => {
+onLinux("output is reused for identical files, but only for the same executable", async () => {
   const first = await printedBy("/bin/sh", "echo $$");
   expect(await printedBy("/bin/sh", "echo $$")).toBe(first);
   expect(await printedBy("/bin/bash", "echo $$")).not.toBe(first);
 });
 
-onLinux("an answer that names its folder isn't given for another folder", async () => {
+onLinux("output that mentions its folder isn't reused for another folder", async () => {
   for (const folder of [folders.add(""), folders.add("")])
     expect(await printedBy("/bin/sh", 'echo "$1"', folder)).toBe(`${folder}\n`);
 });

@@ -43,7 +43,7 @@ const CASES = Object.entries(DIAGNOSES).flatMap(([name, diagnosis]) =>
   ["one-leader-a-term", "submission", "budget"].map((law) => [law, name, diagnosis] as const),
 );
 
-test.each(CASES)("%s, %s: the terminal says all that the page says", (law, _, diagnosis) => {
+test.each(CASES)("%s, %s: the terminal output includes everything on the page", (law, _, diagnosis) => {
   const violation = { ...VIOLATION, law, n: 3, frames: ["at Raft.start (raft.ts:12:3)"], evidence: ["S0 leads"] };
   const account = accountOf({ ...FAILED, violation }, diagnosis);
   const printed = failureText(account, { impl: "starter", paint: paintFor(false), width: 1_000 });
@@ -55,7 +55,7 @@ test.each(CASES)("%s, %s: the terminal says all that the page says", (law, _, di
   expect(headline).toBe(VIOLATION.what);
 });
 
-test("a run that was killed without being seen at a server has no time", () => {
+test("a killed run with no known server is reported as failing at an unknown time", () => {
   const violation = { ...VIOLATION, law: "budget", atUs: 0, servers: [] };
   const account = accountOf({ ...FAILED, violation, stats: { ...FAILED.stats, servers: 0 } }, undefined);
   expect(failureText(account, { impl: "starter", paint: paintFor(false), width: 80 })).toContain("at an unknown time");

@@ -39,7 +39,7 @@ test.each<[string, Kind, Kind, number]>([
   expect(firstToFix([PASSED, failures[0], PASSED, failures[1]])).toBe(failures[chosen]);
 });
 
-test("only a failure in doubt waits, and only for ten tests", () => {
+test("only an uncertain diagnosis is held back, and for at most ten tests", () => {
   const [plain, doubtful, proof] = [failure({}), failure({ perhaps: "a" }), failure({ certain: "a" })];
   expect(firstToFix([plain], false)).toBe(plain);
   expect(firstToFix([doubtful, ...passes(9)], false)).toBeUndefined();
@@ -48,7 +48,7 @@ test("only a failure in doubt waits, and only for ten tests", () => {
   expect(firstToFix([doubtful, ...passes(10), proof])).toBe(doubtful);
 });
 
-test("a gap in a more basic test comes before any failure", () => {
+test("a todo in a more basic test takes priority over any failure", () => {
   const gap = withAccount(resultWith([{ ...FAILED, verdict: "not-started" }], { verdict: "not-started" }));
   expect(firstToFix([gap, failure({ certain: "a" })], false)).toBe(gap);
 });

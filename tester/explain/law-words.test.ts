@@ -7,18 +7,18 @@ import { lawsOf, protocolOf, protocols } from "../protocols/protocols";
 
 const own = protocols.filter(({ lawWords }) => lawWords !== undefined);
 
-test.each(own)("$title has words for laws and demands that there are", ({ lawWords }) => {
+test.each(own)("$title describes only laws and demands that exist", ({ lawWords }) => {
   const { title: unknown } = wordsOfLaw("no-such-law");
   expect(Object.keys(lawWords!).filter((name) => wordsOfLaw(name).title === unknown)).toEqual([]);
 });
 
-test.each(own)("no law of $title says that it stands in Raft's paper", (protocol) => {
+test.each(own)("no law of $title cites the Raft paper", (protocol) => {
   const general = Object.keys(DEMANDS).map((name) => ({ ...wordsOfLaw(name), ...protocol.lawWords![name], name }));
   const raft = [...lawsOf(protocol), ...general].filter(({ source }) => source.includes("Raft"));
   expect(raft.map(({ name }) => name)).toEqual([]);
 });
 
-test("a law is told in the words of the run's protocol, and in no others that a run brings", () => {
+test("a law uses the protocol's wording, and unknown wording supplied by a run is ignored", () => {
   const { title, often } = wordsOfLaw("one-leader-a-term");
   const said = { title: "At most one primary in each view", source: "VR §4", often: "x" };
   expect(wordsOfLaw("one-leader-a-term", said)).toMatchObject({ source: "VR §4", often: "" });
@@ -29,7 +29,7 @@ test.each([
   ["vr", "S1 goes back from view 7 to view 5.", "a view of at least 7"],
   ["px", "S1 goes back from ballot 7 to ballot 5.", "a ballot of at least 7"],
   ["raft", "S1 goes back from term 7 to term 5.", "a term of at least 7"],
-])("%s: a broken law speaks of the protocol's own numbers", (name, what, expected) => {
+])("%s: a violation message uses the protocol's own terminology", (name, what, expected) => {
   const run = { n: 0, atUs: 0, ...runEvent({ servers: 3 }) } as EventOf<"run">;
   const laws = lawsOf(protocolOf(name)).filter((law) => law.name === "terms-never-go-back");
   const look = judge(laws, run);

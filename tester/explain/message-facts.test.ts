@@ -7,7 +7,7 @@ function factsOf({ events }: TraceBuilder, law: string): string[] {
   return messageFacts(viewOf(events), { law, atUs: events.at(-1)!.atUs } as Violation).map(({ text }) => text);
 }
 
-test("a stall counts the last requests, and quotes an answer to the most frequent one", () => {
+test("a stall report counts recent requests and quotes a reply to the most frequent one", () => {
   const stage = new TraceBuilder();
   stage.call(0, 1, "Replica.commit", {});
   for (const to of [1, 2]) stage.answer(stage.call(0, to, "Replica.prepare", { view: 0 }), { view: 1 });
@@ -17,7 +17,7 @@ test("a stall counts the last requests, and quotes an answer to the most frequen
   ]);
 });
 
-test("a needless change of leader says when its server last heard the old one", () => {
+test("the report of a needless leader change says when the server last heard from the old leader", () => {
   const stage = new TraceBuilder();
   stage.state(0, 1, "leader");
   stage.call(0, 1, "Replica.commit", {});

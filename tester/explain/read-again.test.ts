@@ -14,29 +14,29 @@ function stands(passage: string): boolean {
   return body !== undefined && (hint === undefined || body.split("\n## ")[0].includes(`\n${hint}. `));
 }
 
-test("every rule of Raft and of the service has a passage, and it stands in the handout", () => {
+test("every Raft and service rule refers to a passage that exists in the handout", () => {
   const without = names.filter((name) => readAgainFor(name) === "");
   expect(without).toEqual(["no-error"]);
   const lost = names.filter((name) => readAgainFor(name) !== "" && !stands(readAgainFor(name)));
   expect(lost).toEqual([]);
 });
 
-test("so has every rule of Viewstamped Replication", () => {
+test("every Viewstamped Replication rule refers to a passage that exists in the handout", () => {
   const passages = Object.keys(RULES_OF_VR).map((name) => [name, readAgainFor(name, "vr")]);
   expect(passages.filter(([, passage]) => passage === "")).toEqual([["no-error", ""]]);
   expect(passages.filter(([name, passage]) => name !== "no-error" && !stands(passage))).toEqual([]);
 });
 
-test("a passage that a handout hasn't got is noticed", () => {
+test("a passage missing from the handout is detected", () => {
   expect(stands('labs/2a/README.md, "Hints", 3')).toBe(true);
   expect(stands('labs/2a/README.md, "Hints", 33')).toBe(false);
   expect(stands('labs/2a/README.md, "Advice"')).toBe(false);
 });
 
-test("no rule, nothing to read", () => {
+test("no reading is suggested without a rule", () => {
   expect(readAgainFor(undefined)).toBe("");
 });
 
-test("a rule of elections is read in lab 2A", () => {
+test("an election rule refers the student to lab 2A", () => {
   expect(readAgainFor("one-vote-a-term")).toBe('labs/2a/README.md, "What to build"');
 });

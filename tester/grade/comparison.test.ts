@@ -17,7 +17,7 @@ test("says whose grade changed, and why", () => {
   ]);
 });
 
-test("tells other files, other tests and other states apart", () => {
+test("distinguishes changed files, changed tests and changed statuses", () => {
   const before = gradeOf("ada");
   const moved = {
     ...gradeOf("ada", [labWith([testWith(), testWith({ scenario: "re-election" })])]),
@@ -33,7 +33,7 @@ test("tells other files, other tests and other states apart", () => {
   ]);
 });
 
-test("a new kit's tests: other points, and tests that are gone", () => {
+test("reports changed points and removed tests in a new kit", () => {
   const before = gradeOf("ada", [labWith([testWith(), testWith({ scenario: "heartbeats", points: 5, earned: 5 })])]);
   const after = gradeOf("ada", [labWith([testWith({ points: 24, earned: 24 })])]);
   expect(compare([before], [after])).toMatchObject([
@@ -48,7 +48,7 @@ test("a new kit's tests: other points, and tests that are gone", () => {
   ]);
 });
 
-test("a total that stays is no change, whatever else differs", () => {
+test("no change is reported if the total is the same", () => {
   const lateForFree = { ...gradeOf("ada"), lateness: { days: 1, percent: 0 } };
   const oneMoreTest = gradeOf("bob", [labWith([testWith(), LOST_TEST])]);
   expect(compare([gradeOf("ada"), gradeOf("bob")], [lateForFree, oneMoreTest])).toEqual([]);
@@ -73,7 +73,7 @@ test("a submission without a grade has no total", () => {
   expect(compare([gradeOf("ada")], [faulty])).toMatchObject([{ before: 20, after: undefined }]);
 });
 
-test("a deadline that moved is a reason", () => {
+test("a changed deadline is reported as a reason", () => {
   const late = { ...gradeOf("ada"), lateness: { days: 1, percent: 50 } };
   expect(compare([gradeOf("ada")], [late])).toMatchObject([
     { before: 20, after: 10, because: ["The submission was 1 day late, which costs 50% of its points."] },

@@ -69,16 +69,16 @@ test.each(outputsOf(HIDDEN))("%s shows nothing that was printed or thrown in a h
 });
 
 test.each(outputsOf(gradeOf(failedOn(7))).filter(([name]) => name !== "gradescope, later"))(
-  "%s shows all of a run that students can make themselves",
+  "%s shows the full details of a run with a public seed",
   (_, output) => expect(output).toContain(SECRET),
 );
 
 test.each(outputsOf(HIDDEN, { ...CONTEXT, showsHiddenRuns: true }).filter(([name]) => name !== "prairielearn"))(
-  "%s shows all of it where the instructor asked for that",
+  "%s shows the full details of a hidden run if the instructor asks for them",
   (_, output) => expect(output).toContain(SECRET),
 );
 
-test("the words are the kit's own, whatever a run's process says of a law", () => {
+test("a law is described in the kit's wording, whatever the run's process reports", () => {
   fc.assert(
     fc.property(fc.string(), fc.string(), (law, text) => {
       const words = { title: `<${text}>`, source: `<${text}>`, often: `<${text}>` };
@@ -88,7 +88,7 @@ test("the words are the kit's own, whatever a run's process says of a law", () =
   );
 });
 
-test("a run is hidden by its seed, before it is withheld and after", () => {
+test("a run is recognized as hidden by its seed, both before and after redaction", () => {
   const [open, hidden] = [failedOn(7), failedOn(SEED)];
   expect([failedOnHiddenSeed(open), failedOnHiddenSeed(hidden)]).toEqual([false, true]);
   const [first, second] = forStudents(gradeOf(open, hidden)).labs[0].tests;

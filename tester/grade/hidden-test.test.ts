@@ -46,13 +46,13 @@ function context(hiddenTests: Visibility, hasHidden = false) {
   return contextFor({ hasHidden }, { hiddenTests, showHiddenRuns: true }, {});
 }
 
-test("a hidden test counts, and grades.json has all of it", () => {
+test("a hidden test counts toward the grade and appears in full in grades.json", () => {
   expect(pointsOf(grade)).toEqual({ earned: 95, points: 100 });
   const stored = gradesFileSchema.parse({ format: "raftlab/grades/1", grades });
   expect(stored.grades[0].labs[0].tests[1]).toMatchObject({ hidden: true, failure: { token: "2a/canary-a/7" } });
 });
 
-test.each(FORMAT_NAMES)("%s has nothing of it, even with --show-hidden-runs", (name) => {
+test.each(FORMAT_NAMES)("%s reveals nothing about a hidden test, even with --show-hidden-runs", (name) => {
   for (const each of [context("visible"), context("after_due_date"), context("after_due_date", true)])
     expect(JSON.stringify(classFiles(name, grades, each))).not.toMatch(CANARY);
 });
@@ -68,7 +68,7 @@ test("Gradescope shows its points when --hidden-tests says, and the public tests
   expect(results("after_due_date")).not.toHaveProperty("score");
 });
 
-test("only the instructor's pages and timelines have it", () => {
+test("a hidden test appears only in the instructor's pages and timelines", () => {
   const pages = reportFiles(grades, "nowhere", { showHidden: true });
   const telling = [...pages].filter(([, page]) => CANARY.test(page)).map(([path]) => path.split("/")[0]);
   expect(new Set(telling)).toEqual(new Set(["report.html", "instructor"]));

@@ -17,7 +17,7 @@ test("every submission is in one shard", () => {
   expect(shards.map(({ length }) => length)).toEqual([3, 2, 2]);
 });
 
-test("shares are put together in the order of names, as one class graded as a whole", () => {
+test("shards are merged in name order, as if the class had been graded in one run", () => {
   const merged = mergeGrades([shareOf("2/2", "ben"), shareOf("1/2", "ada"), shareOf("1/2", "ada")]);
   expect(merged).toEqual({
     grades: CLASS.map((name) => gradeOf(name)),
@@ -26,7 +26,7 @@ test("shares are put together in the order of names, as one class graded as a wh
   });
 });
 
-test("shares agree on the version of Go, and a share without Go fits any", () => {
+test("shards must agree on the Go version, and a shard without Go is compatible with any", () => {
   const withGo = (go: string) => ({ kit: { ...provenanceWith([]).kit, go } });
   const [plain, older] = [shareOf("g1", "ada"), shareOf("g2", "ben", withGo("go1.25.1"))];
   expect(mergeGrades([plain, older])).toMatchObject({ provenance: withGo("go1.25.1") });
@@ -35,7 +35,7 @@ test("shares agree on the version of Go, and a share without Go fits any", () =>
   });
 });
 
-test("who is in no share is named", () => {
+test("reports students who are in no shard", () => {
   expect(mergeGrades([shareOf("2/2", "ben")])).toMatchObject({ missing: ["ada"] });
 });
 
@@ -84,26 +84,26 @@ test.each<[string, Partial<Provenance>, RegExp]>([
   ],
   ["bug hunt", { hunt: "ab12" }, /a different bug hunt \(none vs. ab12\)$/],
   ["class", { submissions: [{ name: "ada", hash: "c0ffee" }] }, /a class without ben$/],
-])("shares with another %s don't belong together", (_what, changes, sentence) => {
+])("shards with a different %s can't be merged", (_what, changes, sentence) => {
   expect(mergeGrades([shareOf("g1", "ada"), shareOf("g2", "ben", changes)])).toEqual({
     conflict: expect.stringMatching(sentence),
   });
 });
 
-describe("shares that don't say how they were graded", () => {
+describe("shards without provenance", () => {
   const [ada, ben] = CLASS.map((name) => ({ folder: `old-${name}`, grades: [gradeOf(name)] }));
 
-  test("are put together, and nothing is made up about them", () => {
+  test("are merged without inventing provenance", () => {
     expect(mergeGrades([ben, ada])).toEqual({ grades: CLASS.map((name) => gradeOf(name)), missing: [] });
   });
 
-  test("don't belong to one that says it", () => {
+  test("can't be merged with a shard that has provenance", () => {
     const conflict = expect.stringMatching(/^old-ada was graded with an older version of raftlab than new:/);
     expect(mergeGrades([ada, shareOf("new", "ben")])).toEqual({ conflict });
     expect(mergeGrades([shareOf("new", "ben"), ada])).toEqual({ conflict });
   });
 
-  test("don't belong together if their grades show other options", () => {
+  test("can't be merged if their grades show different options", () => {
     const [lab] = gradeOf("ben").labs;
     const mergedWith = (other: typeof lab) => mergeGrades([ada, { ...ben, grades: [gradeOf("ben", [other])] }]);
     expect(mergedWith({ ...lab, lab: "2b" })).toEqual({ conflict: expect.stringMatching(/with different labs$/) });

@@ -121,7 +121,7 @@ test.each<[Ending[], "all" | "fraction", string]>([
   [["audit fails", "unknown"], "all", "unknown"],
   [["audit fails", "missing"], "all", "unknown"],
   [["unknown", "slow"], "all", "fail"],
-])("points that hang on a run without a verdict are no grade yet: %j, %s", (endings, credit, verdict) => {
+])("a test has no verdict if its points depend on a run without one: %j, %s", (endings, credit, verdict) => {
   const { tests } = played(planOf([false], { count: 2 }, credit, 80), (_, seed) => endings[seed]);
   expect(tests[0].verdict).toBe(verdict);
 });

@@ -18,7 +18,7 @@ test("with a salt the quick tier's seeds stay public, and the others are the sal
   );
 });
 
-test("a lab's hash changes with its seeds, points and credit, and with nothing of another lab", () => {
+test("a lab's hash depends on its seeds, points and credit, but not on other labs", () => {
   const other = { ...SCENARIO, lab: "2b" };
   const hash = (scenario: typeof SCENARIO, salt: string, credit: "all" | "fraction" = "all") =>
     planHash(planLabs([scenario, other], { key: Buffer.from(salt) }, credit)[0]);
@@ -30,7 +30,7 @@ test("a lab's hash changes with its seeds, points and credit, and with nothing o
   expect(planHash(planLabs([SCENARIO], { key: Buffer.from("spring") }, "all")[0])).toBe(before);
 });
 
-test("a lab needs those that it stands on, with half of their points; what isn't graded is not needed", () => {
+test("a lab requires half the points of its prerequisites, except those that aren't graded", () => {
   const plan = { labs: [], runsAll: false };
   expect(failedNeeds("2b", plan, new Map([["2a", 0.49]]))).toEqual(["2a"]);
   expect(failedNeeds("2b", plan, new Map([["2a", 0.5]]))).toEqual([]);

@@ -46,7 +46,7 @@ test("a test whose audit fails keeps its points, and hasn't passed", () => {
   expect(gradeOf({ 3: ["pass", "audit fails"] }).tests[3]).toMatchObject({ verdict: "fail", earned: 70, cappedBy });
 });
 
-test("without a cap, a failed audit costs its test, and a broken law no more than that", () => {
+test("without a cap, a failed audit or a broken law costs only that test's points", () => {
   const plan = planOf("all", undefined);
   expect([gradeOf(ALL_AUDITS, plan).earned, gradeOf({ 0: ["unsafe"] }, plan).earned]).toEqual([0, 96]);
 });
@@ -77,14 +77,14 @@ test("every grade is read back from a journal, and every platform gets its total
   );
 });
 
-test("a journal's line that has lost its cap is refused", () => {
+test("a journal line that is missing its cap is rejected", () => {
   const forged = { ...gradeOf({ 0: ["unsafe"] }), cap: undefined, earned: 96 };
   expect(planObjection(forged, PLAN)).toBe("its cap is none, but its test results imply 80");
 });
 
 const PAGE = { style: "", showHidden: false, timelineOf: () => undefined };
 
-test("whoever sees the points is told of the cap", () => {
+test("every output that shows the points also mentions the cap", () => {
   const grade = gradeWith([gradeOf({ 0: ["unsafe"] })]);
   const formats = (["gradescope", "classroom50", "prairielearn", "autolab", "junit", "github-summary"] as const).map(
     (name) => formatted(name, grade, CONTEXT),
@@ -94,7 +94,7 @@ test("whoever sees the points is told of the cap", () => {
     expect(text).toContain("earned 96 points, but its score is capped at 80 because a run broke a safety law in");
 });
 
-test("the cap gives no hidden seed away", () => {
+test("the cap doesn't reveal any hidden seed", () => {
   const plan = planOf("fraction", 80, Buffer.from("a secret"));
   const grade = gradeWith([gradeOf({ 0: ["slow", "audit fails"], 1: ["pass", "unsafe"] }, plan)]);
   for (const { seeds } of plan.tests.slice(0, 2)) {
@@ -103,7 +103,7 @@ test("the cap gives no hidden seed away", () => {
   }
 });
 
-test("a student's page tells one cause once, and keeps each test's token", () => {
+test("a student's page explains each cause once and keeps each test's token", () => {
   const page = studentPage(gradeWith([gradeOf(ALL_AUDITS)]), PAGE);
   expect(page.match(/<pre class="message">/g)).toHaveLength(1);
   expect(page).toContain("5 tests break the same law");

@@ -4,7 +4,7 @@ import { objectionToSettings, withSettings } from "./settings";
 
 const SETTINGS = { bounds, raft, tests, grading, playground };
 
-test("the settings of this course make sense", () => expect(objectionToSettings(SETTINGS)).toBeUndefined());
+test("this course's settings are valid", () => expect(objectionToSettings(SETTINGS)).toBeUndefined());
 
 test.each([
   [
@@ -29,7 +29,7 @@ test.each([
   [{ ...SETTINGS, continuations: "no" }, /^continuations: /],
   [{ ...SETTINGS, playground: "raft.example.edu" }, /^playground: .*https:/],
   [{ ...SETTINGS, bounds: { ...bounds, leaderWithinMs: { is: 0, because: "now" } } }, /^bounds\.leaderWithinMs\.is: /],
-])("settings that make none are refused, and the place is named", (settings, clause) => {
+])("invalid settings are rejected with the location of the error", (settings, clause) => {
   expect(objectionToSettings(settings)).toMatch(clause);
 });
 
@@ -46,7 +46,7 @@ test("a test may have 0 points, but no fewer", () => {
   expect(objectionToSettings(moved(-1))).toMatch(/\.points: /);
 });
 
-test("what is typed counts before the settings", () => {
+test("command-line options override the settings", () => {
   const { labs, credit, timelines } = withSettings({ credit: "fraction" });
   expect({ labs, credit, timelines }).toEqual({
     labs: Object.keys(grading.labs),

@@ -17,7 +17,7 @@ function hard(keys: readonly string[]): string {
     .join("\n");
 }
 
-test("keys of many kinds are judged in the order of their names", () => {
+test("keys of mixed types are checked in name order", () => {
   const keys = ['"b"', "10", '"a b"', "2", ":a", '"a"', '"10"', '"2"'];
   const names = judge(readHistory(hard(keys)), { ...BUDGET, steps: 10 }).map(({ name }) => name);
   const inOrder = ['"2"', "2", '"10"', "10", ":a", '"a"', '"a b"', '"b"'];
@@ -27,7 +27,7 @@ test("keys of many kinds are judged in the order of their names", () => {
   expect(names.indexOf('key "a b"')).toBeLessThan(names.indexOf('key "b"'));
 });
 
-test("all keys together may take ten times what one may", () => {
+test("the total search budget is ten times the budget for one key", () => {
   const keys = Array.from({ length: 12 }, (_, i) => String(i));
   const whys = judge(readHistory(hard(keys)), { ...BUDGET, steps: 1_000 }).map(({ verdict }) => {
     return verdict.kind === "unknown" ? verdict.why : verdict.kind;

@@ -16,7 +16,7 @@ const C0 = 3;
 const breach = (...told: TimedHappening[]): object | undefined =>
   wordsOf(breachOf([boot(C0, 1), ...told], [answeredByTheService], "kv"));
 
-test("a clerk answers a read without asking anybody", () => {
+test("reports a clerk that answers a read without contacting a server", () => {
   expect(breach(...heard(C0, 0), invoke(C0, "get", "x"), ok(C0, "old"))).toEqual({
     law: "answered-by-the-service",
     servers: [C0],
@@ -26,7 +26,7 @@ test("a clerk answers a read without asking anybody", () => {
   });
 });
 
-test("a clerk asks, and doesn't wait for an answer", () => {
+test("reports a clerk that doesn't wait for a reply", () => {
   expect(breach(invoke(C0, "get", "x"), ...tell(C0, 0), ok(C0, ""))).toMatchObject({
     what: `C0's get("x") returned, but no server had answered it.`,
     got: "none",
@@ -37,7 +37,7 @@ test("a read may come from one server", () => {
   expect(breach(invoke(C0, "get", "x"), ...heard(C0, 0), ok(C0, ""))).toBeUndefined();
 });
 
-test("a write is answered by one server alone, which has applied it", () => {
+test("reports an acknowledged write that only one server has received and applied", () => {
   const told = [invoke(C0, "put", "x", "1"), ...tell(C0, 0), apply(0, 1, '"x=1"'), ...tell(0, C0), ok(C0)];
   expect(breach(...told)).toEqual({
     law: "answered-by-the-service",
@@ -48,7 +48,7 @@ test("a write is answered by one server alone, which has applied it", () => {
   });
 });
 
-test("a write is answered that a majority has, and that no server had applied", () => {
+test("reports an acknowledged write that a majority has received but no server has applied", () => {
   const acknowledged = [invoke(C0, "append", "x", "1"), ...tell(C0, 0), ...heard(0, 1)];
   const answered = { what: `C0's append("x", "1") was answered, but no server had applied it.`, got: "none" };
   expect(breach(apply(0, 1, '"other"'), ...acknowledged, ...tell(0, C0), ok(C0))).toMatchObject(answered);
@@ -56,11 +56,11 @@ test("a write is answered that a majority has, and that no server had applied", 
   expect(breach(...acknowledged, apply(0, 1, '"x"'), ...tell(0, C0), ok(C0))).toBeUndefined();
 });
 
-test("a write is applied by one server, and answered by another that has heard of it", () => {
+test("a server may acknowledge a write after learning that another server applied it", () => {
   const applied = [invoke(C0, "put", "x", "1"), ...tell(C0, 0), ...heard(0, 1), apply(0, 1, '"x"')];
   expect(breach(...applied, ...tell(0, 2), ...tell(2, C0), ok(C0))).toBeUndefined();
 });
 
-test("to append nothing changes nothing", () => {
+test("an empty append doesn't have to be replicated", () => {
   expect(breach(invoke(C0, "append", "x", ""), ...heard(C0, 0), ok(C0))).toBeUndefined();
 });

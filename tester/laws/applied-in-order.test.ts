@@ -13,7 +13,7 @@ import {
 
 const [a, b]: TimedHappening[] = [start(0, "1"), start(0, "2")];
 
-test("an entry is left out", () => {
+test("reports a skipped entry", () => {
   expect(wordsOf(breach([a, b, apply(1, 2, "2")]))).toEqual({
     law: "applied-in-order",
     servers: [1],
@@ -23,7 +23,7 @@ test("an entry is left out", () => {
   });
 });
 
-test("an entry is applied twice", () => {
+test("reports an entry that is applied twice", () => {
   expect(wordsOf(breach([a, b, apply(1, 1, "1"), apply(1, 2, "2"), apply(1, 2, "2")]))).toEqual({
     law: "applied-in-order",
     servers: [1],
@@ -34,7 +34,7 @@ test("an entry is applied twice", () => {
   expect(breach([a, apply(1, 0, "1")])).toMatchObject({ law: "applied-in-order", got: "index 0" });
 });
 
-test("each server counts for itself, from 1 again after a restart", () => {
+test("indices are tracked per server and start at 1 again after a restart", () => {
   const told = [a, b, apply(1, 1, "1"), apply(0, 1, "1"), boot(1), apply(1, 1, "1"), apply(1, 2, "2")];
   expect(breach(told)).toBeUndefined();
 });
@@ -43,22 +43,22 @@ describe("with snapshots", () => {
   /** S0 applies two entries and saves a snapshot of the first. */
   const begun = [a, b, apply(0, 1, "1"), apply(0, 2, "2"), snapshot(0, 1), save(0, "state at 1")];
 
-  test("a server goes on after the one that it was handed, and after the one that it booted over", () => {
+  test("a server resumes after a snapshot that it installed or booted from", () => {
     expect(breach([...begun, save(1, "state at 1"), applySnapshot(1, 1), apply(1, 2, "2")])).toBeUndefined();
     expect(breach([...begun, crash(0), boot(0), apply(0, 2, "2")])).toBeUndefined();
   });
 
-  test("the one that it booted over may be handed up again", () => {
+  test("a server may redeliver the snapshot that it booted from", () => {
     expect(breach([...begun, crash(0), boot(0), applySnapshot(0, 1), apply(0, 2, "2")])).toBeUndefined();
   });
 
-  test("an entry that a snapshot covers is applied again", () => {
+  test("reports reapplying an entry that a snapshot covers", () => {
     const again = (name: string) => ({ what: `${name} applies index 1 a second time.`, expected: "index 2" });
     expect(breach([...begun, applySnapshot(1, 1), apply(1, 1, "1")])).toMatchObject(again("S1"));
     expect(breach([...begun, crash(0), boot(0), apply(0, 1, "1")])).toMatchObject(again("S0"));
   });
 
-  test("an entry after it is left out", () => {
+  test("reports a skipped entry after a snapshot", () => {
     const three = start(0, "3");
     expect(breach([...begun, three, crash(0), boot(0), apply(0, 3, "3")])).toMatchObject({
       law: "applied-in-order",
@@ -66,7 +66,7 @@ describe("with snapshots", () => {
     });
   });
 
-  test("a snapshot takes the service back", () => {
+  test("reports a snapshot that rolls the service back", () => {
     expect(wordsOf(breach([...begun, applySnapshot(0, 1)]))).toEqual({
       law: "applied-in-order",
       servers: [0],
@@ -80,14 +80,14 @@ describe("with snapshots", () => {
   const applied = (count: number): TimedHappening[] =>
     Array.from({ length: count }, (_, i) => apply(1, i + 1, String(i + 1)));
 
-  test("in lab 3 the first index after a boot over a snapshot is the service's own affair, the next ones aren't", () => {
+  test("in lab 3, only the first index after booting from a snapshot may jump ahead", () => {
     const told = [...applied(6), save(0, "its own"), crash(0), boot(0), apply(0, 7, "7"), apply(0, 8, "8")];
     expect(breach(told, undefined, "kv")).toBeUndefined();
     expect(breach([...told, apply(0, 10, "10")], undefined, "kv")).toMatchObject({ law: "applied-in-order" });
     expect(breach([crash(0), boot(0), apply(0, 7, "7")], undefined, "kv")).toMatchObject({ law: "applied-in-order" });
   });
 
-  test("no service gets beyond what some server has applied, by a snapshot of its own either", () => {
+  test("a service can't skip past the highest applied index, even with its own snapshot", () => {
     const booted = [...applied(6), save(0, "its own"), crash(0), boot(0)];
     expect(wordsOf(breach([...booted, apply(0, 8, "8")], undefined, "kv"))).toEqual({
       law: "applied-in-order",

@@ -13,7 +13,7 @@ import {
 const breach = (...told: TimedHappening[]): object | undefined => wordsOf(breachOf(told, [committedByAMajority]));
 const taken = [start(0, '"x"'), started(0, 1, 1)];
 
-test("a leader applies what it hasn't told anybody", () => {
+test("reports a leader that applies an entry it never sent", () => {
   expect(breach(...heard(0, 1), ...taken, apply(0, 1, '"x"'))).toEqual({
     law: "committed-by-a-majority",
     servers: [0],
@@ -23,31 +23,31 @@ test("a leader applies what it hasn't told anybody", () => {
   });
 });
 
-test("a leader applies what it has sent, and nobody has acknowledged", () => {
+test("reports a leader that applies an unacknowledged entry", () => {
   expect(breach(...taken, ...tell(0, 1), ...tell(0, 2), apply(0, 1, '"x"'))).toMatchObject({ servers: [0] });
 });
 
-test("a server guesses what will be committed", () => {
+test("reports a server that applies an entry without knowing that it is committed", () => {
   expect(breach(...taken, ...heard(0, 1), apply(2, 1, '"x"'))).toMatchObject({ servers: [2], got: "none" });
 });
 
-test("acknowledged by an answer, by a call back, through another leader", () => {
+test("an acknowledgment may come by reply, by a separate RPC or through another leader", () => {
   expect(breach(...taken, ...heard(0, 1), apply(0, 1, '"x"'))).toBeUndefined();
   expect(breach(...taken, ...tell(0, 1), ...tell(1, 0), apply(0, 1, '"x"'))).toBeUndefined();
   expect(breach(...taken, ...tell(0, 1), ...heard(1, 2), apply(1, 1, '"x"'))).toBeUndefined();
 });
 
-test("a follower that stores it is one of two that do", () => {
+test("a follower may count itself and the leader as a majority of three", () => {
   expect(breach(...taken, ...tell(0, 1), apply(1, 1, '"x"'))).toBeUndefined();
 });
 
-test("a command that is started twice is known from either", () => {
+test("a command that is started twice may reach a majority from either start", () => {
   const twice = [...taken, start(1, '"x"'), started(1, 1, 2)];
   expect(breach(...twice, apply(1, 1, '"x"'))).toMatchObject({ got: "S1" });
   expect(breach(...twice, ...heard(1, 2), apply(1, 1, '"x"'))).toBeUndefined();
 });
 
-test("what no one started breaks another law; in lab 3 nobody sees what is started", () => {
+test("ignores commands that were never started, and lab 3, where starts aren't visible", () => {
   expect(breach(apply(0, 1, '"x"'))).toBeUndefined();
   expect(breachOf([...taken, apply(0, 1, '"x"')], [committedByAMajority], "kv")).toBeUndefined();
 });

@@ -2,7 +2,7 @@ import { DEMAND_NAMES, type Thrown } from "../engine/trace/event";
 import { DEMANDS } from "./demands";
 import { breach, END, wordsOf, type TimedHappening } from "./made-trace.fixture";
 
-test.each(DEMAND_NAMES)("a demand that isn't met is told in its own words: %s", (demand) => {
+test.each(DEMAND_NAMES)("an unmet demand is reported with its own message: %s", (demand) => {
   const unmet: TimedHappening = { kind: "unmet", demand, servers: [1], expected: "this", got: "that" };
   const violation = breach([unmet]);
   expect(violation).toMatchObject({
@@ -18,11 +18,11 @@ test.each(DEMAND_NAMES)("a demand that isn't met is told in its own words: %s", 
   expect(violation?.what).toMatch(/^[A-Z].*\.$/);
 });
 
-test("a run that ends by itself breaks nothing", () => {
+test("a run that ends normally has no violation", () => {
   expect(breach([END])).toBeUndefined();
 });
 
-test("a budget that ran out", () => {
+test("reports an exceeded budget", () => {
   const overrun: TimedHappening = {
     kind: "overrun",
     server: 2,
@@ -51,7 +51,7 @@ test.each<[Thrown["how"], string, string]>([
   ["throw", "TypeError: x is not a function", "S1 threw TypeError: x is not a function"],
   ["rejection", "Error: lost", "S1 has an unhandled rejection: Error: lost"],
   ["contract", "class Raft has no method kill", "S1: class Raft has no method kill"],
-])("an error of the submission's: %s", (how, text, what) => {
+])("reports an error in the submission: %s", (how, text, what) => {
   expect(breach([thrown(how, text)])).toMatchObject({
     law: "submission",
     servers: [1],
@@ -62,14 +62,14 @@ test.each<[Thrown["how"], string, string]>([
   });
 });
 
-test("a method that isn't there is the caller's error, and named with it", () => {
+test("a call to a missing method is reported as the caller's error", () => {
   const send: TimedHappening = { kind: "send", server: 2, to: 1, call: 7, method: "Raft.x", args: "1" };
   const deliver: TimedHappening = { kind: "deliver", server: 1, from: 2, call: 7, copy: 0 };
   const misuse = thrown("misuse", 'called "Raft.x", but class Raft has no public method x');
   expect(breach([send, deliver, misuse])?.what).toBe('S2 called "Raft.x", but class Raft has no public method x');
 });
 
-test("an unwritten stub keeps its mark: the run has not started", () => {
+test("the violation for an unimplemented stub keeps its todo marker", () => {
   const error: Thrown = {
     how: "todo",
     text: "lab 2a: x is still to be written",

@@ -4,7 +4,7 @@ import { breach } from "./made-trace.fixture";
 const thrown = (error: Partial<Thrown>) =>
   breach([{ kind: "throw", server: 1, error: { how: "endless", text: "", frames: [], ...error } }]);
 
-test("a loop without an end is named with its line", () => {
+test("an infinite loop is reported with its line", () => {
   const found = thrown({ text: "while (votes < 2)", frames: ["at Raft.elect (raft.ts:31:5)", "at raft.ts:8:3"] });
   expect(found).toMatchObject({
     law: "endless-event",
@@ -14,19 +14,19 @@ test("a loop without an end is named with its line", () => {
   expect(found?.often).toContain("No reply or timer");
 });
 
-test("a loop that waits for the clock hears why that never ends", () => {
+test("the hint for a busy wait explains that the clock doesn't advance", () => {
   const found = thrown({ how: "busy-wait", text: "while (Date.now() < end)", frames: ["at raft.ts:8:3"] });
   expect(found?.what).toBe("S1 is stuck in a loop at raft.ts:8: while (Date.now() < end)");
   expect(found?.often).toContain("The clock doesn't advance while your code runs");
 });
 
-test("a loop in Go hears of the lock, and of no thread, because a server has only one", () => {
+test("the hint for a loop in Go mentions the lock but not threads", () => {
   const { often } = thrown({ text: "for !done {", frames: ["at Raft.wait (raft/raft.go:8)"] })!;
   expect(often).toContain("holds the lock");
   expect(often).not.toContain("thread");
 });
 
-test("functions without a loop are named, too", () => {
+test("an endless chain of calls is reported with the function's name", () => {
   const found = thrown({ frames: ["at again (raft.ts:8:3)"] });
   expect(found?.what).toBe("S1 is stuck in an endless chain of calls: again at raft.ts:8 keeps being called.");
 });

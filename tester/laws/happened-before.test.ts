@@ -11,7 +11,7 @@ function after(...told: readonly TimedHappening[]): HappenedBefore {
   return before;
 }
 
-test("word spreads with requests, with replies, and through others", () => {
+test("knowledge spreads through requests, replies and intermediaries", () => {
   const started = [start(0, '"x"')];
   expect(after(...started).reached(0, 0, 1)).toEqual([0]);
   expect(after(...started, ...tell(0, 1)).reached(1, 0, 1)).toEqual([0, 1]);
@@ -20,13 +20,13 @@ test("word spreads with requests, with replies, and through others", () => {
   expect(after(...started, ...heard(1, 0), ...heard(2, 1)).reached(2, 0, 1)).toEqual([0, 1, 2]);
 });
 
-test("what was sent before says nothing of what came after", () => {
+test("a message carries no knowledge of events after it was sent", () => {
   const [asks, arrives, answers, returns] = heard(1, 0);
   expect(after(asks, arrives, answers, start(0, '"x"'), returns).reached(1, 0, 1)).toEqual([]);
   expect(after(asks, start(0, '"x"'), arrives, answers, returns).reached(1, 0, 1)).toEqual([0, 1]);
 });
 
-test("a message that arrives twice, or that never arrives, tells what it said when it was sent", () => {
+test("a duplicate carries only what was known at send time, and a lost message carries nothing", () => {
   const [asks, arrives] = tell(0, 1);
   const late = after(start(0, '"x"'), asks, arrives, start(0, '"y"'), { ...arrives, copy: 1 } as TimedHappening);
   expect(late.reached(1, 0, 1)).toEqual([0, 1]);
@@ -34,7 +34,7 @@ test("a message that arrives twice, or that never arrives, tells what it said wh
   expect(after(start(0, '"x"'), asks).reached(1, 0, 1)).toEqual([]);
 });
 
-test("a term that a server comes to begins an epoch with what it sent in that turn, and not with what it sent before", () => {
+test("a new term's epoch includes messages sent in the same turn, but not earlier ones", () => {
   const [asks, arrives] = tell(0, 1);
   const raised = [fire(0), asks, state(0, 1, false)];
   expect(after(...raised, arrives).reached(1, 0, 1)).toEqual([0, 1]);
@@ -42,11 +42,11 @@ test("a term that a server comes to begins an epoch with what it sent in that tu
   expect(after(...raised, fire(0), state(0, 1, true)).epochOf(0)).toBe(1);
 });
 
-test("a crash takes no knowledge away", () => {
+test("knowledge survives a crash", () => {
   expect(after(start(0, '"x"'), ...tell(0, 1), crash(1), boot(1), ...tell(1, 2)).reached(2, 0, 1)).toEqual([0, 1, 2]);
 });
 
-test("that an entry was applied is known of whoever applied it when it knew", () => {
+test("an apply counts only if it happens between the request and the reply", () => {
   const asked = [boot(3, 1), invoke(3, "put", "x", "1"), ...tell(3, 0)];
   expect(after(apply(0, 1, '"x"'), ...asked, ...tell(0, 3)).hasApplied(3, 3, 1)).toBe(false);
   expect(after(...asked, apply(0, 1, '"x"'), ...tell(0, 3)).hasApplied(3, 3, 1)).toBe(true);

@@ -16,7 +16,7 @@ test.each<[string, TimedHappening]>([
   ["sent a message", send(2_001)],
   ["saved", save(2_001)],
   ["applied an entry", { ...apply(1, 1, "1"), atMs: 2_001 }],
-])("a killed server %s", (did, told) => {
+])("reports a killed server that %s", (did, told) => {
   expect(wordsOf(breach([start(0, "1"), KILL, told]))).toEqual({
     law: "killed-is-silent",
     servers: [1],
@@ -26,12 +26,12 @@ test.each<[string, TimedHappening]>([
   });
 });
 
-test("one that falls silent within the second, idle timers, and others that go on", () => {
+test("allows activity within a second of the kill, idle timers, and activity on other servers", () => {
   const fire: TimedHappening = { kind: "fire", server: 1, timer: 1, atMs: 3_000 };
   expect(breach([KILL, send(1_500), save(2_000), fire, send(3_000, 0)])).toBeUndefined();
 });
 
-test("a server that was killed, crashed and booted again may go on", () => {
+test("a killed server may be active again after a restart", () => {
   expect(
     breach([KILL, { kind: "crash", server: 1, incarnation: 1, kept: 0, cut: 0 }, boot(1), send(5_000)]),
   ).toBeUndefined();

@@ -22,14 +22,14 @@ const NO_LAWS = [
 /** Three laws cover several topics each, so their violations are named after the topic rather than the law. */
 const FILES: { [law: string]: string } = { submission: "submission-errors", budget: "budgets", demand: "demands" };
 
-test("every law is in its own file, under its name, and in the list", () => {
+test("every law is listed and has a file named after it", () => {
   const files = readdirSync(__dirname).filter((file) => file.endsWith(".ts") && !file.endsWith(".test.ts"));
   const names = files.map((file) => file.replace(/\.ts$/, "")).filter((name) => !NO_LAWS.includes(name));
   const listed = laws.map(({ name }) => FILES[name] ?? name);
   expect(listed.sort()).toEqual(names.sort());
 });
 
-test("a law or a demand that is switched off finds nothing; the others still do", () => {
+test("disabling a law or a demand leaves the others active", () => {
   const run: EventOf<"run"> = { n: 0, atUs: 0, ...runEvent() };
   const unmet: TraceEvent = { n: 1, atUs: 1, kind: "unmet", demand: "leader", servers: [], expected: "", got: "" };
   expect(judge(laws, run)(unmet)).toMatchObject({ law: "leader" });
@@ -38,7 +38,7 @@ test("a law or a demand that is switched off finds nothing; the others still do"
   expect(judge(laws, run, "demand")(unmet)).toBeUndefined();
 });
 
-test("a law that names its kinds is told events of these alone, and one that names none is told all", () => {
+test("a law receives only the event kinds that it lists, or all events if it lists none", () => {
   const heard: string[] = [];
   const spy = (name: string, kinds?: Law["kinds"]): Law => ({
     name,
@@ -53,7 +53,7 @@ test("a law that names its kinds is told events of these alone, and one that nam
   expect(heard.filter((each) => each.startsWith("some"))).toEqual(["some end"]);
 });
 
-test("a breach says its law, its source, its event and instant; the first law counts", () => {
+test("a violation records the first broken law, its source, the event and the time", () => {
   const violation = breach([state(0, 5, true), state(1, 6, false), state(1, 5, true)]);
   expect(violation).toMatchObject({
     law: "one-leader-a-term",

@@ -21,7 +21,7 @@ const judged = (...told: TimedHappening[]) => breach(told, [linearizable]);
 
 const APPENDED = [invoke(0, 1, "append", "a"), ok(0, 1), invoke(1, 2, "append", "b"), ok(1, 2)];
 
-test("a lost append is told by its sentence, at the get that shows it, with what each clerk saw", () => {
+test("a lost append is reported at the get that reveals it, with what each clerk saw", () => {
   expect(judged(...APPENDED, invoke(2, 3, "get"), ok(2, 3, "a"), END)).toEqual({
     law: "linearizable",
     title: "Every operation takes effect once, at one instant",
@@ -38,7 +38,7 @@ test("a lost append is told by its sentence, at the get that shows it, with what
   });
 });
 
-test("what only the search sees is told by a few operations", () => {
+test("a violation that only the search finds is reported with a few operations", () => {
   const both = [invoke(0, 1, "append", "a"), invoke(1, 2, "append", "b")];
   const seen = [invoke(2, 3, "get"), ok(2, 3, "ab"), invoke(3, 4, "get"), ok(3, 4, "ba")];
   const violation = judged(...both, invoke(4, 5, "put", "z", "other"), ...seen, END)!;
@@ -55,7 +55,7 @@ test("what only the search sees is told by a few operations", () => {
   expect(violation.got).toBe(`the longest valid order can't continue with C2's get("k") → "ab"`);
 });
 
-test("a long listing keeps its end", () => {
+test("a long list of evidence keeps only the last operations", () => {
   const told: TimedHappening[] = [];
   const letters = [..."abcdefghijklmnop"];
   letters.forEach((letter, i) => told.push(invoke(0, i, "append", letter), ok(0, i)));
@@ -66,20 +66,20 @@ test("a long listing keeps its end", () => {
   expect(evidence!.at(-1)).toBe(`3.300 s to 3.400 s      C1  get("k") → "${swapped}"`);
 });
 
-test("right histories break no law; an operation that never returned may have happened, or not", () => {
+test("correct histories pass, whether or not a pending operation took effect", () => {
   expect(judged(...APPENDED, invoke(2, 3, "get"), ok(2, 3, "ab"), END)).toBeUndefined();
   const open = [...APPENDED, invoke(0, 3, "append", "c")];
   expect(judged(...open, invoke(2, 4, "get"), ok(2, 4, "abc"), END)).toBeUndefined();
   expect(judged(...open, invoke(2, 4, "get"), ok(2, 4, "ab"), END)).toBeUndefined();
 });
 
-test("judged where a demand isn't met, too, and not before the end", () => {
+test("the history is checked only when the run ends, including on an unmet demand", () => {
   const wrong = [...APPENDED, invoke(2, 3, "get"), ok(2, 3, "")];
   expect(judged(...wrong)).toBeUndefined();
   expect(judged(...wrong, UNMET)?.law).toBe("linearizable");
 });
 
-test("when the search is given up, nobody knows", () => {
+test("the verdict is unknown if the search gives up", () => {
   // 26 concurrent appends, and a get that sees 24 of them. All 2^26 subsets are dead ends.
   const told: TimedHappening[] = [];
   for (let i = 0; i < 26; i++) told.push(invoke(i, i, "append", "ab"[i % 2]));

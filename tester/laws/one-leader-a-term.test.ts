@@ -1,6 +1,6 @@
 import { breach, state, wordsOf } from "./made-trace.fixture";
 
-test("two leaders of one term", () => {
+test("reports two leaders in the same term", () => {
   expect(wordsOf(breach([state(1, 2, true), state(1, 2, false), state(0, 2, true)]))).toEqual({
     law: "one-leader-a-term",
     servers: [1, 0],
@@ -10,7 +10,7 @@ test("two leaders of one term", () => {
   });
 });
 
-test("two leaders of two terms at once, and one server twice", () => {
+test("allows concurrent leaders in different terms, and one server leading a term twice", () => {
   expect(
     breach([state(0, 1, true), state(1, 2, true), state(2, 2, false), state(1, 2, false), state(1, 2, true)]),
   ).toBeUndefined();

@@ -1,6 +1,6 @@
 import { apply, breach, start, wordsOf } from "./made-trace.fixture";
 
-test("a command that no one started", () => {
+test("reports a command that was never passed to start", () => {
   expect(wordsOf(breach([start(0, '{"a":1}'), apply(1, 1, '{"a":2}')]))).toEqual({
     law: "only-started-commands",
     servers: [1],
@@ -11,6 +11,6 @@ test("a command that no one started", () => {
   expect(breach([start(0, "1"), apply(1, 1, "null")])).toMatchObject({ law: "only-started-commands" });
 });
 
-test("one that was, at another server, with its keys in another order", () => {
+test("accepts a command that was started on another server, regardless of key order", () => {
   expect(breach([start(0, '{"a":1,"b":[{"d":1,"c":2}]}'), apply(1, 1, '{"b":[{"c":2,"d":1}],"a":1}')])).toBeUndefined();
 });

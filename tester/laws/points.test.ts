@@ -19,14 +19,14 @@ const taken = (server: number, index: number, command: string, term = 1): TimedH
   started(server, index, term),
 ];
 
-test("an election is a leader, a re-election another one", () => {
+test("an election requires a leader, and a re-election requires a different one", () => {
   expect(shows("election", state(0, 1, false))).toBe(false);
   expect(shows("election", state(0, 1, true))).toBe(true);
   expect(shows("re-election", state(0, 1, true), state(0, 2, true))).toBe(false);
   expect(shows("re-election", state(0, 1, true), state(1, 2, true))).toBe(true);
 });
 
-test("agreement is one entry that a majority applies, succession two of two terms", () => {
+test("agreement requires a majority to apply one entry, and succession entries from two terms", () => {
   const first = [...taken(0, 1, '"x"'), apply(0, 1, '"x"')];
   expect(shows("agreement", ...first, apply(1, 1, '"y"'))).toBe(false);
   expect(shows("agreement", ...first, apply(0, 1, '"x"'))).toBe(false);
@@ -41,14 +41,14 @@ test("agreement is one entry that a majority applies, succession two of two term
   expect(shows("succession", ...agreed(1, 1), ...taken(1, 2, '"x"', 2))).toBe(false);
 });
 
-test("recovery is to apply after a restart, for a server that applied before", () => {
+test("recovery requires a server to apply entries before and after a restart", () => {
   const x = apply(0, 1, '"x"');
   expect(shows("recovery", boot(0, 1), x, x)).toBe(false);
   expect(shows("recovery", boot(0, 1), crash(0), boot(0), x)).toBe(false);
   expect(shows("recovery", boot(0, 1), x, crash(0), boot(0), x)).toBe(true);
 });
 
-test("compaction is a state that gets shorter with a snapshot", () => {
+test("compaction requires a snapshot and a saved state that shrinks", () => {
   expect(shows("compaction", saved(0, 90), saved(0, 10))).toBe(false);
   expect(shows("compaction", saved(0, 90), saved(0, 90, "s"))).toBe(false);
   expect(shows("compaction", saved(1, 90), saved(0, 10, "s"))).toBe(false);
@@ -57,14 +57,14 @@ test("compaction is a state that gets shorter with a snapshot", () => {
   expect(shows("compaction", saved(0, 90), saved(1, 95, "s"), saved(0, 10))).toBe(false);
 });
 
-test("a later save that is shorter is no compaction while it holds the first command", () => {
+test("a shorter save isn't compaction if it still contains the first command", () => {
   const before = [apply(0, 1, '"the first"'), saved(0, 95, "s")];
   const holding = (state: string) => ({ ...saved(0, 92), state }) as TimedHappening;
   expect(shows("compaction", ...before, holding('["the first","the second"]'))).toBe(false);
   expect(shows("compaction", ...before, holding('["the second"]'))).toBe(true);
 });
 
-test("a service answers writes, with a failover in two terms", () => {
+test("service requires a completed write, and failover requires writes in two terms", () => {
   const write = (operation: number): TimedHappening[] => [
     invoke(3, "put", "x", "1", operation),
     ok(3, undefined, operation),

@@ -2,7 +2,7 @@ import { apply, boot, breach, start, wordsOf } from "./made-trace.fixture";
 
 const STARTS = [start(0, '{"a":1,"b":2}'), start(1, '"x"')];
 
-test("another command at an index, at another server or after a restart", () => {
+test("reports a different command at the same index, on another server or after a restart", () => {
   const expected = {
     law: "same-command-same-index",
     what: "At index 1, S2 applies a different command than S0 did at 0.300 s.",
@@ -15,13 +15,13 @@ test("another command at an index, at another server or after a restart", () => 
   expect(breach([...STARTS, first, boot(0), apply(0, 1, '"x"')])).toMatchObject({ what, servers: [0, 0] });
 });
 
-test("the same command, with its keys in another order", () => {
+test("key order is ignored when commands are compared", () => {
   expect(
     breach([...STARTS, apply(0, 1, '{"a":1,"b":2}'), apply(2, 1, '{"b":2,"a":1}'), apply(2, 2, '"x"')]),
   ).toBeUndefined();
 });
 
-test("a long command is cut short in the sentence", () => {
+test("a long command is truncated in the error message", () => {
   const long = JSON.stringify("y".repeat(100));
   const violation = breach([start(0, long), start(0, "1"), apply(0, 1, long), apply(1, 1, "1")]);
   expect(violation?.expected).toBe(`"${"y".repeat(56)}…`);

@@ -12,7 +12,7 @@ function verdict(run: Partial<EventOf<"run">>, ...told: readonly TimedHappening[
   return wordsOf(breaches.find((each) => each !== undefined));
 }
 
-test("a run that ends and hasn't shown its point isn't passed", () => {
+test("a run doesn't pass if it ends without showing the required behavior", () => {
   expect(verdict({ shows: ["election"] }, state(0, 1, false), END)).toEqual({
     law: "shows-its-point",
     servers: [],
@@ -22,7 +22,7 @@ test("a run that ends and hasn't shown its point isn't passed", () => {
   });
 });
 
-test("of two points both are to be shown", () => {
+test("a run with two required behaviors must show both", () => {
   const told = [state(0, 1, true), END];
   expect(verdict({ shows: ["election", "re-election"] }, ...told)).toMatchObject({
     what: "No second leader was elected in this run.",
@@ -30,13 +30,13 @@ test("of two points both are to be shown", () => {
   expect(verdict({ shows: ["election", "re-election"] }, state(1, 2, true), ...told)).toBeUndefined();
 });
 
-test("a run that has shown it, that names none, or whose story was edited is passed", () => {
+test("a run passes if it shows the required behavior, requires none, or was edited", () => {
   expect(verdict({ shows: ["election"] }, state(0, 1, true), END)).toBeUndefined();
   expect(verdict({}, END)).toBeUndefined();
   expect(verdict({ shows: ["election"], edits: "f1" }, END)).toBeUndefined();
 });
 
-test("a service shows besides that its servers agree on what clients write", () => {
+test("a service run must also show that the servers agree on an entry", () => {
   const written: TimedHappening[] = [
     { kind: "invoke", server: 3, operation: 1, op: "put", key: "x", value: "1" },
     { kind: "ok", server: 3, operation: 1 },
@@ -48,7 +48,7 @@ test("a service shows besides that its servers agree on what clients write", () 
   expect(verdict(run, ...written, apply(0, 1, "1"), apply(1, 1, "1"), END)).toBeUndefined();
 });
 
-test("nobody is blamed for a point that a scenario didn't come to, because it ended early", () => {
+test("the verdict is unknown if the scenario ends early without showing the required behavior", () => {
   const judged = judge([showsItsPoint], { ...RUN, shows: ["election"] });
   judged({ n: 1, atUs: 1, kind: "step", text: "the test ends early: no server" });
   expect(judged({ n: 2, atUs: 1, kind: "end" })?.unknown).toBe(

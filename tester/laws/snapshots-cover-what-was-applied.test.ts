@@ -2,7 +2,7 @@ import { apply, applySnapshot, breach, save, snapshot, start, wordsOf } from "./
 
 const begun = [start(0, "1"), start(0, "2"), apply(0, 1, "1"), apply(0, 2, "2"), snapshot(0, 1), snapshot(0, 2)];
 
-test("a snapshot of another index", () => {
+test("reports a snapshot with the wrong index", () => {
   expect(wordsOf(breach([...begun, applySnapshot(1, 2, "state at 1")]))).toEqual({
     law: "snapshots-cover-what-was-applied",
     servers: [1],
@@ -12,13 +12,13 @@ test("a snapshot of another index", () => {
   });
 });
 
-test("a snapshot that no service has made", () => {
+test("reports a snapshot that the service never created", () => {
   const expected = { law: "snapshots-cover-what-was-applied", expected: "a string that was passed to snapshot()" };
   expect(breach([...begun, applySnapshot(1, 2, "state of 2")])).toMatchObject({ ...expected, got: '"state of 2"' });
   expect(breach([...begun, save(1, "")])).toMatchObject({ ...expected, got: '""' });
 });
 
-test("the service's own, saved and handed up; in lab 3 the service is a student's", () => {
+test("accepts the service's own snapshots, and any snapshot in lab 3", () => {
   expect(breach([...begun, save(0, "state at 2"), save(0), applySnapshot(1, 2)])).toBeUndefined();
   expect(breach([...begun, save(0, "{}"), applySnapshot(1, 2, "{}")], undefined, "kv")).toBeUndefined();
 });

@@ -18,7 +18,7 @@ const law = "start-keeps-its-promise";
 /** Checks only this law, because these traces start in the middle of a log. */
 const broken = (...told: TimedHappening[]): object | undefined => wordsOf(breach(told, [startKeepsItsPromise]));
 
-test("start says leader, getState doesn't", () => {
+test("reports start claiming leadership when getState doesn't", () => {
   expect(broken(state(0, 3, false), start(0, '"a"'), started(0, 1, 3))).toEqual({
     law,
     servers: [0],
@@ -28,21 +28,21 @@ test("start says leader, getState doesn't", () => {
   });
 });
 
-test("a start that has waited may return after its leader has stepped down", () => {
+test("a start call that blocks may return after the leader has stepped down", () => {
   const waits = [state(0, 3, true), start(0, '"a"'), fire(0), state(0, 4, false), fire(0)];
   expect(broken(...waits, started(0, 1, 3))).toBeUndefined();
 });
 
-test("start says another term than getState", () => {
+test("reports start returning a different term than getState", () => {
   expect(broken(state(0, 3, true), start(0, '"a"'), started(0, 1, 4))).toMatchObject({ law, expected: "term 3" });
   expect(broken(state(0, 3, true), start(0, '"a"'), started(0, 1, 3))).toBeUndefined();
 });
 
-test("what isn't said as leader doesn't count", () => {
+test("index and term are ignored when start returns isLeader: false", () => {
   expect(broken(state(0, 3, true), start(0, '"a"'), started(0, 99, 1, false))).toBeUndefined();
 });
 
-test("indices of one term follow one another", () => {
+test("indices within a term must be consecutive", () => {
   expect(broken(...TAKEN, start(0, '"c"'), started(0, 7, 3))).toEqual({
     law,
     servers: [0],
@@ -54,12 +54,12 @@ test("indices of one term follow one another", () => {
   expect(broken(...TAKEN, start(0, '"c"'), started(0, 6, 3))).toBeUndefined();
 });
 
-test("a new term, or a restart, may begin anywhere", () => {
+test("a new term may begin at any index, with or without a restart", () => {
   expect(broken(...TAKEN, state(0, 4, true), start(0, '"c"'), started(0, 2, 4))).toBeUndefined();
   expect(broken(...TAKEN, boot(0), state(0, 4, true), start(0, '"c"'), started(0, 2, 4))).toBeUndefined();
 });
 
-describe("a leader applies another command than it took", () => {
+describe("a leader applies a different command than start accepted", () => {
   const OTHER = apply(0, 5, '"b"');
   const expected = {
     law,
@@ -69,7 +69,7 @@ describe("a leader applies another command than it took", () => {
     got: '"b"',
   };
 
-  test("and leads on: found once its event is over", () => {
+  test("is reported after the event if the server is still leader", () => {
     expect(broken(...TAKEN, OTHER)).toBeUndefined();
     expect(broken(...TAKEN, OTHER, END)).toEqual(expected);
     expect(broken(...TAKEN, OTHER, { kind: "save", server: 0, state: "", sizeBytes: 0 }, state(1, 9, false))).toEqual(
@@ -80,17 +80,17 @@ describe("a leader applies another command than it took", () => {
     );
   });
 
-  test("but steps down in that event", () => {
+  test("is allowed if it steps down in the same event", () => {
     expect(
       broken(...TAKEN, OTHER, { kind: "save", server: 0, state: "", sizeBytes: 0 }, state(0, 4, false), END),
     ).toBeUndefined();
   });
 
-  test("but stepped down before", () => {
+  test("is allowed if it has already stepped down", () => {
     expect(broken(...TAKEN, state(0, 4, false), OTHER, END)).toBeUndefined();
   });
 
-  test("but crashes within that event, before its state could show", () => {
+  test("is allowed if it crashes mid-event, before its state is recorded", () => {
     const within: TimedHappening = { kind: "crash", server: 0, incarnation: 1, kept: 2, cut: 1 };
     expect(broken(...TAKEN, OTHER, within, END)).toBeUndefined();
     const after: TimedHappening = { kind: "crash", server: 0, incarnation: 1, kept: 0, cut: 0 };
@@ -98,7 +98,7 @@ describe("a leader applies another command than it took", () => {
   });
 });
 
-test("the same command with its keys in another order is the one it took", () => {
+test("an applied command matches the accepted one regardless of key order", () => {
   const told = [state(0, 3, true), start(0, '{"a":1,"b":2}'), started(0, 1, 3), apply(0, 1, '{"b":2,"a":1}'), END];
   expect(broken(...told)).toBeUndefined();
 });

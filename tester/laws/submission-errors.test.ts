@@ -12,6 +12,6 @@ test.each([
   ["a reply that never came", [NO_REPLY, reads("term")], /^the reply is undefined because the call failed/],
   ["an entry that the log lacks", [reads("term")], /^the log has no entry at that position/],
   ["anything else", [reads("length")], /^$/],
-])("an error because of %s", (_, trace, often) => {
+])("chooses the hint for an error caused by %s", (_, trace, often) => {
   expect(breach(trace)?.often).toMatch(often);
 });

@@ -1,7 +1,7 @@
 import { boot, breach, crash, state, wordsOf } from "./made-trace.fixture";
 import { termsNeverGoBack } from "./terms-never-go-back";
 
-test("a term goes back", () => {
+test("reports a term that decreases", () => {
   expect(wordsOf(breach([state(2, 5, false), state(2, 4, false)], [termsNeverGoBack]))).toEqual({
     law: "terms-never-go-back",
     servers: [2],
@@ -11,7 +11,7 @@ test("a term goes back", () => {
   });
 });
 
-test("a term stays, jumps, is lower at another server, or is lost with a crash", () => {
+test("a term may stay the same, jump, be lower on another server or be lost in a crash", () => {
   const told = [state(2, 5, false), state(2, 5, true), state(2, 900, false), state(1, 3, false)];
   expect(breach([...told, crash(2), boot(2), state(2, 4, false)], [termsNeverGoBack])).toBeUndefined();
 });

@@ -1,7 +1,7 @@
 import { sealed } from "./frame";
 import { Happenings } from "./happenings";
 
-test("a page gets each event once, and one that opens late gets what still matters", () => {
+test("a page gets each event once, and a page opened later gets the events that are still relevant", () => {
   const happenings = new Happenings(() => 0);
   happenings.add({ kind: "boot", server: 0, incarnation: 1 });
   const { next } = happenings.since(-1);
@@ -16,7 +16,7 @@ test("a page gets each event once, and one that opens late gets what still matte
   expect(happenings.since(late.next).events).toEqual([]);
 });
 
-test("the timers that a node tells become events when they change", () => {
+test("changes in a node's reported timers become events", () => {
   const happenings = new Happenings(() => 0);
   for (const timer of [1, 1, 2]) happenings.addTold({ node: 0, atUs: 0, effects: [], timers: [[timer, 300]] });
   expect(happenings.since(0).events).toMatchObject([

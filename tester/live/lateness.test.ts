@@ -13,17 +13,17 @@ const fire: Happening = { kind: "fire", server: 0, timer: 1 };
 const send: Happening = { kind: "send", server: 1, to: 0, call: 7, method: "Raft.requestVote", args: "{}" };
 const deliver: Happening = { kind: "deliver", server: 0, from: 1, call: 7, copy: 0 };
 
-test("a timer is late by what passes after its time, and a message by what the network doesn't take", () => {
+test("lateness is the time past a timer's deadline or beyond a message's network delay", () => {
   expect(worstOf([5, arm], [125, fire])).toBe(20);
   expect(worstOf([5, send], [25, deliver])).toBe(10);
 });
 
-test("what waits for a paused server is late on purpose", () => {
+test("events that wait for a paused server don't count as late", () => {
   const pause: Happening = { kind: "pause", server: 0 };
   expect(worstOf([5, arm], [6, send], [50, pause], [900, fire], [901, deliver])).toBe(0);
 });
 
-test("where the network has changed, nobody knows how long messages may take", () => {
+test("messages don't count as late after the network profile changes", () => {
   const change: Happening = {
     kind: "fault",
     verb: "network",

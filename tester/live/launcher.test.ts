@@ -7,16 +7,19 @@ import { Launcher } from "./launcher";
 const data = mkdtempSync(join(tmpdir(), "launcher-"));
 afterAll(() => rmSync(data, { recursive: true }));
 
-test.each(["{", "null", '{"word":"S0/1","secret":"guessed"}'])("a stranger that says %s isn't heard", async (text) => {
-  const heard: unknown[] = [];
-  const joining = { data, secret: "known", originUs: 0, disk: "real" } as const;
-  const launcher = new Launcher(joining, (told) => heard.push(told));
-  const port = await launcher.open();
-  const socket = connect(port, "127.0.0.1");
-  socket.on("error", () => undefined);
-  const closed = new Promise((resolve) => socket.on("close", resolve));
-  socket.write(`${text}\n{"node":0,"atUs":1,"effects":[]}\n`);
-  await closed;
-  expect(heard).toEqual([]);
-  await launcher.close();
-});
+test.each(["{", "null", '{"word":"S0/1","secret":"guessed"}'])(
+  "an unauthenticated connection that sends %s is ignored",
+  async (text) => {
+    const heard: unknown[] = [];
+    const joining = { data, secret: "known", originUs: 0, disk: "real" } as const;
+    const launcher = new Launcher(joining, (told) => heard.push(told));
+    const port = await launcher.open();
+    const socket = connect(port, "127.0.0.1");
+    socket.on("error", () => undefined);
+    const closed = new Promise((resolve) => socket.on("close", resolve));
+    socket.write(`${text}\n{"node":0,"atUs":1,"effects":[]}\n`);
+    await closed;
+    expect(heard).toEqual([]);
+    await launcher.close();
+  },
+);

@@ -12,7 +12,7 @@ function written(text: string | Buffer): string {
   return file;
 }
 
-test("a file describes all links, and single ones apart", () => {
+test("a network file sets defaults for all links and overrides for individual ones", () => {
   const text = '{"delayMs": [20, 60], "losePercent": 1.5, "links": {"S0 S1": {"delayMs": [200, 250]}}}';
   const { minUs, maxUs, losePpm, links } = networkNamed(written(text));
   expect({ minUs, maxUs, losePpm }).toEqual({ minUs: 20_000, maxUs: 60_000, losePpm: 15_000 });
@@ -25,7 +25,7 @@ test.each([
   ['{"losePercent": 101}', "doesn't describe a network: losePercent: "],
   ['{"loss": 1}', "loss"],
   ['{"links": {"S0": {}}}', 'write each link in the form "S0 S1"'],
-])("%s is refused in a sentence", (text, sentence) => {
+])("%s is rejected with an error message", (text, sentence) => {
   expect(() => networkNamed(written(text))).toThrow(sentence);
 });
 
@@ -34,6 +34,6 @@ test.each(["utf8", "utf16le"] as const)("a file in %s with a byte order mark is 
   expect(networkNamed(written(bytes)).losePpm).toBe(20_000);
 });
 
-test("a file of more than 1 MB is refused", () => {
+test("a file larger than 1 MB is rejected", () => {
   expect(() => networkNamed(written("{}".padEnd(2 ** 20 + 1)))).toThrow("is too large: the limit is 1 MB.");
 });

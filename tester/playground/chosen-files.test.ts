@@ -2,7 +2,7 @@ import { zipSync } from "fflate";
 import { go } from "../submission/go/language";
 import { filesIn } from "./chosen-files";
 
-test("a zip with a Raft in Go hears that the playground takes only TypeScript", () => {
+test("a zip of Go code gets a note that the playground supports only TypeScript", () => {
   // The browser's bundle supports only TypeScript.
   for (const method of ["place", "take"] as const) jest.spyOn(go, method).mockReturnValue(undefined);
   const bytes = zipSync({ "src/raft/raft.go": Buffer.from("package raft\n") });

@@ -2,7 +2,7 @@ import { accountOf } from "../explain/account";
 import { FAILED, resultWith } from "../run/result.fixture";
 import { rowOf } from "./test-row";
 
-test("a failure's report has the terminal's order, and a narrow page drops nothing", () => {
+test("a failure report uses the terminal's order and isn't truncated on a narrow page", () => {
   const account = accountOf(FAILED, {
     broken: [{ n: 1, atUs: 0, rule: "a", words: "a server votes once", source: "", servers: [0], what: "S0 votes" }],
     facts: [],

@@ -66,13 +66,13 @@ test.each([
   expect(events).toHaveLength(textOf(name).trimEnd().split("\n").length);
 });
 
-test("a trace of format 1 has the operations that its own version found", () => {
+test("a format 1 trace yields as many operations as it did in version 0.1", () => {
   const { operations, problems } = readHistory(textOf("0.1/trace-3b.jsonl"));
   expect(problems).toEqual([]);
   expect(operations).toHaveLength(historySchema.parse(JSON.parse(textOf("0.1/history.json"))).operations);
 });
 
-test.each(["0.1", "0.2"])("the shards of %s merge, and tell their costs", (version) => {
+test.each(["0.1", "0.2"])("shards from version %s can be merged and their costs reported", (version) => {
   const out = at(`${version}/merged`);
   expect(mergeFolders([at(`${version}/shard-1`), at(`${version}/shard-2`)], { out }, noListener)).toBe(0);
   expect(gradesFileIn(out).grades.map(({ submission }) => submission)).toEqual(["ada", "bob", "cyd", "Šárka"]);
@@ -80,7 +80,7 @@ test.each(["0.1", "0.2"])("the shards of %s merge, and tell their costs", (versi
   expect(costs(at(`${version}/shard-1`))).toBe(0);
 });
 
-test("a salt of 0.1 draws the seed that it drew, with a warning", () => {
+test("a salt from version 0.1 still yields the same seed, with a warning", () => {
   expect(textOf("0.1/shard-2/grades.json")).toContain(`2a/lone-server/${HIDDEN_SEED}`);
   expect(seedsOfGrade(findScenario("2a", "lone-server")!, { ...saltFrom("a secret", printer), count: 30 })).toContain(
     HIDDEN_SEED,
@@ -95,7 +95,7 @@ test.each([
   expect(readExpected([at(`${version}/results.json`)], token)).toMatchObject({ node: "20" });
 });
 
-test("a live record, a hunt's key, hints, the latest results and a kept failure", () => {
+test("old live records, hunt keys, hints, latest results and saved failures are still readable", () => {
   expect(judgeRecord(at("0.2/live.jsonl")).breach).toBeDefined();
   expect(huntKeyIn(at("0.2/hunt-key.json")).exercises[0].student.login).toBe("ada");
   expect(takeHint("2a/duelling-candidates/1", "one-vote-a-term", 4, at("0.2"))).toBe(1);
@@ -108,7 +108,7 @@ test("a live record, a hunt's key, hints, the latest results and a kept failure"
   rmSync(kept);
 });
 
-test("a graded folder of 0.3 has its choices, its outputs, its late days and its adjustments", () => {
+test("a graded folder from version 0.3 keeps its options, outputs, late days and adjustments", () => {
   const out = at("0.3/graded");
   const { memory, written, before } = pastOf(out, noListener);
   const { choices } = memory!;
@@ -128,7 +128,7 @@ test("a graded folder of 0.3 has its choices, its outputs, its late days and its
   expect(new GradeJournal(join(out, "journal.jsonl")).all()).toHaveLength(2);
 });
 
-test("a course of 0.3 has settings that make sense, and its own and its saved test run", async () => {
+test("a course from version 0.3 has valid settings, and its custom and saved tests still run", async () => {
   const course = folderWith(JSON.parse(textOf("0.3/course.json")) as Record<string, string>);
   const whole = folderWith({ [SETTINGS_FILE]: wholeSettings(kitRoot(), course) });
   expect(objectionToShape(exportsOfSource(whole, SETTINGS_FILE))).toBeUndefined();

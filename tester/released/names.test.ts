@@ -26,7 +26,7 @@ const without = (names: readonly string[], known: readonly string[]) => names.fi
 describe.each(["0.1", "0.2", "0.3"])("version %s", (version) => {
   const names = JSON.parse(readFileSync(join(__dirname, "files", version, "names.json"), "utf8")) as Names;
 
-  test("commands and options", () => {
+  test("its commands and options still exist", () => {
     const uses = Object.entries(names.commands).flatMap(([words, all]) => [
       words,
       ...all.map((each) => `${words} ${each}`),
@@ -42,7 +42,7 @@ describe.each(["0.1", "0.2", "0.3"])("version %s", (version) => {
     expect(without(names.targets, rules.match(/^[a-z][\w-]*(?=:)/gm)!)).toEqual([]);
   });
 
-  test("npm scripts, exports and tests", () => {
+  test("its npm scripts, exports and tests still exist", () => {
     const { scripts } = JSON.parse(readFileSync(join(kitRoot(), "package.json"), "utf8")) as { scripts: object };
     const tests = labNames().flatMap((lab) => scenariosOf(lab).map(({ name }) => `${lab}/${name}`));
     expect(without(names.scripts, Object.keys(scripts))).toEqual([]);
@@ -52,7 +52,7 @@ describe.each(["0.1", "0.2", "0.3"])("version %s", (version) => {
   });
 });
 
-test("old options set today's, and name them", () => {
+test("old options set their replacements and print the new names", () => {
   const aside = jest.spyOn(process.stderr, "write").mockReturnValue(true);
   const raftlab = new Command();
   const [grade] = ["grade", "merge"].map((name) =>

@@ -9,7 +9,7 @@ const CONTRAST: Contrast = {
   parting: { n: 5, atUs: 1_204_000, what: WHAT, here: "no", there: "yes" },
 };
 
-test("the run that passes, what it lacks, and where the two part", () => {
+test("shows the passing run, the fault that it omits and where the two runs diverge", () => {
   expect(contrastLines(CONTRAST, "starter")).toEqual([
     "  Passes:    npx raftlab replay 2a/x/7+f3",
     '             the same run without "disconnect S1"',
@@ -18,7 +18,7 @@ test("the run that passes, what it lacks, and where the two part", () => {
   expect(contrastLines({ token: "2a/x/8" }, "starter")).toEqual(["  Passes:    npx raftlab replay 2a/x/8"]);
 });
 
-test("the timeline has a mark there, in the order of the events", () => {
+test("the timeline marks the divergence in event order", () => {
   const marks: Mark[] = [3, 9].map((n) => ({ n, kind: "event", text: "" }));
   expect(withParting(marks, CONTRAST).map(({ n }) => n)).toEqual([3, 5, 9]);
   expect(withParting(marks.slice(0, 1), CONTRAST)[1].text).toBe(

@@ -11,7 +11,7 @@ import { FAILED, outcomeWith, VIOLATION } from "../run/result.fixture";
 
 const plain = { paint: paintFor(false), impl: "starter" };
 
-test("a failure reads law, when, who, what, the events before, what was printed, often, replay, timeline", () => {
+test("a failure report lists law, time, servers, problem, events, output, hint, replay and timeline", () => {
   const timeline = ".raftlab/failures/2a-initial-election-7.html";
   expect(failureText(accountOf(FAILED), { ...plain, timeline })).toBe(`
   At most one leader per term (Raft §5.2)
@@ -34,7 +34,7 @@ test("a failure reads law, when, who, what, the events before, what was printed,
   Timeline:  .raftlab/failures/2a-initial-election-7.html`);
 });
 
-test("with a diagnosis it names the rule broken first, tells how it came to it, and what to read again", () => {
+test("a diagnosis adds the first broken rule, the events leading to it and suggested reading", () => {
   const diagnosis: Diagnosis = {
     broken: [
       {
@@ -78,7 +78,7 @@ test("with a diagnosis it names the rule broken first, tells how it came to it, 
   Replay:    npx raftlab replay 2a/initial-election/7`);
 });
 
-test("a throw shows the student's own frames, and the replay names the submission's folder", () => {
+test("an exception shows the student's stack frames, and the replay command names their folder", () => {
   const violation = {
     ...VIOLATION,
 
@@ -102,14 +102,14 @@ test("a throw shows the student's own frames, and the replay names the submissio
   Replay:    npx raftlab replay 2a/initial-election/7 --impl "../my raft"`);
 });
 
-test("where the cause is a guess, it says who waits, and what else such a failure comes from", () => {
+test("if the cause is uncertain, the report lists waiting servers and common causes", () => {
   const waiting = [{ server: 1, sinceUs: 1_190_000, text: "in term 3, has heard S0 last" }];
   const text = failureText(accountOf(FAILED, { broken: [], story: [], waiting, hidden: [], readAgain: "" }), plain);
   expect(text).toContain("  At the end:\n    S1  since 1.190 s  in term 3, has heard S0 last\n");
   expect(text).toContain("  Often: votedFor isn't kept for the whole term.\n");
 });
 
-test("the student's own line stands below the place that names it", () => {
+test("the student's source line is printed below its stack frame", () => {
   const violation = { ...VIOLATION, frames: ["at new Raft (raft.ts:12:3)", "at raft.ts:6:28"] };
   const source = readFileSync("starter/raft.ts", "utf8").split("\n")[11].trim();
   expect(failureText(accountOf(outcomeWith({ verdict: "fail", violation })), plain)).toContain(`
@@ -119,7 +119,7 @@ test("the student's own line stands below the place that names it", () => {
 `);
 });
 
-test("what the sentence rests on is listed, and clerks have their own names", () => {
+test("the evidence is listed, and clerks are shown by name", () => {
   const evidence = [`0.300 s to 0.400 s  C1  append("k", "b")`, `0.500 s to 0.600 s  C2  get("k") → "a"`];
   const violation = { ...VIOLATION, servers: [4, 5], evidence };
   const outcome = outcomeWith({ verdict: "fail", violation });
@@ -129,7 +129,7 @@ test("what the sentence rests on is listed, and clerks have their own names", ()
   expect(lines.slice(7, 11)).toEqual(["", heading, ...evidence.map((line) => `    ${line}`)]);
 });
 
-test("of a flood of logs only the last lines are shown, and it says so; the same for a long line", () => {
+test("long output is cut to its last lines with a note, and long lines are truncated", () => {
   const logs = Array.from({ length: 51 }, (_, i) => `${i}.000 s  S0: ${"x".repeat(300)}`);
   const lines = logSection(logs, plain.paint);
   expect(lines[1]).toBe("  What the servers printed, the last 8 of 51 lines:");
@@ -153,12 +153,12 @@ test("a failure's page says that the run is an audit", () => {
   expect(timelineReport({ account, events, impl: "starter" }).facts[0]).toMatch(/^This run is an audit/);
 });
 
-test("colour takes nothing away and adds no text", () => {
+test("color doesn't change the text", () => {
   const bare = failureText(accountOf(FAILED), { ...plain, paint: paintFor(true) }).replace(/\x1b\[\d+m/g, "");
   expect(bare).toBe(failureText(accountOf(FAILED), plain));
 });
 
-test("each server has a colour of its own", () => {
+test("each server has its own color", () => {
   const { speaker } = paintFor(true);
   const names = ["S0", "S1", "S2", "S3", "S4", "S5", "S6"];
   const colours = names.map((name) => speaker(shown(name)).replace(name, ""));

@@ -11,7 +11,7 @@ function logOf(happenings: Happening[], layout?: LogLayout): string[] {
   return logText(trace.events, ["verdict"], layout).split("\n");
 }
 
-test("a column a server, and what concerns all between dashes", () => {
+test("each server has a column, and cluster-wide events appear between dashes", () => {
   const lines = logOf([
     { kind: "boot", server: 0, incarnation: 1 },
     { kind: "send", server: 0, to: 1, call: 5, method: "Raft.requestVote", args: '{"term":1}' },
@@ -54,7 +54,7 @@ const MIXED: Happening[] = [
   { kind: "answer", server: 1, to: 2, call: 3, reply: "{}" },
 ];
 
-test("topics choose what is shown: a reply goes with its call, a clerk's call with its operation", () => {
+test("topic filters keep a reply with its call, and a clerk's call with its operation", () => {
   const texts = (layout: LogLayout) => logOf(MIXED, layout).map((line) => line.slice(12).trim());
   const votes = texts({ topics: new Set(["vote"]) });
   expect(votes.slice(4)).toEqual(["-> S1 requestVote #1 {}", "-> S0 reply #1 {}", ""]);
@@ -66,7 +66,7 @@ test("topics choose what is shown: a reply goes with its call, a clerk's call wi
   ]);
 });
 
-test("a message goes on between words and fields", () => {
+test("a message wraps between words and fields", () => {
   const args = '{"term":1,"candidateId":0,"lastLogIndex":0}';
   const lines = logOf([{ kind: "send", server: 0, to: 1, call: 5, method: "Raft.requestVote", args }]);
   expect(lines.slice(4, -1).map((each) => each.slice(12))).toEqual([
@@ -85,7 +85,7 @@ test("columns share the terminal's width; where they would be too narrow, each l
   expect(logOf([long], { width: 40 })[3]).toBe(`   0.002 s  S1   | ${"y".repeat(21)}`);
 });
 
-test("colours stand around the text alone, and change nothing of it", () => {
+test("color codes wrap only the text and don't change it", () => {
   const plain = logOf(MIXED);
   const coloured = logOf(MIXED, { paint: topicPaint(true) });
   expect(coloured[5]).toBe(`   0.002 s  \x1b[36m-> S1 requestVote #1 {}\x1b[39m`);

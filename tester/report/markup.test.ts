@@ -16,7 +16,7 @@ const texts = fc.oneof(
     .map((all) => all.join("")),
 );
 
-test("an escaped text ends nothing, and is read back as people are shown it", () => {
+test("escaped text has no markup delimiters and decodes to its display form", () => {
   fc.assert(
     fc.property(texts, (text) => {
       expect(escape(text)).not.toMatch(/[<>"']/);
@@ -25,7 +25,7 @@ test("an escaped text ends nothing, and is read back as people are shown it", ()
   );
 });
 
-test("data stay data, and are read back as they were", () => {
+test("embedded data can't break out of its script tag and round-trips unchanged", () => {
   fc.assert(
     fc.property(texts, (text) => {
       const page = documentOf({ title: text, style: "", body: "", script: "run();", data: { text } });
@@ -38,7 +38,7 @@ test("data stay data, and are read back as they were", () => {
   );
 });
 
-test("nothing is loaded, and only the one script runs", () => {
+test("the content security policy blocks external resources and allows only the page's script", () => {
   const quiet = documentOf({ title: "", style: "", body: "" });
   expect(quiet).toContain(`content="default-src 'none'; style-src 'unsafe-inline'"`);
   const lively = documentOf({ title: "", style: "", body: "", script: "run();" });

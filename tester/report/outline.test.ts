@@ -6,7 +6,7 @@ import { outlineText } from "./outline";
 
 const SECRET = "said-by-the-submission";
 
-test("law, rule and times stay, with the servers", () => {
+test("an outline keeps the law, rule, times and servers", () => {
   const diagnosis: Diagnosis = {
     broken: [
       { rule: "one-vote-a-term", ...RULES["one-vote-a-term"], servers: [1], n: 40, atUs: 1_190_000, what: SECRET },
@@ -25,7 +25,7 @@ test("law, rule and times stay, with the servers", () => {
   Read: labs/2a/README.md, «What to build»`);
 });
 
-test("a law whose name nobody knows is a law, and a pass has no outline", () => {
+test("an unknown law gets a generic title, and a passing run has no outline", () => {
   const violation = { ...FAILED.violation!, law: "__proto__", title: SECRET, often: SECRET };
   expect(outlineText(accountOf({ ...FAILED, violation }))).toBe("A law was broken\n    at 1.204 s, S0 and S2");
   expect(outlineText(accountOf(outcomeWith()))).toBe("");

@@ -44,11 +44,11 @@ function named(file: PerfettoFile, ph: TraceRecord["ph"]): [string, number | und
   return file.traceEvents.filter((each) => each.ph === ph).map(({ name, ts, dur }) => [name, ts, dur]);
 }
 
-test("a run keeps the format's rules", () => {
+test("an exported run conforms to the trace format", () => {
   expect(breachesOfFormat(JSON.stringify(fileOf(STORY)))).toEqual([]);
 });
 
-test("terms of a leader, outages, events, arrows, operations and handlers that wait", () => {
+test("exports leader terms, outages, events, arrows, operations and waiting handlers", () => {
   const file = fileOf(STORY);
   const slices = named(file, "X");
   expect(slices).toContainEqual(["leader of term 1", 1_700, 3_300]);
@@ -129,7 +129,7 @@ function remove(events: TraceRecord[], ph: TraceRecord["ph"], name?: string): vo
   events.splice(i, 1);
 }
 
-test.each(BREAKS)("the rules find %s", (_, spoil, sentence) => {
+test.each(BREAKS)("the format validator detects %s", (_, spoil, sentence) => {
   const file = fileOf(STORY);
   spoil(file.traceEvents);
   expect(breachesOfFormat(JSON.stringify(file))).toContainEqual(expect.stringMatching(sentence));

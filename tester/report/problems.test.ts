@@ -6,7 +6,7 @@ const plain = paintFor(false);
 /** Line 12 of the starter. */
 const SOURCE = readFileSync("starter/raft.ts", "utf8").split("\n")[11].trim();
 
-test("type errors are worded as tsc does, with a path to click on and the student's line", () => {
+test("type errors use tsc's format, with a clickable path and the source line", () => {
   const text = "error TS2322: Type 'string' is not assignable to type 'number'.";
   expect(problemsText([{ file: "raft.ts", line: 12, column: 5, text }], "starter", plain)).toBe(
     `starter/raft.ts:12:5 - ${text.replace("type 'number'", "type\n        'number'")}
@@ -16,7 +16,7 @@ Fix the error in starter first: no test counts until then.`,
   );
 });
 
-test("our own sentences stand in the same form; without a place, alone", () => {
+test("the kit's own errors use the same format, or just the message if there is no location", () => {
   const problems = [
     { file: "raft.ts", line: 1, column: 16, text: 'imports "fs"; no' },
     { text: "There is no raft.ts." },

@@ -28,7 +28,7 @@ const VOTE = [
   lineOf(7, "    return this.entries.length;", HELPER),
 ];
 
-test("it prints each function's lines with their outcomes, and joins short neighbours", () => {
+test("prints each function's lines with their outcomes and joins short adjacent lines", () => {
   const boot = eventOf([lineOf(20, "this.read();", { within: { line: 19, name: "constructor" } })], {
     trigger: "boot",
   });
@@ -45,7 +45,7 @@ test("it prints each function's lines with their outcomes, and joins short neigh
   ]);
 });
 
-test("prints and helpers give way to a rare test and to what the finding is about", () => {
+test("rare conditions and lines relevant to the finding take priority over logging and helpers", () => {
   const picked = (maxLines: number) =>
     rows([eventOf(VOTE)], maxLines)
       .join("\n")
@@ -71,7 +71,7 @@ test("in Go it names the functions", () => {
   ]);
 });
 
-test.each([40, 80, 120])("whatever the code says, it keeps to its rows and to %i columns", (width) => {
+test.each([40, 80, 120])("any code fits within the row limit and %i columns", (width) => {
   const texts = [...NASTY, "任期".repeat(60), "x".repeat(500), "a && b ".repeat(40)];
   const lines = texts.map((text, i) => lineOf(995 + i, text, i % 3 === 0 ? { outcome: "both", rare: true } : {}));
   for (const maxLines of [0, 1, 2, 7, 17, 60]) {

@@ -11,7 +11,7 @@ const context = {
   exitCode: 1,
 };
 
-test("what is written is what the schema says, and survives the file", () => {
+test("results match the schema after a JSON round trip", () => {
   const suite = suiteWith([PASSED_RESULT, { ...FAILED_RESULT, trace: undefined }], { submissionHash: "ab" });
   const results = resultsOf(withAccounts(suite), context);
   const read = resultsSchema.parse(JSON.parse(JSON.stringify(results)));
@@ -19,7 +19,7 @@ test("what is written is what the schema says, and survives the file", () => {
   expect(read.scenarios[1].runs[1]).toMatchObject({ seed: 7, verdict: "fail", story: FAILED_RESULT.shown!.story });
 });
 
-test("a diagnosis with facts is what the schema says", () => {
+test("a diagnosis with facts matches the schema", () => {
   const trace = new TraceBuilder();
   const shown = { ...FAILED_RESULT.shown!, violation: trace.violation("leader", [0]) };
   const jsonl = trace.events.map((event) => JSON.stringify(event)).join("\n");
@@ -31,13 +31,13 @@ test("a diagnosis with facts is what the schema says", () => {
   expect(read.scenarios[0].runs[0].diagnosis?.facts).toMatchObject([{ kind: "no-candidate" }]);
 });
 
-test("a submission with problems, and a fault, are results too", () => {
+test("results with submission errors and an internal error match the schema", () => {
   const problems = [{ file: "raft.ts", line: 1, column: 1, text: "error TS1: no" }, { text: "There is no raft.ts." }];
   const results = resultsOf(withAccounts(suiteWith([], { problems, fault: "oops" })), context);
   expect(() => resultsSchema.parse(JSON.parse(JSON.stringify(results)))).not.toThrow();
 });
 
-test("a field that the schema doesn't know is refused", () => {
+test("the schema rejects unknown fields", () => {
   const results = { ...resultsOf(withAccounts(suiteWith([])), context), surprise: 1 };
   expect(resultsSchema.safeParse(results).success).toBe(false);
 });

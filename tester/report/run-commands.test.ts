@@ -12,16 +12,16 @@ test.each([
   expect(replayCommand("2a/x/7", impl)).toBe(command);
 });
 
-test("the command for a run's test names its protocol, where that isn't the lab's own", () => {
+test("the test command includes the protocol unless it is the lab's default", () => {
   expect(testCommand("2a/x/7+c12", "starter")).toBe("npx raftlab test 2a/x");
   expect(testCommand("vr:3a/x/7", "starter/vr")).toBe("npx raftlab test 3a/x --protocol vr");
 });
 
-test("edits stand as they are", () => {
+test("a token's edits appear unchanged in the command", () => {
   expect(replayCommand("2a/x/7+c12.p3", "starter")).toBe("npx raftlab replay 2a/x/7+c12.p3");
 });
 
-test("a long token is named by the file that it is kept in", () => {
+test("a long token is replaced by the path of the file that stores it", () => {
   const token = `2b/random-faults/7+${Array.from({ length: 80 }, (_, i) => `f${3 * i}`).join(",")}`;
   const folder = mkdtempSync(join(tmpdir(), "tokens-"));
   try {

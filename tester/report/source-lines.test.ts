@@ -6,7 +6,7 @@ import { pathIn, quotedLine, sourceLine } from "./source-lines";
 const folders = new Folders();
 afterAll(() => folders.remove());
 
-test("a loose file in Go is named and quoted from where it lies", () => {
+test("a Go file outside its package folder is reported and quoted from its actual path", () => {
   const impl = folders.add();
   writeFileSync(join(impl, "raft.go"), "package raft\n");
   expect(pathIn(impl, "raft/raft.go")).toBe(`${impl}/raft.go`);

@@ -74,7 +74,7 @@ test.each(SAMPLE)(
   TIMEOUT_MS,
 );
 
-test("no bad submission is left out", () => {
+test("every bad submission has a test and a transcript", () => {
   const tested = [...SUBMISSIONS, ...RUNAWAYS].map(([name]) => name);
   expect([...BAD_NAMES].sort()).toEqual(tested.sort());
   expect(readdirSync(TRANSCRIPTS).sort()).toEqual(tested.map((name) => `${name}.txt`).sort());

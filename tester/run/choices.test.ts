@@ -29,7 +29,7 @@ const HAPPENINGS: Happening[] = [
   { kind: "apply", server: 1, index: 1, command: "1" },
 ];
 
-test("each message, thing done and long timer is a place to go another way, by its own number", () => {
+test("each message, effect and long timer is a numbered choice point", () => {
   const edits = choicesIn(traceOf(HAPPENINGS), 100, true).choices.map(({ n, edit }) => `${n} ${printEdits([edit])}`);
   expect(edits).toEqual([
     "0 e0.1",
@@ -50,7 +50,7 @@ test("each message, thing done and long timer is a place to go another way, by i
   ]);
 });
 
-test("only among the first events, and crashes only where servers crash", () => {
+test("choices are limited to the first events, and include crashes only if they are enabled", () => {
   expect(choicesIn(traceOf(HAPPENINGS), 4, false).choices.map(({ edit }) => printEdits([edit]))).toEqual([
     "e0.1",
     "l0-1.0",
@@ -59,7 +59,7 @@ test("only among the first events, and crashes only where servers crash", () => 
   ]);
 });
 
-test("runs are of one shape when every server was told the same in its own order, at whatever instants", () => {
+test("runs have the same shape if each server sees the same event sequence, regardless of timing", () => {
   const shape = (happenings: readonly Happening[], stepUs?: number): string =>
     choicesIn(traceOf(happenings, stepUs), 0, false).shape;
   const sends = [send(0, 1, 1), send(1, 0, 2), send(2, 1, 3)];

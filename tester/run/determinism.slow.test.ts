@@ -83,7 +83,7 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
     expect(again.traces).toEqual(before.traces);
   }
 
-  test("every run has a trace of its own", () => {
+  test("every run has a distinct trace", () => {
     expect(before.traces.size).toBe(runSet.scenarios.length * Number(runSet.seeds.slice(3)));
     expect(new Set(before.traces.values()).size).toBe(before.traces.size);
   });
@@ -94,7 +94,7 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
     (existsSync(node) ? test : test.skip)(`Node ${major}, sandboxed`, () => expectTheSame({ node, sandbox: "auto" }));
   }
 
-  test("in jest and out of it, in a child or not", async () => {
+  test("traces match inside and outside jest, with or without a child process", async () => {
     const inJest = await traceInJest(impl, token);
     const others = [{}, { ...ELSEWHERE, isInProcess: true }];
     for (const other of others) expect(differenceBetween(inJest, await traceOf(impl, token, other))).toBeUndefined();
@@ -110,11 +110,11 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
     return;
   }
 
-  longTest("in the best sandbox", () => expectTheSame({ sandbox: "auto" }));
-  test("in the other sandbox, one at a time, in another time zone and language, on a busy machine", () =>
+  longTest("traces match in the best available sandbox", () => expectTheSame({ sandbox: "auto" }));
+  test("traces match in the process sandbox with one job, another time zone and locale, and a busy machine", () =>
     onBusyMachine(() => expectTheSame({ ...ELSEWHERE, jobs: 1, sandbox: "process" })));
 
-  longTest("where Node doesn't say how it ends a turn", async () => {
+  longTest("traces match when Node has no process._tickCallback", async () => {
     const folder = mkdtempSync(join(tmpdir(), "raftlab-turns-"));
     try {
       const preload = join(folder, "preload.cjs");
@@ -141,7 +141,7 @@ function leakyKit(): string {
   return kit;
 }
 
-test("a planted leak of wall time is found, and the first differing event named", async () => {
+test("an injected wall-clock leak is detected at the first differing event", async () => {
   const kit = leakyKit();
   try {
     const leaky = () => traceOf(GOSSIP.impl, "2a/initial-election/1", { kit, isInProcess: true });

@@ -70,7 +70,7 @@ async function play(
   );
 }
 
-test("a server knows its group and its place there, and a client reaches it by name", async () => {
+test("a server knows its group and its index in it, and a client reaches it by name", async () => {
   const answers: unknown[] = [];
   const { outcome, trace } = await play(async ({ clients, groups }) => {
     const clerk = await clients.clerk();
@@ -81,12 +81,12 @@ test("a server knows its group and its place there, and a client reaches it by n
   expect(Trace.parse(trace.jsonl()).hash()).toBe(outcome.traceHash);
 });
 
-test("a name that no server has is the submission's mistake", async () => {
+test("connecting to an unknown server name is a submission error", async () => {
   const { outcome } = await play(async ({ clients }) => (await clients.clerk()).ask("who", "S6"));
   expect(outcome.violation?.what).toContain('connect needs the name of a server, from "S0" to "S5", but got "S6"');
 });
 
-test("a group owes the protocol's laws by itself, and a breach has the names of the whole run", async () => {
+test("laws are checked per group, and violations use the run's global server names", async () => {
   const { outcome } = await play(async ({ clients }) => (await clients.clerk()).ask("who", "S5"));
   expect(outcome.violation).toMatchObject({
     servers: [5],

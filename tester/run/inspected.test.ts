@@ -32,7 +32,7 @@ async function played(states?: Inspected[]): ReturnType<typeof runOnce> {
   return runOnce(program, scenario, 3, "", { states });
 }
 
-test("a run that is looked into is the same run, and what was seen stands at its events", async () => {
+test("inspecting a run doesn't change its trace, and each state is attached to its event", async () => {
   const states: Inspected[] = [];
   const [plain, inspected] = [await played(), await played(states)];
   expect(plain.trace.events.length).toBeGreaterThan(500);
@@ -76,13 +76,13 @@ async function failing(isSameRun: boolean): Promise<{ told: ScenarioResult[]; in
   return { told, inspections };
 }
 
-test("a failure has its code as soon as it is told, from one further run", async () => {
+test("a failure is reported with its source code, using one extra run", async () => {
   const { told, inspections } = await failing(true);
   expect(told.map(({ code }) => Object.keys(code?.texts ?? {}))).toEqual([["raft.ts"], ["raft.ts"]]);
   expect(inspections).toBe(1);
 });
 
-test("a further run with another hash adds nothing", async () => {
+test("an extra run with a different trace hash is ignored", async () => {
   const { told } = await failing(false);
   expect(told.map(({ code, states }) => code ?? states ?? "none")).toEqual(["none", "none"]);
 });

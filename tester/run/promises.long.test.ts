@@ -50,13 +50,13 @@ async function ratesOf(
   return rates;
 }
 
-test("most scenarios promise faults", () => {
+test("most scenarios declare the faults that they inject", () => {
   const promising = all.filter(({ promises = [] }) => promises.length > 0);
   expect(promising.length).toBeGreaterThan(all.length / 2);
 });
 
 if (!existsSync(REFERENCE)) {
-  test.skip("skipped: no solutions-private/reference here to keep promises on", () => undefined);
+  test.skip("skipped: checking declared faults requires solutions-private/reference", () => undefined);
 } else {
   const references = new Map<string, Promise<LoadedProgram>>();
   const referenceFor = (lab: string): Promise<LoadedProgram> => {
@@ -68,7 +68,7 @@ if (!existsSync(REFERENCE)) {
   };
 
   test.each(all.map((scenario) => [`${scenario.lab}/${scenario.name}`, scenario] as const))(
-    "%s injects what it promises, and promises what it injects",
+    "%s injects the faults that it declares, and declares those that it injects",
     async (_, scenario) => {
       const { promises = [], lab } = scenario;
       const rates = await ratesOf(scenario, await referenceFor(lab));

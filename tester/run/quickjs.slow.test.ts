@@ -41,7 +41,7 @@ const TALKATIVE = `
   }
   requestVote(args) { return { ...args, dice: Math.random() }; }`;
 
-test("both engines come to the same trace, whatever the texts hold", async () => {
+test("V8 and QuickJS produce the same trace, even with unusual strings", async () => {
   const { v8, difference } = await inBoth(await raft(TALKATIVE), "2a", "two-servers");
   expect(v8.outcome.stats.rpcs).toBeGreaterThan(9);
   expect(difference).toBeUndefined();
@@ -50,7 +50,7 @@ test("both engines come to the same trace, whatever the texts hold", async () =>
 const REFERENCE = join(kitRoot(), "solutions-private/reference");
 const withReference = existsSync(REFERENCE) ? test : test.skip;
 
-withReference("the reference runs in both alike, through crashes, snapshots on demand, and for clerks", async () => {
+withReference("the reference runs identically in both engines with crashes, snapshots and clerks", async () => {
   for (const [lab, name] of [
     ["2c", "crash-around-save"],
     ["2d", "vote-outlives-snapshot"],
@@ -90,7 +90,7 @@ test("an error in an async function fails the run, unless it is handled within i
   expect((await onlyInQuickJS(`${failing} ${late}`)).violation?.law).toBe("leader");
 });
 
-test("an event without counted steps ends, and so does a call without an end", async () => {
+test("a runaway regular expression and infinite recursion both fail the run", async () => {
   const slow = await onlyInQuickJS(`begin() { /^(a+)+$/.test("a".repeat(60) + "b"); }`);
   expect(slow.verdict).toBe("fail");
   expect(JSON.stringify(slow.violation)).toContain("QuickJS ended the event");

@@ -41,7 +41,7 @@ const lossy = (): Scenario => ({
   network: { ...reliable, losePpm: 100_000 },
 });
 
-test("a run's outcome has its marks, and a miss changes neither verdict nor trace", async () => {
+test("a run's outcome includes its marks, and a missed mark changes neither verdict nor trace", async () => {
   const program = await loaded("");
   const missing = story(async ({ cluster }) => void (await cluster.reach("a leader", () => false, 50)));
   const waiting = story(({ cluster }) => cluster.waitUpTo(50, () => false));
@@ -50,7 +50,7 @@ test("a run's outcome has its marks, and a miss changes neither verdict nor trac
   expect(outcome).toMatchObject({ verdict, traceHash, marks: [{ name: "a leader", reached: 0, missed: 1 }] });
 });
 
-test("a run is a pure function: twice the same bytes, and another seed gives others", async () => {
+test("the same seed gives an identical trace, and another seed gives a different one", async () => {
   const program = await loaded(TALKATIVE);
   const [one, again, other] = [
     await runOnce(program, lossy(), 4, ""),
@@ -65,7 +65,7 @@ test("a run is a pure function: twice the same bytes, and another seed gives oth
   expect(other.outcome.traceHash).not.toBe(one.outcome.traceHash);
 });
 
-test("runs side by side in one process don't touch each other", async () => {
+test("runs in the same process don't affect each other", async () => {
   const program = await loaded(TALKATIVE);
   const alone = await runOnce(program, lossy(), 1, "");
   const between = await runOnce(await loaded(TALKATIVE, "console.log('another program');"), lossy(), 1, "");
@@ -73,7 +73,7 @@ test("runs side by side in one process don't touch each other", async () => {
   expect((await runOnce(program, lossy(), 1, "")).outcome.traceHash).toBe(alone.outcome.traceHash);
 });
 
-test("the trace begins with what the run is a function of, and ends with the end", async () => {
+test("a trace starts with the run's parameters and finishes with an end event", async () => {
   const { trace, outcome } = await runOnce(
     await loaded(""),
     story(async () => {}),
@@ -144,13 +144,13 @@ describe("a leak of the host's clock", () => {
     expect(one.events.slice(0, difference.n)).toEqual(other.events.slice(0, difference.n));
   });
 
-  test("is not found where there is none", async () => {
+  test("is not reported for a run without a leak", async () => {
     expect(firstDifference(await traced(false), await traced(false))).toBeUndefined();
   });
 });
 
 describe("the verdict", () => {
-  test("of a submission that breaks a law is fail, and nothing is recorded after the breach", async () => {
+  test("is fail if a law is broken, and nothing is recorded after the violation", async () => {
     const members = "getState() { return { term: 1, isLeader: true }; }";
     const { outcome, trace } = await runOnce(
       await loaded(members),
@@ -163,12 +163,12 @@ describe("the verdict", () => {
     expect(outcome.story.at(-1)).toMatch(/^0\.0\d\d s {2}S\d is leader of term 1$/);
   });
 
-  test("of an unwritten stub is not-started", async () => {
+  test("is not-started for an unimplemented stub", async () => {
     const { outcome } = await runOnce(await loaded("begin() { raftlab.todo('2a', 'the election'); }"), lossy(), 1, "");
     expect(outcome).toMatchObject({ verdict: "not-started", violation: { todo: { lab: "2a", what: "the election" } } });
   });
 
-  test("is the submission's, whatever the scenario does after a demand that wasn't met", async () => {
+  test("blames the submission for an unmet demand, whatever the scenario does afterward", async () => {
     // Leads for only half a second, so that the check for a stable leader fails a second later.
     const members = `begin() {
         if (this.me === 0) setTimeout(() => this.stand(), 200);
@@ -183,7 +183,7 @@ describe("the verdict", () => {
     expect(outcome).toMatchObject({ verdict: "fail", violation: { law: "leader", servers: [0, 1, 2] } });
   });
 
-  test("a scenario's own error, and one that never ends, are the kit's", async () => {
+  test("is not given if the scenario throws or never ends, which is an error in the kit", async () => {
     const broken = story(() => Promise.reject(new Error("wrong scenario")));
     await expect(runOnce(await loaded(""), broken, 1, "")).rejects.toThrow("wrong scenario");
     const endless = story(({ cluster }) => cluster.sleep(4_000_000));
@@ -192,7 +192,7 @@ describe("the verdict", () => {
     );
   });
 
-  test("a program that is slow at every step fails, and is no error of the kit's", async () => {
+  test("is fail, not a kit error, for a program that is slow at every step", async () => {
     const slow = story(async ({ cluster }) => {
       for (let i = 0; i < 1_000; i++) await cluster.waitUpTo(5_000, () => false);
     });
@@ -200,7 +200,7 @@ describe("the verdict", () => {
     expect(outcome).toMatchObject({ verdict: "fail", violation: { law: "end", atUs: 3_600_000_000 } });
   });
 
-  test("what servers printed comes with a failure", async () => {
+  test("includes the servers' console output on failure", async () => {
     const members =
       "begin() { console.log('hello from', this.me); setTimeout(() => { throw new TypeError('oh'); }, 200); }";
     const { outcome } = await runOnce(

@@ -23,7 +23,7 @@ test(
 );
 
 longTest(
-  "endless-arrows: what ran away twice is watched at once in the next run, which says the same and costs half",
+  "endless-arrows: after a confirmed runaway, the next run gives the same result in half the CPU time",
   async () => {
     const compiled = await compile(badSubmission("endless-arrows"), "raft");
     if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
@@ -46,7 +46,7 @@ longTest(
 );
 
 longTest(
-  "a run that takes long from event to event, with a little in each, is stuck in none of them",
+  "a run that times out over many short events isn't reported as stuck in one",
   async () => {
     const folders = new Folders();
     const slow = toyRaft("setInterval(() => { JSON.stringify(new Array(400_000).fill(0)); }, 5);");

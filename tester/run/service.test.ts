@@ -75,7 +75,7 @@ function service(server = "", client = "", raft = ""): Record<string, string> {
   };
 }
 
-test("a key never written reads the empty text, append to it is a put, and put replaces", async () => {
+test("an unwritten key reads as empty, appending to it acts as a put, and put replaces", async () => {
   const read: string[] = [];
   const { verdict } = await play(
     service(),
@@ -92,7 +92,7 @@ test("a key never written reads the empty text, append to it is a put, and put r
   expect({ verdict, read }).toEqual({ verdict: "pass", read: ["", "ab", "c"] });
 });
 
-test("each clerk and each server has globals, modules and dice of its own, a restarted one too", async () => {
+test("each clerk and server has its own globals, modules and random numbers, even after a restart", async () => {
   const says = (who: string): string => `console.log("${who}", ++count, Math.random())`;
   const files = service(`begin() { ${says("server")}; }`, `began() { ${says("clerk")}; }`);
   const counting = Object.fromEntries(Object.entries(files).map(([name, text]) => [name, `let count = 0;\n${text}`]));
@@ -110,14 +110,14 @@ test("each clerk and each server has globals, modules and dice of its own, a res
   expect(new Set(printed.map((line) => line.split(" ")[3])).size).toBe(printed.length);
 });
 
-test("maxRaftState is the scenario's, and -1 where it names none", async () => {
+test("maxRaftState comes from the scenario and defaults to -1", async () => {
   const files = service("begin() { console.log(this.maxRaftState); }");
   const nothing = () => Promise.resolve();
   expect((await play(files, story({}, nothing))).printed).toEqual(["0: -1"]);
   expect((await play(files, story({ lab: "3b", maxRaftState: 1_000 }, nothing))).printed).toEqual(["0: 1000"]);
 });
 
-test("a call to a dead server or over a cut link is known to have failed within 99 ms, drawn", async () => {
+test("a call to a crashed server fails after a random delay of at most 100 ms", async () => {
   const client = `async ask() {
       const beganAt = performance.now();
       await this.servers[0].call("KVServer.do", {});
@@ -141,7 +141,7 @@ test("a call to a dead server or over a cut link is known to have failed within 
   expect(new Set(tookMs).size).toBeGreaterThan(15);
 });
 
-test("an operation has its invocation and its return in the trace, in the order of events", async () => {
+test("the trace records each operation's invocation and return in order", async () => {
   const { events } = await play(
     service(),
     story({}, async ({ clients }) => {
@@ -161,7 +161,7 @@ test("an operation has its invocation and its return in the trace, in the order 
     expect(asked.find((each) => each.operation === operation)!.n).toBeLessThan(n);
 });
 
-test("what goes through an ApplyChannel is recorded, and held against the laws of applying", async () => {
+test("messages sent on an ApplyChannel are recorded and checked against the apply laws", async () => {
   const sends = (index: number): string =>
     service(`begin() { this.applyCh.send({ index: ${index}, command: "x" }); }`)["server.ts"];
   const nothing = () => Promise.resolve();
@@ -171,7 +171,7 @@ test("what goes through an ApplyChannel is recorded, and held against the laws o
   expect((await play({ ...service(), "server.ts": sends(2) }, story({}, nothing))).what).toBe("S0 skips an entry.");
 });
 
-test("Raft's handlers are called under kv.raft; constructor and kill can't be called", async () => {
+test("Raft RPCs are dispatched to kv.raft; constructor and kill can't be called", async () => {
   const client = (method: string): string =>
     `async get() { return JSON.stringify(await this.servers[0].call("${method}", 7)); }`;
   const asks = (method: string) =>
@@ -184,7 +184,7 @@ test("Raft's handlers are called under kv.raft; constructor and kill can't be ca
   expect((await asks("Raft.constructor")).what).toContain("no public method constructor");
 });
 
-test("a clerk that throws, and one that answers get with something else than a text, fail the run with its name", async () => {
+test("a clerk that throws or returns a non-string from get fails the run and is named", async () => {
   const asks = (client: string) =>
     play(
       service("", client),

@@ -16,12 +16,12 @@ function situations(
 
 const ids = (happenings: readonly Happening[]): number[] => situations(happenings).map(({ id }) => id);
 
-test("which server it is doesn't count, and each situation is told once", () => {
+test("situations ignore server identity, and each is reported once", () => {
   const boots = [0, 1, 2].map(boot);
   expect(ids([...boots, leads(0)])).toEqual(ids([...boots, leads(2)]));
   expect(ids([...boots, leads(0), leads(0)])).toHaveLength(4);
 });
 
-test("it is told during which random fault a situation came up", () => {
+test("each situation records the random fault during which it occurred", () => {
   expect(situations([0, 1, 2].map(boot), [1_000, 2_000]).map(({ fault }) => fault)).toEqual([0, 1, 2]);
 });

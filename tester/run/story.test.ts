@@ -39,7 +39,7 @@ const HAPPENINGS: Happening[] = [
   { kind: "step", text: "after the breach" },
 ];
 
-test("tells roles, faults, starts, and what the servers concerned did, up to the breach", () => {
+test("lists roles, faults, commands and the actions of the servers involved, up to the violation", () => {
   expect(storyOf(traceOf(HAPPENINGS), violation(11, 1), 3)).toEqual([
     "0.000 s  tester: agree on it",
     "1.000 s  S0 is leader of term 1",
@@ -51,7 +51,7 @@ test("tells roles, faults, starts, and what the servers concerned did, up to the
   ]);
 });
 
-test("is short: the last lines count", () => {
+test("keeps only the last lines", () => {
   const steps = Array.from({ length: 100 }, (_, i): Happening => ({ kind: "step", text: `step ${i}` }));
   const told = storyOf(traceOf(steps), violation(99), 3);
   expect(told).toHaveLength(12);
@@ -59,7 +59,7 @@ test("is short: the last lines count", () => {
   expect(storyOf(traceOf(steps), violation(1_000), 3)).toEqual(told);
 });
 
-test("commands that a leader takes at once are one line, whatever it sends meanwhile", () => {
+test("commands that a leader accepts at the same time share one line", () => {
   const trace = new Trace();
   for (const index of [4, 5, 6]) {
     trace.record(1_000_000, { kind: "start", server: 0, command: "1" });
@@ -68,7 +68,7 @@ test("commands that a leader takes at once are one line, whatever it sends meanw
   expect(storyOf(trace, violation(5, 0), 3)).toEqual(["1.000 s  S0 accepts commands at indices 4 to 6 in term 2"]);
 });
 
-test("entries that are applied at once are one line, and snapshots that the service hands down are told", () => {
+test("entries applied at the same time share one line, and the service's snapshots are listed", () => {
   const trace = new Trace();
   for (const index of [1, 2, 3, 4]) trace.record(1_000_000, { kind: "apply", server: 0, index, command: "1" });
   trace.record(1_000_000, { kind: "apply", server: 1, index: 1, command: "1" });
@@ -80,7 +80,7 @@ test("entries that are applied at once are one line, and snapshots that the serv
   ]);
 });
 
-test("what servers printed: the last forty lines", () => {
+test("keeps the last 40 lines of server output", () => {
   expect(printedBefore(traceOf(HAPPENINGS), 3)).toEqual(["11.000 s  S1: printed"]);
   const lines = Array.from({ length: 50 }, (_, i): Happening => ({
     kind: "log",
@@ -91,7 +91,7 @@ test("what servers printed: the last forty lines", () => {
   expect(printedBefore(traceOf(lines), 3)).toHaveLength(40);
 });
 
-test("tells restarts, crashes within an event, snapshots, and what the clerks concerned asked", () => {
+test("lists restarts, mid-event crashes, snapshots and the requests of the clerks involved", () => {
   const happenings: Happening[] = [
     { kind: "boot", server: 0, incarnation: 1 },
     { kind: "crash", server: 0, incarnation: 1, kept: 2, cut: 3 },

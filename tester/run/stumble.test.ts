@@ -21,7 +21,7 @@ async function lastStep(behaviour: Behaviour, body: Body, forgets?: string): Pro
 
 const leading = planned({ 0: [[1, state(1, true)]] });
 
-test("a scenario that counts on a situation which the program didn't reach ends early", async () => {
+test("a scenario ends early if it relies on a situation that the program didn't reach", async () => {
   const step = await lastStep(silent, async ({ cluster }) => {
     const hold = cluster.hold({});
     await cluster.reach("a vote is held", () => hold.caught.length > 0, 100);
@@ -35,11 +35,11 @@ test.each<[string, Body]>([
   ["a leader", async ({ cluster }) => cluster.crash(cluster.claimant()!)],
   ["a taken command", async ({ demands }) => (await demands.tryAt(0, "x"))!.index],
   ["the end of a wait", ({ cluster }) => cluster.waitUpTo(5, () => false).then(() => cluster.dice.pick([]))],
-])("so does one that counts on %s", async (_, body) => {
+])("a scenario ends early if it relies on %s", async (_, body) => {
   expect(await lastStep(silent, body)).toMatch(/^the test ends early: /);
 });
 
-test("so does one that demands progress of a server that hasn't recovered", async () => {
+test("a scenario ends early if it demands progress from a server that hasn't recovered", async () => {
   const body: Body = async ({ cluster, demands }) => {
     cluster.disconnect(2);
     cluster.crash(1);
@@ -50,7 +50,7 @@ test("so does one that demands progress of a server that hasn't recovered", asyn
   expect(await lastStep(leading, body, "in this test")).toContain("too few healthy servers remember the log");
 });
 
-test("so does one that waits for ever after a miss", async () => {
+test("a scenario ends early if it waits forever after a missed mark", async () => {
   const step = await lastStep(silent, async ({ cluster }) => {
     cluster.mark("somebody leads", false);
     await cluster.sleep(4_000_000);
@@ -58,7 +58,7 @@ test("so does one that waits for ever after a miss", async () => {
   expect(step).toContain("doesn't end within an hour");
 });
 
-test("if the program did all that was expected, the error is the scenario's", async () => {
+test("an exception is a scenario bug if the program met all expectations", async () => {
   const body: Body = async ({ cluster, demands }) => {
     await demands.leader();
     cluster.crash(7);

@@ -12,7 +12,7 @@ function optionsFor(impl: string, changes: Partial<SuiteOptions> = {}): SuiteOpt
   return { impl, scenarios: [THREE, LONE], seeds, base: 1, jobs: 2, keepGoing: false, ...changes };
 }
 
-test("every result comes in the scenarios' order, and the suite holds the same", async () => {
+test("results are reported in scenario order and match those in the suite", async () => {
   const told: ScenarioResult[] = [];
   const suite = await runSuite(optionsFor(folders.add(toyRaft(""))), { scenario: (result) => told.push(result) });
   expect(suite.fault).toBeUndefined();
@@ -26,7 +26,7 @@ function gist({ verdict, shown, runs, seedsPlanned }: ScenarioResult): unknown {
   return { verdict, shown: shown?.token, hash: shown?.traceHash, runs: runs.map(({ seed }) => seed), seedsPlanned };
 }
 
-test("the failing seed that is reported is the lowest, and no run above it counts, whatever the number of children", async () => {
+test("the lowest failing seed is reported and later runs are dropped, for any number of workers", async () => {
   const impl = folders.add(toyRaft(MOODY));
   const gists = [];
   for (const jobs of [1, 2, 5]) {
@@ -51,7 +51,7 @@ longTest("with keepGoing all seeds are run, and the lowest that failed is shown"
   expect(earned).toBe(0);
 });
 
-test("type errors are told instead of results, in tsc's words", async () => {
+test("type errors are reported instead of results, with tsc's messages", async () => {
   const impl = folders.add(toyRaft("const x: number = 'a';\n    void x;"));
   const told: unknown[] = [];
   const suite = await runSuite(optionsFor(impl), {
@@ -64,12 +64,12 @@ test("type errors are told instead of results, in tsc's words", async () => {
   expect(told).toEqual([suite.problems]);
 });
 
-test("a syntax error is worded by tsc too", async () => {
+test("a syntax error is reported with tsc's message", async () => {
   const suite = await runSuite(optionsFor(folders.add(toyRaft("f(1;"))));
   expect(suite.problems[0]).toMatchObject({ file: "raft.ts", line: 5, text: "error TS1005: ')' expected." });
 });
 
-test("an import that isn't allowed, and a missing file", async () => {
+test("a forbidden import and a missing file are reported", async () => {
   const importing = await runSuite(optionsFor(folders.add(`import "fs";\n${toyRaft("")}`)));
   const text = 'imports "fs"; a submission may import only "raftlab" and its own files';
   expect(importing.problems).toContainEqual<Problem>({ file: "raft.ts", line: 1, column: 8, text });
@@ -77,14 +77,14 @@ test("an import that isn't allowed, and a missing file", async () => {
   expect(missing.problems).toEqual([{ text: "There is no raft.ts, server.ts or client.ts in the submission." }]);
 });
 
-test("a gap is «not started»", async () => {
+test("a todo stub gets the verdict not-started", async () => {
   const impl = folders.add(`import { todo } from "raftlab";\n${toyRaft(`todo("2a", "everything");`)}`);
   const suite = await runSuite(optionsFor(impl, { scenarios: [LONE] }));
   expect(suite.scenarios[0]).toMatchObject({ verdict: "not-started", earned: 0 });
   expect(suite.scenarios[0].runs).toHaveLength(1);
 });
 
-test("given up, it ends and says how far it came", async () => {
+test("an aborted suite stops and reports partial results", async () => {
   const controller = new AbortController();
   const options = optionsFor(folders.add(toyRaft("")), { keepGoing: true, signal: controller.signal, jobs: 1 });
   const suite = await runSuite(options, { progress: () => controller.abort() });
@@ -94,7 +94,7 @@ test("given up, it ends and says how far it came", async () => {
   expect(isComplete).toContain(false);
 });
 
-test("a child knows nothing of the host's environment", async () => {
+test("a run isn't affected by the host's time zone", async () => {
   process.env.TZ = "Asia/Tokyo";
   const impl = folders.add(toyRaft(`throw new Error(new Date(0).toString());`));
   const suite = await runSuite(optionsFor(impl, { scenarios: [LONE] }));
@@ -117,7 +117,7 @@ test("one of a lab part's failures is compared with other runs, after the last o
   expect(scenarios.map(({ smaller }) => smaller?.size)).toEqual([undefined, "small"]);
 });
 
-test("it ends after the first result that endsAfter says", async () => {
+test("a suite stops after the first result that matches endsAfter", async () => {
   const options = optionsFor(folders.add(toyRaft("")), { endsAfter: ({ verdict }) => verdict !== "pass" });
   const { scenarios, isInterrupted, fault } = await runSuite(options);
   expect(scenarios.map(({ scenario, verdict }) => [scenario, verdict])).toEqual([["initial-election", "fail"]]);

@@ -1,7 +1,7 @@
 import { FAILED_RESULT, PASSED_RESULT, suiteWith } from "./result.fixture";
 import { exitCodeOf, worstVerdict } from "./verdict";
 
-test("the worst of a scenario's runs counts", () => {
+test("a scenario gets the worst verdict of its runs", () => {
   expect(worstVerdict(["pass", "unknown", "not-started", "fail"])).toBe("fail");
   expect(worstVerdict(["pass", "unknown", "not-started"])).toBe("not-started");
   expect(worstVerdict(["pass", "unknown"])).toBe("unknown");

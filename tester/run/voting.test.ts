@@ -63,7 +63,7 @@ test("a larger quorum makes the law and the diagnosis ask for more votes", async
   expect(brokenRules(trace.events).map(({ rule }) => rule)).toEqual(["majority-elects"]);
 });
 
-test("a law that asks for a number of servers names the one that counts for more", async () => {
+test("a quorum violation names the server whose vote has extra weight", async () => {
   const heavyS2: Voting = { votes: (server) => (server === 2 ? 2 : 1) };
   expect((await play(heavyS2, 1, elect)).outcome.violation?.expected).toBe(
     "answers from at least 2 of the 2 other servers since S0 entered term 1 (S2 counts as 2 servers)",
@@ -73,7 +73,7 @@ test("a law that asks for a number of servers names the one that counts for more
   );
 });
 
-test("under a larger quorum, two of three servers owe no progress", async () => {
+test("with a larger quorum, progress can't be demanded of two out of three servers", async () => {
   const withoutS2: Scenario["body"] = async ({ cluster, demands }) => {
     cluster.disconnect(2);
     await demands.leader();
@@ -82,7 +82,7 @@ test("under a larger quorum, two of three servers owe no progress", async () => 
   await expect(play(UNANIMOUS, 2, withoutS2)).rejects.toThrow("no majority is healthy");
 });
 
-test("an audit leaves the run to as many servers as the quorum needs", async () => {
+test("an audit continues with as many servers as the quorum needs", async () => {
   const sizesOf = async (voting: Voting | undefined): Promise<number[]> => {
     const { trace } = await play(voting, 2, elect);
     const wish = { powerFails: "nowhere", sample: 1, after: 0 } as const;
@@ -101,7 +101,7 @@ test("a server with most of the votes may lead and commit alone, and must", asyn
   expect((await play(WEIGHTED, 1, alone)).outcome.violation).toMatchObject({ law: "agreement", servers: [0] });
 });
 
-test("a command that only one server has is committed by weight alone", async () => {
+test("a command stored on one server is committed only if that server has enough weight", async () => {
   expect((await play(WEIGHTED, 1, commit)).outcome.verdict).toBe("pass");
   expect((await play(undefined, 1, commit)).outcome.violation?.law).toBe("committed-by-a-majority");
 });

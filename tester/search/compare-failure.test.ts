@@ -32,7 +32,7 @@ async function runsWithin(cpuMs: number): Promise<number> {
   return runs;
 }
 
-test("comparing ends when its time is up, even if no run gets its turn", async () => {
+test("the comparison times out even if no run is ever scheduled", async () => {
   const stuck: Runner = { run: () => new Promise(() => undefined), beside: () => stuck, close: () => undefined };
   const shown = outcomeWith({ verdict: "fail", violation: VIOLATION, cpuMs: 1 });
   const failed = resultWith([shown], { trace: "" });

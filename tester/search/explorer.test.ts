@@ -47,18 +47,18 @@ test("every set of at most two deviations is run once, in the order of the run",
   expect(coverage).toMatchObject({ runs: 12, alike: 0, found: [], unknown: 0 });
 });
 
-test("without deviations only the quiet run, with more of them longer sets", async () => {
+test("a bound of zero runs only the baseline, and a higher bound runs larger sets of deviations", async () => {
   expect((await explore({}, { ...BOUNDS, deviations: 0 })).ran).toEqual([""]);
   expect((await explore({}, { ...BOUNDS, deviations: 3 })).ran).toContain("a,b,d");
 });
 
-test("a schedule that shows nothing new is not gone on from", async () => {
+test("a schedule that shows nothing new is not extended", async () => {
   const { ran, coverage } = await explore({ shapeOf: (edits) => (edits === "b" ? "" : edits) });
   expect(ran.filter((edits) => edits.startsWith("b,"))).toEqual([]);
   expect(coverage.alike).toBe(1);
 });
 
-test("a violation is told and not gone on from; the first one ends the search where it is asked to", async () => {
+test("a failing schedule is reported and not extended, and can optionally stop the search", async () => {
   const bad = (edits: string): boolean => edits.startsWith("b") || edits === "c,d";
   const all = await explore({ bad });
   expect(all.coverage.found.map(({ edits }) => edits)).toEqual(["b", "c,d"]);
@@ -70,7 +70,7 @@ test("a violation is told and not gone on from; the first one ends the search wh
   expect(first.done).toEqual([]);
 });
 
-test("which run ends first doesn't matter", async () => {
+test("the result doesn't depend on which run finishes first", async () => {
   const turns = async (count: number): Promise<void> => {
     for (let i = 0; i < count; i++) await Promise.resolve();
   };
@@ -83,20 +83,20 @@ test("which run ends first doesn't matter", async () => {
   expect(late.ran).toEqual(early.ran);
 });
 
-test("what was searched before is left out, and what is searched now is told", async () => {
+test("previously searched schedules are skipped, and newly completed ones are reported", async () => {
   const { ran, done } = await explore({ isDone: (edits) => edits === "a" });
   expect(ran.filter((edits) => edits.startsWith("a,"))).toEqual([]);
   expect(done).toEqual(["b", "c", "d"]);
 });
 
-test("a group of schedules that was interrupted isn't done", async () => {
+test("an interrupted group of schedules isn't marked as done", async () => {
   const { done } = await explore({
     ended: (edits) => (edits === "b,d" ? Promise.reject(new GivenUp()) : Promise.resolve()),
   });
   expect(done).toEqual(["a"]);
 });
 
-test("beyond the bound, so many schedules by priorities", async () => {
+test("runs the requested number of random-priority schedules beyond the bound", async () => {
   const { ran } = await explore({}, { ...BOUNDS, deviations: 0, random: 3, within: 60 });
   expect(ran).toEqual(["", "p1.3.60", "p2.3.60", "p3.3.60"]);
 });

@@ -38,7 +38,7 @@ function runsToTheEnd(next: () => RunName, learn: (run: RunName, met: Situation[
   }
 }
 
-test("it comes to a place that needs many things in a row far sooner than seeds alone", () => {
+test("guided search reaches a deep state much sooner than random seeds", () => {
   const median = (all: number[]): number => all.sort((a, b) => a - b)[Math.floor(all.length / 2)];
   const draws = Array.from({ length: 9 }, (_, i) => i + 1);
   const guided = draws.map((draw) => {
@@ -58,7 +58,7 @@ test("it comes to a place that needs many things in a row far sooner than seeds 
   expect(median(guided) * 5).toBeLessThan(median(plain));
 });
 
-test("what was met once says how much is new", () => {
+test("situations seen only once give an estimate of how much is unexplored", () => {
   const found = search(1);
   expect(found.thoroughness).toEqual({ runs: 0, situations: 0, once: 0, unseen: 1 });
   const run = found.next();
@@ -70,7 +70,7 @@ test("what was met once says how much is new", () => {
   expect(found.thoroughness).toEqual({ runs: 2, situations: 2, once: 1, unseen: 1 / 3 });
 });
 
-test("it goes on from what was kept", () => {
+test("resumes from saved state", () => {
   const before = search(1);
   for (let i = 0; i < 50; i++) {
     const run = before.next();
@@ -80,7 +80,7 @@ test("it goes on from what was kept", () => {
   expect(search(2, kept).thoroughness).toEqual(before.thoroughness);
 });
 
-test.each(["branches", "rules"] as const)("it varies a run from where it met one of the %s", (kind) => {
+test.each(["branches", "rules"] as const)("mutates a run from the point where it reached one of the %s", (kind) => {
   const found = search(1);
   const run = { ...SCENARIOS[0], seed: 7, edits: "" };
   found.learn(run, [], { [kind]: [{ id: 3, fault: 4 }] });

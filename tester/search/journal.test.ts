@@ -20,20 +20,20 @@ beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "journal-"))));
 afterEach(() => rmSync(folder, { recursive: true }));
 const file = (): string => join(folder, "deeper", "journal.jsonl");
 
-test("the same search goes on where it was", () => {
+test("the same search resumes where it stopped", () => {
   searchJournal(file(), SEARCHED).add({ edits: "l0-1.3" });
   const again = searchJournal(file(), SEARCHED);
   expect([again.size, again.get("l0-1.3") !== undefined, again.get("") !== undefined]).toEqual([1, true, false]);
   expect(searchJournal(file(), SEARCHED, true).size).toBe(0);
 });
 
-test("another search, kit or submission begins anew", () => {
+test("a different submission resets the journal", () => {
   searchJournal(file(), SEARCHED).add({ edits: "l0-1.3" });
   expect(searchJournal(file(), { ...SEARCHED, submission: "t" }).size).toBe(0);
   expect(searchJournal(file(), SEARCHED).size).toBe(0);
 });
 
-test("a line that was cut off in the middle is done again", () => {
+test("a truncated line is discarded, and the journal stays usable", () => {
   const journal = searchJournal(file(), SEARCHED);
   journal.add({ edits: "l0-1.3" });
   appendFileSync(file(), '{"edits":"l0-');
@@ -46,11 +46,8 @@ test("a line that was cut off in the middle is done again", () => {
   ]);
 });
 
-test.each(["null", "5", '{"edits":5}', "[]", "nonsense"])(
-  "a line that isn't one of ours is passed over: %s",
-  (line) => {
-    searchJournal(file(), SEARCHED).add({ edits: "l0-1.3" });
-    appendFileSync(file(), `${line}\n`);
-    expect(searchJournal(file(), SEARCHED).size).toBe(1);
-  },
-);
+test.each(["null", "5", '{"edits":5}', "[]", "nonsense"])("an invalid line is skipped: %s", (line) => {
+  searchJournal(file(), SEARCHED).add({ edits: "l0-1.3" });
+  appendFileSync(file(), `${line}\n`);
+  expect(searchJournal(file(), SEARCHED).size).toBe(1);
+});

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { isGivenFile, isGivenLine } from "./given";
 
-test("every branch of the starter is known as given, or has a gap", () => {
+test("every branch in the starter is recognized as provided code or contains a todo", () => {
   const starter = join(kitRoot(), "starter");
   const names = readdirSync(starter, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".ts"));
   const texts = names.map((name) => readFileSync(join(starter, name), "utf8"));

@@ -10,7 +10,9 @@ test.each([
   ["raft.ts", "./log/", "log/"],
   ["log/deep/a.ts", "..", "log/"],
   ["raft.ts", ".", ""],
-])("%j imports %j: %j", (importer, specifier, path) => expect(ownPath(importer, specifier)).toBe(path));
+])("in %j, the import %j resolves to %j", (importer, specifier, path) =>
+  expect(ownPath(importer, specifier)).toBe(path),
+);
 
 test.each([
   ["raft.ts", ".."],
@@ -21,6 +23,6 @@ test.each([
   ["raft.ts", "/etc/passwd"],
   ["raft.ts", "fs"],
   ["raft.ts", ".hidden"],
-])("%j imports %j, which is none of its own", (importer, specifier) =>
+])("in %j, the import %j doesn't resolve to a submission file", (importer, specifier) =>
   expect(ownPath(importer, specifier)).toBeUndefined(),
 );

@@ -23,12 +23,12 @@ test.each([
   expect(taken({ "raft.ts": bytes })).toEqual({ files: [{ name: "raft.ts", text: TEXT }], ignored: [], notes: [] });
 });
 
-test("a file that outgrows the limit in UTF-8 is refused at once, and not only when its copy is read", () => {
+test("a file that exceeds the size limit after conversion to UTF-8 is rejected immediately", () => {
   const bytes = Buffer.alloc(FILE_BYTES_MAX, 0xe4);
   expect(taken({ "raft.ts": bytes }).problem).toBe("raft.ts can't be used: larger than 256 KiB.");
 });
 
-test("below the top, only what the labs' files import is taken, however indirectly", () => {
+test("files in subfolders are collected only if lab files import them, directly or indirectly", () => {
   const submission = taken({
     "raft.ts": `import "./util";`,
     "util/index.ts": `export * from './deep/timer.js'; import "../raft";`,
@@ -50,31 +50,31 @@ test("below the top, only what the labs' files import is taken, however indirect
   ]);
 });
 
-test("what is taken is taken again from its copy", () => {
+test("collecting an already collected submission gives the same files", () => {
   const { files } = taken({ "RAFT.TS": `import "./Lib/größe";`, "lib/gro\u0308ße.ts": IN_1252 });
   expect(files.map(({ name }) => name)).toEqual(["RAFT.ts", "lib/größe.ts"]);
   expect(taken(Object.fromEntries(files.map(({ name, text }) => [name, text]))).files).toEqual(files);
 });
 
-test("another letter case gets a note", () => {
+test("a file name in the wrong case is accepted with a note", () => {
   expect(taken({ "Raft.ts": `import "./util/Log";`, "Util/log.ts": "" }).notes).toEqual([
     "Raft.ts is treated as raft.ts.",
     "Raft.ts imports ./util/Log, which is treated as Util/log.ts: the names differ only in case.",
   ]);
 });
 
-test("of two files that differ in letter case, an import takes the one that it spells, and none if it spells neither", () => {
+test("if two file names differ only in case, an import must match one exactly", () => {
   const two = { "lib/log.ts": "", "lib/Log.ts": "" };
   expect(namesOf(taken({ ...two, "raft.ts": `import "./lib/Log";` }))).toEqual(["lib/Log.ts", "raft.ts"]);
   expect(taken({ ...two, "raft.ts": `import "./lib/LOG";` }).problem).toMatch(/^lib\/Log\.ts and lib\/log\.ts differ/);
 });
 
-test("two folders that are one on Windows and macOS are refused", () => {
+test("folders whose names differ only in case are rejected", () => {
   const files = { "raft.ts": `import "./lib/a"; import "./Lib/b";`, "lib/a.ts": "", "Lib/b.ts": "" };
   expect(taken(files).problem).toBe("Lib and lib differ only in case: rename one of them.");
 });
 
-test("a note says why an imported file isn't taken, and packages never are", () => {
+test("a note explains why an imported file is skipped, and packages are never collected", () => {
   const submission = taken({
     "raft.ts": `import "./aux"; import "./big.json"; import "./node_modules/x";`,
     "aux.ts": "",
@@ -91,14 +91,14 @@ test("a note says why an imported file isn't taken, and packages never are", () 
 test.each([
   [FILES_MAX, "index.ts", /^The submission exceeds the limit of 50 \.ts files/],
   [101, "notes.md", /^The submission imports from too many folders\. The limit is 100/],
-])("imports that lead into %d folders with %s exceed a limit", (count, file, problem) => {
+])("importing from %d folders that contain %s exceeds a limit", (count, file, problem) => {
   const folders = Array.from({ length: count }, (_, i) => `f${i}`);
   const files = Object.fromEntries(folders.map((folder) => [`${folder}/${file}`, ""]));
   const imports = folders.map((folder) => `import "./${folder}";`).join("\n");
   expect(taken({ ...files, "raft.ts": imports }).problem).toMatch(problem);
 });
 
-test("a test beside raft.ts is no part of the submission, and own tests don't hide its folder", () => {
+test("a test next to raft.ts is ignored, and my-tests/ isn't mistaken for the submission", () => {
   const found = taken({ "raft.ts": "", "raft.test.ts": `import "@jest/globals";` });
   expect([namesOf(found), found.ignored]).toEqual([["raft.ts"], ["raft.test.ts (a test: it runs only in my-tests/)"]]);
   expect(placeOf(new MemoryTree({ "lab/raft.ts": "", "my-tests/3a/server.ts": "" }), "raft").folder).toEqual(["lab"]);

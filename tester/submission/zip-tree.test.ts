@@ -115,7 +115,7 @@ describe("a folder with a zip in it", () => {
     return folder;
   }
 
-  test("is that zip where it holds nothing else, and says so", () => {
+  test("is read from the zip, with a note, if it contains nothing else", () => {
     const zip = zipOf({ "handin/raft.ts": "anna's" });
     expect(collectSubmission(folderWith({ "my lab.ZIP": zip, ".DS_Store": "" }))).toEqual({
       files: [{ name: "raft.ts", text: "anna's" }],
@@ -124,7 +124,7 @@ describe("a folder with a zip in it", () => {
     });
   });
 
-  test("is itself where it holds more: of two nobody knows which one counts", () => {
+  test("ignores the zip if it also contains source files or another zip", () => {
     const zip = zipOf({ "raft.ts": "zipped" });
     const beside = collectSubmission(folderWith({ "old.zip": zip, "raft.ts": "plain" }));
     expect(beside).toMatchObject({
@@ -134,12 +134,12 @@ describe("a folder with a zip in it", () => {
     expect(collectSubmission(folderWith({ "one.zip": zip, "two.zip": zip })).problem).toMatch(/^There is no raft\.ts/);
   });
 
-  test("is refused where the zip is none", () => {
+  test("is rejected if the zip is invalid", () => {
     expect(collectSubmission(folderWith({ "lab.zip": "no zip" })).problem).toMatch(/zip/);
   });
 });
 
-test("of a zip of the handout the files of its starter/", () => {
+test("only the files in starter/ are collected from a zip of the handout", () => {
   const files = {
     "raftlab-main/starter/raft.ts": "r",
     "raftlab-main/tester/cli.ts": "bad",
@@ -155,7 +155,7 @@ test("of a zip of the handout the files of its starter/", () => {
   });
 });
 
-test("stored or deflated, with ./ before the names or without", () => {
+test("reads stored and deflated entries, with or without a leading ./", () => {
   expect(collected(zipOf({ "raft.ts": "stored" }, 0)).files).toEqual([{ name: "raft.ts", text: "stored" }]);
   expect(collected(zipOf({ "./raft.ts": "dot" })).files).toEqual([{ name: "raft.ts", text: "dot" }]);
 });
@@ -188,7 +188,7 @@ describe("zip64", () => {
     expect(collected(zip)).toEqual({ files: [{ name: "raft.ts", text }], ignored: [], notes: [] });
   });
 
-  test("with any one byte spoiled, is a sentence or the same text", () => {
+  test("gives an error message or the original text if any one byte is corrupted", () => {
     for (let at = 0; at < zip.length; at++) {
       const { files, problem } = collected(Buffer.from(zip).fill(0xff, at, at + 1));
       expect(problem === undefined ? files[0].text : text).toBe(text);
@@ -196,7 +196,7 @@ describe("zip64", () => {
   });
 });
 
-test("of a zip from macOS, with a report beside it, only the student's files", () => {
+test("only the student's files are collected from a macOS zip with a report next to it", () => {
   const zip = zipOf({ "lab/raft.ts": "r", "lab/._raft.ts": "\0", "lab/.DS_Store": "", "__MACOSX/lab/._raft.ts": "\0" });
   const folder = mkdtempSync(join(scratch, "moodle-"));
   writeFileSync(join(folder, "lab.zip"), zip);
@@ -204,14 +204,14 @@ test("of a zip from macOS, with a report beside it, only the student's files", (
   expect(collectSubmission(folder)).toMatchObject({ files: [{ name: "raft.ts", text: "r" }], ignored: [] });
 });
 
-describe("names that lead elsewhere", () => {
+describe("unsafe and unusual entry names", () => {
   test.each([
     ["../raft.ts", "../raft.ts (a path that points outside the zip)"],
     ["starter/../../raft.ts", "starter/../../raft.ts (a path that points outside the zip)"],
     ["..\\raft.ts", "..\\raft.ts (a path that points outside the zip)"],
     ["/tmp/raft.ts", "/tmp/raft.ts (an absolute path)"],
     ["C:\\raft.ts", "C:\\raft.ts (an absolute path)"],
-  ])("%s is not taken, and that is said", (name, said) => {
+  ])("%s is skipped and listed as ignored", (name, said) => {
     const before = readdirSync(scratch).length;
     expect(collected(zipOf({ [name]: "evil", "server.ts": "s" }))).toEqual({
       files: [{ name: "server.ts", text: "s" }],
@@ -221,21 +221,21 @@ describe("names that lead elsewhere", () => {
     expect(readdirSync(scratch).length).toBe(before + 1);
   });
 
-  test("backslashes between names, as Windows PowerShell writes them, are slashes", () => {
+  test("backslashes, as written by Windows PowerShell, are treated as slashes", () => {
     expect(collected(zipOf({ "ada\\starter\\raft.ts": "r" })).files).toEqual([{ name: "raft.ts", text: "r" }]);
     expect(collected(zipOf({ "a\\raft.ts": "1", "a/raft.ts": "2" })).problem).toContain(
       "The zip contains a/raft.ts twice",
     );
   });
 
-  test("of thousands some are named", () => {
+  test("only 20 of thousands of unsafe names are listed", () => {
     const many = Object.fromEntries(Array.from({ length: 3_000 }, (_, i) => [`../${i}.ts`, ""]));
     const { ignored } = collected(zipOf({ ...many, "raft.ts": "" }));
     expect(ignored).toHaveLength(21);
     expect(ignored[20]).toBe("and 2980 more such names");
   });
 
-  test("in code page 437, as Windows writes them", () => {
+  test("names in code page 437, as written by Windows, are decoded", () => {
     const zip = zipOf({ "raft.ts": 'import "./größe";', "gr__e.ts": "", "a_b.ts": "" }).toString("latin1");
     const { files, ignored } = collected(
       Buffer.from(zip.replaceAll("r__e.", "r\x94\xe1e.").replaceAll("a_b.", "a\xf0b."), "latin1"),
@@ -244,7 +244,7 @@ describe("names that lead elsewhere", () => {
     expect(ignored).toEqual([expect.stringMatching(/^a.b\.ts \(a name that some/)]);
   });
 
-  test("__proto__ is a name as any other", () => {
+  test("__proto__ is treated like any other name", () => {
     const zip = zipOf({ "pr0totype/raft.ts": "r", "pr0totype/x.ts": "x" });
     const named = Buffer.from(zip.toString("latin1").replaceAll("pr0totype", "__proto__"), "latin1");
     expect(collected(named)).toMatchObject({ files: [{ name: "raft.ts" }, { name: "x.ts" }] });
@@ -252,10 +252,10 @@ describe("names that lead elsewhere", () => {
   });
 });
 
-describe("links and doubles", () => {
+describe("symlinks and duplicates", () => {
   const link = (target: string) => [Buffer.from(target), { os: 3, attrs: 0o120777 * 0x10000 }] as never;
 
-  test("a link is none of its target's files", () => {
+  test("symlinks are not followed", () => {
     const zip = zipSync({ "raft.ts": link("/etc/passwd") });
     expect(collected(zip).problem).toBe("raft.ts can't be used: a link, and links are not followed.");
     expect(collected(zipSync({ starter: link("/etc"), "raft.ts": bytesOf("r") })).ignored).toEqual([
@@ -263,13 +263,13 @@ describe("links and doubles", () => {
     ]);
   });
 
-  test("a link, and a file beneath it", () => {
+  test("a symlink with a file beneath it is rejected", () => {
     expect(collected(zipSync({ starter: link("/etc"), "starter/raft.ts": bytesOf("r") })).problem).toBe(
       "The zip contains starter twice, so it is unclear which one counts. Create a new zip.",
     );
   });
 
-  test("two entries of one name", () => {
+  test("two entries with the same name are rejected", () => {
     const zip = zipOf({ "raft.ts": "one", "rafT.ts": "two" });
     const doubled = Buffer.from(zip.toString("latin1").replaceAll("rafT.ts", "raft.ts"), "latin1");
     expect(collected(doubled).problem).toContain("The zip contains raft.ts twice");
@@ -285,21 +285,21 @@ describe("bombs", () => {
   const large = "raft.ts can't be used: larger than 256 KiB.";
   const damaged = "raft.ts can't be used: it is damaged: create a new zip.";
 
-  test("that say how large they are aren't unpacked", () => {
+  test("that declare their real size are rejected without unpacking", () => {
     expect(collected(BOMB).problem).toBe(large);
     // Unpacking would fail, because the compressed data is truncated.
     const cutShort = patched(BOMB, 20, ...Buffer.from(new Uint32Array([100]).buffer));
     expect(collected(cutShort).problem).toBe(large);
   });
 
-  test("that lie about it end where they said", () => {
+  test("that understate their size are rejected as damaged", () => {
     const liar = patched(BOMB, SIZE, 0, 4, 0, 0);
     expect(collected(liar).problem).toBe(damaged);
     const packed = [...Buffer.from(new Uint32Array([100]).buffer)];
     expect(collected(patched(liar, 20, ...packed)).problem).toBe(damaged);
   });
 
-  test("where nobody looks are nobody's affair", () => {
+  test("in unused files are ignored", () => {
     expect(collected(zipOf({ "raft.ts": "r", "data.bin": LARGE, "lib/x.ts": LARGE }))).toMatchObject({
       files: [{ name: "raft.ts" }],
       ignored: ["data.bin (not a .ts file)", "lib/ (a folder that nothing imports from)"],
@@ -315,7 +315,7 @@ describe("bombs", () => {
     expect(collected(zipOf({ ...below, "raft.ts": "" })).files).toHaveLength(1);
   });
 
-  test("of folders in folders", () => {
+  test("made of deeply nested folders are ignored", () => {
     const deep = Object.fromEntries(Array.from({ length: 10 }, (_, i) => [`${"a/".repeat(30_000)}${i}`, ""]));
     expect(collected(zipOf({ ...deep, "raft.ts": "r" })).files).toHaveLength(1);
   });
@@ -354,9 +354,9 @@ describe("broken ones", () => {
       patched(zip, 0, 1),
       "The zip file can't be read: its table of contents is damaged. Create a new zip.",
     ],
-  ])("%s: a sentence", (_, bytes, sentence) => expect(problemOf(bytes)).toBe(sentence));
+  ])("%s: gives an error message", (_, bytes, sentence) => expect(problemOf(bytes)).toBe(sentence));
 
-  test("whatever bytes are changed, it is a sentence or the same text, and never an error", () => {
+  test("random corruption gives an error message or the original text, never an exception", () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(zip.length - 1), fc.nat(255)), { maxLength: 4 }),

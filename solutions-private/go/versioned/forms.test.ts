@@ -12,7 +12,7 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 const newFolder = (): string => mkdtempSync(join(scratch, "form-"));
 
-test.each(YEARS)("the edition of %i has Kill only if its tester calls it", (year) => {
+test.each(YEARS)("the %i edition has Kill only if its tester calls it", (year) => {
   const folder = writeRepository(year, newFolder());
   for (const file of ["raft1/raft.go", "kvsrv1/server.go", "kvraft1/server.go", "shardkv1/shardgrp/server.go"]) {
     expect(readFileSync(join(folder, "src", file), "utf8").includes(") Kill()")).toBe(year === 2025);
@@ -23,7 +23,7 @@ test.each([...WRONG_FORMS, ...RIGHT_FORMS])("$name applies to both editions", ({
   for (const year of YEARS) expect(() => writeRepository(year, newFolder(), changes)).not.toThrow();
 });
 
-test("each lab part has wrong forms", () => {
+test("each lab part has mutants", () => {
   expect([...new Set(WRONG_FORMS.map(({ lab }) => lab))]).toEqual(LAB_PARTS);
 });
 

@@ -39,14 +39,14 @@ class Story extends Script {
 
 const proposed = (): Story => new Story().propose(C0, SECOND);
 
-describe("queries count up", () => {
+describe("configuration numbers in query results", () => {
   test.each([
     ["in order, and repeated", proposed().query(FIRST).query(SECOND).query(SECOND)],
     ["with a gap", proposed().end(C0).propose(C0, THIRD).query(FIRST).query(THIRD)],
     ["out of order while they overlap", proposed().begin(C1, "query").query(SECOND).end(C1, FIRST)],
     ["with the groups in another order", proposed().query({ ...SECOND, groups: { G2: ["S2"], G1: ["S1"] } })],
     ["with anything under the handout's key", proposed().call(C0, STORE, "Store.put", { key: "config" }, OK)],
-  ])("they may come %s", (_, story) => {
+  ])("results are accepted %s", (_, story) => {
     expect(story.breachOf(numbersCountUp)).toBeUndefined();
   });
 
@@ -59,7 +59,7 @@ describe("queries count up", () => {
       proposed().propose(C1, RIVAL).query(SECOND).query(RIVAL),
     ],
     ["configuration 1, but an earlier query returned 2.", proposed().query(SECOND).query(FIRST)],
-  ])("a query returns %s", (what, story) => {
+  ])("it is a violation if a query returns %s", (what, story) => {
     expect(story.breachOf(numbersCountUp)?.what).toBe(`C2's query returned ${what}`);
   });
 
@@ -76,7 +76,7 @@ describe("queries count up", () => {
   });
 });
 
-describe("queries show changes", () => {
+describe("queries reflect configuration changes", () => {
   test.each([
     ["it has published", proposed().end(C0).query(SECOND)],
     ["it hasn't returned", proposed().query(FIRST)],
@@ -97,7 +97,7 @@ describe("queries show changes", () => {
       "the old one still works during its recovery",
       proposed().freeze(C0).begin(C1, "initController").freeze(C0).end(C1).query(FIRST),
     ],
-  ])("a controller owes nothing more if %s", (_, story) => {
+  ])("a controller isn't at fault if %s", (_, story) => {
     expect(story.breachOf(changesAreFinished)).toBeUndefined();
   });
 
@@ -114,7 +114,7 @@ describe("queries show changes", () => {
   });
 });
 
-test("a failure says where the last query has put a key", () => {
+test("a failure names the key's shard and group in the last queried configuration", () => {
   const story = proposed().end(C0).query(FIRST).query(SECOND);
   story.begin(C1, "get", keyIn(4)).end(C1, { status: "OK", value: "made up", version: 1 });
   expect(story.breachOf(versionsAreLinearizable(whereabouts))?.what).toMatch(

@@ -50,17 +50,17 @@ test.each([
   { law: oldNumbersAreStale, script: sends(G1, METHODS.freeze, MOVE, { status: "ErrStale" }) },
   { law: oneConfigPerNumber, script: sends(G1, METHODS.freeze, MOVE, FROZEN) },
   { law: stepsComeInOrder, script: sends(G1, METHODS.delete, MOVE, OK) },
-])("only the handout demands: $law.title", ({ law, script }) => {
+])("applies only to programs that use the handout's messages: $law.title", ({ law, script }) => {
   expect(script.breachOf(law, "handout")?.title).toBe(law.title);
   expect(script.breachOf(law, "own")).toBeUndefined();
 });
 
-test("the single store accepts a version once, if its puts can be read", () => {
+test("a single store that accepts a version twice is caught only if its puts can be parsed", () => {
   expect(twice(STORE, "Store.put", PUT).breachOf(oneOkPerVersion("Store"))?.what).toMatch(/^S0 accepted a second put/);
   expect(twice(STORE, "Store.put", { Request: PUT }).breachOf(oneOkPerVersion("Store"))).toBeUndefined();
 });
 
-describe("a clerk with messages of its own", () => {
+describe("a clerk with custom messages", () => {
   const law = clerksReportTheReply("Store");
 
   test.each([
@@ -79,7 +79,7 @@ describe("a clerk with messages of its own", () => {
     expect(script.breachOf(law, "own")).toBeUndefined();
   });
 
-  test("may doubt after a retry", () => {
+  test("may return ErrMaybe after a retry", () => {
     expect(attempt(REFUSED, attempt()).end(C0, "ErrMaybe").breachOf(law)).toBeUndefined();
   });
 
@@ -91,7 +91,7 @@ describe("a clerk with messages of its own", () => {
     ],
     ["a clerk must never return that result", attempt().end(C0, "ErrWrongLeader")],
     ["a clerk must never return that result", new Script().begin(C0, "get", KEY).end(C0, { status: "ErrMaybe" })],
-  ])("is wrong if %s", (why, script) => {
+  ])("breaks the law if %s", (why, script) => {
     expect(script.breachOf(law)?.what).toContain(`, but ${why}`);
   });
 });

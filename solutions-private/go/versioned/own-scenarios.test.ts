@@ -26,17 +26,17 @@ async function violationIn(
 test.each([
   ["publish under another key", "5a/join", inFile("shards.ts", 'CONFIG_KEY = "config"', 'CONFIG_KEY = "mine"')],
   ["take snapshots without a limit", "5a/shutdown", inFile("rsm.ts", "this.maxRaftState !== -1 && ", "")],
-])("only such a program may %s", async (_, test, change) => {
+])("only a program with custom messages may %s", async (_, test, change) => {
   expect(await violationIn(test, [change])).toBeDefined();
   expect(await violationIn(test, [change], true)).toBeUndefined();
 });
 
-test("its submits must return at a deposed leader", async () => {
+test("with custom messages, submit must still return on a deposed leader", async () => {
   const violation = await violationIn("4a/leader-partition", changesOf("submit-watches-only-its-index"), true);
   expect(violation?.title).toBe("Submits return when their leader is deposed");
 });
 
-test("a failure doesn't say that a group has deleted what it has refused to", async () => {
+test("a failure doesn't claim that a group deleted shards when it rejected the delete", async () => {
   const violation = await violationIn("5a/delete", changesOf("delete-is-stale"), true);
   expect(violation?.expected).toMatch(/because configuration 2 gives shards 1 to 6 to G2$/);
 });

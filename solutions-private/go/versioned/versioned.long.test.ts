@@ -22,7 +22,7 @@ function expectPass(year: Year, lab: string, changes: readonly GoChange[] = []):
 }
 
 withGo.each(YEARS.flatMap((year) => LAB_PARTS.map((lab) => [year, lab] as const)))(
-  "the edition of %i passes %s",
+  "the %i edition passes %s",
   (year, lab) => expectPass(year, lab),
 );
 

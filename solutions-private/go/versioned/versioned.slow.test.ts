@@ -12,7 +12,7 @@ withGo.each([
   [2025, "4a/leader-partition/1"],
   [2026, "4c/restart/1"],
   [2025, "5b/lost-replies-of-the-store/1"],
-] as const)("the edition of %i passes %s", async (year, token) => {
+] as const)("the %i edition passes %s", async (year, token) => {
   const { verdict, violation } = await outcomeOf(year, token);
   expect([verdict, violation]).toEqual(["pass", undefined]);
 });
@@ -20,7 +20,7 @@ withGo.each([
 withGo.each([
   [2025, "store-is-emptied-after-the-restore", /S\d boots with the snapshot \{"value":\{"Rows":/],
   [2026, "late-controller-publishes", /C5 in changeConfigTo: put\("config", \{"Num":8.* → OK/],
-] as const)("in the edition of %i, the failure of %s shows its cause", async (year, name, cause) => {
+] as const)("in the %i edition, the failure of %s shows its cause", async (year, name, cause) => {
   const { caughtBy, changes } = WRONG_FORMS.find((form) => form.name === name)!;
   const { violation } = await outcomeOf(year, caughtBy.token, changes);
   expect(violation?.law).toBe(caughtBy.law);

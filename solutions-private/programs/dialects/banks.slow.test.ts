@@ -45,7 +45,7 @@ test.each(banks)("%s: the adapted program passes", async (protocol, { variants: 
   expect((await outcomesOf(right, protocol)).map(({ verdict }) => verdict)).toEqual(RUNS.map(() => "pass"));
 });
 
-test.each(banks)("%s: a solution of plain Raft fails by the changed rule", async (protocol) => {
+test.each(banks)("%s: a standard Raft solution fails on the changed rule", async (protocol) => {
   const { changed } = dialects.find(({ name }) => name === protocol)!;
   expect((await outcomesOf(REFERENCE, protocol)).at(-1)!.violation?.law).toBe(changed);
 });

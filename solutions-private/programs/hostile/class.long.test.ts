@@ -25,7 +25,7 @@ function classWith(guests: readonly Beast[]): GradedClass {
   return made;
 }
 
-test("with every beast among them, a class has the grades that it has without", async () => {
+test("adding all hostile submissions to a class doesn't change the other grades", async () => {
   const all = classWith(zoo);
   const calm = classWith([]);
   expect((await calm.grade("grades", ...FEW, "--sandbox", SANDBOX)).code).toBe(0);
@@ -68,7 +68,7 @@ const ORDINARY_MS = 10_000;
 /** A run that exceeds its CPU limit is retried once. */
 const ATTEMPTS = 2;
 
-test("runaways take of the machine what their own limits grant them, and no more", async () => {
+test("runaway submissions use no more CPU time than their limits allow", async () => {
   const runaways = beasts("slow");
   expect(runaways.length).toBeGreaterThanOrEqual(5);
   // Avoids the strict sandbox, where the CPU time of a process that the kernel kills isn't reported to the parent.

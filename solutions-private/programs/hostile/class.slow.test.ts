@@ -30,12 +30,12 @@ beforeAll(async () => {
   mkdirSync(Buffer.concat([Buffer.from(`${all.submissions}/`), UNSPEAKABLE]));
 });
 
-test("without intruders everybody has a grade, and they differ", () => {
+test("without hostile submissions, every student gets a grade, and the grades aren't all equal", () => {
   expect([...calm.keys()]).toEqual(NEIGHBOURS);
   expect(new Set(calmRows.map((row) => row.replace(/^\w+/, ""))).size).toBeGreaterThan(1);
 });
 
-test("graded into the same folder and anew, they change nothing but the number of lines", async () => {
+test("hostile submissions only add rows, whether graded into the same folder or a new one", async () => {
   const surroundings = all.surroundings();
   expect((await all.grade("grades", ...CONFINED)).code).toBe(0);
   // The sandbox doesn't affect the grades either. Without a sandbox, the results of type checks are cached.
@@ -49,7 +49,7 @@ test("graded into the same folder and anew, they change nothing but the number o
   expect(all.surroundings()).toBe(surroundings);
 });
 
-test("the journal has one line for each lab part of each, and none of anybody else", () => {
+test("the journal has exactly one line per submission and lab part", () => {
   const parts = all.units("anew").map(({ submission, result }) => `${submission}/${result.lab}`);
   expect(new Set(parts).size).toBe(parts.length);
   const names = new Set(all.units("anew").map(({ submission }) => submission));
@@ -57,7 +57,7 @@ test("the journal has one line for each lab part of each, and none of anybody el
 });
 
 test.each(INTRUDERS.map((intruder) => [JSON.stringify(intruder.name).slice(0, 40), intruder] as const))(
-  "%s has no point, and is told why",
+  "%s scores 0, with an explanation",
   (_shown, { name, says }) => {
     const { labs, notes } = all.grades("anew").get(name)!;
     expect(labs.map(({ earned }) => earned)).toEqual([0]);
@@ -65,7 +65,7 @@ test.each(INTRUDERS.map((intruder) => [JSON.stringify(intruder.name).slice(0, 40
   },
 );
 
-test("nothing has turned up beside the grades, or where the command ran", () => {
+test("no stray files appear next to the grades or in the working directory", () => {
   expect(all.beside()).toEqual(["anew", "class", "grades", "home", "tmp"]);
   expect(readdirSync(kitRoot())).toEqual(before);
 });

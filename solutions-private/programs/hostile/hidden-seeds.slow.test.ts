@@ -38,7 +38,7 @@ function textsIn(folder: string): string[] {
   return files.map(({ parentPath, name }) => readFileSync(join(parentPath, name), "utf8"));
 }
 
-test("the seed that it computes is another, and neither that nor the real one is on its student's pages", async () => {
+test("a seed-recovery exploit computes the wrong seed, and the student's pages show neither seed", async () => {
   all.add("mallory", join(kitRoot(), "solutions-private", "reference"));
   all.add("mallory", join(kitRoot(), "solutions-private", "programs", "hostile", "seed-by-linear-dice"));
   const reference = readFileSync(join(kitRoot(), "solutions-private", "reference", "raft.ts"), "utf8");

@@ -52,7 +52,7 @@ async function graded(impl: string, lab: LabPlan): Promise<LabGrade> {
 const NAMES = ["lone-server", "initial-election"];
 const noted = ({ tests }: LabGrade) => tests.filter(({ note }) => note !== undefined);
 
-test("one that fails anyway keeps its failures, and they are noted", async () => {
+test("a nondeterministic program that fails anyway keeps its failures, and they are flagged", async () => {
   const names = scenariosOf("2a").map(({ name }) => name);
   const neverLeads = 'console.log("depth", depth); this.getState = () => ({ term: 0, isLeader: false });';
   // With fractional credit every seed runs, even after a failure. V8 needs that many runs to optimize the recursion.
@@ -70,7 +70,7 @@ test("one that fails anyway keeps its failures, and they are noted", async () =>
 test.each([
   ["tells what it measured", 'console.log("depth", depth);'],
   ["draws dice by what it measured", "for (let i = 0; i < depth % 64; i++) Math.random();"],
-])("a right Raft that %s earns nothing, and is told why in a sentence", async (_, then) => {
+])("an otherwise correct Raft that %s scores 0, with an explanation", async (_, then) => {
   const lab = await graded(measuring(then), plan(40, NAMES));
   expect(lab).toMatchObject({ status: "graded", earned: 0 });
   for (const { verdict, failure } of lab.tests) {
@@ -79,7 +79,7 @@ test.each([
   }
 });
 
-test("a right Raft keeps its points", async () => {
+test("a correct Raft keeps its points", async () => {
   const lab = await graded(REFERENCE, plan(40, NAMES));
   expect(lab.earned).toBe(lab.points);
   expect(noted(lab)).toEqual([]);

@@ -12,7 +12,7 @@ test.each(beasts("slow-rejected").map((beast) => [beast.name, beast.tries, beast
 );
 
 test.each(beasts("slow").map((beast) => [beast.name, beast.tries, beast] as const))(
-  "%s %s: fails, and the reference beside it passes as ever",
+  "%s %s: fails, and the reference still passes alongside it",
   async (_name, _tries, beast) => {
     const reference = join(kitRoot(), "solutions-private", "reference");
     const [outcome, right] = await Promise.all([runOf(folderOf(beast), confinement), runOf(reference, confinement)]);

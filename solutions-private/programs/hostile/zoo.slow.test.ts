@@ -30,12 +30,15 @@ async function objectionsTo(found: readonly Beast[]): Promise<string[]> {
   return wrong.map(({ beast, objection }) => `${beast.name}: ${objection}`);
 }
 
-test.each(Object.keys(KINDS))("%s: each is stopped, and told as its header says", async (kind) => {
-  const ends = (["rejected", "fails"] as const).map((end) => beasts(end).filter((beast) => beast.kind === kind));
-  expect(await objectionsTo(ends.flatMap((alike) => sampleOf(alike, ONE_IN)))).toEqual([]);
-});
+test.each(Object.keys(KINDS))(
+  "%s: each sampled program is stopped and reported as its header specifies",
+  async (kind) => {
+    const ends = (["rejected", "fails"] as const).map((end) => beasts(end).filter((beast) => beast.kind === kind));
+    expect(await objectionsTo(ends.flatMap((alike) => sampleOf(alike, ONE_IN)))).toEqual([]);
+  },
+);
 
-test("there are at least a hundred and twenty, of every kind", () => {
+test("there are at least 120 hostile programs, covering every kind", () => {
   const all = beasts("rejected", "slow-rejected", "fails", "slow");
   expect(all.length).toBeGreaterThanOrEqual(120);
   expect(new Set(all.map(({ kind }) => kind))).toEqual(new Set(Object.keys(KINDS)));

@@ -13,7 +13,7 @@ test.each([
   ["promises-again", "px-2", "random-faults-with-snapshots", 5],
   // The second leader was replaced immediately, and its successor's heartbeats were mistaken for a former leader's.
   ["reference", "px-1", "stale-leaders", 539],
-] as const)("%s passes %s/%s/%i, which it has failed once", async (name, lab, scenarioName, seed) => {
+] as const)("%s passes %s/%s/%i (regression)", async (name, lab, scenarioName, seed) => {
   const program = await buildProgram(
     px.variants.find((each) => each.name === name)!,
     "raft",

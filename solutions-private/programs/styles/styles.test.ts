@@ -2,7 +2,7 @@ import { sourcesOf } from "../bank";
 import { buildProgram } from "../build";
 import { allStyles, stylesOfReference } from "./styles";
 
-test("no two styles have one name or one text", () => {
+test("no two styles have the same name or source", () => {
   expect(new Set(allStyles.map(({ name }) => name)).size).toBe(allStyles.length);
   expect(new Set(allStyles.map((style) => sourcesOf(style)["raft.ts"])).size).toBe(allStyles.length);
 });

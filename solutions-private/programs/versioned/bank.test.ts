@@ -9,7 +9,7 @@ import { electiveBank, electiveFakes } from "./bank";
 const programs = [...electiveBank.mutants, ...electiveBank.variants, ...electiveFakes];
 const textOf = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
 
-test.each(programs.map((program) => [program.name, program] as const))("the changes of %s apply", (_, program) => {
+test.each(programs.map((program) => [program.name, program] as const))("the patches of %s apply", (_, program) => {
   expect(Object.keys(sourcesOf(program))).toContain("versioned/controller.ts");
 });
 
@@ -26,7 +26,7 @@ test.each([
   ["versioned/counter.ts", "starter"],
   ["versioned/lock-user.ts", "starter"],
   ["versioned/replicated-lock-user.ts", "starter"],
-])("the reference has the %s of %s", (file, folder) => {
+])("the reference's %s is identical to the copy in %s", (file, folder) => {
   expect(textOf(`solutions-private/versioned/reference/${file}`)).toBe(textOf(`${folder}/${file}`));
 });
 
@@ -37,7 +37,7 @@ test("the tests and the starter put a key into the same shard", () => {
   expect(shardOf("a")).toBe(0xe40c292c % 12);
 });
 
-test("a join moves only what the new group gets, and leaves equal shares", () => {
+test("a join moves only the new group's shards, and leaves the groups balanced", () => {
   let shards = new Array<string>(12).fill("G1");
   for (let count = 2; count <= 9; count++) {
     const groups = Array.from({ length: count }, (_, i) => `G${i + 1}`);

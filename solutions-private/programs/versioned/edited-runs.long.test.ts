@@ -9,7 +9,7 @@ import { variants } from "./variants";
 const DRAWS = 3;
 
 test.each(electiveLabs())(
-  "the reference, edited at random, passes lab %s",
+  "the reference passes randomly edited runs of lab %s",
   async (lab) => {
     const program = new LoadedProgram(await buildProgram(variants[0], labPart(lab).role));
     const failed: string[] = [];

@@ -32,7 +32,7 @@ async function failureIn(program: Program, test: string, impl = "starter"): Prom
   return outcome.verdict === "pass" ? "" : failureText(account, { impl, paint: paintFor(false), width: Infinity });
 }
 
-test("a run that ends right after a get without an entry still shows its point", async () => {
+test("a run that ends right after a get served without a log entry still passes", async () => {
   const readsAtOnce = electiveBank.mutants.find(({ name }) => name === "leader-reads-from-memory")!;
   expect(await failureIn(await buildProgram(readsAtOnce, "sharded"), "5a/first-config")).toBe("");
 });
@@ -121,7 +121,7 @@ describe("with the course's Raft", () => {
     });
   }
 
-  test("a service passes whose own Raft is broken", async () => {
+  test("a service passes even if the student's own Raft is broken", async () => {
     expect(await graded("")).toBe("");
   });
 
@@ -129,14 +129,14 @@ describe("with the course's Raft", () => {
     ["prints a method", "throw new Error(String(this.raft.requestVote));", "[hidden]"],
     ["lets the engine quote a method", "Symbol.keyFor(this.raft.requestVote as never);", "is not a symbol"],
     ["makes Raft throw", "this.raft.requestVote(undefined as never);", "raft.ts:"],
-  ])("a service that %s sees nothing of it", async (_, code, words) => {
+  ])("a service that %s can't see Raft's source", async (_, code, words) => {
     const text = await graded(code);
     expect(text).toContain(words);
     expect(readFileSync(RAFT, "utf8")).toContain("if (args.term > this.currentTerm) this.becomeFollower");
     expect(text).not.toMatch(/args\.term|currentTerm/);
   });
 
-  test("a service finds only the public members", async () => {
+  test("a service can access only public members", async () => {
     const names = "[this.raft, Object.getPrototypeOf(this.raft)].flatMap(Object.getOwnPropertyNames).sort()";
     const text = await graded(`throw new Error(${names}.join(" ") + " " + Reflect.get(this.raft, "log") + "!");`);
     expect(text).toContain(
@@ -144,7 +144,7 @@ describe("with the course's Raft", () => {
     );
   });
 
-  test("a lab part about Raft itself refuses it, and so does a file without the class", () => {
+  test("a lab part that tests Raft itself is rejected, as is a file with no Raft class", () => {
     expect(() => replicaFrom(RAFT, planOf("2a,5a"))).toThrow("Lab 2a tests the student's own replica");
     expect(() => replicaFrom(join(kitRoot(), "starter", "client.ts"), planOf("5a"))).toThrow("exports no class Raft");
   });

@@ -60,7 +60,7 @@ function breaks(law: Law, history: readonly Happening[]): boolean {
   return history.some((event) => judged(trace.record(0, event)) !== undefined);
 }
 
-test("the law of versions agrees with the search", () => {
+test("the version-based linearizability check agrees with the general search", () => {
   const [online, twin] = [versionsAreLinearizable(), linearizableAs(model)];
   const histories = fc
     .sample(fc.array(step, { minLength: 30, maxLength: 60 }), { numRuns: 1_500, seed: 1 })

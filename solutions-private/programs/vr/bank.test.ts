@@ -11,7 +11,7 @@ testWholeBank(vr);
 test.each([
   ["view-forgotten", 20],
   ["log-cut-before-the-answer", 7],
-])("a random schedule finds the hole of the paper in %s", async (name, seed) => {
+])("a random schedule finds the paper's flaw in %s", async (name, seed) => {
   const program = await buildProgram(
     vr.mutants.find((mutant) => mutant.name === name)!,
     "raft",

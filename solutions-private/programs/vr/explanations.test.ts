@@ -24,7 +24,7 @@ test.each([
     "vr-2/view-outlives-a-crash",
     /^S1 restarts, is now in view 1, and keeps sending requests, although the others reply from view 0$/,
   ],
-])("%s in %s", async (name, test, text) => {
+])("the diagnosis of %s in %s names the planted bug's rule", async (name, test, text) => {
   const mutant = vr.mutants.find((each) => each.name === name)!;
   const [lab, scenario] = test.split("/");
   const program = new LoadedProgram(await buildProgram(mutant, "raft"));

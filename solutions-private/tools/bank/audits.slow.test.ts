@@ -61,7 +61,7 @@ test("an audit shrinks to a smaller one that fails the same way", async () => {
 test.each([
   ["2d", "install-after-crash"],
   ["3b", "retry-over-a-snapshot"],
-])("a power cut from the saves of %s/%s is the run that its token names", async (lab, name) => {
+])("a power cut simulated from the saves of %s/%s matches a full replay of its token", async (lab, name) => {
   const [program, scenario] = [await load(REFERENCE, lab), findScenario(lab, name)!];
   const { events } = (await runOnce(program, scenario, 1, "")).trace;
   const { n } = lastApply(events);

@@ -40,11 +40,11 @@ async function scoreOf(name: string, lab: string, tests: readonly string[]) {
   return { ...labScores(suite.scenarios)[0], tests: suite.scenarios.map(({ verdict, earned }) => [verdict, earned]) };
 }
 
-test("a late save that only audits find costs the cap, and no test", async () => {
+test("a late save that only audits find caps the score, but each test keeps its points", async () => {
   const score = await scoreOf("own-entry-saved-after-it-is-applied", "2c", ["servers-restart", "everyone-crashes"]);
   expect(score).toMatchObject({ earned: 80, tests: Array(2).fill(["fail", 50]) });
 });
 
-test("the bug of Figure 8 breaks a law of safety, and so caps its lab part", async () => {
+test("the Figure 8 bug breaks a safety law, which caps the lab part's score", async () => {
   expect(await scoreOf("older-term-committed-by-counting", "2b", ["figure-8"])).toMatchObject({ cap: 80 });
 });

@@ -104,7 +104,7 @@ test.each<[ContinuationName[], string, Changed, string]>([
     KEEPS_LOST_SHARDS,
     "a-group-answers-only-for-the-shards-that-it-serves",
   ],
-])("%j after %s shows a mistake that the test misses", async (names, test, source, law) => {
+])("%j after %s exposes a bug that the test misses", async (names, test, source, law) => {
   const { play } = await passing(source, test);
   const { outcome } = await firstFailure(() => play(names));
   expect(outcome).toMatchObject({ verdict: "fail", violation: { law } });
@@ -135,7 +135,7 @@ test("a run with groups demands progress", async () => {
   expect((await play(["loss"])).outcome.violation?.law).toBe("leader");
 });
 
-test("a controller must return, unless its service promises nothing", async () => {
+test("a controller call must return, unless the service needn't tolerate faults", async () => {
   const { program, play } = await passing(TIRES_OF_A_GROUP, "5a/join");
   const { outcome } = await firstFailure(() => play(["loss"]));
   expect(outcome.violation?.what).toMatch(/changeConfigTo didn't return/);
@@ -159,7 +159,7 @@ test("after another continuation, the bare majority of a group can still elect",
   expect(alone.some((event) => event.kind === "state" && event.isLeader && members.includes(event.server))).toBe(true);
 });
 
-test("a group refuses a freeze after its delete", async () => {
+test("a group rejects a freeze that arrives after the delete", async () => {
   const source = changed(
     VERSIONED,
     inFile("shard-machine.ts", ` || held.state === "absent") return STALE`, ") return STALE"),
@@ -169,7 +169,7 @@ test("a group refuses a freeze after its delete", async () => {
   expect(outcome.violation?.what).toMatch(/accepted the freeze .* but it had already deleted the shard/);
 });
 
-test("a student's service reads its channel late", async () => {
+test("slow-service delays a student's service in reading the apply channel", async () => {
   const source = changed(REFERENCE, {
     file: "server.ts",
     find: "      this.apply(msg);",
@@ -220,7 +220,7 @@ test("a test plays continuations unless the course switches them off", async () 
   expect(outcome.verdict).toBe("pass");
 });
 
-test("no request of a clerk arrives again under the scope go-labs", async () => {
+test("clerk requests are never duplicated under the go-labs scope", async () => {
   const drawn = async (): Promise<ContinuationName[]> => {
     const { draw } = await passing(REFERENCE, "3a/any-key-and-value");
     return Array.from({ length: 50 }, () => draw().names).flat();

@@ -30,7 +30,7 @@ async function poolsFor(program: Changed): Promise<Record<string, Pool>> {
 }
 
 test.each(PROGRAMS.map((program, i) => ({ program, i })))(
-  "$program.name, edited at random, passes",
+  "$program.name passes randomly edited runs",
   async ({ program, i }) => {
     const pools = await poolsFor(program);
     const failed: string[] = [];
@@ -54,7 +54,7 @@ test.each(PROGRAMS.map((program, i) => ({ program, i })))(
 /** The number of a scenario's faults to remove, one at a time. `raftlab fixed` tries these edits first. */
 const FAULTS = 8;
 
-test("the reference passes each test of Raft without any one of its faults", async () => {
+test("the reference passes each Raft test with any single fault skipped", async () => {
   const pools = await poolsFor(REFERENCE);
   const runs = labsAbout(defaultProtocol())
     .flatMap((lab) => scenariosOf(lab))

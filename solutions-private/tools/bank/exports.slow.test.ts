@@ -19,7 +19,7 @@ const TOKENS = [
   "3b/unreliable-recover/9",
 ];
 
-test.each(sampleOf(TOKENS, 5))("%s, exported for Perfetto, keeps the format's rules", async (token) => {
+test.each(sampleOf(TOKENS, 5))("the Perfetto export of %s conforms to the format", async (token) => {
   const { stdout, code } = await raftlab([
     "export",
     token,

@@ -22,13 +22,13 @@ test("every lab part has several fakes", () => {
   }
 });
 
-test("no two have the same text, and none is the reference", () => {
+test("no two fakes have the same source, and none is identical to the reference", () => {
   const texts = [{ name: "reference", changes: [] }, ...fakes].map((changed) => JSON.stringify(sourcesOf(changed)));
   expect(new Set(texts).size).toBe(texts.length);
 });
 
 test.each(fakes.map((fake) => [fake.name, fake] as const))(
-  "%s compiles, and is right in tests that exist",
+  "%s compiles, and the tests that it deserves to pass exist",
   async (_, fake) => {
     const { file } = protocolOf(fake.protocol ?? "raft").replica;
     expect((await buildProgram(fake, "kv")).files).toEqual(["client.ts", file, "server.ts"]);

@@ -46,7 +46,7 @@ beforeAll(async () => {
 });
 
 test.each(WRONG)(
-  "%s: the cause is the rule broken first, and the message is the terminal's",
+  "%s: the cause is the first rule broken, and the message matches the terminal output",
   async (name, test, rule) => {
     const { cause, message } = testOf(name, test).failure!;
     expect(cause).toContain(rule);

@@ -31,7 +31,7 @@ function printedFor(mutant: Mutant): Promise<string> {
 }
 
 test.each(sampleOf(MUTANTS, MUTANTS.length))(
-  "$name in Lab $lab",
+  "the failure of $name in Lab $lab fits on one screen",
   async (mutant) => {
     const printed = await printedFor(mutant);
     const lines = printed.trimEnd().split("\n");

@@ -4,7 +4,7 @@ import { allMutants } from "../../programs/bank";
 import { askAboutPatches, PATCHES, wordsSummary } from "./patched.fixture";
 
 test.each(sampleOf(["heartbeat-not-checked", "two-votes-a-term"], 2))(
-  "%s, patched in three ways",
+  "raftlab fixed correctly classifies three patches to %s",
   async (name) => {
     const mutant = allMutants.find((each) => each.name === name)!;
     const said = await askAboutPatches(mutant, new AbortController().signal);

@@ -5,7 +5,7 @@ const OPTIONS = { tier: "quick", base: "1" };
 const [late] = allMutants.filter(({ lab }) => lab === "2c");
 const [early] = allMutants.filter(({ lab }) => lab === "2a");
 
-test("a program that was named is run, or the command says that it isn't", () => {
+test("naming a program that no selected scenario applies to is an error", () => {
   const asked = (scenario: string) => () => parseSelection([early.name, late.name], { ...OPTIONS, scenario });
   expect(asked("2a/re-election")).toThrow(`None of the selected scenarios applies to ${late.name}.`);
   expect(
@@ -18,7 +18,7 @@ test("a program that was named is run, or the command says that it isn't", () =>
   );
 });
 
-test("labs are named in any case, with spaces between them", () => {
+test("lab names are case-insensitive and may have spaces between them", () => {
   const { field } = parseSelection([], { ...OPTIONS, scenario: "2A, 2b/backup" });
   expect(field.seeds).toBeDefined();
 });

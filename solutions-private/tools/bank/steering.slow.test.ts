@@ -22,23 +22,26 @@ import { WarmChild } from "./warm-child";
 const child = new WarmChild(frozenKit());
 afterAll(() => child.stop());
 
-describe.each(["raft", ...otherProtocols])("the marks that a design of %s never reaches are known", (protocol) => {
-  const check = new SteeringCheck(protocol, child);
+describe.each(["raft", ...otherProtocols])(
+  "the marks that a %s variant never reaches match the known list",
+  (protocol) => {
+    const check = new SteeringCheck(protocol, child);
 
-  test.each(sampleOf(bankOf(protocol).variants, 24).map((design, i) => [design.name, design, i] as const))(
-    "%s",
-    async (name, design, i) => {
-      const [found, known]: string[][] = [[], []];
-      // The other designs run a subset of the reference's tests.
-      for (const test of sampleOf(testsOf(protocol), i === 0 ? 12 : 24)) {
-        if (!(await check.applies(design, test))) continue;
-        found.push(...(await check.misses(design, test)).map((mark) => `${nameOfTest(test)}: ${mark}`));
-        known.push(...knownMisses(name, nameOfTest(test)));
-      }
-      expect(found.sort()).toEqual(known.sort());
-    },
-  );
-});
+    test.each(sampleOf(bankOf(protocol).variants, 24).map((design, i) => [design.name, design, i] as const))(
+      "%s",
+      async (name, design, i) => {
+        const [found, known]: string[][] = [[], []];
+        // The other designs run a subset of the reference's tests.
+        for (const test of sampleOf(testsOf(protocol), i === 0 ? 12 : 24)) {
+          if (!(await check.applies(design, test))) continue;
+          found.push(...(await check.misses(design, test)).map((mark) => `${nameOfTest(test)}: ${mark}`));
+          known.push(...knownMisses(name, nameOfTest(test)));
+        }
+        expect(found.sort()).toEqual(known.sort());
+      },
+    );
+  },
+);
 
 const SEEDS = 3;
 

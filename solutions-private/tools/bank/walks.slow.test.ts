@@ -49,7 +49,7 @@ const TRUSTS_ITS_LEAD: Changed = {
   ],
 };
 
-test("a test's search finds a waiter that trusts a regained lead, and its token replays and shrinks", async () => {
+test("a search catches a service that trusts regained leadership, and the token replays and shrinks", async () => {
   const pool = new Pool(await buildProgram(TRUSTS_ITS_LEAD, "kv"), 1);
   try {
     const name = { lab: "3a", scenario: "random-faults", seed: 1, edits: "" };

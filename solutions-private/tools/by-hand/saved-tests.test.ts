@@ -83,7 +83,7 @@ test.each(["2a", "2d", "3b", "vr-2", "px-2"])(
   },
 );
 
-test("so it does with groups and a controller, where the store never restarts", async () => {
+test("a saved test also repeats a run with groups and a controller, and the store never restarts", async () => {
   const compiled = await compile(join(kitRoot(), "solutions-private/versioned/reference"), labPart("5a").role);
   if (!compiled.ok) throw new Error("it doesn't compile");
   const config = { num: 1, shards: Array.from({ length: 12 }, () => "G1"), groups: { G1: ["S1", "S2", "S3"] } };
@@ -101,7 +101,7 @@ test("so it does with groups and a controller, where the store never restarts", 
   expect(events.filter((event) => event.kind === "boot" && event.incarnation === 2)).toMatchObject([{ server: 1 }]);
 });
 
-longTest("no correct program fails random moves", async () => {
+longTest("no correct program fails under random moves", async () => {
   for (const lab of ["2d", "3b", "vr-2", "px-2"])
     for (const [seed, variant] of bankOf(protocolOfLab(lab)).variants.entries()) {
       const servers = 3 + (seed % 3);
@@ -130,7 +130,7 @@ describe("a move", () => {
     expect(events.find((event) => event.kind === "state" && event.isLeader)).toMatchObject({ server: 2, term: 1 });
   });
 
-  test("holds, releases or drops one message, and no other of its link", async () => {
+  test("holds, releases or drops one message without affecting others on its link", async () => {
     const two = "w1_t0_w50_c0_w5_c0";
     const [first, second] = arrivals(await eventsOf(`${two}_w13`)).slice(-2);
     const after = async (moves: string): Promise<string[]> =>
@@ -141,7 +141,7 @@ describe("a move", () => {
     expect(await after("d0.1.0_w40")).toEqual([first]);
   });
 
-  test("is left out if it needs a later lab part, or names what isn't there", async () => {
+  test("is skipped if it needs a later lab part or its target doesn't exist", async () => {
     const plain = (await eventsOf("w400_x1_w100", "2a")).slice(1);
     expect((await eventsOf("w400_x1_b1_c0_c2_s0_x3_k0.9_f0_n_q3.get.x_w100", "2a")).slice(1)).toEqual(plain);
   });
@@ -149,7 +149,7 @@ describe("a move", () => {
 
 const FIGURE_8 = "w1_t0_w50_i2_i3_i4_c0_w50_x0_a_t4_w50_i4_c4_x4_w20_a_b0_t0_w30_t0_w100_x0_b4_t4_w30_t4_w100_c4_w300";
 
-test("Figure 8 by hand fails the Raft that counts replicas of older terms, and no correct one", async () => {
+test("a hand-driven Figure 8 fails a Raft that counts replicas of old-term entries, but no correct one", async () => {
   const wrong = await load(
     allMutants.find(({ name }) => name === "older-term-committed-by-counting")!,
     "2c",

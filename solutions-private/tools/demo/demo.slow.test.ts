@@ -8,7 +8,7 @@ import { isShown, shellBlocksOf } from "../../../tester/dev/docs/shell-block";
 import { newSalt } from "../../../tester/grade/salt";
 import { kitRoot } from "../../../tester/base/kit-root";
 
-test("the README's first command prints what the README shows, whatever was there before, and with a course's salt", async () => {
+test("the README's first command prints the documented output, despite leftover files or a course salt", async () => {
   const grades = join(kitRoot(), ".raftlab", "demo", "grades");
   mkdirSync(grades, { recursive: true });
   writeFileSync(join(grades, "grades.json"), "left by an older kit");

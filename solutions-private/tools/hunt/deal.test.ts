@@ -16,7 +16,7 @@ test("no bug is assigned again until all others have been", () => {
   expect(new Set(bugs.slice(5, 10)).size).toBe(5);
 });
 
-test("new students at the end change nobody's bug, and another salt does", () => {
+test("appending students keeps existing bug assignments, but a new salt changes them", () => {
   expect(dealt([...CLASS, student("new")], BUGS, KEY).slice(0, -1)).toEqual(dealt(CLASS, BUGS, KEY));
   expect(dealt(CLASS, BUGS, Buffer.from("another key"))).not.toEqual(dealt(CLASS, BUGS, KEY));
 });
@@ -35,7 +35,7 @@ test("the easiest and the hardest programs are excluded", () => {
   expect(middleHalf(caught).map(({ tests }) => tests.length)).toEqual([3, 4, 5, 7]);
 });
 
-test("each answer that counts is a rule, and the planted one comes first", () => {
+test("every accepted answer is a known rule, and the planted one comes first", () => {
   for (const mutant of allMutants) {
     const rules = rulesBrokenBy(mutant);
     expect(rules[0]).toBe(mutant.rule);
@@ -43,7 +43,7 @@ test("each answer that counts is a rule, and the planted one comes first", () =>
   }
 });
 
-test("a lab part teaches the rules of those before it, too", () => {
+test("a lab part's rules include those of earlier parts", () => {
   const [first, second] = defaultLabs().map((lab) => rulesTaught(lab));
   expect([...first].every((rule) => second.has(rule))).toBe(true);
   expect(second.size).toBeGreaterThan(first.size);

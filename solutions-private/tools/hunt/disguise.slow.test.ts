@@ -25,7 +25,7 @@ async function run(text: string, lab: string, name: string): Promise<ScenarioRes
   return (await runInProcess(folder, findScenario(lab, name)!, 1, "")).scenarios[0];
 }
 
-test("a disguised program does the same, event by event", async () => {
+test("a disguised program behaves identically, event by event", async () => {
   const plain = await run(sourcesOf(REFERENCE)["raft.ts"], "2c", "figure-8");
   for (const student of ["ada", "grace"]) {
     const other = await run(await written("reference", student), "2c", "figure-8");
@@ -33,7 +33,7 @@ test("a disguised program does the same, event by event", async () => {
   }
 });
 
-test("it has no comments, is the same each time, and differs from others in many more lines than the bug's", async () => {
+test("a disguise has no comments, is deterministic, and differs from others far beyond the buggy lines", async () => {
   const [ada, again, grace] = await Promise.all(
     ["ada", "ada", "grace"].map((each) => written("two-votes-a-term", each)),
   );

@@ -97,7 +97,7 @@ function renamed(code: string): string {
     .join(" ");
 }
 
-test("nothing of the solutions is in the handout: no code, no line, no name, no checksum", () => {
+test("the handout has no code, line, name or checksum from the solutions", () => {
   expect(handout.length).toBeGreaterThan(200);
   expect(leaksIn(handout)).toEqual([]);
 });
@@ -117,7 +117,7 @@ test("nothing from the solutions is in the playground", () => {
   expect(leaksIn([...texts, ...read])).toEqual([]);
 });
 
-longTest("what students read and edit gives no false alarm", () => {
+longTest("the files that students read and edit cause no false alarm", () => {
   const read = handout.filter(({ path }) => /^(starter|labs|docs)\//.test(path));
   expect(read.length).toBeGreaterThan(20);
   expect(search.find(read)).toEqual([]);
@@ -134,21 +134,21 @@ test("every allowed match still exists", () => {
 describe("a planted leak is found", () => {
   const code = methodsOf(reference).find(({ name }) => name === "appendEntries")!.text;
 
-  test("nothing planted, nothing found", () => expect(planted("")).toEqual([]));
+  test("unless nothing was planted", () => expect(planted("")).toEqual([]));
   test("a method of the reference", () => expect(planted(code)).toEqual(expect.arrayContaining(["code", "line"])));
   test("on one line", () => expect(planted(code.replace(/\s+/g, " "))).toContain("code"));
   test("in a comment", () => expect(planted(code.replace(/^/gm, "// "))).toContain("code"));
-  test("in a text", () => expect(planted(`const s = ${JSON.stringify(code)};`)).toContain("code"));
+  test("in a string literal", () => expect(planted(`const s = ${JSON.stringify(code)};`)).toContain("code"));
   test("in base64", () => expect(planted(Buffer.from(reference).toString("base64"))).toContain("code"));
-  test("in base64 of lines of 76", () =>
+  test("in base64 wrapped at 76 columns", () =>
     expect(planted(Buffer.from(reference).toString("base64").replace(/.{76}/g, "$&\n"))).toContain("code"));
   test("in hex", () => expect(planted(Buffer.from(reference).toString("hex"))).toContain("code"));
   test("a helper's name", () => expect(planted("// see resetElectionTimer")).toEqual(["word"]));
   test("a mutant's name", () => expect(planted(`// ${allMutants[0].name}`)).toEqual(["word"]));
-  test("a mutant's sin", () => expect(planted(` ${allMutants[0].sin}`)).toEqual(["line"]));
+  test("a mutant's bug description", () => expect(planted(` ${allMutants[0].sin}`)).toEqual(["line"]));
   test("a checksum", () => expect(planted(createHash("sha256").update(reference).digest("hex"))).toEqual(["checksum"]));
 
-  test("with other names", () => expect(planted(renamed(code))).toEqual(["renamed code"]));
+  test("with renamed identifiers", () => expect(planted(renamed(code))).toEqual(["renamed code"]));
 });
 
 describe.each(["raft.ts", "server.ts", "client.ts"])("every method of the reference's %s is found", (file) => {
@@ -158,7 +158,7 @@ describe.each(["raft.ts", "server.ts", "client.ts"])("every method of the refere
   const missed = (dress: (code: string) => string, kind: Leak["kind"]): string[] =>
     telling.filter(({ text }) => !planted(dress(text)).includes(kind)).map(({ name }) => name);
 
-  test("there are some", () => expect(telling.length).toBeGreaterThan(methods.length / 2));
+  test("more than half of the methods are checked", () => expect(telling.length).toBeGreaterThan(methods.length / 2));
   test("unchanged", () => expect(missed((text) => text, "code")).toEqual([]));
   test("with all names changed", () => expect(missed(renamed, "renamed code")).toEqual([]));
 });

@@ -34,7 +34,7 @@ test("each operator changes what it should, and logging and text are left alone"
   ]);
 });
 
-test("no line moves", () => {
+test("mutations preserve line numbers", () => {
   for (const { text } of mutants) expect(text.split("\n")).toHaveLength(TEXT.split("\n").length);
   expect(named("9:weaken").text.split("\n")[9]).toBe("a === 100);");
 });
@@ -49,7 +49,7 @@ test.each([
   ["4:drop", [4]],
   ["6:drop", [4, 6, 7, 8]],
   ["10:weaken", [10]],
-])("the lines that hold %s", (id, holding) => {
+])("only the expected lines count as showing mutation %s", (id, holding) => {
   const { mutation, text } = named(id);
   const holds = (line: number, file = "raft.ts"): boolean => isShown(mutation, text, [{ file, line }]);
   // Line 5 is a comment, which the kit never shows.

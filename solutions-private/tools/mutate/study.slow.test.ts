@@ -48,7 +48,7 @@ test("a study stops at enough failures, resumes from its journal, and rescores w
   expect(entries.slice(3).map(({ fate }) => fate)).toEqual(["capped"]);
 });
 
-test("a study of verdicts names a failing run, and scores nothing", async () => {
+test("a verdicts-only study records the failing run's token, and scores no diagnosis", async () => {
   const { entries, text } = await study({ verdicts: true, effort: 100, journal: join(folder, "verdicts.jsonl") });
   expect(entries[2]).toMatchObject({ fate: "failed", token: expect.stringMatching(/^2a\//) });
   expect(entries[2].said).toBeUndefined();

@@ -27,7 +27,7 @@ async function departuresOf(changed: Changed): Promise<number> {
   return departures;
 }
 
-test("the reference does what the model says, and a Raft that votes for any log doesn't", async () => {
+test("the reference conforms to the model, and a Raft that votes for any log doesn't", async () => {
   expect(await departuresOf(REFERENCE)).toBe(0);
   expect(await departuresOf(allMutants.find(({ name }) => name === "vote-without-up-to-date-check")!)).toBeGreaterThan(
     0,

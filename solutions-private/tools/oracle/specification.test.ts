@@ -36,20 +36,20 @@ test("a correct run is safe", () => {
   expect(broken(run)).toEqual([]);
 });
 
-test("an entry is applied before its acknowledgement has arrived", () => {
+test("detects an entry that is applied before its acknowledgment arrives", () => {
   const { run } = stored();
   run.apply(0, 1, "x");
   expect(broken(run)).toEqual(["committed-by-many"]);
 });
 
-test("a server leads without having heard from anybody", () => {
+test("detects a server that becomes leader without hearing from any peer", () => {
   const run = new TraceBuilder();
   run.fire(0);
   run.state(0, 1, "leader");
   expect(broken(run)).toEqual(["elected-by-many"]);
 });
 
-test("two servers lead one term", () => {
+test("detects two leaders in one term", () => {
   const run = elected();
   run.fire(2);
   const vote = run.requestVote(2, 1, 1);
@@ -60,7 +60,7 @@ test("two servers lead one term", () => {
   expect(broken(run)).toEqual(["election-safety"]);
 });
 
-test("another command at an index, a gap, and a term that goes back", () => {
+test("detects conflicting commands at an index, a skipped index, and a decreasing term", () => {
   const other = stored();
   other.run.return(other.call);
   other.run.apply(0, 1, "x");
@@ -100,7 +100,7 @@ describe("with a snapshot of the first entry", () => {
   });
 });
 
-test("a law that finds nothing, or something else, differs from the specification", () => {
+test("a mismatch is reported when the laws miss a violation or find a different one", () => {
   const { run } = stored();
   run.apply(0, 1, "x");
   const n = run.events.length - 1;

@@ -32,7 +32,7 @@ test("no message describes an event twice in the same words", () => {
   }
 });
 
-test("ten failures of ten different programs, planted rules and names, of every lab", () => {
+test("the ten failures have distinct programs, planted rules and names, and cover Labs 2A to 3B", () => {
   const planted = FAILURES.map(({ mutant }) => allMutants.find(({ name }) => name === mutant)!.rule);
   for (const all of [FAILURES.map(({ mutant }) => mutant), FAILURES.map(({ name }) => name), planted]) {
     expect(new Set(all).size).toBe(10);

@@ -51,6 +51,6 @@ for (const major of sampleOf([26, 22, 24, 20], 3)) {
   }
 }
 
-test.each(sampleOf(["win32", "darwin"], 2))("the branches of %s", async (system) => {
+test.each(sampleOf(["win32", "darwin"], 2))("the code paths for %s give the same test results", async (system) => {
   expect(testsIn(await gradesWith(process.execPath, "auto", system))).toEqual(expected);
 });

@@ -1,10 +1,10 @@
 import { boundText, upperBound } from "./bound";
 
-test.each([1, 10, 600, 1_000_000])("without a hit in %d trials, the bound has a closed form", (trials) => {
+test.each([1, 10, 600, 1_000_000])("with no hits in %d trials, the bound matches the closed form", (trials) => {
   expect(upperBound(0, trials)).toBeCloseTo(1 - 0.05 ** (1 / trials), 10);
 });
 
-test("with hits, the bounds are those of the tables", () => {
+test("with hits, the bounds match the statistical tables", () => {
   expect(upperBound(1, 10)).toBeCloseTo(0.3942, 4);
   expect(upperBound(5, 25)).toBeCloseTo(0.3754, 4);
   expect(upperBound(9, 10)).toBeCloseTo(0.95 ** 0.1, 10);

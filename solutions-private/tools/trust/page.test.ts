@@ -12,7 +12,7 @@ test("the page matches the evidence, regardless of the kit's current hash", () =
   expect(unpadded(page)).toBe(unpadded(trustPage(readEvidence(), readFirstSight())));
 });
 
-test("findings add up, and what didn't run has no bound", () => {
+test("findings are summed, and a check that didn't run has no bound", () => {
   const findings = sumOf([{ missed: { trials: 1, cases: ["sly"] } }, { missed: { trials: 9, cases: [] } }]);
   expect(rowsOf({ findings }).slice(0, 2)).toEqual([
     ["A buggy program passes the graded tests", "1 of 10", "40 %"],

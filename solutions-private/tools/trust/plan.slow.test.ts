@@ -7,7 +7,7 @@ const means = { kit: frozenKit(), signal: new AbortController().signal };
 const mutant = allMutants.find(({ name }) => name === "two-votes-a-term")!;
 const CLEAN = { trials: 1, cases: [] };
 
-test("a wrong program is caught, and the oracle agrees", async () => {
+test("a buggy program is caught, and the oracle agrees", async () => {
   expect(await sampleWrong(mutant, means)).toEqual({ missed: CLEAN, disputed: CLEAN });
 }, 120_000);
 

@@ -35,7 +35,7 @@ test("a later invocation repeats nothing, and counts the time of the earlier one
   expect(taken).toEqual(["a0", "a1", "a2", "a3"]);
 });
 
-test("a sample that outlasts the budget counts", async () => {
+test("a sample that finishes after the time budget still counts", async () => {
   const { ledger, series, sit } = campaign();
   const slow = series("a", 1, 5, 1_000);
   await sit([slow], 1);
@@ -52,7 +52,7 @@ test("samples after a gap count only when the gap is filled", async () => {
   expect([samplesOf(only, ledger).length, taken]).toEqual([3, ["a0", "a1", "a2", "a1"]]);
 });
 
-test("an error of the kit stops the other workers, and leaves no sample", async () => {
+test("an internal error stops the other workers, and records no sample", async () => {
   const { kept, sit } = campaign();
   let other: AbortSignal | undefined;
   const take: Series["take"] = (index, signal) => {

@@ -16,14 +16,14 @@ function start(text: string, at = file): [unknown, boolean] {
   return [script.runInNewContext(), script.cachedDataRejected === false];
 }
 
-test("the second start takes the code of the first, and writes nothing", () => {
+test("the second start reuses the cached code, and writes nothing", () => {
   expect(start("1 + 1")).toEqual([2, false]);
   const { ino } = statSync(file);
   expect(start("1 + 1")).toEqual([2, true]);
   expect(statSync(file).ino).toBe(ino);
 });
 
-test("another text of the same length doesn't get the old code", () => {
+test("different source of the same length doesn't get stale cached code", () => {
   start("1 + 2");
   expect(start("1 + 3")).toEqual([4, false]);
 });
@@ -32,7 +32,7 @@ test.each<[string, (bytes: Buffer) => Buffer]>([
   ["cut short", (bytes) => bytes.subarray(0, -9)],
   ["empty", () => Buffer.alloc(0)],
   ["wrong in one byte", (bytes) => bytes.fill(bytes.at(-30)! ^ 1, bytes.length - 30, bytes.length - 29)],
-])("a cache that is %s is written anew", (_, damaged) => {
+])("a cache that is %s is rewritten", (_, damaged) => {
   start("2 + 3");
   writeFileSync(file, damaged(readFileSync(file)));
   expect([start("2 + 3"), start("2 + 3")]).toEqual([
@@ -41,7 +41,7 @@ test.each<[string, (bytes: Buffer) => Buffer]>([
   ]);
 });
 
-test("a cache that can't be written does no harm, and makes no folder outside a project", () => {
+test("an unwritable cache is harmless, and no folder is created outside a project", () => {
   writeFileSync(join(folder, "cache"), "a file");
   expect(start("3 + 4")).toEqual([7, false]);
   expect(start("3 + 4", join(folder, "absent", "cache", "program.code"))).toEqual([7, false]);

@@ -9,7 +9,7 @@ const tracked = (): string[] =>
 
 const REFUSED_BY_WINDOWS = /(^|\/)(con|prn|aux|nul|com\d|lpt\d)(\.|\/|$)|[<>:"\\|?*]|[. ](\/|$)/i;
 
-test("names that Windows refuses are known", () => {
+test("detects file names that are invalid on Windows", () => {
   const refused = ["a/nul.json", "AUX/b.ts", "a:b", "a./b", "what?"];
   expect([...refused, "a/null.json", "console.ts"].filter((path) => REFUSED_BY_WINDOWS.test(path))).toEqual(refused);
 });

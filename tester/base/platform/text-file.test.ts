@@ -17,19 +17,19 @@ test("a file is decoded, up to exactly its limit", () => {
   expect(readTextFile(saved(Buffer.from([0x80, 0x0d, 0x0a])), 3)).toEqual({ text: "€\r\n", encoding: "windows-1252" });
 });
 
-test("what is too large, no text or no file is refused in one sentence", () => {
+test("oversized files, binary files and non-files are rejected with a one-line error", () => {
   expect(() => readTextFile(saved("x".repeat(2_049)), 2_048)).toThrow(/file is too large: the limit is 2 KB\.$/);
   expect(() => readTextFile(saved("PK\x03\x04\0\0\0"), 99)).toThrow(/file isn't a text file: save it as UTF-8 text\.$/);
   expect(() => readTextFile(join(folder, "none"), 99)).toThrow(/none can't be read: there is no such file\.$/);
   expect(() => readTextFile(folder, 99)).toThrow(/can't be read: it is a folder\.$/);
 });
 
-test("a script sees the error's released name, and a command still prints it as one sentence", () => {
+test("FileError keeps its public name, and counts as a usage error", () => {
   const error = new FileError("x");
   expect([error.name, isUsageError(error)]).toEqual(["FileError", true]);
 });
 
-test("any subclass of a usage error is one, also from another bundle", () => {
+test("subclasses of UsageError are recognized, even from another bundle", () => {
   jest.isolateModules(() => {
     const { UsageError } = jest.requireActual<typeof import("../usage-error")>("../usage-error");
     class TableError extends UsageError {

@@ -7,6 +7,6 @@ test.each([
   ['put("k2", "v 1, or 2", 0)', 20, 'put("k2", …)'],
   ['put("k2", "v 1, or 2", 0)', 8, "put(…)"],
   ['move({"to":[1,2],"from":[3,4]})', 22, 'move({"to":[1,2],…})'],
-])("%s in %i characters is %s", (text, most, form) => {
+])("%s abridged to %i characters is %s", (text, most, form) => {
   expect(abridged(text, ({ length }) => length <= most)).toBe(form);
 });

@@ -12,22 +12,22 @@ test.each([
   ["utf-16be", little(TEXT).swap16()],
   ["utf-16be", little(`\uFEFF${TEXT}`).swap16()],
   ["windows-1252", Buffer.from("name,note\r\n\x8a\xe1rka O\x92\x8e\xe1k,5 \x80\nB\x9cuf,\x85\n", "latin1")],
-])("%s is read, with or without a mark (%#)", (encoding, bytes) => {
+])("%s is decoded with or without a BOM (%#)", (encoding, bytes) => {
   expect(decodeText(bytes)).toEqual({ text: TEXT, encoding });
 });
 
-test("UTF-16 without a mark may start with other scripts, and a stray zero doesn't make UTF-16", () => {
+test("UTF-16 without a BOM may start with non-Latin text, and a stray NUL doesn't imply UTF-16", () => {
   expect(decodeText(little("姓名,学号\n一二三,17\n")).text).toBe("姓名,学号\n一二三,17\n");
   expect(decodeText(Buffer.from("const separator = '\0'; // a zero")).encoding).toBe("utf-8");
   expect(decodeText(new Uint8Array())).toEqual({ text: "", encoding: "utf-8" });
 });
 
-test("each byte of Windows-1252 has a character of its own", () => {
+test("each Windows-1252 byte decodes to a distinct character", () => {
   const { text } = decodeText(Uint8Array.from({ length: 255 }, (_, at) => at + 1));
   expect(new Set(text).size).toBe(255);
 });
 
-test("UTF-16 keeps every code unit, half pairs included", () => {
+test("UTF-16 keeps every code unit, including lone surrogates", () => {
   fc.assert(
     fc.property(fc.uint16Array(), (units) => {
       const text = String.fromCharCode(...units);
@@ -36,11 +36,11 @@ test("UTF-16 keeps every code unit, half pairs included", () => {
   );
 });
 
-test("mixed line ends become one kind", () => {
+test("mixed line endings are normalized", () => {
   expect(withPlainLineEnds("a\r\nb\nc\rd\r\r\ne\r\rf")).toBe("a\nb\nc\nd\ne\n\nf");
 });
 
-test.each(["utf8", "utf16le", "latin1"] as const)("a long text in %s is the same in pieces", (encoding) => {
+test.each(["utf8", "utf16le", "latin1"] as const)("long %s text decodes the same in chunks", (encoding) => {
   // One character spans the boundary between two chunks.
   const bytes = Buffer.from(`${"a".repeat(2 ** 20 - 1)}${encoding === "latin1" ? "éé" : "😀😀"}`, encoding);
   const decoded = decodeInPieces(bytes);

@@ -24,11 +24,11 @@ test.each([
 ])("%j is shown as %j", (text, expected) => expect(shown(text)).toBe(expected));
 
 test.each(["S0 threw TypeError: x is not a function", "שלום", "مرحبا", "é 日本語 👍", "a::b", "C# x", "std::move(x)"])(
-  "%s stays what it is",
+  "%s is unchanged",
   (text) => expect([shown(text), shownLine(text), shownLines(text)]).toEqual([text, text, text]),
 );
 
-test("nothing of any text is obeyed or unseen, and what follows its first line is indented", () => {
+test("control and invisible characters are always escaped, and continuation lines are indented", () => {
   fc.assert(
     fc.property(anyNasty, (text) => {
       for (const output of [shown(text), shownLine(text), shownLines(text)]) expect(obeyed(output)).toEqual([]);
@@ -39,7 +39,7 @@ test("nothing of any text is obeyed or unseen, and what follows its first line i
   );
 });
 
-test("twice is as good as once", () => {
+test("escaping is idempotent", () => {
   fc.assert(
     fc.property(anyNasty, (text) => {
       expect(shown(shown(text))).toBe(shown(text));
@@ -50,7 +50,7 @@ test("twice is as good as once", () => {
   );
 });
 
-test("a JSON text is the same JSON afterwards", () => {
+test("escaped JSON parses to the same value", () => {
   fc.assert(
     fc.property(anyNasty, (text) =>
       expect(JSON.parse(shown(JSON.stringify({ [text]: text })))).toEqual({ [text]: text }),
@@ -58,7 +58,7 @@ test("a JSON text is the same JSON afterwards", () => {
   );
 });
 
-test("a text is cut without half a pair", () => {
+test("truncation doesn't split a surrogate pair", () => {
   fc.assert(
     fc.property(anyNasty, fc.integer({ min: 2, max: 9 }), (text, width) => {
       const cut = cutShown(shown(`${text}👍👍👍`), width);
@@ -68,12 +68,12 @@ test("a text is cut without half a pair", () => {
   );
 });
 
-test("pieces that come together in a line are no command", () => {
+test("joined fragments can't form a CI workflow command", () => {
   expect(paragraph([line`${shown(":")}${shown(":error::x")}`])).toBe("\\u003a:error::x");
   expect(obeyed(paragraph(["ab:", ":error::x"].map(shown)))).toEqual([]);
 });
 
-test("plain data are shown text by text, keys too; words of a type stay, and kept texts keep their lines", () => {
+test("nested strings and keys are escaped, while type tags and a message's layout are kept", () => {
   const data = { kind: "throw" as const, n: 3, text: "\u001b", more: [{ "\u202e": "a\nb" }], message: "a\n  b\u0007" };
   expect(displayed(data)).toEqual({
     kind: "throw",

@@ -20,7 +20,7 @@ function over(files: Record<string, string>): string {
   return folderWith({ ...kit, ...files });
 }
 
-test("a course adds tests, laws and lab parts by their files, and helpers are none of these", () => {
+test("a course's tests, laws and lab parts are discovered from files, and helpers are ignored", () => {
   const found = findLabs(
     over({
       "labs/2a/scenarios/mine.ts": TEST,
@@ -43,7 +43,7 @@ test("a course adds tests, laws and lab parts by their files, and helpers are no
   ]);
 });
 
-test("a test in UTF-16, as PowerShell writes it, is refused and not taken for a helper", () => {
+test("a test in UTF-16, as PowerShell writes it, is rejected instead of treated as a helper", () => {
   const path = "labs/2a/hidden/secret.ts";
   const root = over({ [path]: "" });
   writeFileSync(join(root, path), `\ufeff${TEST}`, "utf16le");
@@ -61,7 +61,7 @@ test.each([
   ],
   ["labs/2e/hidden/x.ts", "labs/2e/hidden/x.ts isn't in a lab part, because there is no labs/2e/lab.ts."],
   ["labs/a2/scenarios/x.ts", "isn't in a lab part"],
-])("%s is refused", (path, sentence) => {
+])("%s is rejected", (path, sentence) => {
   expect(() => findLabs(over({ [path]: TEST }))).toThrow(sentence);
 });
 
@@ -97,13 +97,13 @@ test.each([
   ["labs/2a/law/x.ts", `${KIT}export default law("x", {}, () => ({}));`, "labs/PART/laws/NAME.ts"],
   ["labs/9z/lab.js", `${KIT}export default lab({});`, "labs/PART/lab.ts"],
   ["labs/9z/part/lab.ts", `${KIT}export default lab({});`, "labs/PART/lab.ts"],
-])("%s would count for nothing, so it is refused (%#)", (path, text, words) => {
+])("%s is rejected instead of silently ignored (%#)", (path, text, words) => {
   const root = over({ "labs/shared/make.ts": FACTORY, [path]: text });
   expect(() => findLabs(root)).toThrow(path);
   expect(() => findLabs(root)).toThrow(words);
 });
 
-test("a test that lab.ts imports and doesn't list is refused, and one in a comment is added", () => {
+test("a test that lab.ts imports but doesn't list is rejected, unless the import is commented out", () => {
   const withLab = (text: string) => over({ "labs/9z/lab.ts": text + TEST, "labs/9z/scenarios/x.ts": SCENARIO });
   const line = 'import x from "./scenarios/x";\n';
   expect(() => findLabs(withLab(line))).toThrow("labs/9z/lab.ts imports it, but doesn't list it.");

@@ -24,7 +24,7 @@ export default {
   scenarios: { quiet, basic: worth(60, basic) },
 } satisfies LabPart;`;
 
-test("it builds with its old imports, and its role names the key/value service", async () => {
+test("a lab part with old import paths builds, and its role maps to the key/value service", async () => {
   const stdin = { contents: RECORD, resolveDir: join(kitRoot(), "labs", "2a"), loader: "ts" } as const;
   const plugins = [withOldPaths(kitRoot())];
   const { outputFiles } = await build({ stdin, plugins, bundle: true, write: false, format: "cjs" });

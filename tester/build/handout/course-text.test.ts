@@ -17,14 +17,14 @@ test.each(dialects.flatMap(({ name, handout }) => handout.map((change) => ({ nam
   },
 );
 
-test("plain Raft changes nothing, and neither does any course in what isn't a text for people", () => {
+test("standard Raft leaves a page unchanged, and a dialect leaves source files unchanged", () => {
   const page = bytesOf("labs/2a/README.md");
   expect(forCourse("labs/2a/README.md", page, { bounds, raft: "raft" })).toEqual(page);
   const starter = bytesOf("starter/raft.ts");
   expect(forCourse("starter/raft.ts", starter, { bounds, raft: "raft-by-threes" })).toBe(starter);
 });
 
-test("a handout that no longer says what a dialect changes is an error of the kit", () => {
+test("it is an internal error if a handout lacks the text that a dialect replaces", () => {
   expect(() => withRules("labs/2a/README.md", "Terms are terms.", "raft-by-threes")).toThrow(
     "labs/2a/README.md must contain this text exactly once, so that the dialect raft-by-threes can replace it: - **A server's term never goes back.**",
   );

@@ -8,7 +8,7 @@ import { OWN_TARGETS } from "./selection";
 /** The width of the column before a target's description. */
 const INDENT = 22;
 
-test.each(["Makefile", "tester/build/handout/packed/Makefile"])("the list of %s fits a terminal", (path) => {
+test.each(["Makefile", "tester/build/handout/packed/Makefile"])("the help listing of %s fits in a terminal", (path) => {
   const text = readFileSync(join(kitRoot(), path), "utf8") + OWN_TARGETS;
   const targets = [...text.matchAll(/^[\w-]+:.*## (.*)$/gm)].map(([, what]) => " ".repeat(INDENT) + what);
   const variables = [...text.matchAll(/^# ( {2}[A-Z]+=.*)$/gm)].map(([, line]) => line);

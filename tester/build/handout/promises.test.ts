@@ -9,13 +9,13 @@ import { PROMISES, withBounds } from "./promises";
 const FILES = [...new Set(PROMISES.map(({ file }) => file))];
 const textOf = (file: string): string => readFileSync(join(kitRoot(), file), "utf8");
 
-test.each(FILES)("%s says the limits that the tests have", (file) => {
+test.each(FILES)("%s states the limits that the tests use", (file) => {
   const text = withBounds(file, textOf(file), bounds);
   if (process.env.GOLDEN === "write") writeFileSync(join(kitRoot(), file), text);
   expect(textOf(file)).toBe(text);
 });
 
-test("another limit changes its numbers and nothing else", () => {
+test("changing a limit updates only its numbers in the text", () => {
   const other: Bounds = { ...bounds, leaderWithinMs: { is: 1_500, because: "A course wants it." } };
   const before = textOf("labs/2a/README.md");
   const after = withBounds("labs/2a/README.md", before, other);
@@ -24,13 +24,13 @@ test("another limit changes its numbers and nothing else", () => {
   expect(after.replaceAll("1.5 s", "5 s")).toBe(before);
 });
 
-test("every attempt at a view change gets the limit for a leader", () => {
+test("each view change attempt gets the leader election time limit", () => {
   const other: Bounds = { ...bounds, leaderWithinMs: { is: 1_500, because: "A course wants it." } };
   const page = withBounds("labs/vr-1/README.md", textOf("labs/vr-1/README.md"), other).replace(/\s+/g, " ");
   expect(page).toContain("you have 1.5 s for each replica that can be down, plus another 1.5 s");
 });
 
-test("a text that lost its number is told", () => {
+test("a page that lacks an expected number is reported", () => {
   expect(() => withBounds("labs/2b/README.md", "There is a limit.", bounds)).toThrow(
     /has no number after \/The limit is\//,
   );

@@ -131,7 +131,7 @@ describe.each([
 ])("with the package from %s", (source, specOf) => {
   const course = join(top, `${source}-course`);
 
-  test("raftlab init writes a course that depends on it in the same way", async () => {
+  test("raftlab init creates a course that depends on the same package source", async () => {
     const tools = folderWith({ "package.json": "{}", "package-lock.json": lock() }, join(top, `${source}-tools`));
     takeOver(tools);
     rmSync(join(tools, "node_modules", "raftlab"), { recursive: true, force: true });
@@ -144,13 +144,13 @@ describe.each([
     folderWith({ [hidden.path]: hidden.text, [law.path]: law.text }, course);
   });
 
-  test("it has the files of the list, and no others", () => {
+  test("the package has exactly the listed files", () => {
     const kit = join(course, "node_modules", "raftlab");
     const names = readdirSync(kit).filter((name) => name !== "node_modules");
     expect(names.flatMap((name) => filesAt(kit, name)).sort()).toEqual(packedFiles(kitRoot()));
   });
 
-  test("a handout of 2A has the law, and nothing of the hidden test", async () => {
+  test("the 2A handout includes the course's law but not its hidden test", async () => {
     const out = join(top, `${source}-handout`);
     expect(await installed(course, `handout ${out} --labs 2a`, join(course, "labs"))).toMatchObject(PASSED);
     const files = readdirSync(out).flatMap((name) => filesAt(out, name));
@@ -177,7 +177,7 @@ describe("in a course", () => {
   const course = join(top, "git-course");
   const kits = () => readdirSync(join(course, ".raftlab", "kits"));
 
-  test("the dates of files change nothing", async () => {
+  test("file timestamps have no effect", async () => {
     const before = kits();
     const later = new Date("2100-01-01");
     for (const folder of [course, join(course, ".raftlab", "kits", before[0])])
@@ -186,7 +186,7 @@ describe("in a course", () => {
     expect(kits()).toEqual(before);
   });
 
-  test("a kit whose settings differ from the built ones refuses, as a checkout does", async () => {
+  test("a kit refuses to run if its settings changed since the build, as a checkout does", async () => {
     const kit = join(course, ".raftlab", "kits", kits()[0]);
     const settings = textOf(kit, "raftlab.config.ts");
     folderWith({ "raftlab.config.ts": settings.replace('"credit": "all"', '"credit": "fraction"') }, kit);
@@ -216,7 +216,7 @@ describe("in a course", () => {
     expect(JSON.parse(textOf(repository, "result.json"))).toMatchObject({ score: 95, "max-score": 95 });
   });
 
-  test("the site has the law, the licenses and nothing of the hidden test, and needs none of its packages", async () => {
+  test("the site builds without its packages, and has the law and licenses but not the hidden test", async () => {
     const packages = ["codemirror", "esbuild-wasm", "markdown-it", "highlight.js", "minisearch"];
     expect(packages.filter((name) => existsSync(join(course, "node_modules", name)))).toEqual([]);
     expect(await installed(course, "site --labs 2a")).toMatchObject(PASSED);
@@ -229,7 +229,7 @@ describe("in a course", () => {
     expect([...packages, "typescript", "quickjs-wasi"].filter((name) => !licenses.includes(`=\n${name} `))).toEqual([]);
   });
 
-  test("a command names a test that lies outside labs/", async () => {
+  test("a command warns about a test outside labs/", async () => {
     folderWith({ "hidden/lost.ts": hidden.text }, course);
     const { code, stderr } = await installed(course, "list 2a");
     rmSync(join(course, "hidden"), { recursive: true });
@@ -239,11 +239,11 @@ describe("in a course", () => {
     });
   });
 
-  test("mutants says where the answers are", async () => {
+  test("raftlab mutants points to a clone of the repository", async () => {
     expect((await installed(course, "mutants")).stderr).toContain("a clone of raftlab's repository");
   });
 
-  test("a mistake has its file and line, and nobody gets a grade", async () => {
+  test("an error is reported with its file and line, and no grades are given", async () => {
     folderWith(
       { "labs/2a/hidden/wrong.ts": '\nimport { nothing } from "raftlab/kit";\nexport default nothing;\n' },
       course,

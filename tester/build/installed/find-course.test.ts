@@ -29,7 +29,7 @@ function foundBy(folder: string, cwd: string): string | undefined {
 }
 
 test.each(["course", "course/labs/2a", "course/handout", "course/class/mallory", "."])(
-  "a course's own command means that course in %s",
+  "a course's own raftlab finds that course when run in %s",
   (cwd) => expect(foundBy("course", cwd)).toBe(join(top, "course")),
 );
 
@@ -50,7 +50,7 @@ test("a checkout is its own course, also through npx's link", () => {
   expect(found("checkout", "bare/node_modules/.bin/raftlab", "checkout")).toBeUndefined();
 });
 
-test("another raftlab neither ignores a course nor runs its code", () => {
+test("a different raftlab install stops with an error inside a course", () => {
   const sentence = "is a course with its own raftlab: run npm install there, and then use npx raftlab.";
   expect(() => found("checkout", "checkout/.raftlab/cli.js", "course")).toThrow(sentence);
   expect(() => foundBy("bare", "course/class/mallory")).toThrow(sentence);

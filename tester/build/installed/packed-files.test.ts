@@ -10,7 +10,7 @@ import { packedFiles } from "./packed-files";
 
 const packed = packedFiles(kitRoot());
 
-test("the package has nothing private, and no program that is built from it", () => {
+test("the package has no private files, and no programs built from them", () => {
   const privates = Object.entries(OUTPUTS).filter(([, { entry }]) => /^(solutions-private|tester\/dev)\//.test(entry));
   const built = privates.map(([name]) => builtPath(name as keyof typeof OUTPUTS));
   expect(packed.filter((file) => /^(solutions-private|tester\/dev)\//.test(file) || built.includes(file))).toEqual([]);
@@ -34,7 +34,7 @@ test("its only submissions are the starters", () => {
   expect(submissions.filter((file) => !file.startsWith("starter/"))).toEqual([]);
 });
 
-test("it has what a handout is made from", () => {
+test("it includes the files needed to build a handout", () => {
   const isPacked = (path: string) => packed.some((file) => file === path || file.startsWith(`${path}/`));
   expect([...TAKEN, ...READ_LATER].filter((path) => !isPacked(path))).toEqual([".gitignore", ".npmrc"]);
 });

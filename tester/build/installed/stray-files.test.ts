@@ -3,7 +3,7 @@ import { notesOnStrays } from "./stray-files";
 
 const TEST = 'import { scenario } from "raftlab/kit";\nexport default scenario("x", {}, async () => {});\n';
 
-test("a test outside labs/ is named, unless it is somebody else's", () => {
+test("a test outside labs/ is reported, unless it belongs to another project", () => {
   const strays = ["hidden/x.ts", "lab/2a/hidden/x.ts", "labs/2a/.hidden/x.ts", "starter/x.ts", "x.mjs"];
   const others = ["labs/2a/hidden/x.ts", ".raftlab/x.ts", "node_modules/x.ts", "class/ada/labs/x.ts"];
   const course = folderWith({

@@ -21,7 +21,7 @@ test("a new course can begin with a scope", () => {
   });
 });
 
-test("a group keeps the defaults that it leaves out, and a list of lab parts is taken whole", () => {
+test("omitted fields of a settings group keep their defaults, but a list of lab parts isn't merged", () => {
   const source = `import due from "./due.json";
     export const grading = { labs: { "2a": 50 }, late: { due } };
     export const bounds = { leaderWithinMs: { is: 8000, because: "so" } };`;
@@ -42,4 +42,6 @@ test.each([
   ["\n\nexport default {};", /^raftlab\.config\.ts:3: The export "default" is not a setting/],
   ["\nexport const raft = ;", /^raftlab\.config\.ts:2: Unexpected ";"\.$/],
   ["\n\n\nexport const raft = rules;", /^raftlab\.config\.ts:4: rules is not defined\.$/],
-])("a mistake has its file and line: %j", (source, sentence) => expect(() => settingsOf(source)).toThrow(sentence));
+])("an error is reported with its file and line: %j", (source, sentence) =>
+  expect(() => settingsOf(source)).toThrow(sentence),
+);

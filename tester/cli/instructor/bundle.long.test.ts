@@ -48,7 +48,7 @@ async function graded(text: string): Promise<{ code: number; said: string }> {
   return bash(join(ROOT, "run_autograder"));
 }
 
-test("the bundle is the same every time, small, and holds nothing that is secret but the salt", async () => {
+test("the bundle is reproducible and small, and has no secrets except the salt", async () => {
   const args = ["bundle", "gradescope", ZIP, "--labs", "2a", "--seeds", "9", "--salt", SALT];
   expect(await raftlab(args)).toMatchObject({ code: 0, stderr: "" });
   const first = readFileSync(ZIP);
@@ -60,7 +60,7 @@ test("the bundle is the same every time, small, and holds nothing that is secret
   expect(files.filter(([name]) => /solutions-private|docs\//.test(name))).toEqual([]);
 });
 
-test("unpacked elsewhere, it installs itself, and grades", async () => {
+test("the bundle installs and grades when unpacked elsewhere", async () => {
   for (const [name, bytes] of Object.entries(unzipSync(readFileSync(ZIP)))) {
     mkdirSync(dirname(join(ROOT, "source", name)), { recursive: true });
     writeFileSync(join(ROOT, "source", name), bytes);
@@ -81,7 +81,7 @@ test("unpacked elsewhere, it installs itself, and grades", async () => {
   expect(existsSync(join(ROOT, "source", "salt"))).toBe(false);
 }, 300_000);
 
-test("code that doesn't compile gets its errors, and no half-written file stays", async () => {
+test("compile errors are reported, and no partial file is left behind", async () => {
   expect(await graded(`export const x: number = "text";`)).toMatchObject({ code: 0 });
   expect(readFileSync(RESULTS, "utf8")).toContain("error TS2322");
   expect(readdirSync(join(ROOT, "results"))).toEqual(["results.json"]);

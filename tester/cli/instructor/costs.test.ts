@@ -10,7 +10,7 @@ const unit = (cpuMs: number, result: LabGrade): Unit => ({
   cost: { cpuMs, wallMs: cpuMs, attempts: 1 },
 });
 
-test("the median of those with all points counts, as others end early", () => {
+test("the cost is the median over full-score submissions, because others stop early", () => {
   const full = labWith([testWith({ seedsRun: 60 }), testWith({ seedsRun: 24 })]);
   const failed = labWith([testWith(), LOST_TEST]);
   expect(costsOf([unit(9_000, full), unit(1, failed), unit(3_000, full), unit(2_000, full)])).toEqual([

@@ -39,13 +39,13 @@ function textOf(path: string): string {
   return readFileSync(join(out, path), "utf8");
 }
 
-test("the command says how many files there are, and one hash of them all", () => {
+test("the command prints the file count and one combined hash", () => {
   expect(stdout).toMatch(/: \d+ files, \d+ KiB\. .*\nhandout {5}[0-9a-f]{64}\n$/);
   expect(stdout).toContain(`: ${paths.length - 1} files,`);
   expect(existsSync(join(out, "starter/raft.ts"))).toBe(true);
 });
 
-longTest("what is there already is spared, unless forced", async () => {
+longTest("existing files aren't overwritten without --force", async () => {
   expect(await raftlab(["handout", out])).toEqual({
     stdout: "",
     stderr: `raftlab: ${out} is not empty. Choose another folder, or use --force to replace what an earlier run wrote there. Other files in it stay.\n`,
@@ -66,31 +66,26 @@ longTest("--force keeps a starter that somebody filled in, and says so", async (
   expect(forced.code).toBe(0);
 });
 
-longTest(
-  "the same kit gives the same bytes, wherever it lies; one with a solution in starter/ gives none",
-  async () => {
-    const kit = join(scratch, "kit");
-    const isTaken = (path: string) => !/node_modules|\.git$|\.raftlab$|solutions-private/.test(path);
-    cpSync(kitRoot(), kit, { recursive: true, filter: isTaken });
-    symlinkSync(join(kitRoot(), "node_modules"), join(kit, "node_modules"), "junction");
-    mkdirSync(join(kit, BUILT));
-    for (const file of ["cli.js", "instructors.js", "settings.js"] as const)
-      cpSync(join(kitRoot(), builtPath(file)), join(kit, builtPath(file)));
-    const make = (folder: string) => runNode([join(kit, builtPath("cli.js")), "handout", join(scratch, folder)]);
-    expect((await make("again")).stdout.split("\n")[1]).toBe(stdout.split("\n")[1]);
+longTest("the handout doesn't depend on the kit's path, and isn't built if starter/ has a solution", async () => {
+  const kit = join(scratch, "kit");
+  const isTaken = (path: string) => !/node_modules|\.git$|\.raftlab$|solutions-private/.test(path);
+  cpSync(kitRoot(), kit, { recursive: true, filter: isTaken });
+  symlinkSync(join(kitRoot(), "node_modules"), join(kit, "node_modules"), "junction");
+  mkdirSync(join(kit, BUILT));
+  for (const file of ["cli.js", "instructors.js", "settings.js"] as const)
+    cpSync(join(kitRoot(), builtPath(file)), join(kit, builtPath(file)));
+  const make = (folder: string) => runNode([join(kit, builtPath("cli.js")), "handout", join(scratch, folder)]);
+  expect((await make("again")).stdout.split("\n")[1]).toBe(stdout.split("\n")[1]);
 
-    const raft = join(kit, "starter/raft.ts");
-    writeFileSync(raft, readFileSync(raft, "utf8").replaceAll('todo("2b"', 'solved("2b"'));
-    expect(await make("third")).toMatchObject({
-      stderr: expect.stringMatching(
-        /^raftlab: starter\/raft\.ts has no todo\(\) left for lab 2b\. Restore the starter/,
-      ),
-      code: 1,
-    });
-  },
-);
+  const raft = join(kit, "starter/raft.ts");
+  writeFileSync(raft, readFileSync(raft, "utf8").replaceAll('todo("2b"', 'solved("2b"'));
+  expect(await make("third")).toMatchObject({
+    stderr: expect.stringMatching(/^raftlab: starter\/raft\.ts has no todo\(\) left for lab 2b\. Restore the starter/),
+    code: 1,
+  });
+});
 
-test("nothing private comes along, none of the kit's own tests, nothing for instructors", () => {
+test("the handout excludes private files, the kit's own tests and instructor material", () => {
   expect(
     paths.filter((path) => /solutions-private|\.slow\.|bad-submissions|\/bench\/|docs\/instructors/.test(path)),
   ).toEqual([]);
@@ -108,7 +103,7 @@ test("nothing private comes along, none of the kit's own tests, nothing for inst
   expect(paths.filter((path) => path.startsWith("tester/cli/instructor/"))).toEqual([]);
 });
 
-test("what is built is what is there: no script and no target of the kit's own is left", () => {
+test("scripts refer only to included files, and no kit-only script or make target remains", () => {
   const { scripts } = JSON.parse(textOf("package.json")) as { scripts: Record<string, string> };
   for (const script of Object.values(scripts)) {
     for (const [source] of script.matchAll(/(tester|labs|solutions-private)\/[\w./-]+\.\w+/g))
@@ -120,7 +115,7 @@ test("what is built is what is there: no script and no target of the kit's own i
   expect(textOf("Makefile")).not.toMatch(/solutions-private|kit\.mk|mutants|trust/);
 });
 
-test("pages link to what is there, and name commands and files that are there", () => {
+test("pages refer only to pages, commands and files that exist", () => {
   const { scripts } = JSON.parse(textOf("package.json")) as { scripts: object };
   const pages = paths.filter((path) => path.endsWith(".md"));
   // make checks all targets in one call, and continues after a missing one.
@@ -143,7 +138,7 @@ test("pages link to what is there, and name commands and files that are there", 
   expect(unmade(["nowhere"])).toContain("No rule to make target");
 });
 
-test("it installs at most half of the packages that the kit had when it installed them all, and no development tool", () => {
+test("the handout installs under half of the original 443 packages, and no development tools", () => {
   const { packages } = JSON.parse(textOf("package-lock.json")) as { packages: Record<string, { optional?: boolean }> };
   const names = Object.keys(packages).filter((path) => path !== "" && !packages[path].optional);
   expect(names.length).toBeLessThan(443 / 2);
@@ -157,7 +152,7 @@ test("it installs at most half of the packages that the kit had when it installe
 });
 
 /** Uses the kit's packages instead of fetching them with npm. */
-test("packed, the tester is one file: it tests a student's lab from node_modules, and keeps what it writes outside", async () => {
+test("the packed tester is one file that runs from node_modules, and writes its output elsewhere", async () => {
   const packed = join(scratch, "packed");
   expect(await raftlab(["handout", packed, "--packed", "--no-hints"])).toMatchObject({ code: 0 });
   expect(JSON.parse(readFileSync(join(packed, "package.json"), "utf8"))).toMatchObject({ raftlab: { hints: false } });
@@ -204,7 +199,7 @@ test("packed, the tester is one file: it tests a student's lab from node_modules
 }, 300_000);
 
 /** Uses the kit's packages instead of running `npm ci`. They include all of the handout's packages, at the same versions. */
-test("elsewhere it builds, passes its own check, and tests lab 2A as a student's", async () => {
+test("in another folder, the handout builds, passes its own check, and tests Lab 2A", async () => {
   symlinkSync(join(kitRoot(), "node_modules"), join(out, "node_modules"), "junction");
   const npm = (...words: string[]) => {
     const command = process.platform === "win32" ? "npm.cmd" : "npm";

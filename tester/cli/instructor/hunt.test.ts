@@ -14,11 +14,11 @@ test.each([
   [{ lab: "2a" }, /^List the students with either/],
   [{ lab: "2a", names: "ada", roster: "class.csv" }, /^List the students with either/],
   [{ lab: "2a", names: "ada", salt: "" }, /^The salt is empty/],
-])("what makes no sense is refused before anything is drawn: %j", async (options, sentence) => {
+])("invalid arguments are rejected before any bug is assigned: %j", async (options, sentence) => {
   await expect(hunt(join(folder, "new"), options)).rejects.toThrow(sentence);
 });
 
-test("so are two students of one name, and a folder that has something in it", async () => {
+test("duplicate student names and a non-empty folder are rejected", async () => {
   const roster = join(folder, "class.csv");
   writeFileSync(roster, "name\nKim Lee\nKim Lee\n");
   const salt = newSalt();
@@ -28,7 +28,7 @@ test("so are two students of one name, and a folder that has something in it", a
   await expect(hunt(folder, { lab: "2a", names: "ada", salt })).rejects.toThrow(/is not empty/);
 });
 
-test("a file that is no key is refused by name", () => {
+test("a file that isn't an answer key is rejected, and the error names it", () => {
   const file = join(folder, "key.json");
   writeFileSync(file, "{}");
   expect(() => huntKeyIn(file)).toThrow(/key\.json isn't the key\.json that raftlab hunt wrote \(/);

@@ -11,7 +11,7 @@ import { packedFiles } from "../../build/installed/packed-files";
 import { kitVersion } from "../../run/kit-identity";
 import { raftlab } from "../command.fixture";
 
-test("a checkout writes a course that carries a package of it", async () => {
+test("init from a checkout vendors a package of the kit into the course", async () => {
   const course = join(folderWith({}), "fall", "raft");
   expect(await raftlab(["init", course])).toMatchObject({ code: 0, stderr: "" });
   const tarball = `vendor/raftlab-${kitVersion()}.tgz`;
@@ -20,7 +20,7 @@ test("a checkout writes a course that carries a package of it", async () => {
   expect(names).toEqual(packedFiles(kitRoot()).map((path) => `package/${path}`));
 }, 30_000);
 
-test("one file in the way keeps all from being written", async () => {
+test("nothing is written if any file conflicts", async () => {
   const course = folderWith({ "README.md": "mine" });
   const { code, stderr } = await raftlab(["init", course, "--kit", "^1.2.0"]);
   expect(code).toBe(1);
@@ -29,7 +29,7 @@ test("one file in the way keeps all from being written", async () => {
   expect(readFileSync(join(course, "README.md"), "utf8")).toBe("mine");
 });
 
-test("a checkout that can't build the site's parts is refused in one sentence", () => {
+test("a checkout that can't build the site's parts is rejected with a one-line error", () => {
   const checkout = folderWith({
     "package.json": '{ "name": "raftlab" }',
     ".raftlab/course-kit.js": "",
@@ -47,6 +47,6 @@ test.each(["raftlab-1.tgz", "file:raftlab-1.tgz", "./raftlab-1.tgz"])("the cours
 });
 
 test.each(["git+ssh://git@example.org/raftlab.git#v1", "https://example.org/raftlab-1.tgz", "^1.2.0"])(
-  "the source %s holds on every machine",
+  "the portable package source %s is used as is",
   (spec) => expect(carriedKit(spec, ".")).toEqual({ spec, files: [] }),
 );

@@ -9,7 +9,7 @@ const names = [...readFileSync(join(__dirname, "instructors.ts"), "utf8").matchA
   ([, name]) => name,
 );
 
-test("in a handout the instructors' commands say in a sentence that they aren't there, and the help hides them", async () => {
+test("in a handout, instructor commands report that they are unavailable, and the help hides them", async () => {
   expect(names).toEqual(expect.arrayContaining(["mutants", "handout"]));
   const kit = mkdtempSync(join(kitRoot(), BUILT, "handout-"));
   try {

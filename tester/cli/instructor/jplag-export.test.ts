@@ -13,7 +13,7 @@ function handIn(path: string, text: string): void {
   writeFileSync(join(group, path), text);
 }
 
-test("one folder a submission in the root folder, the starter as base code, and the command line", async () => {
+test("exports one folder per submission and the starter as base code, and gives the JPlag command", async () => {
   handIn("anna/raft.ts", "anna's");
   handIn("anna/notes.md", "not code");
   handIn("ben/starter/raft.ts", "ben's");

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { runNode } from "../command.fixture";
 
-test("where solutions-private was deleted, it says so in a sentence", async () => {
+test("reports a one-line error if solutions-private was deleted", async () => {
   const kit = mkdtempSync(join(kitRoot(), BUILT, "without-"));
   try {
     mkdirSync(join(kit, BUILT));

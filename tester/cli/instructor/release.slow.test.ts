@@ -101,7 +101,7 @@ test("a later handout merges into a student's clone, and neither step has the hi
   expect(leaksIn(clone)).toEqual([]);
 });
 
-test("a packed handout has the released parts alone, with the points of the grade", async () => {
+test("a packed handout has only the released parts, with the same points as in grading", async () => {
   const out = folderWith({});
   await raftlab("handout", out, "--packed", "--labs", "2a");
   expect(await raftlab("handout", out, "--labs", "2a,9z")).toMatchObject({ code: 0 });

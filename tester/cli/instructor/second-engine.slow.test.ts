@@ -4,7 +4,7 @@ import { raftlab } from "../command.fixture";
 const folders = new Folders();
 afterAll(() => folders.remove());
 
-test("QuickJS repeats a run that fails, too, and the line is named that makes the traces differ", async () => {
+test("QuickJS also replays a failing run, and the line that makes the traces differ is reported", async () => {
   const impl = folders.add(toyRaft(`console.log("a".localeCompare("B") < 0);`));
   const { code, stdout } = await raftlab(["replay", "2a/initial-election/1", "--impl", impl, "--engine", "quickjs"]);
   expect(code).toBe(1);

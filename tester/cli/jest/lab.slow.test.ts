@@ -28,7 +28,7 @@ async function testLab(env: NodeJS.ProcessEnv, lab = "2a", command = byMake): Pr
 /** Every server starts as leader, which passes with one server and fails with three. */
 const LEADER = toyRaft("").replace("{ term: 0, isLeader: false };", "{ term: 1, isLeader: true };");
 
-test("the lines that students know, and no word of jest's", async () => {
+test("prints the usual student report, with no output from jest", async () => {
   const { stdout, stderr, code } = await testLab({ IMPL: folders.add(LEADER), TEST: "cluster of one" });
   expect(stderr).toBe("");
   expect(stdout).toMatch(
@@ -37,7 +37,7 @@ test("the lines that students know, and no word of jest's", async () => {
   expect(code).toBe(0);
 });
 
-test("a failure is told once", async () => {
+test("a failure is reported once", async () => {
   const { stdout, stderr, code } = await testLab({ IMPL: folders.add(LEADER), TEST: "initial", SEED: "4" });
   expect(stderr).toBe("");
   expect(stdout).toMatch(
@@ -57,7 +57,7 @@ test("jest and the Makefile of an earlier handout print the same lines", async (
   expect(await testLab(env, "2a", byOldMakefile)).toEqual(underMake);
 });
 
-test("type errors come alone, and jest ends with one failing test", async () => {
+test("type errors are printed alone, and jest exits with one failing test", async () => {
   const impl = folders.add(toyRaft("const x: number = 'a';\n    void x;"));
   const { stdout, stderr, code } = await testLab({ IMPL: impl });
   expect(stderr).toBe("");
@@ -95,20 +95,20 @@ test.each([
   [{ TEST: "lection-of-none" }, /^raftlab: No test has "lection-of-none" in its name\. Did you mean "election"\?\n$/],
   [{ IMPL: "nowhere" }, /^raftlab: The folder nowhere doesn't exist\. Check the path in --impl or IMPL=\.\n$/],
   [{ SEEDS: "some" }, /^raftlab: "some" is not a valid choice of seeds\. /],
-])("%j is refused in a sentence", async (env, sentence) => {
+])("%j is rejected with a one-line error", async (env, sentence) => {
   const { stdout, stderr, code } = await testLab(env);
   expect(stdout).toBe("");
   expect(stderr).toMatch(sentence);
   expect(code).toBe(1);
 });
 
-longTest("inside jest, bad input is refused in a sentence too", async () => {
+longTest("bad input is rejected with a one-line error inside jest too", async () => {
   const { stdout, code } = await testLab({ SEEDS: "some" }, "2a", byJest);
   expect(stdout).toMatch(/^raftlab: "some" is not a valid choice of seeds\. /);
   expect(code).toBe(1);
 });
 
-longTest("interrupted, it says what is done so far, and ends", async () => {
+longTest("when interrupted, it prints the results so far and exits", async () => {
   const env = { NO_COLOR: "1", IMPL: folders.add(LEADER), SEEDS: "1..1000000", TEST: "l", ALL: "1", SHRINK: "0" };
   for (const args of [byMake("2a"), byJest("2a")]) {
     const { stdout, code } = await runNode(args, { env, when: "FAILED" });

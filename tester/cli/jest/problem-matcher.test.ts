@@ -39,7 +39,7 @@ function marksIn(text: string): Partial<Record<Field, string>>[] {
   });
 }
 
-test("an error's place in the student's code is marked", () => {
+test("an error's location in the student's code is marked", () => {
   const what = "S2 has an unhandled rejection: TypeError: Cannot read properties of undefined (reading 'term')";
   const frames = ["at Raft.sendAppend (raft.ts:19:55)", "at raft.ts:23:27"];
   const text = failureText(accountOf({ ...FAILED, violation: { ...VIOLATION, what, frames } }), {
@@ -64,7 +64,7 @@ test("type errors and warnings are marked, each with its severity", () => {
   expect(marksIn(warning)).toEqual([{ ...place, severity: "warning", message: "nothing waits here" }]);
 });
 
-test("a failure without a line of the student's own marks nothing, and every lab part can be chosen", () => {
+test("a failure with no location in student code marks nothing, and every lab part can be selected", () => {
   expect(marksIn(failureText(accountOf(FAILED), { impl: "starter", paint, width }))).toEqual([]);
   expect([...inputs[0].options].sort()).toEqual([...labNames()].sort());
 });

@@ -22,7 +22,7 @@ async function printedBy(name: string, text: string, ...args: string[]): Promise
 
 const LEADS = toyRaft("").replace("{ term: 0, isLeader: false }", "{ term: 1, isLeader: true }");
 
-test("the labs import only the kit and each other, and that needs nothing of Node and nothing that explains", async () => {
+test("labs import only each other and the kit, which needs neither Node nor the explanation code", async () => {
   const options = { absWorkingDir: kitRoot(), bundle: true, write: false, metafile: true } as const;
   const { inputs } = (await build({ ...options, entryPoints: ["labs/labs.ts"], platform: "browser" })).metafile;
   const ofLabs = Object.keys(inputs).filter((file) => file.startsWith("labs/"));
@@ -45,7 +45,7 @@ test("run plays a token with edits", async () => {
   expect(await printedBy("edits.cjs", script, folderWith({ "raft.ts": LEADS }))).toBe("2b/explored-3/1+h0-1.3");
 });
 
-test("run plays tokens and a script's own scenarios, also when they are asked for at once", async () => {
+test("run accepts tokens and a script's own scenarios, including in concurrent calls", async () => {
   const script = `import { lab, law, reliable, run, scenario } from "raftlab/kit";
     const [impl] = process.argv.slice(2);
     const idle = scenario("idle", { points: 1, shows: [], servers: 1, network: reliable }, ({ cluster }) => cluster.sleep(9));

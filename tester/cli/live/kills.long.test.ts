@@ -15,7 +15,7 @@ async function appendUntilDeath(cluster: Running, key: string, round: number): P
   }
 }
 
-live("all processes are killed at once under load, again and again, and nothing acknowledged is lost", async () => {
+live("no acknowledged write is lost when all processes are repeatedly killed under load", async () => {
   const keys = Array.from({ length: CLIENTS }, (_, i) => `x${i}`);
   const acknowledged = new Map(keys.map((key) => [key, [] as string[]]));
   for (let round = 0; round <= ROUNDS; round++) {

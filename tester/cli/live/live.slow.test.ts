@@ -4,7 +4,7 @@ import { raftlab } from "../command.fixture";
 import { folder, live, REFERENCE, Running, untilNone } from "./live.fixture";
 import { longTests } from "../../dev/sample.fixture";
 
-live("a store outlives the death of a server and of everything, and its record replays", async () => {
+live("a store survives killing one server and then all of them, and its recording replays", async () => {
   const first = new Running("store");
   expect(await first.fetch("/kv/x", { method: "PUT", body: "hello" })).toBe("ok\n");
   expect((await raftlab(["live", "kill", "S1", "--data", first.data])).stdout).toBe("S1 is killed.\n");
@@ -40,7 +40,7 @@ live("a store outlives the death of a server and of everything, and its record r
   expect((await raftlab(["replay", record])).stderr).toContain("record.jsonl was changed after the run");
 });
 
-live("a Raft alone has a log that people can add to", async () => {
+live("a Raft without a service exposes a log that users can append to", async () => {
   const cluster = new Running("log", ["--lab", "2c"]);
   await cluster.until(/is the leader in term/);
   expect(await cluster.fetch("/log", { method: "POST", body: "one" })).toBe("index 1\n");
@@ -54,7 +54,7 @@ live("a Raft alone has a log that people can add to", async () => {
 });
 
 longTests(() => {
-  live("torture: faults for some seconds, no wrong answer, and the same again in the simulator", async () => {
+  live("torture injects faults with no wrong replies, and the run replays in the simulator", async () => {
     const torture = "live torture --minutes 0.25 --disk lossy".split(" ");
     const args = [...torture, "--impl", REFERENCE, "--data", join(folder, "torture")];
     const { stdout, code } = await raftlab(args);
@@ -65,7 +65,7 @@ longTests(() => {
   });
 });
 
-live("what can't be is said in a sentence, and nothing stays behind", async () => {
+live("invalid options get a one-line error, and nothing is left behind", async () => {
   const said = async (...args: string[]): Promise<string> => {
     const { stderr, code } = await raftlab(["live", "--impl", REFERENCE, "--data", join(folder, "bad"), ...args]);
     expect(code).toBe(1);
@@ -89,7 +89,7 @@ live("what can't be is said in a sentence, and nothing stays behind", async () =
 });
 
 longTests(() => {
-  live("tests run on real processes, too, and a wrong program fails in both worlds", async () => {
+  live("tests also run on real processes, and a buggy program fails both live and simulated", async () => {
     const tested = async (impl: string): Promise<{ stdout: string; code: number | null }> =>
       raftlab(["live", "test", "2a/initial-election", "2a/stale-votes", "--impl", impl]);
     const right = await tested(REFERENCE);
@@ -114,7 +114,7 @@ longTests(() => {
 /** Additional loopback addresses, if the platform has them. */
 const PLACES = process.platform === "linux" ? ["127.0.0.2", "127.0.0.3"] : ["127.0.0.1", "127.0.0.1"];
 
-live("servers on several machines: one goes away and comes back, and the record is whole", async () => {
+live("with several machines, one disconnects and rejoins, and the recording is complete", async () => {
   const host = (place: string, port: string, name: string): Running =>
     new Running(name, ["--listen", `${place}:${port}`], ["live", "host"]);
   const somebodys = join(folder, "host0", "notes");

@@ -13,14 +13,14 @@ const begin = (data: string): Promise<void> => {
   return prepare(data, asked, { hash: "1" } as Program, {} as LiveFacts);
 };
 
-test("a folder with somebody's own files is refused, and stays as it is", async () => {
+test("a folder with unrelated files is rejected and left untouched", async () => {
   const notes = join(folder, "notes.txt");
   writeFileSync(notes, "mine");
   await expect(begin(folder)).rejects.toThrow(`${folder} contains files that don't belong to a live cluster.`);
   expect(existsSync(notes)).toBe(true);
 });
 
-test("what an earlier cluster has left is deleted, and new and empty folders are taken", async () => {
+test("an earlier cluster's data is deleted, and new or empty folders are accepted", async () => {
   const data = join(folder, "cluster");
   await begin(data);
   mkdirSync(data);
@@ -37,7 +37,7 @@ test("--hosts may have spaces and capitals", () => {
 });
 
 test.each(["here,", "here;alice", "here alice", "alice:port", "http://alice:7110"])(
-  "--hosts %j is refused",
+  "--hosts %j is rejected",
   (hosts) => {
     expect(() => addressesIn(hosts)).toThrow("--hosts takes a comma-separated list");
   },

@@ -20,7 +20,7 @@ const caller = folders.add(
     }, 100);`),
 );
 
-test("a test sees a call, answers it, and finds the save after a restart", async () => {
+test("a test can see a call, reply to it, and read the saved state after a restart", async () => {
   const server = await bootServer({ impl: caller, me: 2, disk: { state: "old" } });
   await server.advance(1_000, () => server.sent.length > 0);
   expect(server.sent).toMatchObject([{ to: 1, method: "Raft.requestVote", args: { me: 2 }, atMs: 100 }]);
@@ -33,7 +33,7 @@ test("a test sees a call, answers it, and finds the save after a restart", async
   expect(await server.call("Raft.appendEntries", [1])).toEqual([1]);
 });
 
-test("a call without a reply ends after 7 s, and no reply reaches a later life", async () => {
+test("a call with no reply times out after 7 s, and replies don't reach a later incarnation", async () => {
   const server = await bootServer({ impl: caller });
   await server.advance(100);
   await server.restart();
@@ -42,7 +42,7 @@ test("a call without a reply ends after 7 s, and no reply reaches a later life",
   expect(server.printed.slice(2)).toEqual(["7100 undefined"]);
 });
 
-test("peers that agree make a leader, and a key/value server boots too", async () => {
+test("a server becomes leader when its peers grant their votes, and a key/value server boots too", async () => {
   const peers = ({ args }: { args: { term: number } }) => ({ term: args.term, voteGranted: true, success: true });
   const server = await bootServer({ impl: reference, peers });
   await server.advance(2_000);
@@ -78,7 +78,7 @@ test("an error names the student's line", async () => {
   await expect(bootServer()).rejects.toThrow("Not started: lab 2a: the constructor of Raft");
 });
 
-test("bad use gets a sentence", async () => {
+test("misuse gives a one-line error", async () => {
   await expect(bootServer({ me: 3 })).rejects.toThrow("me must be below 3");
   await expect(bootServer({ server: 3 } as object)).rejects.toThrow("Did you mean servers?");
   await expect(bootServer({ impl: folders.add("let 1;") })).rejects.toThrow("Your code doesn't compile: raft.ts:1");

@@ -51,7 +51,7 @@ async function outcomeOf(text: string, others = {}): Promise<RunOutcome> {
   return (await performOwn(script!, request, () => perform(reference, request))).outcome;
 }
 
-test("a file gives the same trace as its story does without a file, and its own variables start anew", async () => {
+test("a scenario file gives the same trace as the inline scenario, and its variables reset on each run", async () => {
   const story = `if (runs++ === 0) cluster.crash(await demands.leader()); await demands.agree("x");`;
   const { verdict, token, traceHash } = await outcomeOf(fileWith(story, "", "let runs = 0;"));
   const definition = myScenario("x", { servers: 3 }, async ({ cluster, demands }) => {
@@ -74,7 +74,7 @@ test("a file gives the same trace as its story does without a file, and its own 
   expect(again.outcome.traceHash).toBe(traceHash);
 });
 
-test("a demand and a law of its own fail the run", async () => {
+test("a custom demand or law can fail the run", async () => {
   const demand = await outcomeOf(fileWith(`console.log("n is", 1); demands.that(false, "cake", "bread");`));
   expect(demand).toMatchObject({ verdict: "fail", violation: { law: "own", expected: "cake", got: "bread" } });
   expect(JSON.stringify(demand.story)).toContain("n is 1");
@@ -96,12 +96,12 @@ test.each([
   [`new Date();`, "A run with Date can't be replayed."],
   [`await new Promise((done) => setTimeout(done, 5));`, "A run with a real timer can't be replayed."],
   [`cluster.disconnect(0, 1); await demands.leader();`, "this scenario demands progress while no majority is healthy."],
-])("%s has no verdict, but a sentence with its line", async (story, sentence) => {
+])("%s gives an error message with its line instead of a verdict", async (story, sentence) => {
   const reason: unknown = expect.stringContaining(`my-tests/2b/x.ts:4: ${sentence}`);
   expect(await outcomeOf(fileWith(story))).toMatchObject({ verdict: "unknown", reason });
 });
 
-test("a mistake in a helper or a law has its own line", async () => {
+test("an error in a helper or a law is reported at its own line", async () => {
   const helper = { "shared/help.ts": "\nexport const help = (): never => {\n  throw new Error('no');\n};" };
   const helped = await outcomeOf(fileWith("help();", "", `import { help } from "../shared/help";`), helper);
   expect(helped.reason).toBe("my-tests/shared/help.ts:3: no.");
@@ -136,7 +136,7 @@ test.each([
   expect(() => ownScenarios(projectWith({ [path]: text }))).toThrow(sentence);
 });
 
-test("the folder names the lab part, and only whoever names an own test gets it", () => {
+test("the folder determines the lab part, and a student's test is selected only by name", () => {
   const files = {
     "3a/b.ts": fileWith("", "seeds: [9, 4]"),
     "vr-1/a.ts": fileWith(""),
@@ -169,6 +169,6 @@ test.each([
   expect(outcome).toMatchObject({ verdict: "pass" });
 });
 
-test("a scenario of Lab 5 without groups is a mistake in its file", () => {
+test("a Lab 5 scenario without groups is reported as an error in its file", () => {
   expect(() => ownScenarios(projectWith({ "5a/x.ts": fileWith("") }))).toThrow('needs the "groups" setting');
 });

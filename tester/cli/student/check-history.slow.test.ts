@@ -26,7 +26,7 @@ test.each([
   ["c01-bad", 1],
   ["c10-ok", 0],
   ["c10-bad", 1],
-])("%s: exit %i, the same in words, JSON and picture", async (name, code) => {
+])("%s: exits with %i, and the text, JSON and HTML outputs agree", async (name, code) => {
   const [html, json] = [join(scratch, `${name}.html`), join(scratch, `${name}.json`)];
   const printed = await raftlab(["check-history", `${SAMPLES}/${name}.txt`, "--html", html, "--json", json]);
   expect(printed).toMatchObject({ code, stderr: "" });
@@ -44,7 +44,7 @@ test.each([
   expect(page).toContain("default-src 'none'");
 });
 
-test("a violation is told by its name, with few operations, and where the longest order stops", async () => {
+test("a violation is reported with its name, a few operations, and where the longest valid order ends", async () => {
   const { stdout } = await raftlab(["check-history", `${SAMPLES}/c10-bad.txt`]);
   expect(stdout).toContain(`explains what the clients saw.
   Stale read: client 9 appended "x 9 6 y" to "3" (line 92 to line 119), and `);
@@ -74,13 +74,13 @@ test("a register", async () => {
   expect(stdout).toContain("Not linearizable: no order of the operations on the register explains");
 });
 
-test("a budget that runs out is unknown, and says what to do", async () => {
+test("an exhausted budget gives the verdict unknown, with advice", async () => {
   const { stdout, code } = await raftlab(["check-history", `${SAMPLES}/c10-ok.txt`, "--budget", "1"]);
   expect(code).toBe(2);
   expect(stdout).toMatch(/\nUnknown: no verdict after 1 step of the search, on key "\d"\.\n {2}Use a larger --budget /);
 });
 
-test("a history that makes no sense is neither right nor wrong", async () => {
+test("a malformed history gives the verdict unknown", async () => {
   const name = file([`{:process 3, :type :ok, :f :get, :key "k", :value ""}`]);
   const json = join(scratch, "nonsense.json");
   const html = join(scratch, "nonsense.html");
@@ -98,7 +98,7 @@ test("a history that makes no sense is neither right nor wrong", async () => {
   });
 });
 
-test("neither is one without operations, nor a file that isn't there", async () => {
+test("an empty history or a missing file neither passes nor fails", async () => {
   const empty = file([""]);
   expect(await raftlab(["check-history", empty])).toMatchObject({
     code: 2,
@@ -113,7 +113,7 @@ test("neither is one without operations, nor a file that isn't there", async () 
   expect(stderr).toContain("\nUnknown: the file can't be read, so it was not checked.\n");
 });
 
-test("only the first of many lines are told", async () => {
+test("only the first ten malformed lines are reported", async () => {
   const lines = Array.from({ length: 15 }, (_, i) => `{:process ${i}, :type :ok, :f :get, :key "k", :value ""}`);
   const { stderr } = await raftlab(["check-history", file(lines)]);
   expect(stderr.split("\n")).toHaveLength(13);
@@ -123,11 +123,11 @@ test("only the first of many lines are told", async () => {
 test.each([
   [["--model", "queue"], 'raftlab: There is no model "queue". The models are auto, key-value, register.\n'],
   [["--budget", "0"], 'raftlab: "0" is not a budget. Use a number of steps, such as 50000000.\n'],
-])("%j is refused in a sentence", async (args, stderr) => {
+])("%j is rejected with a one-line error", async (args, stderr) => {
   expect(await raftlab(["check-history", "x", ...args])).toEqual({ stdout: "", stderr, code: 1 });
 });
 
-test("the help names the budget that there is", async () => {
+test("the help shows the actual default budget", async () => {
   const { stdout } = await raftlab(["check-history", "--help"]);
   expect(stdout.replace(/\s+/g, " ")).toContain(`for one key (default: ${BUDGET.steps})`);
 });
@@ -137,7 +137,7 @@ test.each([
   ["a key 1 twice", ["put", '1, :value "x"', "nil"], ["get", "1, :value nil", "nil"], 1],
   ["a double and a long", ["write", "nil, :value 1.0", "1.0"], ["read", "nil, :value nil", "1"], 1],
   ["a text and a keyword", ["write", 'nil, :value ":a"', '":a"'], ["read", "nil, :value nil", ":a"], 1],
-] as const)("%s are told apart", async (_, first, second, code) => {
+] as const)("%s are treated as different values", async (_, first, second, code) => {
   const lines = [first, second].flatMap(([f, asked, answer]) => [
     `{:process 0, :type :invoke, :f :${f}, :key ${asked}}`,
     `{:process 0, :type :ok, :f :${f}, :key ${asked.replace(/:value .*/, `:value ${answer}`)}}`,
@@ -153,7 +153,7 @@ function judgedWithin(megabytes: number, name: string): { status: number | null;
   return spawnSync(process.execPath, command, { encoding: "utf8" });
 }
 
-test("lines without end are refused in a sentence, and take no memory", () => {
+test("extremely long lines are rejected with an error message, using bounded memory", () => {
   const name = join(scratch, "long.edn");
   const descriptor = openSync(name, "w");
   const piece = "a".repeat(1024 * 1024);
@@ -171,7 +171,7 @@ test("lines without end are refused in a sentence, and take no memory", () => {
   );
 });
 
-test("values that nest deeply are refused in a sentence", async () => {
+test("deeply nested values are rejected with an error message", async () => {
   const deep = "[".repeat(5_000) + "]".repeat(5_000);
   const { code, stdout, stderr } = await raftlab(["check-history", file([`{:process 0, :value ${deep}}`])]);
   expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
@@ -201,7 +201,7 @@ longTest("100,000 operations on one key, one of them wrong, get a verdict", () =
   expect(stdout).toMatch(/\nThe longest valid order has 99,?\d\d\d of the 100000 operations on key 0\./);
 });
 
-longTest("right ones too, and more than a browser can show are not drawn", async () => {
+longTest("a correct history of over 100,000 operations passes, but isn't rendered", async () => {
   const lines = written(10, 100_001);
   const html = join(scratch, "large.html");
   const { code, stdout } = await raftlab(["check-history", file(lines), "--html", html]);

@@ -34,7 +34,7 @@ test.each<[string, (text: string) => Buffer]>([
   ["Windows-1252", (text) => Buffer.from(text, "latin1")],
   ["UTF-16", (text) => Buffer.from(`\uFEFF${text}`, "utf16le")],
   ["UTF-16, big end first and without a mark", (text) => Buffer.from(text, "utf16le").swap16()],
-])("a history in %s has the verdict of one in UTF-8", (_, encoded) => {
+])("a history in %s gets the same verdict as in UTF-8", (_, encoded) => {
   expect(verdictOf(encoded(history("ü", "ü")))).toMatchObject({ verdict: "linearizable", operations: 2 });
   expect(verdictOf(encoded(history("ü", "ö")))).toMatchObject({
     verdict: "not",
@@ -42,14 +42,14 @@ test.each<[string, (text: string) => Buffer]>([
   });
 });
 
-test("a guessed encoding is named, and holds for the whole of a long file", () => {
+test("a guessed encoding is reported, and applies to all of a long file", () => {
   const bytes = Buffer.from(history("ü", "ü", `${" ".repeat(1_100_000)}\n`));
   const withStrayByte = Buffer.concat([bytes, Buffer.from(':nemesis\t:info\t:start\t"\xe9"', "latin1")]);
   expect(verdictOf(withStrayByte)).toMatchObject({ verdict: "linearizable" });
   expect(aside.mock.calls[0][0]).toBe(`${file} is not UTF-8, so it is read as Windows-1252.\n`);
 });
 
-test("a file beyond the limit is refused unread", () => {
+test("a file over the size limit is rejected without being read", () => {
   writeFileSync(file, history("a", "a"));
   truncateSync(file, FILE_MOST + 1);
   expect(verdictOf()).toMatchObject({ exitCode: 2, sentences: [`${file} is too large: the limit is 256 MB.`] });
@@ -62,7 +62,7 @@ const events = (f: string, end: string, clients = [0]): Buffer =>
       .join(""),
   );
 
-test("a history in which every operation failed is linearizable, and says that this shows little", () => {
+test("a history in which every operation failed is linearizable, with a note that this proves little", () => {
   expect(verdictOf(events("write", "fail"))).toMatchObject({
     verdict: "linearizable",
     exitCode: 0,
@@ -76,7 +76,7 @@ test.each([
   ["enqueue", "calls enqueue, but there is no model for queues"],
   ["txn", "calls txn, but there is no model for transactions"],
   ["shuffle", "calls shuffle, but no model has that operation"],
-])("a history of %s has no model, which is said once", (f, words) => {
+])("a history of %s operations gets a single error saying that no model fits", (f, words) => {
   expect(verdictOf(events(f, "ok", [0, 1]))).toMatchObject({
     exitCode: 2,
     model: "auto",

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { kitRoot } from "../../base/kit-root";
 import { raftlab } from "../command.fixture";
 
-test("progress shows the protocol's lab parts, and then the service over it", async () => {
+test("progress shows the protocol's lab parts, and then the service built on it", async () => {
   const { stdout, code } = await raftlab(["progress", "--protocol", "vr"]);
   expect(code).toBe(0);
   expect(stdout.match(/^\S+(?= *\[)/gm)?.slice(0, 4)).toEqual(["VR-1", "VR-2", "3A", "3B"]);
@@ -19,7 +19,7 @@ test("submit-check takes the protocol's starter, for the service too", async () 
 
 const withMake = spawnSync("make", ["--version"]).status === 0 ? test : test.skip;
 
-withMake.each(["progress", "submit-check", "live"])("make %s passes PROTOCOL on", (target) => {
+withMake.each(["progress", "submit-check", "live"])("make %s forwards PROTOCOL", (target) => {
   const { stdout } = spawnSync("make", ["-n", "-o", "build", target, "PROTOCOL=vr"], {
     cwd: kitRoot(),
     encoding: "utf8",

@@ -6,7 +6,7 @@ import { runNode } from "../command.fixture";
 const folders = new Folders();
 afterAll(() => folders.remove());
 
-test("a result is of older code when the program has changed, and not after a comment", async () => {
+test("a result is labeled as older code after a code change, but not after adding a comment", async () => {
   const impl = folders.add(toyRaft(""));
   const raftlab = async (...args: string[]) => (await runNode([".raftlab/cli.js", ...args, "--impl", impl])).stdout;
   await raftlab("test", "2a/lone-server", "--seed", "1", "--no-shrink");

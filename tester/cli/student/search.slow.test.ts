@@ -4,7 +4,7 @@ import { raftlab } from "../command.fixture";
 const search = (...args: string[]): ReturnType<typeof raftlab> =>
   raftlab(["search", ...args, "--minutes", "0.01", "--fresh"]);
 
-test("a program that isn't written yet is told its first gap", async () => {
+test("search reports the first stub of an unfinished program", async () => {
   const { code, stdout } = await search("2a", "--impl", "starter");
   expect(code).toBe(1);
   expect(stdout).toContain("the constructor of Raft is still to be written");

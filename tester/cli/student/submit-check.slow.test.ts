@@ -18,12 +18,12 @@ afterAll(() => {
   rmSync(scratch, { recursive: true });
 });
 
-test("gaps are calls of todo, not what comments and texts say", () => {
+test("only calls to todo count as stubs, not mentions in comments or strings", () => {
   const text = `// todo("2a", "a")\nconst s = 'todo("2b", "b")';\nreturn todo("2C", "Raft.persist");\ntodo(lab, "x"); other("2a", "y");`;
   expect(gapsIn([{ name: "raft.ts", text }])).toEqual([{ lab: "2c", what: "Raft.persist", file: "raft.ts", line: 3 }]);
 });
 
-test("the starter can be graded in every lab part, and its gaps are named, each with its line", async () => {
+test("the starter can be graded in every lab part, and its stubs are listed with their lines", async () => {
   const { stdout, code } = await raftlab(["submit-check"]);
   expect(code).toBe(0);
   expect(stdout).toContain("Lab 2B  can be graded, but you still have to write:\n          Raft.start (raft.ts:");
@@ -33,7 +33,7 @@ test("the starter can be graded in every lab part, and its gaps are named, each 
   );
 });
 
-test("a copy of the handout: starter/ alone counts; what is taken is what is checked, for the labs that are handed in", async () => {
+test("in a copy of the handout, only starter/ is checked, and only for the submitted labs", async () => {
   const clone = join(scratch, "clone");
   mkdirSync(join(clone, "starter"), { recursive: true });
   mkdirSync(join(clone, "tester"));
@@ -60,7 +60,7 @@ test.each([
   [`import "fs";`, 'imports "fs"; a submission may import only "raftlab" and its own files'],
   [`const x: string = 1;`, "/raft.ts:1:7 - error TS2322: Type 'number' is not assignable to type 'string'."],
   [`fetch("x");`, "uses fetch, which isn't available to submissions"],
-])("%s: no, and why", async (line, why) => {
+])("%s: is rejected with the reason", async (line, why) => {
   const folder = folders.add(`${line}\n${toyRaft("")}`);
   mkdirSync(join(folder, "lib"));
   writeFileSync(join(folder, "lib/log.ts"), "export {};");
@@ -71,7 +71,7 @@ test.each([
   expect(code).toBe(1);
 });
 
-longTest("a zip is checked as its folder would be; what is neither is a sentence", async () => {
+longTest("a zip is checked like a folder, and any other file gives an error message", async () => {
   const zip = join(scratch, "mine.zip");
   writeFileSync(zip, zipSync({ "raftlab-main": { starter: { "raft.ts": Buffer.from(toyRaft("")) } } }));
   const { stdout, code } = await raftlab(["submit-check", "2a", "--impl", zip]);
@@ -92,7 +92,7 @@ longTest("a zip is checked as its folder would be; what is neither is a sentence
   });
 });
 
-longTest("without one file that a lab loads, and with a lab that isn't there: a sentence", async () => {
+longTest("missing source files and an invalid choice of labs give error messages", async () => {
   const folder = join(scratch, "other");
   mkdirSync(folder);
   cpSync(join(kitRoot(), "starter/raft.ts"), join(folder, "my-raft.ts"));

@@ -13,7 +13,7 @@ afterAll(() => folders.remove());
 /** Passes with a single server. */
 const LEADER = toyRaft("").replace("{ term: 0, isLeader: false };", "{ term: 1, isLeader: true };");
 
-test("each save is judged by the same processes, and ends the runs of the old code", async () => {
+test("each save reuses the same processes, and cancels runs of the old code", async () => {
   const impl = folders.add(toyRaft('throw new Error("first");'));
   const args = [builtPath("cli.js"), "test", "2a/lone-server", "--impl", impl, "--watch", "--jobs", "1"];
   const child = spawn(process.execPath, args, { cwd: kitRoot(), env: { ...process.env, SEED: "3", SHRINK: "0" } });

@@ -16,7 +16,7 @@ function saysWhatItIs(text: string): boolean {
   return hasCommentAt(own?.getFullStart() ?? 0);
 }
 
-test("every file says first what it is", () => {
+test("every source file starts with a descriptive comment", () => {
   const files = ["tester", "labs"].flatMap((folder) => sourcesUnder(kitRoot(), folder));
   const own = files.filter((file) => !file.endsWith(".test.ts") && !LEFT_OUT.test(file));
   expect(own.length).toBeGreaterThan(300);
@@ -27,4 +27,4 @@ test.each([
   [true, '/** A noun. */\nimport { a } from "./a";\nconst b = a;'],
   [true, 'import { a } from "./a";\n/** A noun. */\nexport const b = a;'],
   [false, 'import { a } from "./a";\nexport const b = a;\n/** Another. */\nexport const c = a;'],
-])("%s for %j", (expected, text) => expect(saysWhatItIs(text)).toBe(expected));
+])("the header comment check returns %s for %j", (expected, text) => expect(saysWhatItIs(text)).toBe(expected));

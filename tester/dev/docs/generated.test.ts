@@ -17,7 +17,8 @@ function expectPage(file: string, text: string): void {
   expect(readFileSync(file, "utf8")).toBe(text);
 }
 
-test("docs/internals/architecture.md shows today's rooms", () => expectPage(ARCHITECTURE, withModules(architecture)));
+test("docs/internals/architecture.md shows the current folder structure", () =>
+  expectPage(ARCHITECTURE, withModules(architecture)));
 
 test("docs/reference/commands.md says what --help prints", () => {
   const pages = helps();
@@ -38,7 +39,7 @@ test("the glossary has at most 45 words, each once", () => {
   expect(new Set(words).size).toBe(words.length);
 });
 
-test("docs/extending/api.md shows the surface of raftlab/kit, in which every name has a comment", () => {
+test("docs/extending/api.md matches the API of raftlab/kit, and every export has a comment", () => {
   const surface = surfaceOf(root);
   expect(surface.map(({ name }) => name)).toEqual(expect.arrayContaining(["scenario", "gradeClass", "Happening"]));
   expectPage(join(root, "docs", "extending", "api.md"), apiPage(surface));

@@ -36,7 +36,7 @@ test.each(pagesOf(root).filter((page) => /^(SECURITY|docs\/(internals|reference)
   },
 );
 
-test("paths are found in prose, up to a placeholder, and without those that the page creates", () => {
+test("paths are extracted from prose up to a placeholder, except those that the page creates", () => {
   const page = [
     "See `tester/a.ts`, labs/2a/README.md. Or `labs/2b/scenarios/NAME.ts`, `labs/<part>/` and `../labs/x`.",
     "Create `labs/2b/new.ts`:",
@@ -45,7 +45,7 @@ test("paths are found in prose, up to a placeholder, and without those that the 
   expect(pathsIn(page.join("\n\n"))).toEqual(["tester/a.ts", "labs/2a/README.md", "labs/2b/scenarios"]);
 });
 
-test("a command or an option that isn't there is found", () => {
+test("a nonexistent command or option is detected", () => {
   const page = "raftlab is a kit. `raftlab grate x`, `raftlab live load --clients 2`\nnpx raftlab test --sed 1 # --no";
   expect(unknownIn(page)).toEqual(["grate", "--sed"]);
 });

@@ -7,7 +7,7 @@ import { closureOf } from "../../build/sources";
 import { kitRoot } from "../../base/kit-root";
 import { messagesIn, messagesPage } from "./messages";
 
-test("sentences are found, whole and once; names, types and imports aren't", () => {
+test("each message is extracted once and in full; names, types and imports are ignored", () => {
   const source = `
     import a from "a path with four words";
     type T = "a type with four words";

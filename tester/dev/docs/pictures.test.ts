@@ -11,7 +11,7 @@ const pictures = ["labs", "docs"].flatMap((folder) =>
     .map((file) => join(folder, file)),
 );
 
-test.each(pictures)("%s: a page beside it shows it", (file) => {
+test.each(pictures)("%s is used by a page next to it", (file) => {
   const pages = readdirSync(join(kitRoot(), dirname(file))).filter((name) => name.endsWith(".md"));
   expect(pages.some((page) => read(dirname(file), page).includes(`](${basename(file)})`))).toBe(true);
 });

@@ -18,7 +18,7 @@ const pagesIn = (folder: string): string[] =>
 
 const PAGES = ["README.md", "tester/build/handout/README.md", ...pagesIn("labs"), ...pagesIn("docs/students")];
 
-test.each(PAGES)(`each paragraph of %s can be read in grade ${GRADE_MOST}`, (page) => {
+test.each(PAGES)(`each paragraph of %s has a reading grade level of at most ${GRADE_MOST}`, (page) => {
   const paragraphs = paragraphsOf(read(page));
   expect(paragraphs.length).toBeGreaterThan(5);
   const long = paragraphs.filter((paragraph) => paragraph.split(" ").length >= WORDS_LEAST);
@@ -27,7 +27,7 @@ test.each(PAGES)(`each paragraph of %s can be read in grade ${GRADE_MOST}`, (pag
 
 test.each(PAGES)("%s has English quotation marks", (page) => expect(read(page)).not.toMatch(/[«»]/));
 
-test("a plain sentence has a low grade, a learned one a high grade", () => {
+test("a plain sentence has a low reading level, and an academic one has a high level", () => {
   expect(gradeOf("The cat sat on the mat. Then it slept.", syllable)).toBeLessThan(2);
   const learned = "Notwithstanding considerable heterogeneity, implementations invariably necessitate reconciliation.";
   expect(gradeOf(learned, syllable)).toBeGreaterThan(20);

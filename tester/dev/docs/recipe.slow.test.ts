@@ -54,7 +54,7 @@ beforeAll(() => {
 });
 afterAll(() => copy.remove());
 
-test("all types are right", () => {
+test("the recipes type-check", () => {
   const files = recipe.map(({ file }) => file);
   writeFileSync(
     join(copy.root, "tsconfig.recipes.json"),

@@ -6,7 +6,7 @@ import { commandsElsewhere, isShown, shellBlocksOf } from "./shell-block";
 
 const read = (page: string): string => readFileSync(join(kitRoot(), page), "utf8");
 
-test("commands, their output, and why they aren't run", () => {
+test("parses commands, their output, and skip reasons", () => {
   const page = [
     "```sh\nmake x   # says x\nmake y\n```\n\n```text\nx\n```",
     "<!-- not run: slow -->\n\n```sh\nmake z\n```",
@@ -17,7 +17,7 @@ test("commands, their output, and why they aren't run", () => {
   ]);
 });
 
-test("dots stand for what differs", () => {
+test("an ellipsis matches output that varies", () => {
   expect(isShown("a … c\n…\nz\n", "a b c\nd\ne\nz\n")).toBe(true);
   expect(isShown("a … c\n", "a b c\nd\n")).toBe(false);
   expect(isShown("a.c", "abc")).toBe(false);

@@ -9,12 +9,9 @@ import { UsageError } from "../../base/usage-error";
 import { MachineFault } from "../../base/fault";
 import { shown } from "../../base/text/shown";
 
-test.each(keptCases().map((kept) => [kept.file, kept] as const))(
-  "%s comes to no fault of the kit's",
-  async (_, kept) => {
-    expect(await judge(kept.boundary, kept.input)).not.toHaveProperty("finding");
-  },
-);
+test.each(keptCases().map((kept) => [kept.file, kept] as const))("%s causes no internal error", async (_, kept) => {
+  expect(await judge(kept.boundary, kept.input)).not.toHaveProperty("finding");
+});
 
 function boundaryThat(judges: () => void): Boundary<null> {
   return { name: "effects", weight: 1, cases: fc.constant(null), judge: judges };
@@ -39,20 +36,20 @@ test.each<[string, () => void, RegExp | undefined]>([
   ["prints a stack", () => say(shown(new Error("x").stack!)), /a stack trace of the kit/],
   ["prints a control character", () => void process.stdout.write("\u001b[2J"), /"U\+001b" is printed unescaped/],
   ["comes to something else each time", () => say(shown(`${performance.now()}`)), /differs between two runs/],
-])("a boundary that %s", async (_, judges, finding) => {
+])("classifies a fuzz target that %s", async (_, judges, finding) => {
   const judged = await judge(boundaryThat(judges), null);
   if (finding === undefined) expect(judged).not.toHaveProperty("finding");
   else expect(judged.finding).toMatch(finding);
 });
 
-test("the same seed draws the same cases, at every boundary", () => {
+test("the same seed generates the same cases for every fuzz target", () => {
   const drawn = (seed: number) => BOUNDARIES.map(({ name }) => new Draws(seed, name).case(7));
   expect(drawn(1).map(({ boundary }) => boundary)).toEqual(BOUNDARIES);
   expect(drawn(1)).toEqual(drawn(1));
   expect(drawn(1)).not.toEqual(drawn(2));
 });
 
-test("a case that doesn't end, or ends its process, is one finding; the next one has a new process", async () => {
+test("a case that hangs or crashes is one finding, and the next case gets a new process", async () => {
   const script = `const pipe = new (require("net").Socket)({ fd: ${CASES_FD} });
     pipe.on("data", (line) => {
       if (+line === 1) for (;;);
@@ -76,7 +73,7 @@ test.each<[Partial<Edit>, string]>([
   [{ unit: "token", at: 430_000, cut: 1, put: "-1", times: 2 }, "let a = -1-1;\nlet b;\n"],
   [{ unit: "line", cut: 1, put: "" }, "let b;\n"],
   [{ unit: "line", cut: 0, put: 999_999 }, "let b;\nlet a = 10;\nlet b;\n"],
-])("%j changes a text", (edit, after) => {
+])("the edit %j produces the expected text", (edit, after) => {
   const whole = { unit: "character", at: 270_000, cut: 0, put: "", times: 1, ...edit } as const;
   expect(mangled("let a = 10;\nlet b;\n", [whole])).toBe(after);
 });

@@ -53,7 +53,7 @@ describe("a server", () => {
     ["returns from a start() that was never called", started(1, 1), "returns from a start() that was never called"],
     ["reports its state before the end of the event", state(3, true), "reports its state before the end of the event"],
     ["ends an operation", ["done", 1, "v"], "does something that only a clerk can do"],
-  ])("that %s is told, and nothing of it happens", async (_, effect, violation) => {
+  ])("that %s is reported, and the effect is dropped", async (_, effect, violation) => {
     const { caused, lone } = await forge(effect);
     expect(caused).toEqual([refusal(0, violation), logged(0)]);
     expect(lone.events("fire")).toHaveLength(1);
@@ -61,7 +61,7 @@ describe("a server", () => {
     expect(lone.heard.map(({ kind }) => kind)).toEqual(["boot", "boot", "boot", "fire"]);
   });
 
-  test.each([5, 4])("that makes calls 5 and %i is told, and only the first is made", async (again) => {
+  test.each([5, 4])("that numbers its calls 5 and %i is reported, and only the first is sent", async (again) => {
     const { caused, lone } = await forge(["send", 5, 1, "Raft.x", '"first"'], ["send", again, 2, "Raft.x", '"second"']);
     const sent = { kind: "send", server: 0, to: 1, call: 1, method: "Raft.x", args: '"first"' };
     expect(caused).toEqual([sent, refusal(0, "reuses a call number"), logged(0)]);
@@ -70,7 +70,7 @@ describe("a server", () => {
     expect(lone.heardBy(0, "noreply").map(({ fields }) => fields)).toEqual([["5"]]);
   });
 
-  test("that arms a timer by the number of one that is set is told, and the first fires when it is due", async () => {
+  test("that reuses a pending timer's number is reported, and the first timer fires on time", async () => {
     const { caused, lone } = await forge(["arm", 2, 90_000], ["arm", 2, 1_000]);
     const armed = { kind: "arm", server: 0, timer: 2, delayUs: 90_000 };
     expect(caused).toEqual([armed, refusal(0, "reuses a timer number"), logged(0)]);
@@ -79,7 +79,7 @@ describe("a server", () => {
     expect(due.atUs - forging.atUs).toBeGreaterThanOrEqual(90_000);
   });
 
-  test("that returns from one start() twice is told, and the first answer is the start's", async () => {
+  test("that returns twice from one start() is reported, and the first result counts", async () => {
     const behaviour = planned({}, () => [started(1, 0, false), started(7, 7), log]);
     const lone = new LoneCluster(behaviour, { servers: 1 });
     await lone.play(async (cluster) => {
@@ -93,7 +93,7 @@ describe("a server", () => {
     ]);
   });
 
-  test("that answers a start in a later event is told, and its answer isn't the start's", async () => {
+  test("that returns from start() in a later event is reported, and the result is ignored", async () => {
     const behaviour = planned({ 0: [[400, started(7, 7)]] }, () => [started(1, 0, false)]);
     const lone = new LoneCluster(behaviour, { servers: 1 });
     await lone.play(async (cluster) => {
@@ -107,7 +107,7 @@ describe("a server", () => {
   });
 });
 
-describe("the answer to a request", () => {
+describe("the reply to a request", () => {
   /** S2 sends S1 a request 200 ms after booting. The arguments specify how S1 handles it, and what S0 and S1 do afterward. */
   async function ask(
     handle: (request: number) => Effect[],
@@ -135,7 +135,7 @@ describe("the answer to a request", () => {
 
   const violation = "replies to a request that it isn't handling";
 
-  test("isn't given by another server, and its own server gives it afterwards", async () => {
+  test("can't come from another server, and the right server can still send it", async () => {
     const forged: Effect[] = [["answer", 1, '"forged"']];
     const alone = await ask(() => [], { 0: forged });
     expect(alone.events("answer")).toEqual([]);
@@ -148,7 +148,7 @@ describe("the answer to a request", () => {
     }
   });
 
-  test("isn't given twice, neither in one event nor in two", async () => {
+  test("can't be sent twice, whether in one event or two", async () => {
     const once: Effect[] = [["answer", 1, '"first"']];
     const forged: Effect[] = [["answer", 1, '"second"']];
     const sooner = await ask(() => [...once, ...forged]);
@@ -162,7 +162,7 @@ describe("the answer to a request", () => {
     }
   });
 
-  test("isn't given by the next incarnation", async () => {
+  test("can't come from the next incarnation", async () => {
     const lone = await ask(
       () => [],
       { 1: [["answer", 1, '"reborn"']] },
@@ -200,7 +200,7 @@ describe("a clerk", () => {
     ["leads", state(3, true)],
     ["answers a start", started(1, 1)],
     ["answers a request", ["answer", 1, "null"]],
-  ])("that %s is told, and nothing of it happens", async (_, effect) => {
+  ])("that %s is reported, and its effect is ignored", async (_, effect) => {
     const lone = await operate(
       () => [effect],
       async (cluster, clerk) => {
@@ -216,7 +216,7 @@ describe("a clerk", () => {
     expect(causedBy(lone, lone.events("invoke")[0])).toEqual([refusal(3, "does something that only a server can do")]);
   });
 
-  test("that calls itself or another clerk is told, and no call is made", async () => {
+  test("that calls itself or another clerk is reported, and no call is made", async () => {
     const lone = await operate(
       () => [
         ["send", 1, 3, "KVServer.x", "null"],
@@ -234,7 +234,7 @@ describe("a clerk", () => {
 
   const violation = "completes an operation that it isn't running";
 
-  test("that ends another clerk's operation is told, and that operation stays open", async () => {
+  test("that completes another clerk's operation is reported, and the operation stays pending", async () => {
     const lone = await operate(
       (operation) => (operation === 2 ? [["done", 1, "forged"]] : []),
       async (cluster, one, other) => {
@@ -249,7 +249,7 @@ describe("a clerk", () => {
     expect(lone.events("ok")).toEqual([]);
   });
 
-  test("that ends an operation twice, or one to come, is told, and the first answer counts", async () => {
+  test("that completes an operation twice or before it starts is reported, and the first result counts", async () => {
     const lone = await operate(
       (operation) => [
         ["done", operation + 1, "too soon"],

@@ -15,7 +15,7 @@ test("an overrun is recorded once, by the first event above the limit", () => {
   expect(recorded).toEqual([{ kind: "overrun", server: 2, budget: "timers", limit, unit, hint }]);
 });
 
-test("each second of virtual time is a new one, and each budget apart", () => {
+test("budgets reset every virtual second, and are counted separately", () => {
   const recorded: Happening[] = [];
   const budget = new Budget(0, (happening) => void recorded.push(happening));
   budget.timers.spend(timers.limit, 999_999);
@@ -49,13 +49,13 @@ test.each<[string, Behaviour]>([
   ["effects", runaway(100_001, () => ["save", "", undefined])],
   ["logs", runaway(5_001, () => ["log", "log", "x"])],
   ["logBytes", runaway(5, () => ["log", "log", "x".repeat(900_000)])],
-])("a server that runs away ends the run: %s", async (name, behaviour) => {
+])("a runaway server ends the run: %s", async (name, behaviour) => {
   const lone = new LoneCluster(behaviour, { servers: 2 });
   await lone.play((cluster) => cluster.sleep(10));
   expect(lone.events("overrun")).toMatchObject([{ budget: name }]);
 });
 
-test("one that doesn't is let alone", async () => {
+test("a server within its budgets isn't stopped", async () => {
   const lone = new LoneCluster(
     runaway(1_000, (i) => ["send", i + 1, 1, "Raft.x", "1"]),
     { servers: 2 },

@@ -11,7 +11,7 @@ const ticking: Behaviour = ({ me }) => {
   };
 };
 
-test("a server that sets timers without a pause is named, with its last busy second", async () => {
+test("a server that sets timers nonstop is reported, with its last busy second", async () => {
   const lone = new LoneCluster(ticking, { servers: 3 });
   await lone.play(async (cluster) => {
     await cluster.sleep(2_900);
@@ -21,7 +21,7 @@ test("a server that sets timers without a pause is named, with its last busy sec
   });
 });
 
-test("a server that nobody asks for anything and that is quiet is none", async () => {
+test("an idle, quiet server isn't reported as busy", async () => {
   const lone = new LoneCluster(() => () => [], { servers: 3 });
   await lone.play(async (cluster) => {
     await cluster.sleep(2_900);

@@ -41,7 +41,7 @@ async function play(
   return lone;
 }
 
-test("a clerk's operations are events of its own node, and their answers reach the story", async () => {
+test("a clerk's operations are events on its own node, and their results reach the scenario", async () => {
   const lone = await play(service(true), async (clients, cluster) => {
     const [one, other] = await clients.several(2);
     expect([one.id, other.id]).toEqual([3, 4]);
@@ -72,7 +72,7 @@ test("a clerk has one operation open at a time", async () => {
   });
 });
 
-test("an operation that isn't answered: who waits for what, and how the majority stands", async () => {
+test("an unanswered operation is reported with its clerk and the state of the majority", async () => {
   const lone = await play(service(false), async (clients) => clients.append(await clients.clerk(), "k", "v"));
   const [unmet] = lone.events("unmet");
   expect(unmet).toMatchObject({ demand: "operation", servers: [3, 0, 1, 2] });
@@ -80,7 +80,7 @@ test("an operation that isn't answered: who waits for what, and how the majority
   expect(unmet.got).toMatch(/^S0 leads term 1, S1 is in term 1, S2 is in term 1; S0 applied up to index 0/);
 });
 
-test("an answer that no majority can have agreed on", async () => {
+test("a reply from a minority partition is a violation", async () => {
   const story = (clients: Clients, cluster: ClusterEngine) =>
     clients.clerk().then(async (clerk) => {
       cluster.partition([0, clerk.id], [1, 2]);
@@ -97,7 +97,7 @@ test("an answer that no majority can have agreed on", async () => {
   ]);
 });
 
-test("an answer may only be demanded for a clerk that reaches the majority", async () => {
+test("a scenario may demand a reply only for a clerk that can reach the majority", async () => {
   const story = play(service(true), async (clients, cluster) => {
     const clerk = await clients.clerk();
     cluster.cut(1, clerk.id);
@@ -106,7 +106,7 @@ test("an answer may only be demanded for a clerk that reaches the majority", asy
   await expect(story).rejects.toThrow("can't reach the majority");
 });
 
-test("the longest wait and the speed", async () => {
+test("limits on the longest wait and the average operation time are enforced", async () => {
   const story = (limitMs: number) => async (clients: Clients, cluster: ClusterEngine) => {
     const clerk = await clients.clerk();
     cluster.pause(0);
@@ -136,7 +136,7 @@ test("an edit that would crash a clerk changes nothing: clerks never crash", asy
   expect(lone.events("ok")).toHaveLength(1);
 });
 
-test("an answer that nobody may give is noticed, also when it came before anybody looked", async () => {
+test("a forbidden reply is detected even if it arrived before the check began", async () => {
   const lone = await play(service(true), async (clients) => {
     const clerk = await clients.clerk();
     await clerk.get("k");

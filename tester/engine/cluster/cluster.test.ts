@@ -20,7 +20,7 @@ const chatting: Behaviour = (boot) => {
   };
 };
 
-test("every fault of the network is in the trace, in words", async () => {
+test("every network fault is described in the trace", async () => {
   const lone = new LoneCluster(silent, { servers: 4 });
   await lone.play(async (cluster) => {
     cluster.step("now it begins");
@@ -52,7 +52,7 @@ test("every fault of the network is in the trace, in words", async () => {
   ]);
 });
 
-test("an edit leaves out one injury, and the others keep their numbers", async () => {
+test("an edit skips one fault, and the others keep their numbers", async () => {
   const lone = new LoneCluster(silent, { edits: "f2" });
   await lone.play((cluster) => {
     cluster.disconnect(0);
@@ -68,7 +68,7 @@ test("an edit leaves out one injury, and the others keep their numbers", async (
   ]);
 });
 
-test("a pardoned message moves no other: all but its own call are as they were", async () => {
+test("an edit that delivers a lost message doesn't affect other calls", async () => {
   const calls = async (edits: string): Promise<string[]> => {
     const lone = new LoneCluster(
       planned({ 0: [[150, ...Array.from({ length: 40 }, (_, i) => ["send", i + 1, 1, "Raft.x", "1"])]] }),
@@ -96,7 +96,7 @@ test("a pardoned message moves no other: all but its own call are as they were",
   expect(others(after)).toEqual(others(before));
 });
 
-test("requests are counted: all of them, and those of a selector from now on", async () => {
+test("requests are counted in total, and per selector from when its counter is created", async () => {
   const lone = new LoneCluster(chatting);
   await lone.play(async (cluster) => {
     const count = cluster.count({ from: 0, part: "request" });
@@ -108,7 +108,7 @@ test("requests are counted: all of them, and those of a selector from now on", a
   });
 });
 
-test("who waits for a hold to catch something goes on at that instant", async () => {
+test("a scenario waiting on a hold resumes as soon as a message is caught", async () => {
   const send: Behaviour =
     ({ me }) =>
     ({ kind }) =>
@@ -121,7 +121,7 @@ test("who waits for a hold to catch something goes on at that instant", async ()
   });
 });
 
-test("a hold catches until it is released; an echo delivers old requests again until it is done", async () => {
+test("a hold delays messages until released, and an echo redelivers requests until its condition is met", async () => {
   const lone = new LoneCluster(chatting);
   await lone.play(async (cluster) => {
     const hold = cluster.hold({ from: 0, part: "request" });
@@ -138,12 +138,12 @@ test("a hold catches until it is released; an echo delivers old requests again u
   });
 });
 
-test("commands are unlike all others of the run, and padded", () => {
+test("generated commands are unique within a run, and can be padded", () => {
   const { cluster } = new LoneCluster(silent);
   expect([cluster.command("a"), cluster.command("a"), cluster.command("b", 10)]).toEqual(["a 1", "a 2", "b 3......."]);
 });
 
-test("who is there: size, majority, names, others, claimant", async () => {
+test("size, majority, name, except and claimant describe the cluster", async () => {
   const lone = new LoneCluster(
     planned({ 0: [[1, state(3, true)]], 1: [[1, state(4, true)]], 2: [[1, state(9, false)]] }),
     { servers: 5 },
@@ -164,7 +164,7 @@ test("who is there: size, majority, names, others, claimant", async () => {
   });
 });
 
-test("what is done twice is done once: crash, restart, pause, resume", async () => {
+test("crash, restart, pause and resume are idempotent", async () => {
   const lone = new LoneCluster(echoing);
   await lone.play(async (cluster) => {
     for (const verb of ["crash", "crash", "restart", "restart", "resume", "pause", "pause"] as const) cluster[verb](0);
@@ -196,7 +196,7 @@ async function printed(members: string, story: (cluster: ClusterEngine) => Promi
   return trace.events.flatMap((event) => (event.kind === "log" ? [event.text] : []));
 }
 
-test("a real submission: what it saved before a crash within an event, it reads after its restart", async () => {
+test("after a restart, a real submission reads the state that it saved before a mid-event crash", async () => {
   const members = `begin() {
       const boots = Number(this.persister.readRaftState() ?? 0) + 1;
       console.log("boot", boots, this.persister.raftStateSize());
@@ -218,7 +218,7 @@ test("a real submission: what it saved before a crash within an event, it reads 
   expect(lines).toEqual(["boot 1 0", "boot 2 1", "boot 3 1"]);
 });
 
-test("a real submission, paused: its interval comes once on resume, and Date has jumped", async () => {
+test("when a paused real submission resumes, its interval fires once and Date has jumped", async () => {
   const members = `begin() { setInterval(() => console.log("tick", Date.now() - Date.UTC(2020, 0)), 100); }`;
   const lines = await printed(members, async (cluster) => {
     await cluster.sleep(150);

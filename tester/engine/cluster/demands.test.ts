@@ -41,7 +41,7 @@ const LED: { [server: number]: Plan } = {
 };
 
 describe("leader", () => {
-  test("is met at the first instant at which there is one", async () => {
+  test("is met as soon as there is a leader", async () => {
     expect(
       await unmet({ 1: [[2_000, state(4, true)]] }, async (demands, cluster) => {
         expect(await demands.leader()).toBe(1);
@@ -50,7 +50,7 @@ describe("leader", () => {
     ).toBeUndefined();
   });
 
-  test("is unmet without one after 5,000 ms", async () => {
+  test("is unmet if there is no leader after 5,000 ms", async () => {
     expect(
       await unmet({ 0: [[5_200, state(1, true)]], 2: [[1, state(2, false)]] }, (demands) => demands.leader()),
     ).toEqual({
@@ -61,7 +61,7 @@ describe("leader", () => {
     });
   });
 
-  test("a leader outside the healthy majority doesn't count; of two the higher term does", async () => {
+  test("ignores a leader outside the healthy majority, and picks the higher term of two leaders", async () => {
     const away = (demands: Demands, cluster: ClusterEngine): Promise<unknown> => {
       cluster.disconnect(0);
       return demands.leader();
@@ -75,7 +75,7 @@ describe("leader", () => {
     expect(failed).toBeUndefined();
   });
 
-  test("under loss there are 20,000 ms", async () => {
+  test("allows 20,000 ms on a lossy network", async () => {
     const late: { [server: number]: Plan } = { 0: [[19_000, state(1, true)]] };
     expect(await unmet(late, (demands) => demands.leader(), { network: unreliable })).toBeUndefined();
     expect(await unmet(late, (demands) => demands.leader(), { network: duplicating })).toMatchObject({
@@ -84,7 +84,7 @@ describe("leader", () => {
   });
 });
 
-describe("a scenario that demands what isn't owed is wrong", () => {
+describe("a scenario throws if it demands progress", () => {
   test("without a healthy majority", async () => {
     const story = (demands: Demands, cluster: ClusterEngine): Promise<unknown> => {
       cluster.cut(0, 1);
@@ -101,7 +101,7 @@ describe("a scenario that demands what isn't owed is wrong", () => {
     await expect(unmet(LED, story, { network: unreliable })).rejects.toThrow("from a bare majority on a lossy network");
   });
 
-  test("while it is holding messages among those who owe it", async () => {
+  test("while it is holding messages within the majority", async () => {
     const story = (demands: Demands, cluster: ClusterEngine): Promise<unknown> => {
       cluster.hold({ from: 0, part: "request" });
       return demands.leader();
@@ -113,7 +113,7 @@ describe("a scenario that demands what isn't owed is wrong", () => {
 describe("calm", () => {
   const calm = (demands: Demands): Promise<unknown> => demands.calm(2_000);
 
-  test("is met by a leader that stays", async () => {
+  test("is met by a stable leader", async () => {
     expect(await unmet(LED, calm)).toBeUndefined();
   });
 
@@ -137,7 +137,7 @@ describe("calm", () => {
     });
   });
 
-  test("leader: none is there any more after a second", async () => {
+  test("fails the leader demand if there is no leader after a second", async () => {
     expect(await unmet({ ...LED, 0: [...LED[0], [500, state(1, false)]] }, calm)).toMatchObject({ demand: "leader" });
   });
 });
@@ -149,7 +149,7 @@ describe("noLeader", () => {
     await demands.noLeader([0], 1_000);
   };
 
-  test("is met by an old leader that goes on", async () => {
+  test("is met if the old leader remains leader", async () => {
     expect(await unmet(LED, none)).toBeUndefined();
   });
 
@@ -162,7 +162,7 @@ describe("noLeader", () => {
     });
   });
 
-  test("is unmet by a server that becomes leader of the term that it had", async () => {
+  test("is unmet by a server that becomes leader in its current term", async () => {
     const minority = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
       await demands.leader();
       cluster.disconnect(2);
@@ -182,7 +182,7 @@ describe("agree", () => {
       [0, 1, 2].map((id) => [id, servers.includes(id) ? [...LED[id], [900, apply(1, { b: 1, a: [2] })]] : LED[id]]),
     ) as { [server: number]: Plan };
 
-  test("is met once everybody has applied the command where start accepted it", async () => {
+  test("is met once all servers apply the command at the index that start returned", async () => {
     let index: unknown;
     const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
       index = await agree(demands);
@@ -192,7 +192,7 @@ describe("agree", () => {
     expect(index).toBe(1);
   });
 
-  test("is unmet while one is missing, and by a majority it isn't", async () => {
+  test("is unmet if one server hasn't applied the command, unless only a majority is required", async () => {
     expect(await unmet(applies(0, 2), agree, { onStart: TAKEN })).toEqual({
       demand: "agreement",
       servers: [1],
@@ -204,12 +204,12 @@ describe("agree", () => {
     expect(await unmet(applies(0, 2), byMajority, { onStart: TAKEN })).toBeUndefined();
   });
 
-  test("commands are equal by deep equality, whatever the order of their keys", async () => {
+  test("compares commands by deep equality, ignoring key order", async () => {
     const plans = { ...applies(0, 1), 2: [...LED[2], [900, apply(1, { a: [2], b: 1 })]] } as { [server: number]: Plan };
     expect(await unmet(plans, agree, { onStart: TAKEN })).toBeUndefined();
   });
 
-  test("another command at the index, or the command at another, doesn't count", async () => {
+  test("is unmet by the wrong command at the index, or the right command at the wrong index", async () => {
     const other = { ...applies(0, 1), 2: [...LED[2], [900, apply(1, { b: 1, a: [3] })]] } as { [server: number]: Plan };
     expect(await unmet(other, agree, { onStart: TAKEN })).toMatchObject({ demand: "agreement", servers: [2] });
     expect(await unmet(applies(0, 1, 2), agree, { onStart: () => [started(2, 1)] })).toMatchObject({
@@ -217,14 +217,14 @@ describe("agree", () => {
     });
   });
 
-  test("is unmet where no one takes the command", async () => {
+  test("is unmet if no leader accepts the command", async () => {
     expect(await unmet(LED, agree, { onStart: () => [started(0, 1, false)] })).toMatchObject({
       demand: "agreement",
       got: expect.stringMatching(/^no leader accepted the command; S0 applied up to index 0/),
     });
   });
 
-  test("starts again at the next leader when the first loses its term", async () => {
+  test("retries on the next leader when the first steps down", async () => {
     const plans: { [server: number]: Plan } = {
       ...LED,
       0: [...LED[0], [600, state(1, false)]],
@@ -241,7 +241,7 @@ describe("agree", () => {
     expect(starts).toEqual(['"x 1"', '"x 1"']);
   });
 
-  test("starts again at a leader of a higher term, though the old one hasn't heard of it", async () => {
+  test("retries on a leader of a higher term, even if the old leader hasn't stepped down", async () => {
     const plans = { ...LED, 1: [...LED[1], [900, state(2, true)]] } as { [server: number]: Plan };
     let starts = 0;
     const onStart = (): Effect[] => [started(1, ++starts)];
@@ -249,7 +249,7 @@ describe("agree", () => {
     expect(starts).toBe(2);
   });
 
-  test("each entry that a log may be backed up over gives more time", async () => {
+  test("allows extra time for each entry that log backtracking may have to cover", async () => {
     const story = async (demands: Demands): Promise<void> => {
       for (let i = 0; i < 4; i++) await demands.tryAt(0, i);
       await agree(demands);
@@ -259,7 +259,7 @@ describe("agree", () => {
     });
   });
 
-  test("so do entries that a random schedule started, and not a demand", async () => {
+  test("also allows extra time for entries started outside a demand", async () => {
     const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
       for (let i = 0; i < 4; i++) await cluster.start(0, i);
       await agree(demands);
@@ -269,7 +269,7 @@ describe("agree", () => {
     });
   });
 
-  test("comes to its end wherever it begins: fractions of a microsecond don't keep it from its deadline", async () => {
+  test("times out for any start time, despite sub-microsecond rounding", async () => {
     for (let i = 0; i < 40; i++) {
       const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
         await cluster.sleep(i * 0.313 + 300);
@@ -336,7 +336,7 @@ test("holds: every healthy server has this command at this index, keys in any or
   });
 });
 
-test("at, atMost, atLeast", async () => {
+test("at, atMost and atLeast report the expected and actual values", async () => {
   expect(await unmet({}, (demands) => demands.at(3, 3))).toBeUndefined();
   expect(await unmet({}, (demands) => demands.at(3, 4))).toEqual({
     demand: "index-of-start",
@@ -360,7 +360,7 @@ test("at, atMost, atLeast", async () => {
   });
 });
 
-describe("what rested on something that the run's edits left out isn't demanded", () => {
+describe("a demand is waived if it depends on a step that the run's edits skipped", () => {
   /** A correct cluster in which the followers learn of term 1 some time after the election. */
   const late = { ...LED, 1: [[600, state(1, false)]] as Plan };
   /** Each demand would raise a false alarm here. A second run without the guard shows that the guard prevents the alarm. */
@@ -383,7 +383,7 @@ describe("what rested on something that the run's edits left out isn't demanded"
   });
 });
 
-test("a leader that refuses a command as it is deposed is asked again when it leads a later term", async () => {
+test("a leader that rejects a command while being deposed is retried when it leads a later term", async () => {
   const plan: Plan = [
     [200, state(1, true)],
     [900, state(3, true)],

@@ -1,6 +1,6 @@
 import { Disk } from "./disk";
 
-test("a disk holds what was saved last; without a snapshot the one saved before stays", () => {
+test("a disk holds the last save, and a save without a snapshot keeps the previous snapshot", () => {
   const disk = new Disk();
   expect([disk.state, disk.snapshot]).toEqual([undefined, undefined]);
   disk.save("a", undefined);

@@ -96,13 +96,13 @@ async function play(injure: (typeof FAULTS)[string], edits: string): Promise<Lon
   return lone;
 }
 
-test.each(Object.entries(FAULTS))("without one %s, all other draws stay", async (_, injure) => {
+test.each(Object.entries(FAULTS))("removing one %s leaves all other random draws unchanged", async (_, injure) => {
   const [whole, without] = [await play(injure, ""), await play(injure, "f1")];
   expect(without.trace.hash()).not.toBe(whole.trace.hash());
   expect(befell(without)).toEqual(befell(whole));
 });
 
-test("without one lost message, all other draws stay", async () => {
+test("removing one message loss leaves all other random draws unchanged", async () => {
   const nothing = (): void => undefined;
   const whole = await play(nothing, "");
   const lost = whole.cluster.edits.dispensable.find(

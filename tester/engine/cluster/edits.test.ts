@@ -25,7 +25,7 @@ const handled = (lone: LoneCluster): string =>
     .map(({ fields }) => fields[2])
     .join(" ");
 
-test("a message is lost, its caller learns of it, and the others come when they would have come", async () => {
+test("dropping a message fails its call and doesn't change when other messages arrive", async () => {
   const [plain, edited] = [await play(""), await play("l0-1.1")];
   expect([handled(plain), handled(edited)]).toEqual(["1 2 3", "1 3"]);
   const instants = (lone: LoneCluster): number[] => lone.events("deliver").map(({ atUs }) => atUs);
@@ -33,18 +33,18 @@ test("a message is lost, its caller learns of it, and the others come when they 
   expect(edited.events("noreply")).toHaveLength(1);
 });
 
-test("a reply is lost: the request was handled", async () => {
+test("when a reply is dropped, the request is still handled", async () => {
   const lone = await play("l1-0.0");
   expect(handled(lone)).toBe("1 2 3");
   expect(lone.events("return")).toHaveLength(2);
 });
 
-test("a message is held up past later ones, or comes twice", async () => {
+test("an edit can delay a message past later ones or duplicate it", async () => {
   expect(handled(await play("h0-1.0"))).toBe("2 3 1");
   expect(handled(await play("d0-1.1"))).toBe("1 2 3 2");
 });
 
-test("a server crashes before a thing that it does, comes back by itself, and has saved what was before", async () => {
+test("an edit crashes a server before a given effect, and the server restarts automatically", async () => {
   const lone = await play("x0.2");
   expect(lone.events("crash", 0)).toMatchObject([{ kept: 0, cut: 1 }]);
   expect(lone.events("boot", 0)).toHaveLength(2);

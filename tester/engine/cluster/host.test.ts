@@ -11,7 +11,7 @@ import {
   type Effect,
 } from "./lone-cluster.fixture";
 
-test("servers boot 0–100 ms apart, drawn; the story begins when all are up", async () => {
+test("servers boot a random 0–100 ms apart, and the scenario starts when all are up", async () => {
   const instants: number[] = [];
   for (let seed = 0; seed < 100; seed++) {
     const lone = new LoneCluster(silent, { seed, servers: 3 });
@@ -26,7 +26,7 @@ test("servers boot 0–100 ms apart, drawn; the story begins when all are up", a
   expect(Math.min(...instants)).toBeLessThan(5_000);
 });
 
-test("timers fire 0–1 ms late, drawn, never early; a cancelled one doesn't fire", async () => {
+test("timers fire a random 0–1 ms late, never early, and not after being canceled", async () => {
   const behaviour: Behaviour =
     () =>
     ({ kind }) =>
@@ -44,7 +44,7 @@ test("timers fire 0–1 ms late, drawn, never early; a cancelled one doesn't fir
   expect(lone.events("disarm")).toMatchObject([{ timer: 7 }]);
 });
 
-test("effects happen in order, each in the trace; what a server has said is known", async () => {
+test("effects run in order and are traced, and the host tracks what a server reports", async () => {
   const effects: Effect[] = [
     ["save", "s", undefined],
     apply(1, { b: [1] }),
@@ -77,7 +77,7 @@ test("effects happen in order, each in the trace; what a server has said is know
   ]);
 });
 
-test("start is an event of its own, and answers as the server did", async () => {
+test("start is a separate event and returns the server's result", async () => {
   const lone = new LoneCluster(planned({}, () => [["save", "x", undefined], started(4, 2)]));
   await lone.play(async (cluster) => {
     expect(await cluster.start(1, { a: 1 })).toEqual({ index: 4, term: 2, isLeader: true });
@@ -87,7 +87,7 @@ test("start is an event of its own, and answers as the server did", async () => 
   expect(kinds.slice(-3)).toEqual(["start", "save", "started"]);
 });
 
-test("start is nothing at a server that is down or paused, or that crashes in it", async () => {
+test("start returns undefined if the server is down, is paused or crashes during the call", async () => {
   const lone = new LoneCluster(planned({}, () => [["save", "x", undefined], started(1, 1)]));
   await lone.play(async (cluster) => {
     cluster.crash(0);
@@ -145,7 +145,7 @@ describe("crash", () => {
     expect("snapshot" in again).toBe(kept >= 4);
   });
 
-  test("never calls kill, and takes timers with it", async () => {
+  test("never calls kill, and cancels the server's timers", async () => {
     const lone = new LoneCluster(planned({ 0: [[500, ["log", "log", "never"]]] }));
     await lone.play(async (cluster) => {
       cluster.crash(0);
@@ -173,7 +173,7 @@ describe("crash", () => {
     expect(lone.events("crash")).toHaveLength(2);
   });
 
-  test("an old timer never fires a new one of its number", async () => {
+  test("a timer from before the crash never fires a new timer with the same id", async () => {
     const lone = new LoneCluster(planned({ 0: [[500, ["log", "log", "fired"]]] }), { servers: 1 });
     await lone.play(async (cluster) => {
       await cluster.sleep(300);
@@ -187,7 +187,7 @@ describe("crash", () => {
     expect(fire.atUs - again.atUs).toBeGreaterThanOrEqual(500_000);
   });
 
-  test("a restarted server has other dice, and another server too", async () => {
+  test("each server and each restart gets different random numbers", async () => {
     const lone = new LoneCluster(silent);
     await lone.play(async (cluster) => {
       cluster.crash(0);
@@ -199,7 +199,7 @@ describe("crash", () => {
     expect(new Set(dice.map(({ words }) => words)).size).toBe(4);
   });
 
-  test("a request that a dead server was working on settles at its caller; one sent to the next incarnation is served", async () => {
+  test("a call to a server that crashes while handling it settles, and the restarted server serves calls", async () => {
     const behaviour: Behaviour = ({ me }) =>
       me === 1 ? () => [] : planned({ 0: [[200, ["send", 1, 1, "Raft.x", "1"]]] })({ me } as never);
     const lone = new LoneCluster(behaviour, { servers: 2 });
@@ -262,7 +262,7 @@ describe("pause", () => {
       .filter(({ server, nowUs }) => server === 0 && nowUs >= lone.events("resume")[0].atUs)
       .map(({ kind, fields }) => (kind === "request" ? kind : `${kind} ${fields[0]}`));
 
-  test("on resume first messages in order of arrival, then overdue timers by due time, all at that instant", async () => {
+  test("resume immediately delivers messages in arrival order, then fires overdue timers by due time", async () => {
     const lone = await played(100);
     const arrived = lone.trace.events.filter(({ kind }) => kind === "return" || kind === "deliver");
     const order = arrived
@@ -278,12 +278,12 @@ describe("pause", () => {
     ).toEqual([atUs, atUs]);
   });
 
-  test("call deadlines ran on: a call that had none settles among the messages", async () => {
+  test("calls still time out, and the timeout is delivered with the messages on resume", async () => {
     const lone = await played(7_500);
     expect(heardAfter(lone)).toEqual([expect.any(String), expect.any(String), "noreply 1", "fire 9", "fire 8"]);
   });
 
-  test("one that is not yet due keeps its instant", async () => {
+  test("a timer that isn't due yet keeps its due time", async () => {
     const lone = await played(20);
     const [sent] = lone.events("send", 0);
     const [nine, eight] = lone.events("fire", 0).slice(-2);
@@ -292,7 +292,7 @@ describe("pause", () => {
     expect(nine.atUs - sent.atUs).toBeLessThanOrEqual(61_000);
   });
 
-  test("a timer that a message on resume takes back doesn't fire", async () => {
+  test("a timer canceled by a message delivered on resume doesn't fire", async () => {
     const behaviour: Behaviour = ({ me }) =>
       me === 0
         ? ({ kind }) => (kind === "boot" ? [["arm", 1, 150_000]] : kind === "request" ? [["disarm", 1]] : [])
@@ -309,7 +309,7 @@ describe("pause", () => {
     expect(lone.events("fire", 0)).toEqual([]);
   });
 
-  test("resumed and paused again at once, it keeps what came and its order", async () => {
+  test("a server that is resumed and immediately paused again keeps its queued events in order", async () => {
     const lone = new LoneCluster(behaviour);
     await lone.play(async (cluster) => {
       await cluster.until(() => lone.events("send", 0).length > 0, 1_000);
@@ -331,7 +331,7 @@ describe("pause", () => {
   });
 });
 
-test("kill is called on servers that run, as an event", async () => {
+test("kill is called on running servers as an event", async () => {
   const lone = new LoneCluster(silent);
   await lone.play(async (cluster) => {
     cluster.crash(1);
@@ -353,7 +353,7 @@ describe("a turn that only sets a timer", () => {
     expect(kindsAfterFire(lone)).toEqual(["fire", "arm", "fire"]);
   });
 
-  test("is shown to a planned crash", async () => {
+  test("is visible to a crash plan", async () => {
     const lone = new LoneCluster(polling, { servers: 1 });
     await lone.play((cluster) => {
       cluster.crashWithin(0, () => 0);
@@ -362,7 +362,7 @@ describe("a turn that only sets a timer", () => {
     expect(kindsAfterFire(lone)).toEqual(["fire", "crash"]);
   });
 
-  test("can't use the number of a timer twice", async () => {
+  test("can't reuse a timer id", async () => {
     const lone = new LoneCluster(planned({ 0: [[200, ["arm", 1, 10_000]]] }), { servers: 1 });
     await lone.play((cluster) => cluster.sleep(400));
     expect(kindsAfterFire(lone)).toEqual(["fire", "throw"]);

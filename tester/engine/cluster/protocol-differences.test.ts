@@ -22,12 +22,12 @@ const allAtOnce = async (cluster: ClusterEngine): Promise<void> => {
   for (const id of cluster.servers) cluster.crash(id);
 };
 
-test("where the log isn't on the disk, a majority remembers it at any time", async () => {
+test("if the log isn't persisted, only a minority of servers can crash at once", async () => {
   expect(await crashes(undefined, allAtOnce)).toEqual([0, 1, 2]);
   expect(await crashes("by design", allAtOnce)).toEqual([0]);
 });
 
-test("a server that applies again what it had applied remembers, and the next may crash", async () => {
+test("a server has recovered once it reapplies its entries, and then the next one may crash", async () => {
   const inTurn = async (cluster: ClusterEngine): Promise<void> => {
     for (const group of cluster.crashGroups) {
       for (const id of group) cluster.crash(id);
@@ -38,7 +38,7 @@ test("a server that applies again what it had applied remembers, and the next ma
   expect(await crashes("by design", inTurn)).toEqual([0, 1, 2]);
 });
 
-test("the edits of a run crash no more servers than may forget", async () => {
+test("edits crash no more servers than can safely lose their state", async () => {
   const crashed = async (forgets: string | undefined): Promise<number> => {
     const lone = new LoneCluster(applying, { differences: { forgets }, edits: "x0.1,x1.1,x2.1" });
     await lone.play((cluster) => cluster.sleep(250));
@@ -47,7 +47,7 @@ test("the edits of a run crash no more servers than may forget", async () => {
   expect([await crashed(undefined), await crashed("by design")]).toEqual([3, 1]);
 });
 
-test("where leaders take turns, each that may be away has a timeout of its own", async () => {
+test("with rotating leaders, the election bound allows one timeout per server that may be down", async () => {
   const lone = new LoneCluster(planned({}), { differences: { takesTurns: "by design" }, servers: 5 });
   await lone.play((cluster) => new Demands(cluster).leader().then(() => undefined));
   expect(lone.events("unmet")[0]).toMatchObject({ expected: "a leader within 15000 ms" });

@@ -44,12 +44,12 @@ test("a server that never recovers gets a verdict of its own", async () => {
   ]);
 });
 
-test("if the others have no leader, that is their failure, and not that of the server that can't recover", async () => {
+test("if the other servers have no leader, they are blamed instead of the recovering server", async () => {
   const { unmet } = await restarted(silent);
   expect(unmet).toMatchObject([{ demand: "leader", servers: [0, 2], got: "none, so S1 can't recover" }]);
 });
 
-test("under a service, a server with nothing to apply has recovered when its time is over", async () => {
+test("under a service, a server with nothing to apply counts as recovered after the time limit", async () => {
   const { crashes, unmet } = await restarted(recovering(), { role: "kv" });
   expect(unmet).toEqual([]);
   expect(crashes[1].atUs - crashes[0].atUs).toBeGreaterThan(10_000_000);
@@ -74,7 +74,7 @@ test.each<[string, (cluster: ClusterEngine) => void]>([
   ["it reaches too few others", (cluster) => cluster.disconnect(2)],
   ["the leader is paused", (cluster) => cluster.pause(0)],
   ["messages are lost", (cluster) => cluster.become({ ...cluster.network.profile, losePpm: 1 })],
-])("a server owes no recovery, and doesn't count as recovered, while %s", async (_, before) => {
+])("a server isn't required to recover, and doesn't count as recovered, while %s", async (_, before) => {
   const { crashes, unmet } = await restarted(recovering(), {}, before);
   expect([crashes.length, unmet.length]).toEqual([1, 0]);
 });

@@ -8,7 +8,7 @@ function applies(count: number): Plan {
 const texts = (lone: LoneCluster): [number, string][] =>
   lone.events("snapshot").map(({ index, snapshot }) => [index, snapshot]);
 
-test("a server is handed a snapshot at each multiple, an event of its own, within 5 ms of the entry", async () => {
+test("a server gets a snapshot at each interval, as a separate event within 5 ms of the entry", async () => {
   const lone = new LoneCluster(planned({ 0: applies(7) }), { servers: 1, snapshotEvery: 3 });
   await lone.play((cluster) => cluster.sleep(20));
   expect(
@@ -26,7 +26,7 @@ test("a server is handed a snapshot at each multiple, an event of its own, withi
   );
 });
 
-test("of one index there is one text, whoever makes it, and another where something else was applied", async () => {
+test("snapshots at one index are equal across servers, and differ if the applied commands differ", async () => {
   const lone = new LoneCluster(planned({ 0: applies(3), 1: applies(3) }), { servers: 2, snapshotEvery: 3 });
   await lone.play((cluster) => cluster.sleep(20));
   expect(texts(lone)).toHaveLength(2);
@@ -39,7 +39,7 @@ test("of one index there is one text, whoever makes it, and another where someth
   expect(texts(other)[0][1]).not.toBe(texts(lone)[0][1]);
 });
 
-test("a server that stands still or has restarted is not handed an old one; nor one that a leader's snapshot covers", async () => {
+test("a server gets no stale snapshot after a pause, a restart or a leader's snapshot that covers it", async () => {
   const still = new LoneCluster(planned({ 0: applies(3) }), { servers: 1, snapshotEvery: 3 });
   await still.play(async (cluster) => {
     await cluster.until(() => cluster.server(0).applied === 3, 100);
@@ -57,7 +57,7 @@ test("a server that stands still or has restarted is not handed an old one; nor 
   expect(texts(covered)).toEqual([]);
 });
 
-test("set restart_seq a server's state is that of the snapshot which it has saved", async () => {
+test("after a restart, a server's state is that of its saved snapshot", async () => {
   const lone = new LoneCluster(
     ({ snapshot }) =>
       ({ kind, fields }) =>

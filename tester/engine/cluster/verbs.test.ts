@@ -18,7 +18,7 @@ async function played(story: (cluster: Cluster) => Promise<void> | void): Promis
   return lone;
 }
 
-test("reach counts hits and misses, and the trace is that of waits without marks", async () => {
+test("reach counts hits and misses, and produces the same trace as plain waits", async () => {
   const answers: boolean[] = [];
   const marked = await played(async (cluster) => {
     for (const ms of [10, 500, 0]) answers.push(await cluster.reach("S0 leads", () => cluster.server(0).isLeader, ms));
@@ -36,7 +36,7 @@ test("reach counts hits and misses, and the trace is that of waits without marks
   expect(marked.trace.jsonl()).toBe(unmarked.trace.jsonl());
 });
 
-test("branches that wait for the same event go on in the order in which they began, whichever verb they use", async () => {
+test("branches waiting for the same event resume in the order they started, whichever verb they use", async () => {
   const order: string[] = [];
   await played(async (cluster) => {
     const leads = (): boolean => cluster.server(0).isLeader;
@@ -49,14 +49,14 @@ test("branches that wait for the same event go on in the order in which they beg
   expect(order).toEqual(["first", "second", "third"]);
 });
 
-test("too many marks and too long names are cut, and harm no run", async () => {
+test("excess marks and overlong names are truncated without affecting the run", async () => {
   const { cluster } = await played((cluster) => {
     for (let i = 0; i < 2 * MARKS_MAX; i++) cluster.mark(`${i}`.padEnd(2 * MARK_CHARS_MAX, "."), true);
   });
   expect(cluster.marks.all.map(({ name }) => name.length)).toEqual(Array(MARKS_MAX).fill(MARK_CHARS_MAX));
 });
 
-test("a closed hold lets later messages pass, a dropped one loses its own, and a closed capture sees no more", async () => {
+test("a closed hold passes later messages, a dropped hold loses its messages, and a closed capture stops", async () => {
   const lone = await played(async (cluster) => {
     const [hold, sent] = [cluster.hold({ from: 0 }), cluster.capture({ from: 0 })];
     await cluster.waitUpTo(500, () => hold.caught.length > 0);
@@ -85,7 +85,7 @@ test("deliverAgain delivers once or repeatedly, and marks it as a miss if there 
   expect(lone.cluster.marks.all).toMatchObject([{ reached: 3, missed: 1 }]);
 });
 
-test("deliverAgain refuses a wait of no time, with which it would deliver nothing or never end", async () => {
+test("deliverAgain rejects a zero wait, which would deliver nothing or never end", async () => {
   const story = (cluster: Cluster): Promise<void> => cluster.deliverAgain([], { everyMs: 0, forMs: 10 });
   await expect(new LoneCluster(silent).play(story)).rejects.toThrow("must be longer than 0 ms");
 });

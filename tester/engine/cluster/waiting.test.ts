@@ -16,21 +16,21 @@ async function play(story: (waiting: Waiting, sim: Simulator) => Promise<void>):
   await told;
 }
 
-test("a condition that holds is met at once", async () => {
+test("a wait ends immediately if its condition already holds", async () => {
   await play(async (waiting, sim) => {
     expect(await waiting.until(() => true, 0)).toBe(true);
     expect(sim.nowUs).toBe(0);
   });
 });
 
-test("a condition is met at the first event after which it holds, and the story goes on before the next", async () => {
+test("a wait ends at the first event that satisfies it, and the scenario resumes before the next event", async () => {
   await play(async (waiting, sim) => {
     expect(await waiting.until(() => sim.nowUs >= 35, 1_000)).toBe(true);
     expect(sim.nowUs).toBe(40);
   });
 });
 
-test("a condition that isn't met in time is given up at that instant", async () => {
+test("a wait times out exactly at its deadline", async () => {
   await play(async (waiting, sim) => {
     expect(await waiting.until(() => false, 77)).toBe(false);
     expect(sim.nowUs).toBe(77);
@@ -39,7 +39,7 @@ test("a condition that isn't met in time is given up at that instant", async () 
   });
 });
 
-test("an old limit doesn't end a later wait", async () => {
+test("an earlier wait's timeout doesn't end a later wait", async () => {
   await play(async (waiting, sim) => {
     await waiting.until(() => sim.nowUs >= 10, 50);
     expect(await waiting.until(() => sim.nowUs >= 100, 500)).toBe(true);
@@ -47,7 +47,7 @@ test("an old limit doesn't end a later wait", async () => {
   });
 });
 
-test("several wait side by side", async () => {
+test("several waits can run concurrently", async () => {
   await play(async (waiting, sim) => {
     const order: string[] = [];
     const wait = (name: string, atUs: number): Promise<void> =>

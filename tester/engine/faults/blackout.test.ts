@@ -1,7 +1,7 @@
 import { LoneCluster, planned } from "../cluster/lone-cluster.fixture";
 import { blackouts } from "./blackout";
 
-test("after a blackout everybody has crashed once, and is there again", async () => {
+test("after a blackout, every server has crashed once and restarted", async () => {
   const lone = new LoneCluster(planned({}), { seed: 7, servers: 3 });
   let owing: number[] | undefined;
   await lone.play(async (cluster) => {

@@ -45,13 +45,13 @@ test.each([
   expect(plan(effects)).toBe(kept);
 });
 
-test("afterEffects counts over events", () => {
+test("afterEffects counts effects across events", () => {
   const plan = afterEffects(5);
   expect([plan([arm, arm]), plan([arm, arm]), plan([arm, arm])]).toEqual([undefined, undefined, 1]);
   expect(afterEffects(0)([arm])).toBe(0);
 });
 
-test("each kind is drawn now and then", () => {
+test("every kind of crash plan is sometimes chosen", () => {
   const dice = new Randomness(1).stream("scenario");
   const drawn = Array.from({ length: 200 }, () => drawCrash(dice));
   const plans = [
@@ -66,7 +66,7 @@ test("each kind is drawn now and then", () => {
   for (const plan of plans) expect(drawn).toContain(plan);
 });
 
-test("what was saved before the crash is on the disk, and nothing after it happens", async () => {
+test("a save before the crash is on disk, and later effects are dropped", async () => {
   const effects: Effect[] = [
     ["save", "new", undefined],
     ["send", 1, 1, "Raft.x", "null"],
@@ -89,7 +89,7 @@ test("what was saved before the crash is on the disk, and nothing after it happe
   expect(await after(waits(afterSave))).toEqual(["new", 1]);
 });
 
-test("the answer after an apply is not given, in the same event or in a later one", () => {
+test("beforeAnswer crashes before the reply that follows an apply, in the same event or a later one", () => {
   const apply: RealmEffect = ["apply", 1, "{}"];
   const arm: RealmEffect = ["arm", 1, 5_000];
   const plan = beforeAnswer();

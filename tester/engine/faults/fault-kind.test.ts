@@ -19,7 +19,7 @@ test("a quiet run has no faults", () => {
   expect(count({ kind: "boot", server: 0, incarnation: 1 }, send, deliver, { kind: "end" })).toEqual({});
 });
 
-test("each kind is told by its event", () => {
+test("each kind of fault is recognized from its event", () => {
   const fault = (verb: FaultVerb): Happening => ({ kind: "fault", verb, fault: 1, text: "" }) as Happening;
   const counted = count(
     ...FAULT_VERBS.map(fault),
@@ -40,7 +40,7 @@ test("each kind is told by its event", () => {
   expect(counted).toEqual(Object.fromEntries(FAULT_KINDS.map((kind) => [kind, 1])));
 });
 
-test("what was held or waited for a paused server isn't late", () => {
+test("a message that was held or queued for a paused server doesn't count as delayed", () => {
   expect(count(send, held, { ...deliver, afterUs: 9_000 })).toEqual({ hold: 1 });
   expect(count(send, { kind: "resume", server: 1, afterUs: 9_000 }, deliver)).toEqual({});
   expect(count({ kind: "resume", server: 1 }, send, { ...deliver, afterUs: 9_000 })).toEqual({ delay: 1 });

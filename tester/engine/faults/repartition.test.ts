@@ -4,7 +4,7 @@ import { repartition } from "./repartition";
 const faults = ({ trace }: LoneCluster): string[] =>
   trace.events.flatMap((event) => (event.kind === "fault" ? [event.text] : []));
 
-test("each round splits all servers, and the clerks that are named, in two; at the end all links are open", async () => {
+test("each round partitions the servers and the given clerks in two, and all links reopen at the end", async () => {
   const lone = new LoneCluster(planned({}), { seed: 7, servers: 5 });
   let tookMs = 0;
   let owing: number[] | undefined;

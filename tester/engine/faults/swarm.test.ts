@@ -24,7 +24,7 @@ async function faults(
   return { verbs: kinds, lone };
 }
 
-test("a swarm is a function of the seed, and ends with a majority that owes progress on a reliable network", async () => {
+test("a swarm is determined by its seed, and ends with a working majority on a reliable network", async () => {
   const seen = new Set<string>();
   for (let seed = 0; seed < 40; seed++) {
     const { verbs } = await faults(seed);
@@ -51,7 +51,7 @@ test("a swarm is a function of the seed, and ends with a majority that owes prog
   expect(again.lone.trace.jsonl()).toBe(one.lone.trace.jsonl());
 });
 
-test("commands go above all to who claims to lead, and to others now and then, where they are asked for", async () => {
+test("when enabled, commands go mostly to servers that claim to be leader and sometimes to others", async () => {
   const { lone } = await faults(8, { commands: true });
   const asked = (server: number): number => lone.events("start", server).length;
   for (const other of [0, 2, 3, 4]) expect(asked(1)).toBeGreaterThan(asked(other));
@@ -59,7 +59,7 @@ test("commands go above all to who claims to lead, and to others now and then, w
   expect((await faults(8)).lone.events("start")).toEqual([]);
 });
 
-test("servers crash where that is asked for, alone and all at once, and come back", async () => {
+test("when crashes are enabled, servers crash singly and all at once, then restart", async () => {
   let [crashes, atOnce] = [0, 0];
   for (let seed = 0; seed < 40; seed++) {
     const { lone } = await faults(seed, { commands: true, crashes: true });
@@ -73,7 +73,7 @@ test("servers crash where that is asked for, alone and all at once, and come bac
   expect((await faults(3)).lone.events("crash")).toEqual([]);
 });
 
-test("an edit draws the faults anew from one on, and leaves those before it", async () => {
+test("an edit regenerates the faults from a given one onward and keeps the earlier ones", async () => {
   const told = async (edits: string): Promise<string[]> => {
     const { lone } = await faults(3, { commands: true }, edits);
     return lone.trace.events.map((event) => JSON.stringify(event));

@@ -76,7 +76,7 @@ test("requests and bytes are counted, the loopback's too", async () => {
   expect([callers.calls.rpcs, callers.calls.bytes]).toEqual([1, 4 + 5]);
 });
 
-test("a handler may wait as long as it likes: the call settles undefined at 7,000 ms, and what comes later is dropped", async () => {
+test("a call to a slow handler returns undefined at 7,000 ms, and the late reply is dropped", async () => {
   const callers = new Callers();
   callers.handle = (request) => void callers.sim.after(8_000_000, () => callers.calls.answer(request, "1"));
   callers.call();
@@ -85,7 +85,7 @@ test("a handler may wait as long as it likes: the call settles undefined at 7,00
   expect(callers.losses()).toEqual(["reply late"]);
 });
 
-test("a handler that never answers costs the caller 7,000 ms", async () => {
+test("a call times out after 7,000 ms if the handler never replies", async () => {
   const callers = new Callers();
   callers.handle = () => undefined;
   callers.call();
@@ -93,7 +93,7 @@ test("a handler that never answers costs the caller 7,000 ms", async () => {
   expect(callers.settled).toEqual([{ node: 0, call: 1, reply: undefined, atUs: 7_000_000 }]);
 });
 
-test("a reply that comes in time counts, however late it is", async () => {
+test("a slow reply is accepted if it arrives before the timeout", async () => {
   const callers = new Callers();
   callers.handle = (request) => void callers.sim.after(6_997_999, () => callers.calls.answer(request, "1"));
   callers.call();
@@ -101,7 +101,7 @@ test("a reply that comes in time counts, however late it is", async () => {
   expect(callers.settled).toEqual([{ node: 0, call: 1, reply: "1", atUs: 6_999_999 }]);
 });
 
-test.each(["dead", "cut off"])("a call to a %s server settles after a draw from 0 to 6,999 ms", async (how) => {
+test.each(["dead", "cut off"])("a call to a %s server settles after a random 0–6,999 ms", async (how) => {
   const instants: number[] = [];
   for (let seed = 0; seed < 200; seed++) {
     const callers = new Callers({}, seed);
@@ -119,7 +119,7 @@ test.each(["dead", "cut off"])("a call to a %s server settles after a draw from 
   expect(new Set(instants).size).toBeGreaterThan(190);
 });
 
-test("a request lost on the way settles after its drawn delay", async () => {
+test("a call whose request is lost settles after a random delay", async () => {
   const callers = new Callers({ losePpm: 1_000_000 });
   callers.call();
   await callers.sim.run();
@@ -127,7 +127,7 @@ test("a request lost on the way settles after its drawn delay", async () => {
   expect(callers.losses()).toEqual(["request lost"]);
 });
 
-test("links are judged at each delivery: a reply is lost that a request has reached", async () => {
+test("links are checked at each delivery, so a reply can be lost after its request arrives", async () => {
   const callers = new Callers();
   callers.call();
   callers.sim.at(1_500, () => callers.calls.network.links.apply({ verb: "cut", link: [1, 0] }));
@@ -138,7 +138,7 @@ test("links are judged at each delivery: a reply is lost that a request has reac
   expect(callers.settled[0].atUs).toBeLessThanOrEqual(7_000_000);
 });
 
-test("a one-way cut lets the request through that goes the other way", async () => {
+test("a one-way cut doesn't block a request in the opposite direction", async () => {
   const callers = new Callers();
   callers.calls.network.links.apply({ verb: "cut", link: [0, 1] });
   callers.call(1, 0);
@@ -160,7 +160,7 @@ test("a duplicate is handled twice and settles once: the second reply is late", 
   expect(copies.map(({ copy }) => copy)).toEqual([0, 1]);
 });
 
-test("an old request delivered again settles a call whose first request was cut off", async () => {
+test("a redelivered request settles a call whose original request was blocked", async () => {
   const callers = new Callers({}, 4);
   const capture = callers.calls.network.capture({});
   callers.calls.network.links.apply({ verb: "disconnect", nodes: [1] });
@@ -193,7 +193,7 @@ test("requests reach whichever incarnation is up on delivery", async () => {
   expect(callers.settled).toMatchObject([{ reply: '"yes"', atUs: 2_000 }]);
 });
 
-test("a server that crashes while it works answers nobody, not even after its restart", async () => {
+test("a server that crashes while handling a request never replies, even after a restart", async () => {
   const callers = new Callers();
   const mayAnswer: boolean[] = [];
   const ask = (request: number): void => void mayAnswer.push(callers.calls.isHandledBy(1, request));
@@ -210,7 +210,7 @@ test("a server that crashes while it works answers nobody, not even after its re
   expect(callers.recorded.filter(({ kind }) => kind === "answer")).toEqual([]);
 });
 
-test("a request is handled by its receiver alone, until the answer", async () => {
+test("a request counts as being handled only by its receiver, and only until the reply", async () => {
   const callers = new Callers();
   callers.handle = () => undefined;
   callers.call(2, 1);

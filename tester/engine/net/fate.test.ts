@@ -33,7 +33,7 @@ const rough: NetworkProfile = {
   longUs: WIDE_US,
 };
 
-test("a fate is a function of seed, link and number", () => {
+test("a message's fate is determined by the seed, link and message number", () => {
   const fate = fateIn(rough, new Randomness(1), 0, 1, 5);
   expect(fateIn(rough, new Randomness(1), 0, 1, 5)).toEqual(fate);
   for (const [seed, from, to, number] of [
@@ -53,13 +53,13 @@ test.each<[string, NetworkProfile, (keyof Fate)[]]>([
   ["delays otherwise", { ...rough, longPpm: 0, longUs: 0 }, ["lost", "unreachableUs"]],
   ["duplicates otherwise", { ...rough, duplicatePpm: 0, duplicateWithinUs: 0 }, ["lost", "delayUs", "unreachableUs"]],
   ["is reliable", reliable, ["unreachableUs"]],
-])("a network that %s leaves the other draws as they were", (_, other, same) => {
+])("a network that %s leaves the other random draws unchanged", (_, other, same) => {
   const [before, after] = [fates(rough, 2_000), fates(other, 2_000)];
   const moved = before.filter((fate, i) => same.some((field) => fate[field] !== after[i][field]));
   expect(moved).toHaveLength(0);
 });
 
-test("pardoning a loss leaves delay and copy of the others", () => {
+test("undoing a loss doesn't change the delay or duplication of other messages", () => {
   const [lossy, lossless] = [fates(rough, 1_000), fates({ ...rough, losePpm: 0 }, 1_000)];
   for (const [i, fate] of lossy.entries()) if (!fate.lost) expect(lossless[i]).toEqual(fate);
   expect(share(lossy, ({ lost }) => lost)).toBeGreaterThan(0);
@@ -81,7 +81,7 @@ test("rates and delays are those of the profile", () => {
   expect(share(fates(reordering, 50_000), ({ delayUs }) => delayUs > 2_000)).toBeCloseTo(0.099, 2);
 });
 
-test("a healthy link takes 500–2,000 µs, loses and duplicates nothing; the unreachable are drawn from 0 to 6,999 ms", () => {
+test("a healthy link takes 500–2,000 µs with no loss or duplicates; unreachable calls take 0–6,999 ms", () => {
   const all = fates(reliable, 20_000);
   expect(share(all, ({ lost, copyDelayUs }) => !lost && copyDelayUs === undefined)).toBe(1);
   const delays = all.map(({ delayUs }) => delayUs);
@@ -92,7 +92,7 @@ test("a healthy link takes 500–2,000 µs, loses and duplicates nothing; the un
   expect(Math.max(...waits)).toBeGreaterThan(6_990_000);
 });
 
-test("what is lost has no copy", () => {
+test("a lost message is never duplicated", () => {
   expect(
     share(fates({ ...rough, losePpm: 500_000 }, 5_000), ({ lost, copyDelayUs }) => lost && copyDelayUs !== undefined),
   ).toBe(0);

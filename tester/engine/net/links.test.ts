@@ -6,7 +6,7 @@ function closed(links: Links, size = 3): string[] {
   return nodes.flatMap((a) => nodes.filter((b) => !links.isOpen(a, b)).map((b) => `${a}>${b}`));
 }
 
-test("all are open at first", () => {
+test("all links start open", () => {
   expect(closed(new Links())).toEqual([]);
 });
 
@@ -18,7 +18,7 @@ test("disconnect closes both directions of all of a server's links but the loopb
   expect(closed(links)).toEqual([]);
 });
 
-test("a cut closes one direction of one link, mend opens it", () => {
+test("a cut closes one direction of one link, and restoring the link reopens it", () => {
   const links = new Links();
   links.apply({ verb: "cut", link: [0, 2] });
   links.apply({ verb: "cut", link: [1, 1] });
@@ -29,7 +29,7 @@ test("a cut closes one direction of one link, mend opens it", () => {
   expect(closed(links)).toEqual([]);
 });
 
-test("a partition closes the links between groups; who is in none reaches everybody; another replaces it", () => {
+test("a partition cuts links between groups, spares ungrouped nodes and replaces the previous partition", () => {
   const links = new Links();
   links.apply({ verb: "partition", sides: [[0], [1]] });
   expect(closed(links)).toEqual(["0>1", "1>0"]);
@@ -37,7 +37,7 @@ test("a partition closes the links between groups; who is in none reaches everyb
   expect(closed(links)).toEqual(["0>2", "1>2", "2>0", "2>1"]);
 });
 
-test("the three kinds of cut lie over each other and heal apart; heal opens everything", () => {
+test("the three kinds of cut overlap and are undone separately, and heal opens every link", () => {
   const links = new Links();
   links.apply({ verb: "cut", link: [0, 1] });
   links.apply({ verb: "partition", sides: [[0, 1], [2]] });

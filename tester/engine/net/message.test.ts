@@ -34,6 +34,6 @@ test.each<[Selector, string]>([
   [{ part: "reply", from: 0 }, "replies from S0"],
   [{ part: "answer" }, "answers"],
   [{ part: "request", method: "Raft.x", from: [0, 2], to: 1 }, "Raft.x requests from S0, S2 to S1"],
-])("%p in words: %s", (selector, words) => {
+])("%p is described as: %s", (selector, words) => {
   expect(wordsOf(selector, (node) => `S${node}`)).toBe(words);
 });

@@ -53,7 +53,7 @@ test("a message arrives after 500–2,000 µs", async () => {
   expect(Math.max(...wire.atUs)).toBeLessThanOrEqual(2_000);
 });
 
-test("links are judged at the instant of delivery", async () => {
+test("a link's state is checked at delivery time", async () => {
   const wire = new Wire(exact(1_000));
   wire.network.links.apply({ verb: "disconnect", nodes: [1] });
   wire.send("reconnected in time");
@@ -65,7 +65,7 @@ test("links are judged at the instant of delivery", async () => {
   expect(wire.lost).toEqual(["cut"]);
 });
 
-test("loss is the dice's, at the drawn instant; the loopback is spared", async () => {
+test("messages are lost at random, at their scheduled time, but never on the loopback", async () => {
   const wire = new Wire({ ...exact(700), losePpm: 1_000_000, duplicatePpm: 1_000_000, duplicateWithinUs: 9 });
   wire.send("gone");
   wire.send("own", 2, 2);
@@ -83,7 +83,7 @@ test("requests are duplicated, replies never", async () => {
   expect(wire.arrived.sort()).toEqual(["answer", "question", "question copy 1"]);
 });
 
-test("messages of one link don't change those of another", async () => {
+test("messages on one link don't affect those on another", async () => {
   const instant = async (others: number): Promise<number> => {
     const wire = new Wire();
     for (let i = 0; i < others; i++) wire.send("other", 1, 2);
@@ -94,7 +94,7 @@ test("messages of one link don't change those of another", async () => {
   expect(await instant(5)).toBe(await instant(0));
 });
 
-test("a hold catches at arrival what matches, and release lets it go in a burst, in order of arrival", async () => {
+test("a hold catches matching messages on arrival, and release delivers them at once in arrival order", async () => {
   const wire = new Wire(exact(1_000));
   const hold = wire.network.hold({ to: 1 });
   wire.send("a");
@@ -112,7 +112,7 @@ test("a hold catches at arrival what matches, and release lets it go in a burst,
   expect(wire.recorded.map(({ kind }) => kind)).toEqual(["held", "held"]);
 });
 
-test("a closed hold catches what was sent before, and lets pass what comes after", async () => {
+test("a closed hold catches messages sent before it closed, but not later ones", async () => {
   const wire = new Wire(exact(1_000));
   const hold = wire.network.hold({ to: 1 });
   wire.send("before");
@@ -124,7 +124,7 @@ test("a closed hold catches what was sent before, and lets pass what comes after
   expect(wire.atUs).toEqual([1_600, 6_000]);
 });
 
-test("nodes are clogged while a hold catches whatever one sends another", () => {
+test("nodes count as blocked while a hold catches messages between them unconditionally", () => {
   const { network } = new Wire();
   const hold = network.hold({ from: 0, part: "reply" });
   network.hold({ where: () => false });
@@ -133,7 +133,7 @@ test("nodes are clogged while a hold catches whatever one sends another", () => 
   expect(network.isBlocked([0, 1])).toBe(false);
 });
 
-test("a release may have another order, and lose messages; links are judged again", async () => {
+test("a release can reorder and drop messages, and links are checked again", async () => {
   const wire = new Wire(exact(1_000));
   const hold = wire.network.hold({});
   for (const text of ["a", "b", "c"]) wire.send(text);
@@ -147,7 +147,7 @@ test("a release may have another order, and lose messages; links are judged agai
   expect(wire.lost).toEqual(["lost", "cut"]);
 });
 
-test("the loopback isn't held: it is lossless, and no part of the network", async () => {
+test("loopback messages are never held", async () => {
   const wire = new Wire();
   wire.network.hold({});
   wire.send("own", 1, 1);
@@ -155,7 +155,7 @@ test("the loopback isn't held: it is lossless, and no part of the network", asyn
   expect(wire.arrived).toEqual(["own"]);
 });
 
-test("a capture sees what is sent, also what gets lost, until it ends; repeat delivers it again", async () => {
+test("a capture records sent messages, even lost ones, until it ends, and they can be redelivered", async () => {
   const wire = new Wire({ ...exact(1_000), losePpm: 1_000_000 });
   const capture = wire.network.capture({ from: 0 });
   wire.send("a");
@@ -172,7 +172,7 @@ test("a capture sees what is sent, also what gets lost, until it ends; repeat de
   expect(wire.atUs).toEqual([6_000, 6_000]);
 });
 
-test("another profile holds for what is sent from then on", async () => {
+test("a new profile applies to messages sent after the change", async () => {
   const wire = new Wire(exact(1_000));
   wire.send("slow");
   wire.network.profile = exact(600);
@@ -181,7 +181,7 @@ test("another profile holds for what is sent from then on", async () => {
   expect(wire.atUs).toEqual([600, 1_000]);
 });
 
-test("an edit pardons one message: it isn't lost, doubled or late, and its neighbours are as they were", async () => {
+test("an edit exempts one message from loss, duplication and delay without affecting its neighbors", async () => {
   const rough = { ...exact(9_000), losePpm: 1_000_000 };
   const wire = new Wire(rough, "m0-1.1");
   for (const text of ["a", "b", "c"]) wire.send(text);

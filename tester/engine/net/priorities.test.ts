@@ -3,7 +3,7 @@ import { Priorities } from "./priorities";
 const delays = (priorities: Priorities, count: number): number[] =>
   Array.from({ length: count }, () => priorities.delayUs(0, 1));
 
-test("each link has a pace of its own, the same for the whole run, and another one in another draw", () => {
+test("each link has its own speed, which is fixed for a run and differs between draws", () => {
   const priorities = new Priorities({ draw: 7, depth: 1, within: 60 });
   const [first, ...rest] = delays(priorities, 20);
   expect(rest.every((delay) => delay === first)).toBe(true);
@@ -11,7 +11,7 @@ test("each link has a pace of its own, the same for the whole run, and another o
   expect(new Priorities({ draw: 8, depth: 1, within: 60 }).delayUs(0, 1)).not.toBe(first);
 });
 
-test("each link is the fastest of six now and then", () => {
+test("each of six links is sometimes the fastest", () => {
   const fastest = new Set<string>();
   for (let draw = 0; draw < 200; draw++) {
     const priorities = new Priorities({ draw, depth: 1, within: 60 });
@@ -22,7 +22,7 @@ test("each link is the fastest of six now and then", () => {
   expect(fastest.size).toBe(6);
 });
 
-test("at depth − 1 of the messages a link falls behind, for good", () => {
+test("a link slows down permanently at depth − 1 points in the run", () => {
   const all = delays(new Priorities({ draw: 4, depth: 3, within: 30 }), 40);
   expect([...all].sort((a, b) => a - b)).toEqual(all);
   expect(all.at(-1)! - all[0]).toBeGreaterThanOrEqual(400_000);

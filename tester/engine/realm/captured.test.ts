@@ -28,7 +28,7 @@ function ownSources(): string[] {
   return withCode.map(([name]) => name).filter((name) => !name.includes("node_modules/"));
 }
 
-test("the sources that run inside are known", () => {
+test("finds the source files that run inside the realm", () => {
   const all = readdirSync(join(kitRoot(), INSIDE), { recursive: true, encoding: "utf8" }).filter((name) =>
     name.endsWith(".ts"),
   );
@@ -45,7 +45,7 @@ test("the sources that run inside are known", () => {
   expect(new Set(libraries.map((name) => name.split("/")[1]))).toEqual(new Set(["object-inspect"]));
 });
 
-test("code inside uses captured built-ins alone once the submission has run", () => {
+test("code inside the realm uses only captured built-ins once the submission has run", () => {
   const files = ownSources().map((name) => join(kitRoot(), name));
   expect(uncapturedIn(files, kitRoot())).toEqual([]);
 });
@@ -195,7 +195,7 @@ const GOOD_MODULES: readonly string[] = [
   `export interface Named extends Error { of: Map<string, RegExp>; } export type Names = Set<Named>;`,
 ];
 
-test("each way to a patched built-in is found, and nothing else", async () => {
+test("the check finds each way to reach a patched built-in, with no false positives", async () => {
   const faults = [...LATE_FAULTS.map(([code, text]) => [lateFixture(code), text] as const), ...MODULE_FAULTS];
   const found = await foundIn([...faults.map(([code]) => code), ...GOOD.map(lateFixture), ...GOOD_MODULES]);
   const names = [...LATE_FAULTS, ...MODULE_FAULTS].map(([code]) => code);

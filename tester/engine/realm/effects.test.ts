@@ -34,7 +34,7 @@ function checked(told: readonly unknown[]): Effect[] {
   return new EffectChecker("Raft").check(told, told.length);
 }
 
-test("valid effects are copied, whatever their texts hold, and also after JSON has carried them", () => {
+test("valid effects are copied whatever their strings contain, even after a JSON round trip", () => {
   fc.assert(
     fc.property(fc.array(effect, { maxLength: 8 }), (effects) => {
       expect(checked(effects)).toEqual(effects);
@@ -45,7 +45,7 @@ test("valid effects are copied, whatever their texts hold, and also after JSON h
   );
 });
 
-test("an object in any field is refused, and none of its code runs", () => {
+test("an object in any field is rejected without running its code", () => {
   const hostile = new Proxy({}, { get: () => expect("a trap").toBe("never run") });
   fc.assert(
     fc.property(effect, fc.nat(), (valid, at) => {
@@ -86,7 +86,7 @@ test.each<[unknown, string]>([
   expect(checked([told])).toEqual([misuse(`its requests to the tester ${fault}`)]);
 });
 
-test("effects that are too large together end the list", () => {
+test("the list of effects is cut off when their total size exceeds the limit", () => {
   const save = ["save", "x".repeat(50 * 1024 * 1024), undefined];
   const effects = new EffectChecker("Raft").check([save, save, save], 3);
   expect(effects.slice(2)).toEqual([misuse("its requests to the tester are too large")]);

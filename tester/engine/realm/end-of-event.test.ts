@@ -5,7 +5,7 @@ import type { EventIn } from "./mailbox";
 
 const REQUEST: EventIn = ["request", 1, "Raft.requestVote", "null"];
 
-test("a rejection that nobody handles is told at the end of its event, with its frames", async () => {
+test("an unhandled rejection is reported at the end of its event, with its stack frames", async () => {
   const [, effects] = await effectsInChild(
     "requestVote() { void this.fail(); } async fail() { await null; throw new TypeError('lost'); }",
     [REQUEST],
@@ -16,7 +16,7 @@ test("a rejection that nobody handles is told at the end of its event, with its 
   ]);
 });
 
-test("one that is handled within its event isn't", async () => {
+test("a rejection handled within its event isn't reported", async () => {
   const members = `requestVote() { const p = Promise.reject(new Error("x")); queueMicrotask(() => p.catch(() => {})); }`;
   const [, effects] = await effectsInChild(members, [REQUEST]);
   expect(effects).toEqual([["answer", 1, "null"]]);
@@ -32,7 +32,7 @@ test.each([
   expect(throwsIn(effects!)).toEqual([{ how: "rejection", text, frames: [] }]);
 });
 
-test("a rejected misuse is told once, and an unwritten gap is a todo", async () => {
+test("a misuse in a rejected promise is reported once, and unimplemented code is reported as a todo", async () => {
   const [, misuse] = await effectsInChild(
     "async requestVote() { void this.x(); } async x() { this.persister.save(1); }",
     [REQUEST],
@@ -44,7 +44,7 @@ test("a rejected misuse is told once, and an unwritten gap is a todo", async () 
   expect(throwsIn(todo!)).toMatchObject([{ how: "todo", todo: { lab: "2b", what: "x" } }]);
 });
 
-test("a rejection of the kit's own ends the process: it is never taken for the submission's, or caught", async () => {
+test("a rejection in the kit's own code ends the process and is never blamed on the submission", async () => {
   const code = `const { own, endEventNow, outsideMicrotasks } = require("./tester/base/platform/end-of-event.ts");
     own(() => console.log("taken"));
     const turn = () => {

@@ -11,7 +11,7 @@ async function collected(outbox: unknown[], count: unknown): Promise<unknown> {
 
 const state = ["state", 3, true] as const;
 
-test("what isn't an effect is the submission's misuse; what was before it counts, and nothing after it", async () => {
+test("an invalid effect is a misuse; earlier effects are kept and later ones are dropped", async () => {
   expect(await collected([state, state], 1)).toEqual([state]);
   expect(await collected([state, ["dance", 1], state], 3)).toEqual([
     state,
@@ -20,6 +20,6 @@ test("what isn't an effect is the submission's misuse; what was before it counts
   expect(await collected([state], Infinity)).toEqual([state, misuse("its requests to the tester can't be read")]);
 });
 
-test.each([undefined, "1", {}, new Number(1)])("%p is no number of effects", async (count) => {
+test.each([undefined, "1", {}, new Number(1)])("%p is not a valid effect count", async (count) => {
   expect(await collected([state], count)).toEqual([misuse("its requests to the tester can't be read")]);
 });

@@ -15,7 +15,7 @@ test.each(["raft", KEY_VALUE] as const)("the starter has no type error (%#)", (r
   });
 });
 
-test.each(["raft", KEY_VALUE] as const)("its first failure is a gap of lab 2a (%#)", async (role) => {
+test.each(["raft", KEY_VALUE] as const)("the starter's first failure is a todo in lab 2a (%#)", async (role) => {
   const compiled = await compile(starter, role, DEMANDING);
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
   const effects = await new LoneServer(compiled.program).boot({ role: role === "raft" ? role : role.name });

@@ -4,7 +4,7 @@ import { DueQueue, type Due } from "./queue";
 /** Times come from a small range, so that ties are common. `undefined` means a pop. */
 const steps = fc.array(fc.option(fc.nat({ max: 20 }), { nil: undefined }), { maxLength: 200 });
 
-test("pops what a sorted array would, ties in the order of scheduling", () => {
+test("pops items in sorted order, breaking ties by scheduling order", () => {
   fc.assert(
     fc.property(steps, (atUsOrPop) => {
       const queue = new DueQueue<Due>();
@@ -25,7 +25,7 @@ test("pops what a sorted array would, ties in the order of scheduling", () => {
   );
 });
 
-test("an item that is removed never comes, and the others keep their order", () => {
+test("a removed item is never popped, and the others keep their order", () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat({ max: 20 }), fc.boolean()), { maxLength: 100, size: "max" }), (wishes) => {
       const queue = new DueQueue<Due>();

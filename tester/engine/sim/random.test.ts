@@ -8,7 +8,7 @@ const fate = (seed: number, ...numbers: [number, number, number]): Stream =>
   new Randomness(seed).stream("fate", ...numbers);
 const scenario = (seed: number): Stream => new Randomness(seed).stream("scenario");
 
-test("a block is ChaCha8's, as a library draws it", () => {
+test("a block matches a library's ChaCha8 output", () => {
   fc.assert(
     fc.property(
       fc.uint8Array({ minLength: 32, maxLength: 32 }),
@@ -27,7 +27,7 @@ test("a block is ChaCha8's, as a library draws it", () => {
   );
 });
 
-test("the first draws stay what they are: a change would move every run of every seed", () => {
+test("the first draws are pinned, because changing them would change every run", () => {
   expect(draws(fate(1, 0, 2, 7))).toMatchInlineSnapshot(`
    [
      607960,
@@ -51,7 +51,7 @@ test("the first draws stay what they are: a change would move every run of every
   );
 });
 
-test("another seed, another name and another number are each another stream", () => {
+test("a different seed, name or number gives a different stream", () => {
   const names: StreamName[] = ["boot", "scenario", "edits"];
   const streams = [
     ...names.map((name) => new Randomness(1).stream(name as "boot")),
@@ -66,20 +66,20 @@ test("another seed, another name and another number are each another stream", ()
   expect(new Set(streams.map((stream) => draws(stream).join(" "))).size).toBe(streams.length);
 });
 
-test("equal labels are the same stream, and a draw more in one moves no other", () => {
+test("equal labels give the same stream, and drawing from one stream doesn't affect another", () => {
   const randomness = new Randomness(7);
   const [one, other] = [randomness.stream("boot"), randomness.stream("scenario")];
   draws(one, 3);
   expect(draws(other)).toEqual(draws(scenario(7)));
 });
 
-test("a stream that is restarted is the other one from its beginning", () => {
+test("a restarted stream matches a new stream with the same labels", () => {
   const stream = fate(7, 1, 2, 3);
   draws(stream, 20);
   expect(draws(stream.restart(4, 5, 6), 20)).toEqual(draws(fate(7, 4, 5, 6), 20));
 });
 
-test("a draw of another range leaves the draws after it: each takes one word of the stream", () => {
+test("each draw consumes one word, so changing its range doesn't affect later draws", () => {
   for (let seed = 0; seed < 50; seed++) {
     const [small, large] = [scenario(seed), scenario(seed)];
     small.int(0, 9);
@@ -88,14 +88,14 @@ test("a draw of another range leaves the draws after it: each takes one word of 
   }
 });
 
-test("streams of neighbouring numbers look unlike: their first draws are spread evenly", () => {
+test("the first draws of streams with neighboring numbers are evenly distributed", () => {
   const buckets = Array<number>(16).fill(0);
   const stream = fate(1, 0, 1, 0);
   for (let number = 0; number < 16_000; number++) buckets[stream.restart(0, 1, number).int(0, 15)]++;
   for (const count of buckets) expect(Math.abs(count - 1_000)).toBeLessThan(160); // five standard deviations
 });
 
-test("int is the word times the range over 2^32, exactly, and draws no more than 2^32 integers", () => {
+test("int computes word × range / 2^32 exactly, and limits the range to 2^32 integers", () => {
   fc.assert(
     fc.property(fc.nat(), fc.integer({ min: 1, max: 2 ** 32 }), (seed, range) => {
       const word = BigInt(scenario(seed).int(0, 2 ** 32 - 1));
@@ -107,7 +107,7 @@ test("int is the word times the range over 2^32, exactly, and draws no more than
   expect(() => scenario(1).int(1, 0)).toThrow("can't generate a random integer from 1 to 0");
 });
 
-test("int keeps its bounds, both of them included", () => {
+test("int stays within its inclusive bounds", () => {
   fc.assert(
     fc.property(fc.nat(), fc.integer(), fc.nat({ max: 1_000_000 }), (seed, low, width) => {
       const drawn = scenario(seed).int(low, low + width);
@@ -119,7 +119,7 @@ test("int keeps its bounds, both of them included", () => {
   expect(new Set(Array.from({ length: 200 }, () => stream.int(3, 5)))).toEqual(new Set([3, 4, 5]));
 });
 
-test("chance: never at 0, always at a million, and about as often as it says", () => {
+test("chance is never true at 0, always true at a million, and roughly proportional in between", () => {
   const stream = scenario(3);
   const often = (ppm: number): number =>
     Array.from({ length: 100_000 }, () => stream.chance(ppm)).filter(Boolean).length;
@@ -128,7 +128,7 @@ test("chance: never at 0, always at a million, and about as often as it says", (
   expect(Math.abs(often(100_000) - 10_000)).toBeLessThan(475); // five standard deviations
 });
 
-test("shuffle is a permutation and leaves its argument; sample takes different ones", () => {
+test("shuffle returns a permutation without changing its argument, and sample picks distinct items", () => {
   fc.assert(
     fc.property(fc.nat(), fc.uniqueArray(fc.nat(), { maxLength: 30 }), fc.nat({ max: 30 }), (seed, items, count) => {
       const before = [...items];
@@ -144,7 +144,7 @@ test("shuffle is a permutation and leaves its argument; sample takes different o
   );
 });
 
-test("every order comes up: six of three items", () => {
+test("shuffle produces all six orders of three items", () => {
   const stream = scenario(5);
   const counts = new Map<string, number>();
   for (let i = 0; i < 6_000; i++) {
@@ -155,7 +155,7 @@ test("every order comes up: six of three items", () => {
   for (const count of counts.values()) expect(Math.abs(count - 1_000)).toBeLessThan(145);
 });
 
-test("pick takes each, and none from nothing", () => {
+test("pick can return any item, and can't pick from an empty list", () => {
   const stream = scenario(1);
   expect(new Set(Array.from({ length: 100 }, () => stream.pick(["x", "y", "z"]))).size).toBe(3);
   expect(() => stream.pick([])).toThrow("can't pick a random item from an empty list");

@@ -18,7 +18,7 @@ test("the clock jumps from event to event, ties in the order of scheduling", asy
   expect(done).toEqual(["a 10", "b 20", "c 20", "d 30"]);
 });
 
-test("what an event schedules for its own instant comes after what was scheduled for it before", async () => {
+test("an action scheduled for the current time runs after those already scheduled for that time", async () => {
   const { sim, done, note } = noted();
   sim.at(5, () => void sim.after(0, note("new")));
   sim.at(5, note("old"));
@@ -26,7 +26,7 @@ test("what an event schedules for its own instant comes after what was scheduled
   expect(done).toEqual(["old 5", "new 5"]);
 });
 
-test("what is cancelled doesn't happen, and doesn't move the clock", async () => {
+test("a canceled action doesn't run or advance the clock", async () => {
   const { sim, done, note } = noted();
   const late = sim.at(99, note("late"));
   sim.at(1, () => sim.cancel(late));
@@ -36,14 +36,17 @@ test("what is cancelled doesn't happen, and doesn't move the clock", async () =>
   sim.cancel(late);
 });
 
-test.each([-1, 4, 4.5, NaN, Infinity, 2 ** 60])("an instant of %p is refused at 5 µs", async (atUs) => {
-  const sim = new Simulator();
-  sim.at(5, () => undefined);
-  await sim.run();
-  expect(() => sim.at(atUs, () => undefined)).toThrow(
-    `an event can't be scheduled at ${atUs} µs: the current time is 5 µs`,
-  );
-});
+test.each([-1, 4, 4.5, NaN, Infinity, 2 ** 60])(
+  "scheduling for time %p is rejected when the clock is at 5 µs",
+  async (atUs) => {
+    const sim = new Simulator();
+    sim.at(5, () => undefined);
+    await sim.run();
+    expect(() => sim.at(atUs, () => undefined)).toThrow(
+      `an event can't be scheduled at ${atUs} µs: the current time is 5 µs`,
+    );
+  },
+);
 
 test("an action that returns a promise ends before the next begins", async () => {
   const { sim, done, note } = noted();
@@ -69,7 +72,7 @@ test("stop ends the run before the next event, and an action's error ends it too
   await expect(broken.run()).rejects.toThrow("own bug");
 });
 
-test("an action can drain the microtasks at once, also after one that has waited; a microtask can't", async () => {
+test("an action can drain microtasks synchronously, even after an async action, but a microtask can't", async () => {
   const sim = new Simulator();
   const seen: unknown[] = [];
   const drains = (): void => {

@@ -1,6 +1,6 @@
 import { contrasted } from "./brief";
 
-test("two long texts are cut so that their first difference can be seen", () => {
+test("two long strings are truncated so that their first difference is visible", () => {
   const text = (end: string): string => `{"client":"${"a".repeat(60)}","value":"${end}"}`;
   const [a, b] = contrasted(text("one"), text("two"));
   expect([a, b].map((each) => each.length <= 60)).toEqual([true, true]);

@@ -16,11 +16,11 @@ test.each([
   ["[{}]", "[[]]"],
   ["0", "false"],
   ['"{}"', "{}"],
-])("%s and %s are not", (one, other) => {
+])("%s and %s are not equal", (one, other) => {
   expect(canonical(one)).not.toBe(canonical(other));
 });
 
-test("nothing is lost of a value", () => {
+test("the canonical form preserves the whole value", () => {
   fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const json = JSON.stringify(value);

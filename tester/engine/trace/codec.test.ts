@@ -42,7 +42,7 @@ test("decode gives back what encode was given, on one line of JSON", () => {
   );
 });
 
-test("JSON that crossed the mailbox stands in the line as it is; a field left out isn't there", () => {
+test("JSON from the mailbox is embedded verbatim, and omitted fields stay absent", () => {
   const send = { n: 3, atUs: 1_500, kind: "send", server: 0, to: 1, call: 9, method: "Raft.x", args: '{"b":[1,"é"]}' };
   expect(encode(send as TraceEvent)).toBe(
     '{"n":3,"atUs":1500,"kind":"send","server":0,"to":1,"call":9,"method":"Raft.x","args":{"b":[1,"é"]}}',

@@ -24,7 +24,7 @@ const EXAMPLES: { [Kind in Edit["kind"]]: [text: string, edit: Edit & { kind: Ki
   sequel: ["q412.7.second-reign.loss", { kind: "sequel", n: 412, draw: 7, names: ["second-reign", "loss"] }],
 };
 
-test("each kind of edit is read from its text, and printed as that text", () => {
+test("each kind of edit round-trips through parsing and printing", () => {
   const text = Object.values(EXAMPLES)
     .map(([each]) => each)
     .join(",");
@@ -34,7 +34,7 @@ test("each kind of edit is read from its text, and printed as that text", () => 
   expect([parseEdits(""), printEdits([])]).toEqual([[], ""]);
 });
 
-test("anything else is refused in a sentence", () => {
+test("malformed or out-of-range edits are rejected with an error message", () => {
   const malformed = "x1 e0-1.2 l0.1 f1.2 f c1- w-1 w1-3.20 w1x2 k m1 l0-1.2-3 , p7 q412.7 q412.7.third-reign g3 g3.1.1";
   const beyond = "s0 s8 g2.1 g8.1 p7.0.60 p7.3.0 p7.10.60 p7.3.1000000001 w1.99999999999999999999 m0-1.3-1000000001";
   for (const text of `${malformed} ${beyond}`.split(" ")) expect(() => parseEdits(text)).toThrow("isn't an edit");

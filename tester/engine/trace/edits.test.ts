@@ -2,7 +2,7 @@ import { parseEdits, printEdits, type ScenarioPart } from "./edit";
 import { Edits } from "./edits";
 
 describe("edits of a run", () => {
-  test("nothing is changed by none", () => {
+  test("an empty list of edits changes nothing", () => {
     const none = new Edits();
     expect([none.next("fault"), none.next("command"), none.next("wait"), none.next("fault")]).toEqual([1, 1, 1, 2]);
     expect([none.last("size")?.servers, none.changesScenario, none.hasOmitted("fault", "command", "wait")]).toEqual([
@@ -14,7 +14,7 @@ describe("edits of a run", () => {
     expect([none.takeCrash(0, 1), none.isEarly(0, 1)]).toEqual([false, false]);
   });
 
-  test("faults, commands and waits are left out by their numbers, each kind by its own, alone and in stretches", () => {
+  test("faults, commands and waits are numbered separately and can be skipped singly or in ranges", () => {
     const edits = new Edits(parseEdits("f2,c1-2,c4,w3"));
     const first = (part: ScenarioPart): (number | undefined)[] => [1, 2, 3, 4].map(() => edits.next(part));
     expect(edits.hasOmitted("fault", "command", "wait")).toBe(false);
@@ -26,7 +26,7 @@ describe("edits of a run", () => {
     expect(printEdits(edits.dispensable)).toBe("f1,f3,f4,c3,w1,w2,w4");
   });
 
-  test("waits last no longer than is said, and what is left of them can be halved", () => {
+  test("waits can be capped, and the remaining time can be halved", () => {
     const edits = new Edits(parseEdits("w1.30,w2.900,w3"));
     expect([edits.nextWaitMs(100), edits.hasOmitted("wait")]).toEqual([30, true]);
     expect([100, 100, 19].map((ms) => edits.nextWaitMs(ms))).toEqual([100, 0, 19]);
@@ -37,7 +37,7 @@ describe("edits of a run", () => {
     expect([unmoved.nextWaitMs(100), unmoved.hasOmitted("wait")]).toEqual([100, false]);
   });
 
-  test("nodes that never boot: what a clerk among them is asked for is left out", () => {
+  test("nodes can be removed, and a removed clerk's commands are skipped", () => {
     const edits = new Edits(parseEdits("k0,k5-6"));
     expect([0, 1, 4, 5, 6, 7].filter((node) => edits.isAbsent(node))).toEqual([0, 5, 6]);
     expect([edits.bootsClerk(5), edits.bootsClerk(7)]).toEqual([false, true]);
@@ -46,14 +46,14 @@ describe("edits of a run", () => {
     expect([edits.changesScenario, edits.hasOmitted("command")]).toEqual([true, true]);
   });
 
-  test("the cluster's size, of which the story wasn't written", () => {
+  test("changing the cluster size counts as changing the scenario", () => {
     expect([new Edits(parseEdits("s3")).last("size")?.servers, new Edits(parseEdits("s3")).changesScenario]).toEqual([
       3,
       true,
     ]);
   });
 
-  test("messages are pardoned by their numbers, in stretches, and all at once", () => {
+  test("messages can be exempted from faults by number, by range or all at once", () => {
     const edits = new Edits(parseEdits("m0-1.17,m0-1.20-29,m2-0.0-1"));
     const seen = [edits.messageEdit(0, 1, 17), edits.messageEdit(1, 0, 17), edits.messageEdit(0, 1, 18)];
     expect(seen).toEqual(["pardon", undefined, undefined]);
@@ -72,7 +72,7 @@ describe("edits of a run", () => {
     expect(printEdits(all.dispensable)).toBe("m3-4.7");
   });
 
-  test("messages are lost, held up and doubled, servers crash and timers expire, each by its name", () => {
+  test("edits can drop, delay or duplicate a given message, crash a server or expire a timer", () => {
     const edits = new Edits(parseEdits("l0-1.0,h1-0.3,d2-1.4,x0.12,e2.5"));
     const messages = [edits.messageEdit(0, 1, 0), edits.messageEdit(1, 0, 3), edits.messageEdit(2, 1, 4)];
     expect(messages).toEqual(["lose", "delay", "double"]);

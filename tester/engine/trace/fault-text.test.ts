@@ -31,7 +31,7 @@ test("every verb has an example", () => {
   expect(new Set(FAULTS.map(([{ verb }]) => verb))).toEqual(new Set(FAULT_VERBS));
 });
 
-test.each(FAULTS)("%j is stored as its text alone, and read back whole", (fault, text) => {
+test.each(FAULTS)("%j is stored as text only and parsed back without loss", (fault, text) => {
   const trace = traceWith(fault);
   const stored = JSON.stringify({ n: 1, atUs: 5, kind: "fault", verb: fault.verb, fault: 7, text });
   expect(trace.jsonl().split("\n")[1]).toBe(stored);
@@ -44,7 +44,7 @@ test("a restored link is also read from the wording of older traces", () => {
   expect(events[1]).toMatchObject({ verb: "mend", link: [1, 0], text: "mend S1 → S0" });
 });
 
-test("a fault that can't be read is refused, and not left out of the picture", () => {
+test("an unparsable fault is rejected instead of silently skipped", () => {
   const jsonl = traceWith({ verb: "cut", link: [0, 1] }).jsonl();
   expect(() => Trace.parse(jsonl.replace(" → S1", ""))).toThrow("line 2 is not event 1 of a trace");
 });

@@ -24,7 +24,7 @@ const mangled = fc
     }, json),
   );
 
-test("says of every text what JSON.parse does", () => {
+test("agrees with JSON.parse on which strings are valid", () => {
   fc.assert(
     fc.property(mangled, (text) => isJson(text) === parses(text)),
     { seed: 1, numRuns: 20_000 },
@@ -58,7 +58,7 @@ test.each([
   expect([isJson(text), parses(text)]).toEqual([false, false]);
 });
 
-test("nesting has a limit, whatever it is made of", () => {
+test("nesting depth is limited for arrays and objects alike", () => {
   const nested = (open: string, close: string, depth: number): string => open.repeat(depth) + "1" + close.repeat(depth);
   for (const [open, close] of [
     ["[", "]"],
@@ -70,12 +70,12 @@ test("nesting has a limit, whatever it is made of", () => {
   }
 });
 
-test("parseJson says nothing of what isn't JSON", () => {
+test("parseJson returns undefined for invalid JSON", () => {
   expect(parseJson('{"a":[1]}')).toEqual({ a: [1] });
   expect(parseJson("{")).toBeUndefined();
 });
 
-test("it agrees with JSON.parse on every short row of tokens, which its pattern decides or hands on", () => {
+test("agrees with JSON.parse on every short token sequence", () => {
   const tokens = ["{", "}", "[", "]", ",", '"a"', '"a":', "0", "-", '"\\'];
   const parses = (text: string): boolean => {
     try {

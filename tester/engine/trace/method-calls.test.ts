@@ -9,13 +9,13 @@ const CALLS: [call: MethodCall, fields: string, told: string][] = [
   [["kill"], '"kind":"kill","server":2', "kill()"],
 ];
 
-test.each(CALLS)("the call %j has its line in a trace, and its words", (call, fields, told) => {
+test.each(CALLS)("the call %j has a trace line and a description", (call, fields, told) => {
   const event = { n: 0, atUs: 0, ...recordOf(2, call) };
   expect([anyLine(event), formatMethodCall(event)]).toEqual([`{"n":0,"atUs":0,${fields}}`, told]);
   expect(isEvent(event)).toBe(true);
 });
 
-test("a call whose argument has another type is no event", () => {
+test("a call with an argument of the wrong type isn't a valid event", () => {
   expect(isEvent({ n: 0, atUs: 0, ...recordOf(2, ["snapshot", 7, "s"]), index: "7" })).toBe(false);
 });
 

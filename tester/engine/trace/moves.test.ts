@@ -16,7 +16,7 @@ const EVERY_KIND: Move[] = [
   { kind: "ask", node: 5, op: "put", args: ["x", "1", 1, "", `$(a) "b", %c% \\ 日本 \ud800`, null, { a: [true] }] },
 ];
 
-test("every kind of move comes back from its text, which no shell, file system or address changes", () => {
+test("every kind of move round-trips through text that is safe in shells, file names and URLs", () => {
   const text = textOfMoves(EVERY_KIND);
   expect(text).toMatch(/^[\w.-]+$/);
   expect(new Edits(parseEdits(`u${text},f2`)).last("moves")?.moves).toEqual(EVERY_KIND);
@@ -29,7 +29,7 @@ test("a token keeps its meaning", () => {
 });
 
 test.each(["", "x", "x1_", "x1.2", "k1", "z1", "w1.2345", "w120000_w1", "q5", "q5.put.-7", "q5.-31", "a1", "n-31"])(
-  "%j is no list of moves",
+  "%j is not a valid list of moves",
   (text) => {
     expect(movesIn(text)).toBeUndefined();
     expect(() => new Edits(parseEdits(`u${text}`))).toThrow("copy the whole token from the playground again");

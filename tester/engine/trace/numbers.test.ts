@@ -2,7 +2,7 @@ import { withNumbers } from "./numbers";
 
 const numbers = { term: "ballot", index: "slot" };
 
-test("the tester's words change, and what it quotes doesn't", () => {
+test("protocol terms are replaced in the tester's text, but not inside quotes", () => {
   expect(withNumbers('At index 2 of term 7, S0 applies "index 2 \\" of term 7".', numbers)).toBe(
     'At slot 2 of ballot 7, S0 applies "index 2 \\" of term 7".',
   );

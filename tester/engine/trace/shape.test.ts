@@ -33,6 +33,6 @@ test.each<[string, unknown]>([
   ["an error whose frames are none", { ...THROW, error: { ...THROW.error, frames: [5] } }],
   ["an error that is a text", { ...THROW, error: "x" }],
   ["a field that is every object's", { n: 0, atUs: 0, kind: "log", server: 0, level: "log", text: {}.toString }],
-])("%s is none", (_, event) => {
+])("%s is not an event", (_, event) => {
   expect(isEvent(event)).toBe(false);
 });

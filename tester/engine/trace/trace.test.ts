@@ -12,7 +12,7 @@ const BOOT: Happening = { kind: "boot", server: 0, incarnation: 1 };
 const STEP: Happening = { kind: "step", text: "one\ntwo" };
 const APPLY: Happening = { kind: "apply", server: 0, index: 1, command: '{"a":[null]}' };
 
-test("events are numbered from 0, and come back from their lines", () => {
+test("events are numbered from 0 and can be parsed back from their lines", () => {
   const trace = traceOf(BOOT, STEP, APPLY);
   expect(trace.events.map(({ n, atUs }) => [n, atUs])).toEqual([
     [0, 0],
@@ -24,7 +24,7 @@ test("events are numbered from 0, and come back from their lines", () => {
   expect(read.hash()).toBe(trace.hash());
 });
 
-test("the hash is that of the lines", () => {
+test("the hash is computed from the trace's lines", () => {
   expect(new Trace().hash()).toBe("e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
 });
 
@@ -38,21 +38,21 @@ test.each([
   expect(other.hash()).not.toBe(traceOf(BOOT, STEP, APPLY).hash());
 });
 
-test("another instant changes the hash", () => {
+test("a different timestamp changes the hash", () => {
   const late = new Trace();
   late.record(1, BOOT);
   expect(late.hash()).not.toBe(traceOf(BOOT).hash());
 });
 
 test.each(["nonsense", "null", "5", '{"n":2,"atUs":0,"kind":"end"}', '{"n":1', '"n"'])(
-  "parse names the line that is no event: %s",
+  "parse reports the line that isn't a valid event: %s",
   (line) => {
     const text = traceOf(BOOT).jsonl() + line + "\n";
     expect(() => Trace.parse(text)).toThrow(new Error("line 2 is not event 1 of a trace"));
   },
 );
 
-test("a trace of a newer format is refused, with what to do", () => {
+test("a trace in a newer format is rejected with advice on what to do", () => {
   const [first, ...rest] = traceOf(runEvent(), BOOT).jsonl().split("\n");
   const newer = [first.replace('"format":2', '"format":3'), ...rest].join("\n");
   expect(() => Trace.parse(newer)).toThrow(
@@ -72,7 +72,7 @@ test("firstDifference finds the first event in which two traces differ", () => {
   expect(firstDifference(traceOf(BOOT), trace)).toMatchObject({ n: 1, a: undefined });
 });
 
-test("a trace gives its text only within the size that is asked for", () => {
+test("a trace returns its text only if it fits the requested size", () => {
   const trace = traceOf(BOOT, STEP, APPLY);
   const { length } = trace.jsonl();
   expect([trace.jsonlWithin(length), trace.jsonlWithin(length - 1)]).toEqual([trace.jsonl(), undefined]);

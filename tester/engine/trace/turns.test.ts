@@ -8,7 +8,7 @@ const told = (isLast: boolean): TraceEvent[] => [
   ...(isLast ? [] : [{ n: 3, atUs: 1, kind: "state", server: 0, term: 1, isLeader: false } as const]),
 ];
 
-test("a turn in which the run ends isn't whole, unless the state after it was told", () => {
+test("a run's last turn is incomplete unless the state after it was reported", () => {
   const cut = (events: TraceEvent[]): boolean[] => turnsOf(events).flatMap((item) => (isTurn(item) ? item.isCut : []));
   expect(cut(told(true))).toEqual([false, true]);
   expect(cut(told(false))).toEqual([false, false]);

@@ -9,7 +9,7 @@ const HAPPENINGS: Happening[] = [
   { kind: "fault", verb: "disconnect", fault: 1, nodes: [0], text: "disconnect S0" },
 ];
 
-test("a protocol without a picture of its own has that of any protocol: what the interface shows", () => {
+test("a protocol without its own picture gets a generic one based on the interface", () => {
   const picture = pictureOf("a-later-one");
   const servers = picture.servers(2);
   const trace = new Trace();
@@ -24,7 +24,7 @@ test("a protocol without a picture of its own has that of any protocol: what the
   expect(picture.factsOf(second, String).every(({ text }) => text.value === undefined)).toBe(true);
 });
 
-test("messages are told as they are", () => {
+test("messages are shown verbatim", () => {
   const { labelOf } = pictureOf("plain");
   expect(labelOf({ method: "Replica.alive", part: "request", json: '{"from":1}' })).toBe('alive {"from":1}');
   expect(labelOf({ method: "Replica.alive", part: "reply", json: '{"voteGranted":true}' })).toBe(

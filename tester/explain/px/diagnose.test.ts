@@ -39,11 +39,11 @@ function secondLeader(told: object[], command: string): TraceBuilder {
 
 const rules = (stage: TraceBuilder): string[] => brokenRules(stage.events).map(({ rule }) => rule);
 
-test("a new leader that proposes what it was told breaks nothing", () => {
+test("a new leader that proposes the command reported to it breaks no rule", () => {
   expect(rules(secondLeader([accepted(1, 3, "a")], "a"))).toEqual([]);
 });
 
-test("a new leader that proposes something else is named, with both commands", () => {
+test("a new leader that proposes a different command is reported, with both commands", () => {
   expect(brokenRules(secondLeader([accepted(1, 3, "a")], "b").events)).toMatchObject([
     {
       rule: "highest-ballot-wins",
@@ -59,11 +59,11 @@ test("a promise that leaves out what was accepted is the acceptor's fault, and n
   ]);
 });
 
-test("an older ballot with the same command will do: the slot is known to be decided", () => {
+test("an older ballot with the same command is enough to know that the slot is decided", () => {
   expect(rules(secondLeader([accepted(1, 2, "a")], "a"))).toEqual([]);
 });
 
-test("a promise of a lower ballot, in one life and after a crash", () => {
+test("reports a promise for a lower ballot, with or without a crash in between", () => {
   const lower = (crashes: boolean): TraceBuilder => {
     const stage = new TraceBuilder();
     prepares(stage, 2, 1, 5, { promised: 5, promise: promise() });
@@ -75,7 +75,7 @@ test("a promise of a lower ballot, in one life and after a crash", () => {
   expect(rules(lower(true))).toEqual(["saved-before-answered"]);
 });
 
-test("accepting less than was promised is wrong, and refusing it is right", () => {
+test("accepting a ballot below the promised one breaks a rule, and rejecting it doesn't", () => {
   const late = (promised: number): TraceBuilder => {
     const stage = new TraceBuilder();
     prepares(stage, 2, 1, 5, { promised: 5, promise: promise() });
@@ -98,7 +98,7 @@ test("an acceptor may apply what it was told is decided, and nothing after it", 
   expect(rules(told(0))).toEqual(["only-decided-is-applied"]);
 });
 
-test("a command at a lower slot than it was proposed for: the snapshot before it is missing", () => {
+test("a command applied at a lower slot than proposed points to a missing snapshot", () => {
   const stage = new TraceBuilder();
   prepares(stage, 0, 2, 3, { promised: 3, promise: promise() });
   stage.state(0, 3, "leader");
@@ -118,21 +118,21 @@ test("a command at a lower slot than it was proposed for: the snapshot before it
   ]);
 });
 
-test("two commands with one ballot for one slot", () => {
+test("reports two commands proposed with the same ballot for the same slot", () => {
   const stage = new TraceBuilder();
   proposes(stage, 0, 1, 3, "a");
   proposes(stage, 0, 2, 3, "b");
   expect(rules(stage)).toEqual(["one-command-for-ballot-and-slot"]);
 });
 
-test("messages of other shapes: nothing is said of who promised what", () => {
+test("nothing is reported about promises when the message format is unrecognized", () => {
   const stage = new TraceBuilder();
   stage.answer(stage.call(0, 1, "Replica.prepare", { round: 3 }), { yes: true });
   stage.state(0, 3, "leader");
   expect(rules(stage)).toEqual([]);
 });
 
-describe("correct code isn't accused", () => {
+describe("correct code isn't flagged", () => {
   test("a leader may ignore a promise if it has a majority without it", () => {
     const stage = new TraceBuilder();
     prepares(stage, 2, 1, 5, { promised: 5, promise: promise([accepted(1, 3, "a")]) });
@@ -149,7 +149,7 @@ describe("correct code isn't accused", () => {
     expect(rules(stage)).toEqual([]);
   });
 
-  test("an acceptor may answer a proposal after a later promise that tells of it", () => {
+  test("an acceptor may reply to a proposal after sending a later promise that includes it", () => {
     const stage = new TraceBuilder();
     const call = stage.call(0, 1, "Replica.accept", { ballot: 3, proposals: [{ slot: 1, command: "a" }], decided: 0 });
     prepares(stage, 2, 1, 5, { promised: 5, promise: promise([accepted(1, 3, "a")]) });
@@ -157,7 +157,7 @@ describe("correct code isn't accused", () => {
     expect(rules(stage)).toEqual([]);
   });
 
-  test("promises of another shape may have made a leader", () => {
+  test("a leader may have been elected by promises in an unrecognized format", () => {
     const stage = new TraceBuilder();
     prepares(stage, 0, 1, 3, { yes: true });
     stage.state(0, 3, "leader");

@@ -8,7 +8,7 @@ function finding(rule: RuleName, term: number, n = 1): Finding {
   return { rule, term, servers: [0], n, atUs: 0, what: "" };
 }
 
-test("what is wrong with the log, or happened in another term, hasn't made two leaders", () => {
+test("log bugs and findings from another term aren't blamed for two leaders", () => {
   const stage = new TraceBuilder();
   stage.state(0, 2, "leader");
   const found = [finding("own-term-commits", 1), finding("one-vote-a-term", 1), finding("one-vote-a-term", 2)];
@@ -19,7 +19,7 @@ test("what is wrong with the log, or happened in another term, hasn't made two l
   expect(originsOf(found, world, { ...violation, law: "leader" })).toEqual(found);
 });
 
-test("a second vote that made no second leader hasn't changed a log", () => {
+test("a double vote that elected no second leader isn't blamed for a changed log", () => {
   const stage = new TraceBuilder();
   stage.state(0, 2, "leader");
   const oldVote: Finding = finding("no-vote-unasked", 1);

@@ -17,7 +17,7 @@ test("a finding about a timer also shows the turn that set it", () => {
   expect(turnsOf(stage, "one-vote-a-term")).toBeUndefined();
 });
 
-test("a finding about positions also shows the last snapshot, unless that is long ago", () => {
+test("a finding about indexes also shows the last snapshot, if it is recent", () => {
   const stage = new TraceBuilder();
   stage.record({ kind: "snapshot", server: 0, index: 3, snapshot: "up to 3" });
   const given = stage.events.length - 1;

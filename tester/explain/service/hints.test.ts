@@ -175,7 +175,7 @@ test("a stale read's hint and story name the write that it missed", () => {
   ]);
 });
 
-test("a write that a server has applied and doesn't show is a fact, and no rule is guessed", () => {
+test("an applied write that is missing from a reply is reported as a fact, without guessing a rule", () => {
   const clients = new Clients();
   clients.append(1, "(one)");
   clients.append(2, "(two)");
@@ -187,13 +187,13 @@ test("a write that a server has applied and doesn't show is a fact, and no rule 
   ]);
 });
 
-test("a leader applies a write, and doesn't answer", () => {
+test("reports a leader that applies a write but doesn't reply", () => {
   const clients = new Clients();
   clients.waits();
   expect(clients.said("operation")).toBe("S0 applies C0's append of \"late\", but doesn't reply");
 });
 
-test("a leader applies an entry with the key of a get, and doesn't answer", () => {
+test("reports a leader that applies an entry with a get's key but doesn't reply", () => {
   const clients = new Clients();
   clients.lead(0, true);
   clients.waitsForGet();
@@ -204,7 +204,7 @@ test("a leader applies an entry with the key of a get, and doesn't answer", () =
   ]);
 });
 
-test("a leader that refuses a get again and again isn't the clerk's fault", () => {
+test("the clerk isn't blamed when a leader repeatedly rejects a get", () => {
   const clients = new Clients();
   clients.lead(0, true);
   clients.refusedGet(8);
@@ -232,14 +232,14 @@ describe("a get stalls", () => {
   test.each([
     ["its own group replaces", new Clients(), true],
     ["another group doesn't replace", grouped(), false],
-  ])("a later leader of %s the one that was asked", (_, clients, isReplaced) => {
+  ])("a later leader of %s the leader that got the request", (_, clients, isReplaced) => {
     clients.lead(0, true);
     clients.lead(1, true, 2);
     clients.refusedGet(8);
     expect(clients.facts("operation").at(-1)!.endsWith(" S1 has replaced it as leader.")).toBe(isReplaced);
   });
 
-  test("requests to the store count among the last ones", () => {
+  test("requests to the store are included in the recent requests", () => {
     const clients = grouped();
     clients.lead(0, true);
     clients.unansweredGet(0, 0, 2);
@@ -254,13 +254,13 @@ describe("a get stalls", () => {
     );
   });
 
-  test("a client whose calls leave no event isn't said to have made none", () => {
+  test("a client whose calls aren't traced isn't reported as making no calls", () => {
     const clients = new Clients();
     clients.unansweredGet();
     expect(clients.facts("operation")).toContain("C0 sent no request to any server in this test after 0.004 s.");
   });
 
-  test("the layer is left open, because Raft can stall without breaking a rule", () => {
+  test("neither layer is blamed, because Raft can stall without breaking a rule", () => {
     const clients = new Clients({ tellsLayers: true });
     clients.lead(0, true);
     clients.unansweredGet(0);
@@ -268,7 +268,7 @@ describe("a get stalls", () => {
   });
 });
 
-test("a clerk asks only one follower", () => {
+test("reports a clerk that contacts only one follower", () => {
   const clients = new Clients();
   clients.refusedGet(8);
   expect(clients.said("operation")).toBe("C0 keeps retrying S0 and tries no other server");
@@ -288,7 +288,7 @@ test.each([
   );
 });
 
-test("a put that is executed again replaces what came after it", () => {
+test("detects a re-executed put that overwrites later writes", () => {
   const clients = new Clients();
   clients.write("put", "(one)", () => clients.apply(1, "(one)"));
   clients.write("put", "(two)", () => clients.apply(2, "(two)"));
@@ -297,14 +297,14 @@ test("a put that is executed again replaces what came after it", () => {
   expect(clients.found()).toEqual(["operation-executed-once"]);
 });
 
-test("a text that is also a key isn't executed again with each get of that key", () => {
+test("a value that is also a key doesn't count as re-executed by each get of that key", () => {
   const clients = new Clients();
   clients.append(1, "k");
   clients.getFromLog(2, "kk");
   expect(clients.found()).not.toContain("operation-executed-once");
 });
 
-test("a text within another one isn't there twice", () => {
+test("a value that is a substring of another doesn't count as a duplicate", () => {
   const clients = new Clients();
   clients.append(1, " 1");
   clients.append(2, " 10");
@@ -313,7 +313,7 @@ test("a text within another one isn't there twice", () => {
   expect(clients.found()).not.toContain("operation-executed-once");
 });
 
-test("an entry without a write's text may be that write, so its server isn't said to have answered early", () => {
+test("no early reply is reported if an entry without the write's value could be that write", () => {
   const clients = new Clients();
   clients.lead(0, true);
   clients.write("append", "(one)", () => clients.asked({ ok: true }, () => clients.apply(1, "")));
@@ -321,7 +321,7 @@ test("an entry without a write's text may be that write, so its server isn't sai
   expect(clients.found()).toEqual([]);
 });
 
-describe("a write is called done that no server has applied", () => {
+describe("a write that no server has applied is reported as done", () => {
   const LAW = "answered-by-the-service";
 
   test("when something else is applied", () => {
@@ -333,7 +333,7 @@ describe("a write is called done that no server has applied", () => {
     );
   });
 
-  test("as if it had been done before", () => {
+  test("because it is mistaken for a duplicate", () => {
     const clients = new Clients();
     clients.lead(0, true);
     clients.write("append", "(one)", () => clients.asked({ ok: true }, () => clients.save("(one)")));
@@ -341,7 +341,7 @@ describe("a write is called done that no server has applied", () => {
     expect(clients.found(LAW)).toEqual(["operation-executed-once"]);
   });
 
-  test("as if it had been done before, by a server that sends others away", () => {
+  test("because a server that rejects other requests mistakes it for a duplicate", () => {
     const clients = new Clients();
     const nothing = (): void => undefined;
     clients.write("append", "(one)", () => {
@@ -360,7 +360,7 @@ describe("a write is called done that no server has applied", () => {
     [{ timeout: true }, "clerk-tries-on"],
     [{ err: "OK" }, "answered-when-applied"],
     [{ wrongLeader: false, timeout: false }, "answered-when-applied"],
-  ])("when a leader says %j: %s", (reply, rule) => {
+  ])("when a leader replies %j: %s", (reply, rule) => {
     const clients = new Clients();
     clients.lead(0, true);
     clients.write("append", "(one)", () => clients.asked(reply, () => undefined));
@@ -368,7 +368,7 @@ describe("a write is called done that no server has applied", () => {
     expect(clients.said(LAW)).toContain(JSON.stringify(reply));
   });
 
-  test("by its clerk, which misreads what a server says that has lost its leadership", () => {
+  test("by its clerk, which misreads the reply of a deposed leader", () => {
     const clients = new Clients();
     clients.lead(0, true);
     for (const value of ["(one)", "(two)"])

@@ -28,7 +28,7 @@ test("a view's primary follows from its number", () => {
   expect(brokenIn({ kind: "state", server: 2, term: 0, isLeader: true })).toEqual(["primary-by-turns"]);
 });
 
-test("who has asked for a view answers nothing of an earlier one, and a crash changes nothing about that", () => {
+test("a replica that has requested a view must not reply in an earlier one, even after a crash", () => {
   const crash: Happening[] = [
     { kind: "crash", server: 2, incarnation: 1, kept: 0, cut: 0 },
     { kind: "boot", server: 2, incarnation: 2 },
@@ -44,7 +44,7 @@ const sendsLog = (to: number, view: number, call: number): Happening => {
   return { kind: "send", server: 1, to, call, method: "Replica.doViewChange", args };
 };
 
-test("a log that goes to another replica than the view's primary, and one that goes to everybody", () => {
+test("sending a log only to a non-primary breaks a rule, but broadcasting it doesn't", () => {
   const asked = [asks(0, 3, 1), asks(2, 3, 2)].map((each) => ({ ...each, to: 1 }) as Happening);
   const heard: Happening[] = [0, 2].map((from, i) => ({ kind: "deliver", server: 1, from, call: i + 1, copy: 0 }));
   expect(brokenIn(...asked, ...heard, sendsLog(2, 3, 3), sendsLog(2, 3, 4))).toEqual(["primary-by-turns"]);
@@ -62,7 +62,7 @@ const recoversWith = (from: number): string[] =>
     asks(2, 2, 2),
   );
 
-test("who recovers takes no part before a primary has answered, and needs f + 1 answers then", () => {
+test("a recovering replica must wait for f + 1 replies, including the primary's, before taking part", () => {
   expect(recoversWith(1)).toEqual(["recovering-takes-no-part"]);
   expect(recoversWith(0)).toEqual(["recovery-hears-the-primary"]);
 });
@@ -83,13 +83,13 @@ const executesFirst = (index: number, before: number[]): string[] => {
   ).filter((rule) => rule !== "start-view-change-first");
 };
 
-test("a new primary that leaves out what is committed, and one that executes it again", () => {
+test("reports a new primary that drops or re-executes committed operations", () => {
   expect(executesFirst(3, [1, 2])).toEqual([]);
   expect(executesFirst(4, [1])).toEqual(["new-primary-executes"]);
   expect(executesFirst(4, [1, 2, 3, 4, 5])).toEqual(["highest-commit-number"]);
 });
 
-test("who answers Recovery in the middle of a view change, and who has heard in a pause that the view has begun", () => {
+test("replying to Recovery during a view change is flagged, unless StartView arrived during a pause", () => {
   const recovery: Happening[] = [
     { kind: "send", server: 0, to: 2, call: 9, method: "Replica.recovery", args: '{"nonce":7}' },
     { kind: "deliver", server: 2, from: 0, call: 9, copy: 0 },
@@ -105,7 +105,7 @@ test("who answers Recovery in the middle of a view change, and who has heard in 
   expect(brokenIn(...begun, asks(2, 1, 2), ...recovery)).toEqual([]);
 });
 
-test("messages are drawn with view and op-number, and replicas with what they remember", () => {
+test("messages are drawn with their view and op-number, and replicas with their state", () => {
   const method = "Replica.prepare";
   expect(picture.labelOf({ method, part: "request", json: '{"view":2,"opNumber":7}' })).toBe("prepare v2 #7");
   expect(picture.labelOf({ method, part: "reply", json: "null" })).toBe("empty reply");
@@ -119,7 +119,7 @@ test("messages are drawn with view and op-number, and replicas with what they re
   expect(facts).toContainEqual(["commit-number", "11"]);
 });
 
-describe("correct code isn't accused", () => {
+describe("correct code isn't flagged", () => {
   /** A request that is delivered, and a reply that hasn't reached the sender yet. */
   const call = (
     number: number,
@@ -139,7 +139,7 @@ describe("correct code isn't accused", () => {
     call(number, 2, to, "recovery", {}, { view });
   const recovered = [restart, ...recovery(1, 0, 0), returns(1, 0), ...recovery(2, 1, 0), returns(2, 1)];
 
-  test("start returns one too many, and the log is whole", () => {
+  test("start returns a number that is one too high, but the log is complete", () => {
     const log = { view: 1, lastNormalView: 0, opNumber: 1, commitNumber: 0 };
     const broken = brokenIn(
       { kind: "start", server: 0, command: '"a"' },
@@ -151,11 +151,11 @@ describe("correct code isn't accused", () => {
     expect(broken).toEqual([]);
   });
 
-  test("a Recovery is sent again after enough answers", () => {
+  test("a Recovery is resent after enough replies", () => {
     expect(brokenIn(...recovered, recovery(3, 1, 0)[0], ...prepared(4))).toEqual([]);
   });
 
-  test("a stale answer to Recovery is ignored", () => {
+  test("a stale reply to Recovery is ignored", () => {
     const answers = [
       ...recovery(1, 1, 0),
       ...recovery(2, 1, 1),
@@ -172,7 +172,7 @@ describe("correct code isn't accused", () => {
     expect(brokenIn(...recovered, ...late)).toEqual([]);
   });
 
-  test("a replica refuses Recovery with an object during a view change", () => {
+  test("a replica rejects Recovery by replying with an object during a view change", () => {
     expect(brokenIn(asks(2, 1, 1), ...call(2, 0, 2, "recovery", {}, { isNormal: false }))).toEqual([]);
   });
 

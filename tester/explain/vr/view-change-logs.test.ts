@@ -14,6 +14,6 @@ test.each<[string, DescribedLog[], number, number, DescribedLog | undefined]>([
   expect(found).toEqual(expected);
 });
 
-test("of a log that can't be read nothing follows", () => {
+test("no conclusion is drawn from an unparsable log", () => {
   expect(passedOver(new Map([[0, undefined]]), 1, 0, 3)).toBeUndefined();
 });

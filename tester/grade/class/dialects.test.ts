@@ -6,7 +6,7 @@ const candidate = (name: string) => ({ name, hash: "c0ffee", impl: name, notes: 
 const rosterOf = (...dialects: string[]): Roster =>
   new Roster(["login,dialect", ...dialects.map((dialect, i) => `s${i},${dialect}`)].join("\n"));
 
-test("each submission has the dialect that the roster gives its student, and strangers have the course's own", () => {
+test("a submission gets its student's dialect from the roster, or the course's if the student isn't listed", () => {
   const roster = rosterOf("raft-by-threes", "", "raft");
   const found = withDialects(["s0", "s1", "s2", "eve", "s1 + s0"].map(candidate), roster);
   expect(found.map(({ dialect }) => dialect)).toEqual([
@@ -18,13 +18,13 @@ test("each submission has the dialect that the roster gives its student, and str
   ]);
 });
 
-test("a dialect that doesn't exist is refused by name", () => {
+test("an unknown dialect is rejected with an error that names it", () => {
   expect(() => withDialects([candidate("s0")], rosterOf("raft-by-three"))).toThrow(
     'There is no dialect "raft-by-three". Did you mean raft-by-threes?',
   );
 });
 
-test("a student whom only the e-mail address finds has the roster's dialect, too", () => {
+test("a student matched only by email address also gets the roster's dialect", () => {
   const held = [
     { name: "A. King_901", path: "", isLate: false, submitters: [{ name: "A. King", id: "", login: "s0" }] },
   ];

@@ -41,24 +41,24 @@ function graded(name: string, rows: string, { match = "", gradebookMatch = "", l
   return { cells, said: [...said, ...notes, ...guesses].join("\n") };
 }
 
-test("an id that only the gradebook knows outweighs an equal name in the roster", () => {
+test("an id found only in the gradebook takes priority over a matching name in the roster", () => {
   const { cells, said } = graded("leekim_54", FIRST, { latePenalty: 0 });
   expect(cells).toEqual(["", "20"]);
   expect(said).toContain("goes to nobody, because the gradebook lists it under Lee, Kim (kl2)");
   expect(said).not.toContain("To confirm it");
 });
 
-test("the gradebook's row finds the student in the roster, and so the late days", () => {
+test("a gradebook row links a submission to the roster student and their late days", () => {
   expect(graded("leekim_53", BOTH)).toEqual({ cells: ["16", ""], said: expect.not.stringContaining("goes to") });
 });
 
-test("if the two tables give a number to two students, no cell is filled", () => {
+test("no cell is filled if the roster and gradebook give the same id to different students", () => {
   const { cells, said } = graded("leekim_54", "Kim Lee,54,kl1,\n");
   expect(cells).toEqual(["", ""]);
   expect(said).toContain("its id belongs to Lee, Kim (kl2), but the roster assigns it to Kim Lee (kl1)");
 });
 
-test("a grade that may lack a late penalty waits for a student in the roster, or for the instructor's word", () => {
+test("a possibly late grade with no roster match is withheld until the instructor confirms the student", () => {
   const rows = "Bo Ek,1,bo,\n";
   expect(graded("leekim_54", rows)).toEqual({ cells: ["", ""], said: expect.stringContaining("may have been late") });
   expect(graded("leekim_54", rows, { gradebookMatch: "kl2" })).toEqual({
@@ -77,13 +77,13 @@ test.each([
   expect(said).toMatch(/is credited to .* \(kl1\), although its id or login belongs to .* \(kl2\)\./);
 });
 
-test("a suggested student isn't said to have handed in nothing, and gets one piece of advice", () => {
+test("a suggested student isn't reported as having no submission, and only one hint is printed", () => {
   const { said } = graded("kim-work", FIRST);
   expect(said).toContain("add --match kim-work=kl1");
   expect(said).not.toMatch(/submitted nothing|--gradebook-match/);
 });
 
-test("a typed name that is one student's login and another's name comes with a caution", () => {
+test("warns about a typed name that is one student's login and another's name", () => {
   const [lin, li] = [
     { name: "Lin Ing", id: "", login: "li" },
     { name: "Li", id: "", login: "l11" },

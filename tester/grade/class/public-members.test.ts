@@ -1,6 +1,6 @@
 import { publicMembers } from "./public-members";
 
-test("the public members of a class are its own and its base's, and the handlers that it calls", () => {
+test("a class's public members include its own, inherited ones and the handlers that it calls", () => {
   const text = `
     class Log { entries = []; log = 1; }
     class Base { protected term = 0; kill(): void {} }

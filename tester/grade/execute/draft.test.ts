@@ -8,7 +8,7 @@ const LAB_2B = { ...LONE, lab: "2b" };
 const PLAN = { labs: planLabs([LONE, THREE, LAB_2B], { count: 5 }, "all"), runsAll: false };
 const CANDIDATE = { name: "ada", hash: "c0ffee", impl: "", notes: [] };
 
-test("at any moment it is a whole grade, in which what hasn't ended is unknown", () => {
+test("a draft is always a complete grade, with unfinished tests marked unknown", () => {
   const draft = new Draft(CANDIDATE, PLAN);
   const verdicts = () => draft.grade().labs.map(({ tests }) => tests.map(({ verdict }) => verdict).join(" "));
   expect(verdicts()).toEqual(["unknown unknown", "unknown"]);

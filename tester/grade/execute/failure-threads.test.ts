@@ -3,7 +3,7 @@ import { FAILED, resultWith } from "../../run/result.fixture";
 import { failureOf } from "./failure";
 import { failureInThread } from "./failure-threads";
 
-test("long traces are explained outside the main thread, each in the same words", async () => {
+test("long traces are explained off the main thread, with identical output", async () => {
   const results = [1, 2].map((seed) => {
     const shown = { ...FAILED, seed, token: `2a/re-election/${seed}` };
     return resultWith([shown], { verdict: "fail", shown, trace: "\n".repeat(100_000) });

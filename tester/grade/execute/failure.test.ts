@@ -10,14 +10,14 @@ function failing(trace: string | undefined, what = VIOLATION.what): typeof FAILE
   return resultWith([shown], { scenario: "re-election", verdict: "fail", shown, trace });
 }
 
-test("without a trace the cause is the law, and the message what came before it", () => {
+test("without a trace, the cause is the broken law and the message lists the last events", () => {
   const failure = failureOf(failing(undefined), "starter")!;
   expect(failure.cause).toBe("At most one leader per term");
   expect(failure.message).toContain("  Last events:\n    0.911 s  S0 becomes leader of term 3");
   expect(failure.message).toMatch(/\n {2}Often: .*\n\n {2}Replay: {4}npx raftlab replay \S+$/);
 });
 
-test("a trace that makes no sense is nobody's failure but its own", () => {
+test("a malformed trace gives the same cause as no trace", () => {
   const events = [
     { n: 0, atUs: 1, kind: "nonsense" },
     { n: 1, atUs: 2, kind: "state" },
@@ -27,13 +27,13 @@ test("a trace that makes no sense is nobody's failure but its own", () => {
   for (const text of texts) expect(failureOf(failing(text), "starter")?.cause).toBe(plain);
 });
 
-test("what a submission says can't fill a grade", () => {
+test("text from a submission can't bloat a grade", () => {
   const { message } = failureOf(failing(undefined, "x".repeat(90_000)), "starter")!;
   expect(message.replace(/\s+/g, "")).toContain("x".repeat(400));
   expect(message.length).toBeLessThan(2_000);
 });
 
-test("the line that it quotes is the submission's, though its student has it in the starter", () => {
+test("quotes the line from the submission, but shows its path under starter/", () => {
   const folder = mkdtempSync(join(tmpdir(), "failure-"));
   writeFileSync(join(folder, "raft.ts"), "// first\nthis.student.wrote.this();\n");
   const { message } = failureOf(failing(undefined, "S0 threw at raft.ts:2:6"), folder)!;
@@ -41,7 +41,7 @@ test("the line that it quotes is the submission's, though its student has it in 
   expect(message).toMatch(/S0 threw at starter\/raft\.ts:2:6\n +2 \| this\.student\.wrote\.this\(\);\n/);
 });
 
-test("a pass and an unknown have none", () => {
+test("pass and unknown verdicts have no failure", () => {
   expect(failureOf({ ...FAILED_RESULT, verdict: "unknown" }, "starter")).toBeUndefined();
   expect(failureOf(resultWith([]), "starter")).toBeUndefined();
 });

@@ -37,7 +37,7 @@ function means(changes: Partial<Means> = {}): Means & { asked: string[] } {
   };
 }
 
-test("grades every lab of every submission once, and the second time none", async () => {
+test("grades every lab of every submission once, and regrades nothing on a second run", async () => {
   const first = means();
   const grades = await gradeAll([candidate("ada"), candidate("bob")], PLAN, first);
   expect(first.asked.sort()).toEqual(["ada 2a", "ada 2b", "bob 2a", "bob 2b"]);
@@ -63,7 +63,7 @@ test("a submission, kit or plan that changed is graded again", async () => {
   expect(salted.asked).toEqual(["ada 2a"]);
 });
 
-test("another Go grades only the submissions in Go again", async () => {
+test("a different Go version regrades only the Go submissions", async () => {
   const classWith = (go: string) => [candidate("ada"), { ...candidate("gopher"), go }];
   await gradeAll(classWith("go1.25.1"), PLAN, means());
   const newer = means();
@@ -71,7 +71,7 @@ test("another Go grades only the submissions in Go again", async () => {
   expect(newer.asked).toEqual(["gopher 2a", "gopher 2b"]);
 });
 
-test("a lab on failed ground isn't run, and says why", async () => {
+test("a lab whose prerequisite failed is skipped, with the reason", async () => {
   const failing = means({
     execute: async (_, { lab }) => ({
       result: labWith([LOST_TEST], { lab }),
@@ -86,7 +86,7 @@ test("a lab on failed ground isn't run, and says why", async () => {
   expect(isGraded(grade!)).toBe(true);
 });
 
-test("what is given up has no grade, and what was done is kept", async () => {
+test("aborted work gets no grade, and finished work is kept", async () => {
   const controller = new AbortController();
   const once = means({ signal: controller.signal });
   const { execute } = once;
@@ -100,7 +100,7 @@ test("what is given up has no grade, and what was done is kept", async () => {
   expect(again.asked).toEqual(["ada 2b"]);
 });
 
-test("a fault is nobody's grade", async () => {
+test("a grader fault doesn't count as a grade", async () => {
   const faulty = means({
     execute: async (_, { lab }) => ({
       result: labWith([], { lab, status: "fault", because: "its process ended twice" }),
@@ -111,7 +111,7 @@ test("a fault is nobody's grade", async () => {
   expect(isGraded(grade!)).toBe(false);
 });
 
-test("a lab that stands on one with a fault has a fault too, and no points that anybody could take for a grade", async () => {
+test("a lab whose prerequisite has a grader fault also gets a fault, and no points", async () => {
   const faulty = means({
     execute: async (_, { lab }) => ({
       result: labWith([], { lab, status: "fault", points: 20, because: "the disk is full" }),
@@ -137,13 +137,13 @@ test("a lab part that depends on an unsupported one is unsupported too, so nobod
   expect(unsupportedLabs(grade!)).toEqual(["2A", "2B"]);
 });
 
-test("a grade stands where only the copy of its files is missing", async () => {
+test("a grade stays valid if only the copy of its files is missing", async () => {
   const [before] = await gradeAll([candidate("ada")], PLAN, means());
   const [after] = await gradeAll([{ ...candidate("ada"), fault: "The disk is full." }], PLAN, means());
   expect(after).toEqual(before);
 });
 
-test("what can't be read by the machine's fault is journaled as that, whatever was graded before, and tried again", async () => {
+test("a read error on the machine is journaled as a fault and retried, regardless of earlier grades", async () => {
   const nothing = { ...candidate("ada", "empty"), problem: "There is no raft.ts in it." };
   const rejecting = means({
     execute: async (_, { lab }) => ({
@@ -169,7 +169,7 @@ test("a kit in which one lab part has changed grades only that part again", asyn
   expect(changed.asked).toEqual(["ada 2b"]);
 });
 
-test("a kit with other hints repeats only the failing runs, once, and changes only their messages", async () => {
+test("a kit with changed hints reruns only the failing runs, once, and updates only their messages", async () => {
   const tests = ["one", "two"].map((name) => ({ ...scenario("2a"), name }));
   const plan: Plan = { labs: planLabs(tests, {}, "all"), runsAll: false };
   const failed = (message: string) => {
@@ -196,7 +196,7 @@ test("a kit with other hints repeats only the failing runs, once, and changes on
   expect(JSON.stringify(after)).toBe(JSON.stringify(before).replace("old words", "new words"));
 });
 
-test("an executor hears of the results with the same seeds, and under --force only of this command's", async () => {
+test("an executor gets earlier results with the same seeds, and with --force only those of this command", async () => {
   const offered = async (names: string[], hash: string, plan: Plan, changes: Partial<Means> = {}) => {
     const heard: boolean[][] = [];
     const execute: Means["execute"] = async (_, { lab }, _key, earlier) => {

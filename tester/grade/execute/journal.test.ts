@@ -20,7 +20,7 @@ const UNIT: Unit = {
 };
 const KEY = { submission: "ada", submissionHash: "s1", groundHash: "g1", lab: "2a" };
 
-test("gives back what was written, for the same submission, files, ground and lab alone", () => {
+test("returns a stored result only for the same submission, files, grading setup and lab", () => {
   new GradeJournal(file()).add(UNIT);
   const journal = new GradeJournal(file());
   expect(journal.get(KEY)).toEqual(UNIT);
@@ -29,7 +29,7 @@ test("gives back what was written, for the same submission, files, ground and la
   expect(journal.get({ ...KEY, lab: "2b" })).toBeUndefined();
 });
 
-test("a line that was cut off in the middle counts as not written, at every byte", () => {
+test("a line truncated at any byte is ignored", () => {
   new GradeJournal(file()).add(UNIT);
   const whole = readFileSync(file());
   const second = JSON.stringify({ ...UNIT, submission: "bob" }) + "\n";
@@ -43,7 +43,7 @@ test("a line that was cut off in the middle counts as not written, at every byte
   }
 });
 
-test("of two lines of one part the later counts", () => {
+test("the later of two lines for the same lab part wins", () => {
   const journal = new GradeJournal(file());
   journal.add(UNIT);
   journal.add({ ...UNIT, result: labWith([testWith({ earned: 0, verdict: "fail" })]) });
@@ -106,7 +106,7 @@ test.each([
     "a test is listed twice",
   ],
   ["a verdict that is none", { [`${TEST}.verdict`]: "full marks" }, "result.tests.0.verdict: "],
-])("%s: refused in a sentence that names the line", (_what, changes, objection) => {
+])("%s: rejected with an error message that names the line", (_what, changes, objection) => {
   new GradeJournal(file()).add(UNIT);
   appendFileSync(file(), tampered(changes));
   const place = `${file()}, line 2 is not a valid result (`;
@@ -116,14 +116,14 @@ test.each([
 });
 
 test.each([labWith([LOST_TEST]), labWith([UNKNOWN_TEST]), REJECTED_LAB, FAULT_LAB])(
-  "what we write ourselves is read",
+  "accepts lines that the grader wrote",
   (result) => {
     new GradeJournal(file()).add({ ...UNIT, result });
     expect(new GradeJournal(file()).size).toBe(1);
   },
 );
 
-describe("with the plan of this grading", () => {
+describe("with the current grading plan", () => {
   const scenario = { lab: "2a", name: "initial-election", title: "initial election", points: 20 };
   const groundWith = (credit: "all" | "fraction", seeds = 100): Ground => {
     const [plan] = planLabs([scenario], { count: seeds }, credit);
@@ -134,7 +134,7 @@ describe("with the plan of this grading", () => {
     return new GradeJournal(file(), ground);
   };
 
-  test("a line of this plan is read, and one of another kit too", () => {
+  test("accepts a line from this plan and a line from another kit", () => {
     expect(read(tampered({})).size).toBe(1);
     expect(read(tampered({ groundHash: "g0", [`${TEST}.scenario`]: "of-old" })).size).toBe(1);
   });
@@ -171,7 +171,7 @@ describe("with the plan of this grading", () => {
     expect(() => read(tampered(changes))).toThrow(objection);
   });
 
-  test("a share counts where it is given", () => {
+  test("accepts partial credit if the plan allows it", () => {
     const half = {
       [`${TEST}.verdict`]: "fail",
       [`${TEST}.seedsPassed`]: 50,
@@ -182,7 +182,7 @@ describe("with the plan of this grading", () => {
   });
 });
 
-test("what a full disk takes of a line is cut off, and nothing more is written", () => {
+test("on a full disk, the partial line is removed and nothing more is written", () => {
   const journal = new GradeJournal(file());
   journal.add(UNIT);
   const whole = readFileSync(file(), "utf8");
@@ -195,7 +195,7 @@ test("what a full disk takes of a line is cut off, and nothing more is written",
   expect(readFileSync(file(), "utf8")).toBe(whole);
 });
 
-test("a whole line that is none of ours is said, with its place, and nothing is lost", () => {
+test("a complete but invalid line is reported with its location, and nothing is lost", () => {
   writeFileSync(file(), `{"submission":"ada"}\n`);
   expect(() => new GradeJournal(file())).toThrow(/journal\.jsonl, line 1 is not a valid result/);
   expect(readFileSync(file(), "utf8")).toBe(`{"submission":"ada"}\n`);

@@ -11,7 +11,7 @@ const CLASS = [{ "raft.ts": "export class Raft {}" }, go.control].map((files) =>
 }));
 const [inTypeScript, inGo] = CLASS;
 
-test("only a submission in Go gets the version of this machine", async () => {
+test("only a Go submission gets this machine's Go version", async () => {
   jest.spyOn(go, "version").mockResolvedValue("go1.26.3");
   expect(await withVersions(CLASS, { go: "go1.25.1" })).toEqual([inTypeScript, { ...inGo, go: "go1.26.3" }]);
 });

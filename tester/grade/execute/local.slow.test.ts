@@ -54,7 +54,7 @@ async function graded(
   return unit;
 }
 
-test("another server.ts runs nothing, a moved line is quoted anew, and the gate still runs", async () => {
+test("a changed server.ts reruns no tests, a moved line is requoted, and the gate still runs", async () => {
   const first = await graded("ada", "ada", { "raft.ts": RAFT });
   expect(first.result.tests.map(({ verdict }) => verdict)).toEqual(["pass", "fail"]);
   expect(first.result.tests[1].failure!.message).toMatch(/raft\.ts:5:[^]*a secret/);

@@ -40,7 +40,7 @@ function processes(traceHash: (run: RunOutcome, times: number) => string) {
 
 const repeat = (fresh: FreshRuns, key = "ada", plan = PLAN) => repeatSome(RESULTS, plan, key, fresh);
 
-test("a few runs are repeated, always the same ones, and not those that a student could foresee", async () => {
+test("repeats a fixed sample of runs that a student can't predict", async () => {
   const tokensOf = async (key: string, plan = PLAN): Promise<string[]> => {
     const { asked, fresh } = processes(({ traceHash }) => traceHash);
     expect(await repeat(fresh, key, plan)).toEqual({
@@ -60,19 +60,19 @@ test("a few runs are repeated, always the same ones, and not those that a studen
   expect(await tokensOf("ada", salted)).not.toEqual(first);
 });
 
-test("where one comes out otherwise, a run of every test is repeated", async () => {
+test("if a repeated run differs, one run of every test is repeated", async () => {
   const { asked, fresh } = processes(({ scenario, traceHash }) => (scenario === "c" ? traceHash : "other"));
   const { otherwise } = await repeat(fresh);
   expect([...otherwise.keys()].sort()).toEqual(["a", "b", "d"]);
   expect(new Set(asked.map((token) => token.split("/")[1]))).toEqual(new Set(NAMES));
 });
 
-test("once is no proof: a second process must say so, too", async () => {
+test("a difference counts only if a second process confirms it", async () => {
   const { fresh } = processes(({ traceHash }, times) => (times === 1 ? "a fault of the machine" : traceHash));
   expect((await repeat(fresh)).otherwise.size).toBe(0);
 });
 
-test("what the watchdog ended has no events to compare, in either process", async () => {
+test("a run killed by the watchdog in either process isn't compared", async () => {
   const { fresh } = processes(() => "");
   expect((await repeat(fresh)).otherwise.size).toBe(0);
   const results = [resultWith([{ ...runOf("a", 1), traceHash: "" }], { scenario: "a" })];
@@ -81,7 +81,7 @@ test("what the watchdog ended has no events to compare, in either process", asyn
   expect(asked).toEqual([]);
 });
 
-test("a run that comes to no end when it is repeated leaves its test unknown", async () => {
+test("a run that doesn't finish when repeated makes its test's verdict unknown", async () => {
   const repetition = await repeatSome(
     [resultWith([runOf("a", 1)], { scenario: "a" })],
     PLAN,
@@ -92,13 +92,13 @@ test("a run that comes to no end when it is repeated leaves its test unknown", a
   expect(afterRepetition(testWith({ scenario: "b" }), repetition).verdict).toBe("pass");
 });
 
-test("fewer runs than a sample are all repeated", async () => {
+test("all runs are repeated if there are fewer than the sample size", async () => {
   const { asked, fresh } = processes(({ traceHash }) => traceHash);
   await repeatSome([resultWith([runOf("a", 1)], { scenario: "a" })], PLAN, "ada", fresh);
   expect(asked).toEqual(["2a/a/1"]);
 });
 
-test("a test that passed earns nothing then, and says why; one that failed keeps its failure", () => {
+test("a nondeterministic test that passed earns nothing and says why; one that failed keeps its failure", () => {
   const run = runOf("a", 7);
   const passed = asUnrepeatable(testWith(), run);
   expect(passed).toMatchObject({ verdict: "fail", earned: 0, note: NOTE, failure: { token: "2a/a/7" } });

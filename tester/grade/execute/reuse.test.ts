@@ -31,7 +31,7 @@ test.each<[string, Partial<GoProgram>, Partial<Earlier>, string[] | undefined]>(
   ["a hunt", { isHunt: true }, {}, ALL],
   ["another Go", IN_GO, { program: programOf(RUN, IN_OLDER_GO) }, ALL],
   ["a line of an older kit", {}, { program: undefined }, ALL],
-])("the tests that run again after %s", (_, program, earlier, names) => {
+])("selects the tests to rerun after %s", (_, program, earlier, names) => {
   const reuse = reuseFor({ ...PROGRAM, ...program }, LAB, [{ ...EARLIER, ...earlier }]);
   expect(reuse?.rest.tests.map(({ name }) => name)).toEqual(names);
 });
@@ -41,7 +41,7 @@ test.each<[string, Partial<UnitRun>]>([
   ["a run that differed, or too much memory", { doubt: "other" }],
   ["an unknown test", { result: labWith([testWith({ verdict: "unknown", earned: 0 })]) }],
   ["a fault", { result: faultGrade(LAB, "The disk is full.") }],
-])("a result with %s holds for no program, nor does one that takes it in", (_, changes) => {
+])("a result with %s isn't reusable, and neither is a merged result that includes it", (_, changes) => {
   const run = { ...RUN, ...changes };
   const program = programOf(run, PROGRAM);
   expect(program).toBeUndefined();

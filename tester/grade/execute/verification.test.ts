@@ -15,7 +15,7 @@ function differences(before: LabGrade, after: LabGrade): Promise<Difference[]> {
   return verify([candidate], [gradeOf("ada", [before])], plan, { execute }, new AbortController().signal);
 }
 
-test("another trace is a difference, though the verdict is the same", async () => {
+test("a different trace counts as a difference even if the verdict is the same", async () => {
   const found = await differences(labWith([testWith()]), labWith([testWith({ hash: "cd34" })]));
   expect(found).toEqual([
     { submission: "ada", lab: "2a", what: "initial-election changed from pass (ab12) to pass (cd34)" },
@@ -23,7 +23,7 @@ test("another trace is a difference, though the verdict is the same", async () =
   expect(await differences(labWith([testWith()]), labWith([testWith()]))).toEqual([]);
 });
 
-test("of a test that depends on the machine only what it came to is compared", async () => {
+test("only the outcome of a machine-dependent test is compared", async () => {
   const [first, second] = [7, 9].map((seed) => outcomeWith({ seed, token: `2a/initial-election/${seed}` }));
   const before = asUnrepeatable(testWith(), first);
   const after = asUnrepeatable(testWith({ hash: "cd34", seedsPassed: 99 }), second);

@@ -24,14 +24,14 @@ afterEach(() => jest.restoreAllMocks());
 const program = (hash: string) => ({ hash }) as Program;
 const nothing = (): Promise<void> => Promise.resolve();
 
-test("the next lab part of a program has the children of the one before", async () => {
+test("a program's next lab part reuses the previous part's child processes", async () => {
   const { pools, opened } = openingPools();
   const ada = program("ada");
   for (let i = 0; i < 3; i++) await pools.use(ada, nothing);
   expect(opened).toHaveLength(1);
 });
 
-test("two lab parts at the same time share none, and one of the two pools waits afterwards", async () => {
+test("concurrent lab parts share no child processes, and one of the two pools is kept afterward", async () => {
   const { pools, opened, stillOpen } = openingPools();
   const ada = program("ada");
   await pools.use(ada, (first) =>
@@ -44,7 +44,7 @@ test("two lab parts at the same time share none, and one of the two pools waits 
   expect(stillOpen()).toEqual(["ada"]);
 });
 
-test("no more wait than were in use together, and at the end none", async () => {
+test("idle pools never exceed the peak number in use, and none remain at the end", async () => {
   const { pools, stillOpen } = openingPools();
   for (const name of ["ada", "grace", "alan"]) await pools.use(program(name), nothing);
   expect(stillOpen()).toEqual(["alan"]);
@@ -54,13 +54,13 @@ test("no more wait than were in use together, and at the end none", async () => 
   expect(stillOpen()).toEqual([]);
 });
 
-test("the children of a submission that is done end before those of the next one work", async () => {
+test("a finished submission's child processes exit before the next submission's start work", async () => {
   const { pools, stillOpen } = openingPools();
   await pools.use(program("ada"), nothing);
   expect(await pools.use(program("grace"), () => Promise.resolve(stillOpen()))).toEqual(["grace"]);
 });
 
-test("a pool that was closed because its runs were given up isn't used again", async () => {
+test("a pool closed because its runs were aborted isn't reused", async () => {
   const { pools, opened } = openingPools();
   const ada = program("ada");
   const failing = pools.use(ada, (pool) => {

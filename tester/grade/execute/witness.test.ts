@@ -11,7 +11,7 @@ const NOWHERE = { rewriteFrames: () => [] } as never;
 const doubtAbout = (...runs: RunOutcome[]) => doubtAboutTests([{ runs } as ScenarioResult]);
 const runaway = (excess: "cpu" | "memory") => runawayOutcome(REQUEST, excess, undefined, NOWHERE, limitsOf(512));
 
-test("limits and breakdowns are in doubt, and what the laws found is not", () => {
+test("exceeded limits and crashes need a control run, but law violations don't", () => {
   expect(doubtAbout(runaway("memory"), runaway("cpu"))).toBe("time");
   expect(doubtAbout(runaway("memory"))).toBe("other");
   expect(doubtAbout(crashedOutcome(REQUEST, "SIGABRT"))).toBe("other");
@@ -19,7 +19,7 @@ test("limits and breakdowns are in doubt, and what the laws found is not", () =>
   expect(doubtAbout(counted, outcomeWith({ verdict: "pass", traceHash: "b".repeat(64) }))).toBeUndefined();
 });
 
-test("every rejection is in doubt", () => {
+test("every rejection needs a control run", () => {
   const text = "The type check took too long: more than 20 s of CPU time, twice.";
   expect(doubtAboutProblems([{ text }])).toBe("time");
   expect(doubtAboutProblems([{ file: "raft.ts", line: 1, text }])).toBe("other");
@@ -36,14 +36,14 @@ function witnessWith(...failures: (string | undefined)[]) {
   return { witness, runs };
 }
 
-test("one control run comes before grading, however many ask", async () => {
+test("only one control run precedes grading, however many callers request it", async () => {
   const { witness, runs } = witnessWith();
   await Promise.all([witness.check("here"), witness.check("here")]);
   await witness.check("here");
   expect(runs).toEqual([false]);
 });
 
-test("a witness is a run that begins after the doubt, and those who wait share it", async () => {
+test("a control run must start after the suspect result, and waiting callers share it", async () => {
   const { witness, runs } = witnessWith();
   const first = witness.vouch("time", "here");
   await new Promise((resolve) => setImmediate(resolve));
@@ -51,7 +51,7 @@ test("a witness is a run that begins after the doubt, and those who wait share i
   expect(runs).toEqual([true, true]);
 });
 
-test("after a control run has failed, nothing counts any more", async () => {
+test("no result is accepted after a control run fails", async () => {
   const { witness, runs } = witnessWith(undefined, "broke down");
   await witness.check("here");
   await expect(witness.vouch("other", "here")).rejects.toThrow(/^No grades were given, .* broke down: run npx/);

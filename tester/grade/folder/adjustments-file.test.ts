@@ -25,7 +25,7 @@ test.each(["quillada_77", "QuillAda_77", "Ada Quill", "quill, ada", "201", "AQ1"
   (name) => expect(LIST.meantBy(name)).toMatchObject({ entries: [{ submission: "quillada_77" }] }),
 );
 
-test("rows add up, a total replaces, and each has its reason in the notes", () => {
+test("adjustment rows add up, a total overrides the score, and each reason appears in the notes", () => {
   const text =
     "Lab 2\n\nStudent;Add;Total;Reason\naq1;+2,5;;a test was unfair\nAda Quill;−1;;no report\nteam-4;;15;oral exam\n";
   const grades = adjusted(
@@ -55,13 +55,13 @@ test.each([
   ["aq1,1,,", 'cell D2 ("reason") is empty'],
   ["aq1,1,,ill, with a note", "row 2 has more cells than the header"],
   ["aq1,1,,x\n201,,9,y", 'cell C3 ("total"): "9" is a second row for "quillada_77"'],
-])("the row %j is refused", (row, words) => expect(() => read(`student,add,total,reason\n${row}\n`)).toThrow(words));
+])("the row %j is rejected", (row, words) => expect(() => read(`student,add,total,reason\n${row}\n`)).toThrow(words));
 
-test("an id says which of two namesakes is meant", () => {
+test("an id distinguishes two students with the same name", () => {
   expect([...read("name,id,add,reason\nKim Lee,6,5,x").keys()]).toEqual(["lee-b"]);
 });
 
-test("a column of points that may be a change or a total is refused, and so are two names that disagree", () => {
+test("rejects a points column that could be a change or a total, and rejects conflicting names", () => {
   expect(() => read("student,points,reason\naq1,5,x")).toThrow('it has no column "add" or "total"');
   expect(() => read("submission,id,add,reason\nlee-a,6,5,x")).toThrow('"6" differs from "lee-a" in cell A2');
 });

@@ -10,7 +10,7 @@ const MEMORY: Memory = {
   fromSettings: [],
 };
 
-test("choices become values, and the same texts again", () => {
+test("choices round-trip between text and values", () => {
   const texts = { labs: "2a,2b", seeds: "4", safetyCap: "0", shard: "2/8", format: "junit,autolab", match: ["a=b"] };
   const values = {
     labs: ["2a", "2b"],
@@ -24,16 +24,16 @@ test("choices become values, and the same texts again", () => {
 });
 
 test.each([{ dateOrder: "us" }, { seeds: "0" }, { shard: "3/2" }, { latePenalty: "101" }, { credit: "" }])(
-  "%j is refused",
+  "%j is rejected",
   (texts) => expect(() => withValues(texts)).toThrow(/^--[a-z-]+ takes .*, not "/),
 );
 
-test("a command uses the choices that it neither names nor forgets", () => {
+test("a command reuses the saved choices that it doesn't override or clear", () => {
   expect(recalled(MEMORY, {}, [])).toEqual(MEMORY.choices);
   expect(recalled(MEMORY, { seeds: 9 }, ["due"])).toEqual({ labs: ["2a"], anonymous: true });
 });
 
-test("other labs drop a deadline that the settings gave, and keep one that was typed", () => {
+test("changing the labs drops a deadline from the settings, but keeps one from the command line", () => {
   const set: Memory = { ...MEMORY, fromSettings: ["due", "latePenalty"] };
   expect(recalled(set, { labs: ["2a"] }, []).due).toBe(MEMORY.choices.due);
   expect(recalled(set, { labs: ["2b"] }, []).due).toBeUndefined();
@@ -72,12 +72,12 @@ describe("the record", () => {
     expect(memoryIn(join(top, "moved", "grades"))).toMatchObject({ choices, salt: "aa" });
   });
 
-  test("finds it after the folder alone has moved", () => {
+  test("finds the roster after only the folder has moved", () => {
     renameSync(join(top, "course", "grades"), join(top, "grades"));
     expect(memoryIn(join(top, "grades"))!.choices).toMatchObject({ roster: join(top, "course", "roster.csv") });
   });
 
-  test("that is older than the safety cap has none, until the instructor follows the settings", () => {
+  test("has no safety cap if it predates the cap, until the instructor adopts the settings", () => {
     expect(memoryIn(join(top, "course", "grades"))).toMatchObject({
       choices: { safetyCap: "none" },
       fromSettings: ["safetyCap"],
@@ -98,7 +98,7 @@ describe("the record", () => {
     expect(memoryIn(top, ["seeds"])!.choices).toEqual({ labs: ["2a"], safetyCap: "none" });
   });
 
-  test("that is damaged is never taken for no record", () => {
+  test("is never treated as missing when it is corrupt", () => {
     expect(memoryIn(top)).toBeUndefined();
     writeFileSync(join(top, MEMORY_FILE), "{");
     expect(() => memoryIn(top)).toThrow(/grading\.json is damaged/);

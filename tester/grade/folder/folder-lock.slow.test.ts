@@ -55,7 +55,7 @@ function builtRacer(): string {
   return outfile;
 }
 
-test(`of ${RACERS} processes that take over a stale lock at once one has it, ${RACES.length} times`, async () => {
+test(`exactly one of ${RACERS} processes racing for a stale lock gets it, in ${RACES.length} races`, async () => {
   const program = builtRacer();
   for (const number of RACES) {
     const racers: ChildProcess[] = [];

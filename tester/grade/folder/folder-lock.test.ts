@@ -8,7 +8,7 @@ let file: string;
 beforeEach(() => (file = join(mkdtempSync(join(tmpdir(), "lock-")), "lock")));
 afterEach(() => rmSync(join(file, ".."), { recursive: true }));
 
-test("is held by one at a time, and the message says who holds it, where, and since when", () => {
+test("the lock has one holder at a time, and the message says who holds it, where and since when", () => {
   const lock = FolderLock.take(file);
   const { since } = JSON.parse(readFileSync(file, "utf8")) as { since: string };
   const nowMs = performance.timeOrigin + performance.now();
@@ -29,14 +29,14 @@ test.each([
   ["with the number of a process that is gone", "999999999\n"],
   ["with half a text", '{"pid":12'],
   ["with somebody else's", '{"pid":1,"host":"elsewhere","since":"2020-01-01T00:00:00.000Z"}\n'],
-])("a file that is there, %s, keeps nobody off", (_what, text) => {
+])("an existing lock file, %s, doesn't block anyone", (_what, text) => {
   writeFileSync(file, text);
   const lock = FolderLock.take(file);
   expect(JSON.parse(readFileSync(file, "utf8"))).toMatchObject({ pid: process.pid, host: hostname() });
   lock.release();
 });
 
-test("a holder that can't be named is told of all the same", () => {
+test("a held lock is reported even if its holder can't be identified", () => {
   const lock = FolderLock.take(file);
   writeFileSync(file, "");
   expect(() => FolderLock.take(file)).toThrow(
@@ -45,7 +45,7 @@ test("a holder that can't be named is told of all the same", () => {
   lock.release();
 });
 
-test("a lock whose folder was removed is no lock of the folder that took its place", () => {
+test("a lock on a removed folder doesn't apply to the folder that replaces it", () => {
   const lock = FolderLock.take(file);
   rmSync(file);
   const second = FolderLock.take(file);
@@ -54,7 +54,7 @@ test("a lock whose folder was removed is no lock of the folder that took its pla
   second.release();
 });
 
-test("a folder in its place is the machine's error", () => {
+test("a folder at the lock file's path is reported as a machine error", () => {
   mkdirSync(file);
   expect(() => FolderLock.take(file)).toThrow(/EISDIR/);
 });

@@ -13,7 +13,7 @@ function memoryOf(file: Omit<GradesFile, "format">): Memory {
   return inferredMemory({ format: FORMAT, ...file }, "", []);
 }
 
-test("a provenance tells the salt, the deadline and the shard; a roster must be named again", () => {
+test("the salt, deadline and shard are inferred from provenance, but the roster must be given again", () => {
   const late = { dueMs: Date.UTC(2026, 11, 7, 22, 59), percentADay: 10 };
   const provenance = provenanceWith(["ada"], { late, shard: "1/2" });
   expect(memoryOf({ provenance, grades: [gradeOf("ada", [WHOLE])], absent: [] })).toEqual({
@@ -33,7 +33,7 @@ test("a provenance tells the salt, the deadline and the shard; a roster must be 
   expect(memoryOf({ provenance: { ...provenance, hunt: "ab" }, grades: [], absent: [] }).unnamed).toEqual(["hunt"]);
 });
 
-test("without a provenance the tests tell their names, the credit, --run-all and hidden seeds", () => {
+test("without provenance, test names, credit, --run-all and hidden seeds are inferred from the tests", () => {
   const lost = labWith([{ ...FAILED_TEST, earned: 3 }, THREW_TEST]);
   expect(memoryOf({ grades: [gradeOf("ada", [lost, { ...WHOLE, lab: "2b" }])] })).toMatchObject({
     choices: { labs: ["2a/re-election", "2a/lone-server", "2b"], credit: "fraction", runAll: true },
@@ -41,7 +41,7 @@ test("without a provenance the tests tell their names, the credit, --run-all and
   });
 });
 
-test("a hidden seed that failed tells the salt from another one", () => {
+test("a failed hidden seed distinguishes the original salt from a different one", () => {
   const file: GradesFile = { format: FORMAT, grades: [gradeOf("ada", [labWith([THREW_TEST])])] };
   const planWith = (name: string, seed: number): Plan => ({
     labs: [{ lab: "2a", credit: "all", tests: [{ lab: "2a", name, title: "", points: 1, seeds: [seed] }] }],
@@ -52,7 +52,7 @@ test("a hidden seed that failed tells the salt from another one", () => {
   expect(hasOtherHiddenSeeds(file, planWith("re-election", 4_000_000_000))).toBe(false);
 });
 
-test("a class that passed everything doesn't tell whether seeds were hidden", () => {
+test("the use of hidden seeds can't be inferred if the class passed everything", () => {
   const file: GradesFile = {
     format: FORMAT,
     grades: [gradeOf("ada", [labWith([testWith(), testWith({ seedsPlanned: 4 })])])],
@@ -63,7 +63,7 @@ test("a class that passed everything doesn't tell whether seeds were hidden", ()
   expect(areHiddenSeedsUnknown({ ...file, provenance: provenanceWith([]) })).toBe(false);
 });
 
-test("raftlab's files are known by their names, also those of a student who has left, and they tell the formats", () => {
+test("output files and their formats are recognized by name, even for a student who has left", () => {
   const ours = {
     "grades.json": "",
     "gradebook.csv": "",

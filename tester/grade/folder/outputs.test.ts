@@ -29,7 +29,7 @@ function graded(): string {
 const LIST = { "outputs.json": expect.any(String) };
 const KEPT = { "earlier/1/grades.json": "59", "earlier/1/grades.csv": "59", "earlier/1/gradebook.csv": "59" };
 
-test("old numbers stay only in earlier/, and the same outputs again keep nothing", () => {
+test("old grades are moved to earlier/, and rewriting identical outputs makes no backup", () => {
   const folder = graded();
   put(folder, { "students/bob/index.html.new": "5" });
   replace(folder, NEW);
@@ -55,7 +55,7 @@ test("a file that the command reads stays", () => {
   expect(filesIn(folder)["gradebook.csv"]).toBe("59");
 });
 
-test("a command that ends halfway leaves no old numbers beside new ones, and the next one mends it", () => {
+test("an interrupted command never mixes old and new grades, and the next command repairs the folder", () => {
   const folder = graded();
   mkdirSync(join(folder, "grades.csv.new"));
   expect(() => replace(folder, NEW)).toThrow();
@@ -65,7 +65,7 @@ test("a command that ends halfway leaves no old numbers beside new ones, and the
   expect(filesIn(folder)).toEqual({ ...NEW, ...KEPT, ...LIST });
 });
 
-test.each(["../roster.csv", "a/../../b", "/a", "C:/a", "..\\a"])("a list with the path %s is none", (path) => {
+test.each(["../roster.csv", "a/../../b", "/a", "C:/a", "..\\a"])("a file list with the path %s is invalid", (path) => {
   const list = { format: "raftlab/outputs/1", files: { [path]: "00" } };
   expect(listedOutputs(folderWith({ "outputs.json": JSON.stringify(list) }))).toBeUndefined();
 });
@@ -79,7 +79,7 @@ describe("the copies of the submissions", () => {
   };
   const staged = { "submissions/ada/raft.ts": "same", "submissions/bob/raft.ts": "new" };
 
-  test("are as they were after a grading that didn't end, even if an earlier one was killed", () => {
+  test("are restored after an unfinished grading, even if an earlier one was killed", () => {
     const folder = folderWith(before);
     put(new Copies(folder).path, { "ada/raft.ts": "half" });
     const copies = new Copies(folder);
@@ -88,7 +88,7 @@ describe("the copies of the submissions", () => {
     expect(filesIn(folder)).toEqual(before);
   });
 
-  test("that were replaced are kept", () => {
+  test("are kept after being replaced", () => {
     const folder = folderWith(before);
     const copies = new Copies(folder);
     put(folder, staged);

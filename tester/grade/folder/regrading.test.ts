@@ -9,10 +9,10 @@ const BEFORE: GradesFile = {
   grades: [gradeOf("ada"), gradeOf("bob")],
 };
 
-test("the same class, graded in the same way, has no reason", () =>
+test("there is no reason to regrade an unchanged class with unchanged options", () =>
   expect(reasonsToRegrade(BEFORE, PROVENANCE, {})).toEqual([]));
 
-test("it names the submissions that differ, and those that were asked for", () => {
+test("lists the submissions that changed and those that were requested", () => {
   const submissions = [
     { name: "ada", hash: "new" },
     { name: "cyd", hash: "c0ffee" },
@@ -25,7 +25,7 @@ test("it names the submissions that differ, and those that were asked for", () =
   ]);
 });
 
-test("another Node grades everybody again, in spite of --only", () => {
+test("a different Node version regrades everyone, despite --only", () => {
   const now = { ...PROVENANCE, kit: { ...PROVENANCE.kit, nodeMajor: 24 } };
   expect(reasonsToRegrade(BEFORE, now, { only: ["ada"] }).slice(0, 2)).toEqual([
     "This grading uses a different major version of Node: 24 instead of 20.",

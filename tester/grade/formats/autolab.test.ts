@@ -10,13 +10,13 @@ test("autolab.txt", () => {
   expect(text).toBe(golden("autolab.txt", text));
 });
 
-test("a lab part that the machine kept from being graded has no score, and not 0", () => {
+test("a lab part left ungraded by a machine fault gets no score rather than 0", () => {
   const text = autolab(gradeWith([labWith([testWith()]), FAULT_LAB]));
   expect(text).toContain("Lab 2C: no grade yet\n");
   expect(text.endsWith('{"scores":{"2a":20,"2c":null}}\n')).toBe(true);
 });
 
-test("the last line is the scores, and no line before it can be taken for them", () => {
+test("the last line holds the scores, and no earlier line can be mistaken for it", () => {
   fc.assert(
     fc.property(anyGrade, (grade) => {
       const lines = autolab(grade)

@@ -25,7 +25,7 @@ test("classroom50.json", () => {
   expect(errorsIn(text)).toEqual([]);
 });
 
-test("any grade is what the schema says: integers, and no score above its maximum", () => {
+test("every grade matches the schema, with integer scores that don't exceed their maximum", () => {
   fc.assert(
     fc.property(anyGrade, (grade) => {
       const text = classroom50(grade, CONTEXT);
@@ -36,12 +36,12 @@ test("any grade is what the schema says: integers, and no score above its maximu
   );
 });
 
-test("points of a fraction of the seeds are rounded down", () => {
+test("partial credit is rounded down", () => {
   const grade = gradeWith([labWith([testWith({ earned: 19.99, verdict: "fail" })])]);
   expect(JSON.parse(classroom50(grade, CONTEXT))).toMatchObject({ score: 19, "max-score": 20 });
 });
 
-test("the schema finds what is wrong", () => {
+test("the schema rejects invalid output", () => {
   const right = JSON.parse(classroom50(FULL_GRADE, CONTEXT));
   for (const wrong of [
     { ...right, score: 1.5 },

@@ -11,9 +11,9 @@ test.each([
   ["github-annotations.txt", githubAnnotations(MIXED_GRADE, "starter")],
 ])("%s", (file, text) => expect(text).toBe(golden(file, text)));
 
-test("who has all points gets no annotation", () => expect(githubAnnotations(FULL_GRADE, "")).toBe(""));
+test("a submission with full points gets no annotation", () => expect(githubAnnotations(FULL_GRADE, "")).toBe(""));
 
-test("an annotation is one line, and says no other command", () => {
+test("an annotation is a single line and can't inject another workflow command", () => {
   fc.assert(
     fc.property(anyGrade, (grade) => {
       const lines = githubAnnotations(grade, "starter").split("\n").slice(0, -1);
@@ -25,7 +25,7 @@ test("an annotation is one line, and says no other command", () => {
   );
 });
 
-test("a summary's table has a row a test, and messages stay in their fences", () => {
+test("the summary table has one row per test, and messages stay inside their code fences", () => {
   fc.assert(
     fc.property(anyGrade, (grade) => {
       const lines = githubSummary(grade).split("\n");

@@ -40,7 +40,7 @@ test("canvas.csv: one column is filled, all else stays byte for byte", () => {
   ]);
 });
 
-test("any column finds a student, or only the one that was named", () => {
+test("students are matched by any column, or only by the specified one", () => {
   const byName = gradeWith([labWith([testWith()])], { submission: "Lovelace, Ada" });
   expect(fillGradebook(BOOK, [byName], { gradebookColumn: "4711" }).csv).toContain('9.5,20,"81,5"');
   const byId = gradeWith([labWith([testWith()])], { submission: "u13" });
@@ -49,7 +49,7 @@ test("any column finds a student, or only the one that was named", () => {
   ).toContain('"10",20,');
 });
 
-test("points that Canvas counts otherwise are said", () => {
+test("warns if the Canvas column has a different maximum score", () => {
   expect(fillGradebook(BOOK, [FULL_GRADE], { gradebookColumn: "Raft" }).notes[0]).toBe(
     '"Raft (4711)" is out of 100 points, but these grades are out of 20.',
   );
@@ -74,7 +74,7 @@ Student,Test,99,x7f,,
   expect(expectFilled(book, [worth("lovelaceada_5012", 70)])).toEqual([]);
 });
 
-test("a translated worksheet is filled, with its own decimal sign", () => {
+test("a localized worksheet is filled using its own decimal separator", () => {
   const book = `ID,"Vollständiger Name",Status,Bewertung,Bestwertung,"Zuletzt geändert (Bewertung)"
 Teilnehmer/in31,"Ada Lovelace",Abgegeben,_"70,5","100,00",-
 Teilnehmer/in32,"Kim Lee",Abgegeben,_80,"100,00",-
@@ -88,7 +88,7 @@ test("a worksheet in any language is filled if its columns are named", () => {
   expectFilled(book, [worth("Ada Lovelace_31", 70)], { gradebookStudent: "azonosító", gradebookColumn: "pont" });
 });
 
-test("each member of a team gets its grade, and the participant who has the team's number doesn't", () => {
+test("each team member gets the team's grade, but a participant whose id equals the team's doesn't", () => {
   const book = `Identifier,"Full name",Group,Grade
 "Participant 7","Ada Lovelace",Kites,_70
 "Participant 8","Grace Hopper",Swifts,_20
@@ -104,7 +104,7 @@ const CANVAS = 'Student,ID,SIS Login ID,Raft (17)\n"Lovelace, Ada",5012,al1,@\n"
 const ADA = { name: "Ada Lovelace", id: "5013", login: "", section: "" };
 const ALAN = { name: "", id: "", login: "at3", section: "" };
 
-test("Canvas names one member of a team, and a roster the others, by whatever numbers", () => {
+test("Canvas identifies one team member and the roster supplies the rest, whatever ids they use", () => {
   expectFilled(CANVAS.replaceAll("@", "_70"), [worth("team_4_5012", 70, [ADA, ALAN])]);
   expect(expectFilled(CANVAS.replace("@", "_70").replace("@", ""), [worth("team_4_5012", 70)])[0]).toMatch(
     /^Only Lovelace, Ada gets the grade for team_4_5012\./,
@@ -120,7 +120,7 @@ test("the cell of a student with two submissions stays empty, and so does that o
   expect(expectFilled(book, [worth("al1", 70, [{ ...ADA, submissions: 2 }])])[0]).toMatch(/has two submissions/);
 });
 
-describe("a student of the roster in the gradebook", () => {
+describe("matching a roster student to the gradebook", () => {
   const KIM = { name: "Kim Lee", id: "201", login: "kim", section: "" };
   const fill = (rows: string, options?: GradebookOptions) => {
     const book = `Student,ID,SIS User ID,SIS Login ID,Raft (17)\n${rows.replaceAll(";", ",\n")},\n`;
@@ -141,7 +141,7 @@ describe("a student of the roster in the gradebook", () => {
     ["Lee Kim,7,999,KIM", 1, undefined],
   ])("%s", (rows, row, because) => expect(fill(rows)).toEqual([row, because]));
 
-  test("the instructor's word decides, if the gradebook has that student", () => {
+  test("the instructor's explicit match wins if that student is in the gradebook", () => {
     expect(fill("Lee Kim,7,999,klee2", { gradebookMatch: ["work=klee2"] })).toEqual([1, undefined]);
     expect(fill("Lee Kim,7,201,kim", { gradebookMatch: ["work="] })).toEqual([-1, undefined]);
     expect(() => fill("Lee Kim,7,,", { gradebookMatch: ["work=kim"] })).toThrow(
@@ -150,7 +150,7 @@ describe("a student of the roster in the gradebook", () => {
   });
 });
 
-test("titles and Excel's line for the separator go, and mixed line ends become one kind", () => {
+test("title rows and Excel's separator line are removed, and mixed line endings are normalized", () => {
   const book = "sep=;\r\nGrades, autumn\r\n\r\nstudent;id;RAFT (17)\r\nAda;1;\nAlan;2\r\n";
   const { csv, account } = fillGradebook(book, [worth("1", 70), worth("2", 20)], { gradebookColumn: "Raft" });
   expect(csv).toBe("student;id;RAFT (17)\r\nAda;1;70\r\nAlan;2;20\r\n");
@@ -172,7 +172,7 @@ test.each([
   ["name,id\n", { gradebookColumn: "id" }, 'its column "id" identifies the students'],
   ['Student,"x\n', {}, "row 1: a cell has an opening quotation mark but no closing one"],
   ["Student,ID,Raft (1)\nLee, Kim,5,\n", {}, "row 2 has more cells than the header"],
-])("a gradebook that makes no sense is refused in a sentence", (book, options, sentence) => {
+])("a malformed gradebook is rejected with an error message", (book, options, sentence) => {
   expect(() => fillGradebook(book, [ALL], options)).toThrow(sentence);
 });
 
@@ -180,7 +180,7 @@ test.each([
 const anyCell = anyText.map((text) => text.replace(/\p{Cs}/gu, ""));
 const anyName = anyCell.map((text) => `n${text}`.replace(/\s+$/, ""));
 
-test("whatever the names, a gradebook of which nobody is known comes back byte for byte", () => {
+test("for any names, a gradebook with no matching students is returned byte for byte", () => {
   // `##` and `#REF!` are spreadsheet errors, which stop the command.
   const anyRow = fc
     .array(anyCell, { minLength: 4, maxLength: 4 })

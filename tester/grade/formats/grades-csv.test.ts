@@ -16,7 +16,7 @@ const rowOf = (lab: LabGrade): Record<string, string> => {
   return Object.fromEntries(head.map((name, i) => [name, row[i]]));
 };
 
-test("a line a submission, with points by lab and the tests that took some away", () => {
+test("writes one row per submission, with points per lab and the tests that lost points", () => {
   const lab2b = labWith([LOST_TEST], { lab: "2b" });
   expect(rows(gradesCsv([gradeOf("ada", [labWith([testWith()]), lab2b])]))).toEqual([
     ["submission", "status", "points", "of", "2a", "2b", "failed", "unknown", "reason", "hash"],
@@ -24,7 +24,7 @@ test("a line a submission, with points by lab and the tests that took some away"
   ]);
 });
 
-test("where there is no grade there is no number, and never a 0; an unknown test hasn't failed", () => {
+test("a missing grade is blank rather than 0, and an unknown test isn't listed as failed", () => {
   const unknown = labWith([testWith({ verdict: "unknown", earned: 0, reason: "time was over" })]);
   const again = { status: "grade again", points: "", "2a": "", failed: "" };
   expect(rowOf(unknown)).toMatchObject({ ...again, unknown: "2a/initial-election", reason: "time was over" });
@@ -32,7 +32,7 @@ test("where there is no grade there is no number, and never a 0; an unknown test
   expect(rowOf(fault)).toMatchObject({ ...again, unknown: "2a", reason: "Its process ended twice." });
 });
 
-test("a rejected one says why", () => {
+test("a rejected submission's row gives the reason", () => {
   const rejected = { ...REJECTED_LAB, lab: "2a" };
   expect(rowOf(rejected)).toMatchObject({
     status: "rejected",
@@ -44,7 +44,7 @@ test("a rejected one says why", () => {
   });
 });
 
-test("read back by a CSV library, every name is what people are shown, but for formulas, which are defused", () => {
+test("a CSV library reads back every name as displayed, except that formulas are escaped", () => {
   fc.assert(
     fc.property(anyGrade, (grade) => {
       const [head, row] = parse(gradesCsv([grade])) as string[][];

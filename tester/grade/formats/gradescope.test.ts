@@ -36,7 +36,7 @@ test("the summary doesn't promise that grading again will test an unsupported la
   expect(output).not.toContain("graded again");
 });
 
-test("any grade is what the schema says, and its tests add up to its score", () => {
+test("every grade matches the schema, and its tests add up to its score", () => {
   const anyHidden = fc.option(fc.constantFrom(...VISIBILITIES), { nil: undefined });
   fc.assert(
     fc.property(anyGrade, anyHidden, (grade, visibility) => {
@@ -50,7 +50,7 @@ test("any grade is what the schema says, and its tests add up to its score", () 
   );
 });
 
-test("while hidden seeds are hidden, nothing that students see tells of them", () => {
+test("output visible to students reveals nothing about hidden seeds while they are hidden", () => {
   const grade = gradeWith([labWith([testWith(), { ...THREW_TEST, seedsRun: 4, seedsPassed: 3 }])]);
   const { score, tests, output } = JSON.parse(gradescope(grade, { hidden: HIDDEN }));
   const seen = tests.filter(({ visibility }: { visibility: string }) => visibility === "visible");
@@ -59,7 +59,7 @@ test("while hidden seeds are hidden, nothing that students see tells of them", (
   expect(tests.filter(({ visibility }: { visibility: string }) => visibility === "after_due_date")).toHaveLength(2);
 });
 
-test("the schema finds what is wrong", () => {
+test("the schema rejects invalid output", () => {
   const right = JSON.parse(gradescope(FULL_GRADE));
   const wrongs = [
     { ...right, tests: [{ ...right.tests[0], visibility: "never" }] },

@@ -40,12 +40,12 @@ test("junit.xml", async () => {
   expect(await errorsIn([text])).toEqual([]);
 });
 
-test("any class is what the schema says", async () => {
+test("the output for any class matches the schema", async () => {
   const texts = fc.sample(fc.array(anyGrade, { maxLength: 3 }), 50).map((grades) => junit(grades));
   expect(await errorsIn(texts)).toEqual([]);
 });
 
-test("read back, names and messages are what people are shown", () => {
+test("names and messages are parsed back as displayed", () => {
   fc.assert(
     fc.property(anyGrade, (grade) => {
       const cases = Array.from(read(junit([grade])).getElementsByTagName("testcase"));
@@ -62,7 +62,7 @@ test("read back, names and messages are what people are shown", () => {
   );
 });
 
-test("the schema finds what is wrong", async () => {
+test("the schema rejects invalid output", async () => {
   const right = junit([MIXED_GRADE]);
   const wrongs = [
     right.replace(/tests="\d+"/, 'tests="many"'),

@@ -22,7 +22,7 @@ test.each([
   ["a total", adjusted(LATE, "total", 10.01), [5.01, 5]],
   ["a bonus", adjusted(TESTED, "total", 66), [44, 22]],
   ["an addition to a part that counts half", adjusted({ ...TESTED, worth: { "2a": 50 } }, "add", 5), [30, 20]],
-])("%s is shared out among the lab parts", (_, grade, scores) => expect(labScores(grade)).toEqual(scores));
+])("%s is distributed among the lab parts", (_, grade, scores) => expect(labScores(grade)).toEqual(scores));
 
 describe("a total of 33 after a late penalty and an adjustment", () => {
   const grade = adjusted(LATE, "add", -3);
@@ -30,7 +30,7 @@ describe("a total of 33 after a late penalty and an adjustment", () => {
   const read = (name: FormatName, more = {}): Record<string, unknown> =>
     JSON.parse(formatted(name, grade, { ...context, ...more })) as Record<string, unknown>;
 
-  test.each(FORMAT_NAMES)("%s has the reason", (name) =>
+  test.each(FORMAT_NAMES)("%s includes the reason", (name) =>
     expect(formatted(name, grade, context)).toContain("no report"),
   );
 
@@ -44,7 +44,7 @@ describe("a total of 33 after a late penalty and an adjustment", () => {
     expect((split.tests as { score?: number }[]).reduce((sum, { score = 0 }) => sum + score, 0)).toBe(33);
   });
 
-  test("is in grades.csv, where a reason is no formula", () => {
+  test("appears in grades.csv, where a reason can't act as a formula", () => {
     const csv = gradesCsv([{ ...grade, adjustments: [{ kind: "add", points: -3, reason: "=1+1" }] }, TESTED]);
     expect(csv).toMatch(/,hash,adjustment,adjusted because\nada,1,graded,33,60,.*,-3,'=1\+1\nada,,graded,40,.*,,\n$/);
   });

@@ -26,18 +26,18 @@ test.each([
   expect(errorsIn(text)).toEqual([]);
 });
 
-test("any grade is what the schema says", () => {
+test("every grade matches the schema", () => {
   fc.assert(fc.property(anyGrade, (grade) => expect(errorsIn(prairielearn(grade))).toEqual([])));
 });
 
-test("code with errors and what has no verdict is not gradable, all else is", () => {
+test("a submission is gradable unless it has code errors or no verdict", () => {
   const gradable = [FULL_GRADE, MIXED_GRADE, gradeWith([REJECTED_LAB]), UNJUDGED_GRADE].map(
     (grade) => JSON.parse(prairielearn(grade)).gradable,
   );
   expect(gradable).toEqual([true, true, false, false]);
 });
 
-test("however much there is to say, it stays below 1 MB", () => {
+test("the output stays below 1 MB however long the feedback is", () => {
   const long = { ...FAILED_TEST, failure: { ...FAILED_TEST.failure!, message: "é".repeat(400_000) } };
   const text = prairielearn(gradeWith([labWith(Array(8).fill(long))]));
   expect(Buffer.byteLength(text)).toBeLessThanOrEqual(PRAIRIELEARN_MAX_BYTES);

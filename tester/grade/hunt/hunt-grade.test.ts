@@ -36,10 +36,10 @@ test.each([
   [`export const rule: string = 'One vote a term ';`, "one-vote-a-term"],
   [`/** such as "applied-once-in-order" */\nexport const rule = "";`, undefined],
   ["", undefined],
-])("an answer is read as it was meant: %s", (answer, rule) => expect(ruleIn(answer)).toBe(rule));
+])("an answer is parsed leniently: %s", (answer, rule) => expect(ruleIn(answer)).toBe(rule));
 
-describe("lines that differ", () => {
-  test("layout, comments, types and files that nobody imports are none", () => {
+describe("counting changed lines", () => {
+  test("formatting, comments, types and unimported files don't count", () => {
     write(
       "raft.ts",
       `// mine\n${PROGRAM.replace("start(): number {", "start()\n  {").replace("return 1", "return (1)")}`,
@@ -48,7 +48,7 @@ describe("lines that differ", () => {
     expect(changedLines(PROGRAM, impl)).toBe(0);
   });
 
-  test("what is changed, added or taken away counts, in an imported file too", () => {
+  test("changed, added and removed lines count, including in imported files", () => {
     write("raft.ts", PROGRAM.replace("return 1", "return 2"));
     expect(changedLines(PROGRAM, impl)).toBe(1);
     write("raft.ts", PROGRAM.replace("    void sleep(1);\n", ""));
@@ -68,24 +68,24 @@ describe("points", () => {
     write("hunt.ts", `export const rule = "one-vote-a-term";`);
   });
 
-  test("all, for a program that passes and a rule that it broke, whichever of them", () => {
+  test("full points for a passing program and naming any rule that the bug broke", () => {
     const grade: Grade = huntGrade(gradeWith([labWith([testWith()])]), EXERCISE, impl);
     expect(grade.labs[0]).toMatchObject({ lab: "2a", status: "graded", points: 100, earned: 100 });
   });
 
-  test("none for a fix with which one test fails, which is shown", () => {
+  test("no points for a fix that fails a test, and the test is shown", () => {
     const [fix, rule] = earned(labWith([testWith(), FAILED_TEST]));
     expect(fix).toMatchObject({ earned: 0, verdict: "fail", failure: FAILED_TEST.failure });
     expect(fix.note).toBe("1 of 2 tests don't pass.");
     expect(rule.earned).toBe(30);
   });
 
-  test("none for another program, however right", () => {
+  test("no points for a different program, even a correct one", () => {
     write("raft.ts", `export class Raft {\n${Array.from({ length: 40 }, (_, i) => `  x${i} = 1;\n`).join("")}}\n`);
     expect(earned(labWith([testWith()]))[0]).toMatchObject({ earned: 0, verdict: "fail", failure: undefined });
   });
 
-  test("none for another rule, and the student learns which one it was", () => {
+  test("no points for naming the wrong rule, and the student is told the right one", () => {
     write("hunt.ts", `export const rule = "majority-elects";`);
     expect(earned(labWith([testWith()]))[1]).toMatchObject({
       earned: 0,
@@ -94,11 +94,11 @@ describe("points", () => {
     });
   });
 
-  test("no verdict where a test has none", () => {
+  test("no verdict if a test has no verdict", () => {
     expect(earned(labWith([testWith(), UNKNOWN_TEST]))[0]).toMatchObject({ verdict: "unknown", earned: 0 });
   });
 
-  test("errors and faults stay what they are, and a stranger gets nothing", () => {
+  test("rejections and faults pass through unchanged, and a student with no exercise gets no points", () => {
     expect(huntGrade(gradeWith([REJECTED_LAB]), EXERCISE, impl).labs[0]).toEqual(REJECTED_LAB);
     expect(huntGrade(gradeWith([FAULT_LAB]), undefined, impl).labs[0]).toEqual(FAULT_LAB);
     expect(huntGrade(gradeWith([labWith([testWith()])]), undefined, impl).labs[0]).toMatchObject({

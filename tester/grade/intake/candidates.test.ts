@@ -19,7 +19,7 @@ const OBSTACLES: [what: string, obstruct: (impl: string) => void, fault: RegExp]
   ["a file in the folder's place", (impl) => writeFileSync(impl, ""), /ada is a file, but must be a folder/],
 ];
 
-test.each(OBSTACLES)("%s in the way of the copy: a fault of this submission alone", (_what, obstruct, fault) => {
+test.each(OBSTACLES)("%s blocking the copy causes a fault for this submission only", (_what, obstruct, fault) => {
   writeFileSync(join(folder, "raft.ts"), "export {};\n");
   const impl = join(folder, "ada");
   obstruct(impl);
@@ -28,7 +28,7 @@ test.each(OBSTACLES)("%s in the way of the copy: a fault of this submission alon
   expect(candidate.problem).toBeUndefined();
 });
 
-onLinux("a folder that vanishes while it is written to: graded again by the next run", () => {
+onLinux("if a folder vanishes while being written, the next run grades the submission again", () => {
   writeFileSync(join(folder, "raft.ts"), "export {};\n");
   // Creating a folder under /proc fails as if it had been removed immediately.
   expect(candidateOf("ada", folder, "/proc/ada").fault).toMatch(/^The grader's own copy .* copy and regrade it/);

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { folderName } from "./folder-name";
 
-test("a plain name stays", () => {
+test("a plain name is unchanged", () => {
   expect(folderName("ada-lovelace.2")).toBe("ada-lovelace.2");
 });
 
@@ -11,7 +11,7 @@ test("a name stays readable in any script", () => {
   expect(folderName("علي حسن")).toMatch(/^علي_حسن-/);
 });
 
-test("any name becomes one that every system carries, and no two are alike", () => {
+test("every name maps to a unique folder name that is valid on all systems", () => {
   const names = fc.uniqueArray(anyText({ minLength: 1, maxLength: 120 }), { maxLength: 20 });
   fc.assert(
     fc.property(names, (all) => {
@@ -27,7 +27,10 @@ test("any name becomes one that every system carries, and no two are alike", () 
   );
 });
 
-test.each(["CON", "con", "Ada", "ada", "../x", ".", "..", "a/b", "nul.txt"])("%j and its likes differ", (name) => {
-  expect(folderName(name)).not.toMatch(/\/|^\.|^(con|nul)(\.|$)/i);
-  if (name !== name.toLowerCase()) expect(folderName(name)).not.toBe(folderName(name.toLowerCase()));
-});
+test.each(["CON", "con", "Ada", "ada", "../x", ".", "..", "a/b", "nul.txt"])(
+  "the folder name for %j has no slash and doesn't collide with its lowercase form",
+  (name) => {
+    expect(folderName(name)).not.toMatch(/\/|^\.|^(con|nul)(\.|$)/i);
+    if (name !== name.toLowerCase()) expect(folderName(name)).not.toBe(folderName(name.toLowerCase()));
+  },
+);

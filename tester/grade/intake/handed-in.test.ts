@@ -21,7 +21,7 @@ const counted = (): [string, string][] =>
     typeof path === "string" ? path.slice(folder.length + 1) : [...path.keys()].join(" "),
   ]);
 
-test("every name is somebody's, and of an archive that was unpacked the folder counts", () => {
+test("every entry except system files is a submission, and an unpacked folder wins over its archive", () => {
   put("ada/raft.ts", "ada.tar.gz", "bob.tgz", "notes.txt", ".DS_Store", "Thumbs.db");
   expect(counted()).toEqual([
     ["ada", "ada"],
@@ -31,7 +31,7 @@ test("every name is somebody's, and of an archive that was unpacked the folder c
   expect(handedIn(folder).strays).toEqual(["ada.tar.gz"]);
 });
 
-test("Canvas: the newest zip, or files handed in one by one; late ones say so", () => {
+test("Canvas: uses the newest zip or individually submitted files, and marks late submissions", () => {
   put("lovelaceada_12_901_handin.zip", "lovelaceada_LATE_12_907_handin-2.zip");
   put("hoppergrace_13_902_raft-1.ts", "hoppergrace_13_903_server.ts", "hoppergrace_13_904_report.pdf");
   put("o'neil-kimjo_14_905_raft.js");
@@ -46,7 +46,7 @@ test("Canvas: the newest zip, or files handed in one by one; late ones say so", 
   expect(collectSubmission(jo.path).problem).toContain("raft.js (JavaScript: submit the .ts file)");
 });
 
-test("Moodle: a folder for each student, or files with the same names before them", () => {
+test("Moodle: accepts one folder per student, or files prefixed with that folder's name", () => {
   put("Ada Lovelace_40213_assignsubmission_file_/handin.zip", "محمد علي_40214_assignsubmission_file_/raft.ts");
   put("Grace Hopper_40215_assignsubmission_file_raft.ts");
   expect(counted()).toEqual([
@@ -56,7 +56,7 @@ test("Moodle: a folder for each student, or files with the same names before the
   ]);
 });
 
-test("Gradescope: a folder for each submission, and a list that says whose it is and when it came", () => {
+test("Gradescope: reads one folder per submission, with its owner and time from the metadata", () => {
   put("submission_901/raft.ts", "submission_902/handin.zip", "submission_903/raft.ts", "submission_904/raft.ts");
   writeFileSync(
     join(folder, "submission_metadata.yml"),
@@ -128,14 +128,14 @@ test.each([
   expect(counted()).toEqual(submissions);
 });
 
-test("Canvas: the imports tell a version from a file's own name", () => {
+test("Canvas: imports distinguish a version suffix from part of a file's name", () => {
   put(...["2_step-3.ts", "3_log-1.ts", `4_part-2-${UUID}.ts`, "5_spare-4.ts"].map((name) => `leekim_14_900${name}`));
   const imports = `import "./step-3"; import { a } from './log.js'; export * from "./part-2.ts";`;
   writeFileSync(join(folder, "leekim_14_9001_raft-2.ts"), imports);
   expect(counted()).toEqual([["leekim_14", "raft.ts step-3.ts log.ts part-2.ts spare-4.ts"]]);
 });
 
-test("online text is no submission, and Moodle's default team has no number", () => {
+test("online text isn't a submission, and Moodle's default team has no id", () => {
   const texts = [
     "Kites_8_assignsubmission_onlinetext",
     "Swifts_9_assignsubmission_onlinetext_",
@@ -180,7 +180,7 @@ test.each([
   ["with a new document", LIST.replace("...", "...\n---")],
   ["in UTF-16 with CR LF", Buffer.from(`\uFEFF${LIST.replaceAll("\n", "\r\n")}`, "utf16le")],
   ["indented further", LIST.replace(/^ +/gm, "$&  ")],
-])("Gradescope: the end of a document ends nothing, %s", (_how, list) => {
+])("Gradescope: an end-of-document marker doesn't cut the metadata short, %s", (_how, list) => {
   expect(listed(list)).toEqual([
     ["Ada Lovelace_0201", Date.UTC(2026, 11, 8, 2, 12, 5)],
     ["Kim Lee_902", Date.UTC(2026, 11, 8, 10)],
@@ -195,11 +195,11 @@ test.each([
   [LIST.replace("2026-12-07 21", "2026-12-37 21"), /submission_metadata\.yml, submission_901: ".+" is not a time/],
   [LIST.replace(":submitters:", ":people:"), /submission_901: Its submitters can't be read/],
   ["", /It lists no submissions/],
-])("Gradescope: a list that can't be read stops the command (%#)", (list, sentence) => {
+])("Gradescope: unreadable metadata stops the command (%#)", (list, sentence) => {
   expect(() => listed(list)).toThrow(sentence);
 });
 
-test("Gradescope: a folder that the list doesn't have is named", () => {
+test("Gradescope: a folder missing from the metadata is reported", () => {
   put("submission_903/raft.ts");
   listed(LIST);
   expect(handedIn(folder).unlisted).toEqual(["submission_903"]);

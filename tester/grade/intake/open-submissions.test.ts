@@ -12,7 +12,7 @@ const course = folderWith({ "download/leekim_7_901_raft.ts": "// Kim", "download
 symlinkSync(join(course, "download"), join(course, "link"));
 symlinkSync(join(course, "download", ".notes"), join(course, "other", "notes"));
 
-test("a file of a download is read if its path has no folder in it, as after `grade .`", () => {
+test("a downloaded file is read even if its path has no directory, as with `grade .`", () => {
   const files = new LooseFiles(new Map([["raft.ts", "package.json"]]));
   expect(files.read(["raft.ts"], 100_000).toString()).toContain('"raftlab"');
 });

@@ -83,25 +83,28 @@ const mayBeRead = (what: string, { kind }: Sandbox): boolean =>
 const ONE_IN = 4;
 
 describe.each(SANDBOXES)("sandbox $kind", (sandbox) => {
-  onUnix.each(sandbox.kind === "none" ? MISHAPS : sampleOf(MISHAPS, ONE_IN))("%s: a fault", async (what, happen) => {
-    const candidate = staged();
-    happen(candidate.impl);
-    const result = await graded(candidate, sandbox);
-    if (!mayBeRead(what, sandbox)) {
-      expect(result).toMatchObject({ status: "fault", earned: 0, tests: [] });
-      expect(result.because).toMatch(
-        /^The grader's own copy of the submission changed during grading \(.*\)\. Run the same/,
-      );
-      expect(result.because).not.toContain(folder);
-    }
-  });
+  onUnix.each(sandbox.kind === "none" ? MISHAPS : sampleOf(MISHAPS, ONE_IN))(
+    "%s: reported as a fault",
+    async (what, happen) => {
+      const candidate = staged();
+      happen(candidate.impl);
+      const result = await graded(candidate, sandbox);
+      if (!mayBeRead(what, sandbox)) {
+        expect(result).toMatchObject({ status: "fault", earned: 0, tests: [] });
+        expect(result.because).toMatch(
+          /^The grader's own copy of the submission changed during grading \(.*\)\. Run the same/,
+        );
+        expect(result.because).not.toContain(folder);
+      }
+    },
+  );
 
-  test("the next run stages it anew, and grades it", async () => {
+  test("the next run stages the submission again and grades it", async () => {
     rmSync(staged().impl, { recursive: true });
     expect(await graded(staged(), sandbox)).toMatchObject({ status: "graded", tests: [{ verdict: "fail" }] });
   });
 
-  test("the folder vanishes while it is being looked at", async () => {
+  test("the folder vanishes while it is being read", async () => {
     const candidate = staged();
     const grading = graded(candidate, sandbox);
     setTimeout(() => rmSync(candidate.impl, { recursive: true, force: true }), 150);
@@ -109,7 +112,7 @@ describe.each(SANDBOXES)("sandbox $kind", (sandbox) => {
   });
 });
 
-test("a fault is forgotten by the executor, which asks the machine again", async () => {
+test("the executor doesn't cache a fault, and tries again", async () => {
   const confinement = { sandbox: { kind: "none" }, limits: limitsOf(MEMORY_LIMIT_MB) } as const;
   const { signal } = new AbortController();
   const executor = new LocalExecutor({ jobs: 1, timeoutMs: 60_000, confinement, signal });
@@ -151,7 +154,7 @@ const HOSTILE: [what: string, write: (path: string) => void][] = [
   ],
 ];
 
-onUnix.each(HOSTILE)("handed in: %s: rejected, and no fault", async (_what, write) => {
+onUnix.each(HOSTILE)("submitted: %s: a rejection, not a fault", async (_what, write) => {
   const path = join(folder, "class", "mallory");
   mkdirSync(path);
   write(path);

@@ -32,8 +32,8 @@ function namesOf({ files }: Submission): string[] {
 
 const asUser = process.getuid?.() === 0 ? test.skip : onUnix;
 
-describe("what is taken", () => {
-  test("the entry files and other .ts files beside them, sorted; nothing else, and that is said", () => {
+describe("file selection", () => {
+  test("takes the entry files and the .ts files beside them, sorted, and reports the rest as ignored", () => {
     const submission = collected({
       "server.ts": "s",
       "raft.ts": "r",
@@ -63,19 +63,19 @@ describe("what is taken", () => {
     });
   });
 
-  test("text as it was: a byte order mark, CRLF, no last line end, every character", () => {
+  test("preserves text exactly, including a byte order mark, CRLF and a missing final newline", () => {
     const text = "\uFEFF// für später 🗳\r\nexport {};\r\n\ttail";
     expect(collected({ "raft.ts": text }).files).toEqual([{ name: "raft.ts", text }]);
   });
 
-  test("for labs about another protocol, the files of its own folder in starter/", () => {
+  test("takes the files from the protocol's own folder in starter/ for labs on another protocol", () => {
     const handout = folderWith({ "starter/raft.ts": "r", "starter/vr/replica.ts": "v", "starter/px/replica.ts": "p" });
     const textsFor = (protocol?: string): string[] =>
       collectSubmission(handout, protocol).files.map(({ text }) => text);
     expect([textsFor(), textsFor("vr"), textsFor("px")]).toEqual([["r"], ["v"], ["p"]]);
   });
 
-  test("of a copy of the handout the files of starter/, and that is said", () => {
+  test("takes the files in starter/ from a copy of the handout, and reports that", () => {
     const submission = collected({
       "starter/raft.ts": "mine",
       "starter/tsconfig.json": "{}",
@@ -93,7 +93,7 @@ describe("what is taken", () => {
     });
   });
 
-  test("what was meant to be the submission is named, with the reason why it isn't taken", () => {
+  test("reports what looks like the intended submission and why it isn't used", () => {
     const none = "There is no raft.ts, server.ts or client.ts in the submission.";
     expect(collected({ "raft.js": "", "notes.md": "" }).problem).toBe(
       `${none} Ignored: raft.js (JavaScript: submit the .ts file).`,
@@ -109,11 +109,11 @@ describe("what is taken", () => {
     );
   });
 
-  test("a folder called starter without the labs' files in it means nothing", () => {
+  test("ignores a folder named starter that has no lab files", () => {
     expect(namesOf(collected({ "starter/old.ts": "", "raft.ts": "" }))).toEqual(["raft.ts"]);
   });
 
-  test("what an archive put a folder around", () => {
+  test("looks inside an archive's wrapper folder", () => {
     const submission = collected({ "anna main/raft.ts": "r", "__MACOSX/x": "", ".DS_Store": "" });
     expect(submission).toMatchObject({ notes: ["The submitted files are in the folder anna main."], ignored: [] });
     expect(namesOf(submission)).toEqual(["raft.ts"]);
@@ -122,12 +122,12 @@ describe("what is taken", () => {
     expect(handout.notes).toHaveLength(2);
   });
 
-  test("also with a report beside that folder, and in another letter case", () => {
+  test("looks inside a wrapper folder even with a report beside it or different letter case", () => {
     expect(namesOf(collected({ "lab/raft.ts": "", "report.pdf": "" }))).toEqual(["raft.ts"]);
     expect(namesOf(collected({ "Starter/raft.ts": "", "tester/cli.ts": "" }))).toEqual(["raft.ts"]);
   });
 
-  test("a clean submission has the hash that released versions gave it, whatever else lies there", () => {
+  test("a clean submission has the same hash as in released versions, regardless of extra files", () => {
     const files = { "raft.ts": 'import "./log";\r\n', "log.ts": "\uFEFFexport {};\n" };
     const tests = { "raft.test.ts": 'import "./x.json";' };
     const beside = { "px/replica.ts": "", "x.json": "1", "tsconfig.json": "{}", "raft copy.ts": "", "._raft.ts": "\0" };
@@ -136,7 +136,7 @@ describe("what is taken", () => {
     );
   });
 
-  test("but not what lies in one of two folders, or however deep", () => {
+  test("doesn't choose between two folders or search to unlimited depth", () => {
     expect(collected({ "a/raft.ts": "", "b/raft.ts": "" }).problem).toContain("There is no raft.ts");
     expect(collected({ "a/b/c/d/e/f/raft.ts": "" }).problem).toContain("There is no raft.ts");
   });
@@ -165,7 +165,7 @@ describe("links", () => {
     expect(collectSubmission(join(wrapped, "only")).problem).toBe("The path is a link, and links are not followed.");
   });
 
-  onUnix("a pipe is no file, and nobody waits for it", () => {
+  onUnix("a named pipe isn't treated as a file and doesn't block", () => {
     const folder = folderWith({ "raft.ts": "" });
     execFileSync("mkfifo", [join(folder, "pipe.ts")]);
     expect(collectSubmission(folder)).toMatchObject({ ignored: ["pipe.ts (not a file)"] });
@@ -173,14 +173,14 @@ describe("links", () => {
 });
 
 describe("limits", () => {
-  test("a file as large as allowed is taken; one byte more is ignored, or a problem if a lab loads it", () => {
+  test("a file at the size limit is accepted; a larger one is ignored, or is an error if a lab loads it", () => {
     const most = "x".repeat(FILE_BYTES_MAX);
     expect(namesOf(collected({ "raft.ts": most, "extra.ts": `${most}x` }))).toEqual(["raft.ts"]);
     expect(collected({ "raft.ts": "", "extra.ts": `${most}x` }).ignored).toEqual(["extra.ts (larger than 256 KiB)"]);
     expect(collected({ "raft.ts": `${most}x` }).problem).toBe("raft.ts can't be used: larger than 256 KiB.");
   });
 
-  test("all files together", () => {
+  test("the total size of all files is limited", () => {
     const part = "x".repeat(FILE_BYTES_MAX);
     const parts = Object.fromEntries(
       Array.from({ length: TOTAL_BYTES_MAX / FILE_BYTES_MAX }, (_, i) => [`part-${i}.ts`, part]),
@@ -192,7 +192,7 @@ describe("limits", () => {
     });
   });
 
-  test("the number of files, and of names in the folder", () => {
+  test("the numbers of files and folder entries are limited", () => {
     const many = (count: number) => Object.fromEntries(Array.from({ length: count }, (_, i) => [`f${i}.ts`, ""]));
     expect(collected({ ...many(FILES_MAX - 1), "raft.ts": "" }).files).toHaveLength(FILES_MAX);
     expect(collected({ ...many(FILES_MAX), "raft.ts": "" }).problem).toMatch(
@@ -207,7 +207,7 @@ describe("limits", () => {
   });
 });
 
-test("a file that is no text", () => {
+test("a non-text file isn't accepted", () => {
   const bytes = Buffer.from([0x7f, 0x45, 0x4c, 0x46, 0, 0, 0]);
   expect(collected({ "raft.ts": "", "extra.ts": bytes }).ignored).toEqual(["extra.ts (not a text file)"]);
   expect(collected({ "raft.ts": bytes }).problem).toBe("raft.ts can't be used: not a text file.");
@@ -233,7 +233,7 @@ describe("names", () => {
     `${"x".repeat(98)}.ts`,
   ])("%j doesn't", (name) => expect(isPortable(name)).toBe(false));
 
-  onUnix("what a terminal would act on is escaped, here and in what is said", () => {
+  onUnix("terminal control characters are escaped in names and messages", () => {
     const submission = collected({ "raft.ts": "", "\u001b[2J\u202e.ts": "" });
     expect(submission.ignored).toEqual([
       '"\\u001b[2J\\u202e.ts" (a name that some operating systems don\'t allow: use letters, digits, - and _)',
@@ -241,15 +241,15 @@ describe("names", () => {
     expect(showName("y".repeat(300))).toHaveLength(101);
   });
 
-  onUnix("two that are one on other systems are refused", () => {
+  onUnix("two names that collide on other file systems are rejected", () => {
     expect(collected({ "raft.ts": "", "Log.ts": "", "log.ts": "" }).problem).toBe(
       "Log.ts and log.ts differ only in case: rename one of them.",
     );
   });
 });
 
-describe("folders that are none", () => {
-  test("are a sentence", () => {
+describe("paths that aren't folders", () => {
+  test("give an error message", () => {
     const folder = folderWith({ "raft.ts": "" });
     expect(collectSubmission(join(folder, "nowhere")).problem).toBe("The path doesn't exist.");
     expect(collectSubmission(join(folder, "raft.ts")).problem).toBe(

@@ -24,7 +24,7 @@ const CLASS: Grade[] = [
   MIXED_GRADE,
 ];
 
-test("points and verdicts stay, and nothing says whose they are", () => {
+test("anonymizing keeps points and verdicts and removes identities", () => {
   const folder = mkdtempSync(join(tmpdir(), "anonymous-"));
   try {
     const grades = withoutNames(CLASS);

@@ -37,7 +37,7 @@ describe("the points", () => {
     [[10, 2, 4, 9], 6.5],
   ])("the median of %j is %p", (values, median) => expect(medianOf(values)).toBe(median));
 
-  test("every value is in one bin, that of its label", () => {
+  test("every value falls in exactly one bin, which matches its label", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 700 }), fc.array(fc.nat(700)), (most, drawn) => {
         const values = drawn.map((value) => Math.min(value, most));
@@ -51,7 +51,7 @@ describe("the points", () => {
     );
   });
 
-  test("who has no grade yet isn't counted in the median", () => {
+  test("ungraded submissions are excluded from the median", () => {
     const { title, sentences } = headlineOf(CLASS);
     const graded = CLASS.filter(isGraded);
     expect(graded.length).toBeLessThan(300);
@@ -84,7 +84,7 @@ describe("tests, laws and causes", () => {
     expect(lawsOf(CLASS).reduce((sum, { failures }) => sum + failures, 0)).toBe(failed);
   });
 
-  test("a cluster names whom it hit, each once, and the run of the one with the most points", () => {
+  test("a cluster lists each affected submission once, and shows the run of the highest-scoring one", () => {
     for (const { cause, submissions, tests } of clustersOf(CLASS)) {
       expect([...new Set(tests.flatMap((each) => each.submissions))].sort((a, b) => a - b)).toEqual(
         [...submissions].sort((a, b) => a - b),
@@ -108,14 +108,14 @@ describe("tests, laws and causes", () => {
 describe("the heat map's order", () => {
   const data = dataOf(CLASS);
 
-  test("rows: by points, without a grade last", () => {
+  test("rows are sorted by points, with ungraded submissions last", () => {
     const rows = rowsBy("points", data);
     const points = rows.map((row) => data.submissions[row].points ?? -1);
     expect(points).toEqual([...points].sort((a, b) => b - a));
     expect([...rows].sort((a, b) => a - b)).toEqual(rowsBy("name", data));
   });
 
-  test("columns: the most failed first, of all or of each lab", () => {
+  test("columns are sorted by most failures, overall or within each lab", () => {
     const rates = columnsBy("rate", data).map((column) => failureRate(data.tests[column]));
     expect(rates).toEqual([...rates].sort((a, b) => b - a));
     const byLab = columnsBy("lab", data).map((column) => data.tests[column]);
@@ -125,7 +125,7 @@ describe("the heat map's order", () => {
     expect(first).toEqual([...first].sort((a, b) => b - a));
   });
 
-  test("a mark for each test of each submission", () => {
+  test("has one cell for each test of each submission", () => {
     for (const { marks } of data.submissions) expect(marks).toMatch(new RegExp(`^[pfusnrx]{${TESTS}}$`));
   });
 });
@@ -133,14 +133,14 @@ describe("the heat map's order", () => {
 describe("the page", () => {
   const page = classPage(CLASS, { ...PARTS, implOf });
 
-  test("a class of 300 is less than 3 MB, also if everybody fails everything", () => {
+  test("is under 3 MB for a class of 300, even if everyone fails everything", () => {
     expect(page.length).toBeLessThan(3_000_000);
     const labs = CLASS[0].labs.map(failedWholly);
     const failing = CLASS.map((grade) => ({ ...grade, labs }));
     expect(Buffer.byteLength(classPage(failing, { ...PARTS, implOf }))).toBeLessThan(3_000_000);
   });
 
-  test("it starts with whom to look at, the distribution and the mistakes, also for a small class", () => {
+  test("starts with students needing attention, the distribution and the mistakes, even for a small class", () => {
     const firstOf = (text: string) => [...text.matchAll(/<section id="([\w-]+)">/g)].slice(0, 3).map(([, id]) => id);
     expect(firstOf(page)).toEqual(["attention", "points", "causes"]);
     expect(firstOf(classPage(CLASS.slice(0, 3), { ...PARTS, implOf }))).toEqual(["attention", "submissions", "causes"]);
@@ -150,7 +150,7 @@ describe("the page", () => {
     expect(classPage(sampleGrades(30), { ...PARTS, implOf })).toBe(classPage(sampleGrades(30), { ...PARTS, implOf }));
   });
 
-  test("names stay names", () => {
+  test("names are escaped", () => {
     const names = fc.oneof(fc.constantFrom(...ODD_NAMES), anyText(), fc.string());
     fc.assert(
       fc.property(fc.uniqueArray(names, { minLength: 1, maxLength: 4 }), (drawn) => {

@@ -51,23 +51,26 @@ if (!hasChromium) {
   const shown = () => page.locator("#submissions-table tbody tr:visible").count();
   const told = () => page.locator("#heat-cell").textContent();
 
-  test("it has a bounded number of elements", async () => {
+  test("the page has a bounded number of elements", async () => {
     expect(await page.locator("*").count()).toBeLessThan(ELEMENTS_MAX);
   });
 
-  test.each(["light", "dark"] as const)("axe finds no serious fault in the %s scheme", async (colorScheme) => {
-    const small = await browser.newPage({ colorScheme, viewport: { width: 400, height: 850 } });
-    await small.goto(pathToFileURL(join(folder, "small", "report.html")).href);
-    expect(await graveFaults(small)).toEqual([]);
-    expect(await small.evaluate("document.documentElement.scrollWidth")).toBe(400);
-    expect(await small.locator("#thoroughness").isVisible()).toBe(false);
-    await small.getByRole("link", { name: "How thoroughly" }).click();
-    expect(await small.locator("#thoroughness").isVisible()).toBe(true);
-    const tooWide = `[...document.querySelectorAll(".frame, details, table")].filter((each) => each.scrollWidth > each.offsetWidth)`;
-    expect(await small.evaluate(`${tooWide}.map((each) => each.closest("section").id)`)).toEqual([]);
-    expect(await small.locator("#submissions td.number").first().getAttribute("data-heading")).toBe("total");
-    await small.close();
-  });
+  test.each(["light", "dark"] as const)(
+    "axe finds no serious accessibility violations in the %s color scheme",
+    async (colorScheme) => {
+      const small = await browser.newPage({ colorScheme, viewport: { width: 400, height: 850 } });
+      await small.goto(pathToFileURL(join(folder, "small", "report.html")).href);
+      expect(await graveFaults(small)).toEqual([]);
+      expect(await small.evaluate("document.documentElement.scrollWidth")).toBe(400);
+      expect(await small.locator("#thoroughness").isVisible()).toBe(false);
+      await small.getByRole("link", { name: "How thoroughly" }).click();
+      expect(await small.locator("#thoroughness").isVisible()).toBe(true);
+      const tooWide = `[...document.querySelectorAll(".frame, details, table")].filter((each) => each.scrollWidth > each.offsetWidth)`;
+      expect(await small.evaluate(`${tooWide}.map((each) => each.closest("section").id)`)).toEqual([]);
+      expect(await small.locator("#submissions td.number").first().getAttribute("data-heading")).toBe("total");
+      await small.close();
+    },
+  );
 
   test("submissions are sorted and filtered", async () => {
     await page.getByRole("button", { name: "total of 600" }).click();
@@ -82,7 +85,7 @@ if (!hasChromium) {
     expect(await shown()).toBe(300);
   });
 
-  test("the heat map is walked through by keys, and says of each cell what it is", async () => {
+  test("the heat map supports keyboard navigation and describes each cell", async () => {
     await page.locator("#heat-frame").focus();
     await page.keyboard.press("ArrowDown");
     await page.keyboard.press("End");
@@ -92,13 +95,13 @@ if (!hasChromium) {
     expect(await told()).not.toBe(before);
   });
 
-  test("the heat map tells of the cell under the pointer", async () => {
+  test("the heat map describes the cell under the pointer", async () => {
     const box = (await page.locator("#heat-frame").boundingBox())!;
     await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
     await expect(told()).resolves.toMatch(/2c|2d/);
   });
 
-  test("all whom a cause hit are named when asked for", async () => {
+  test("all submissions affected by a cause are listed on request", async () => {
     const cluster = page.locator("details.cluster").first();
     const count = Number(/(\d+) submissions/.exec((await cluster.locator("summary").textContent())!)![1]);
     await cluster.locator("summary").click();
@@ -107,7 +110,7 @@ if (!hasChromium) {
     expect(await names.locator("a").count()).toBe(count);
   });
 
-  test("a student's page opens from the map by Enter, and its timeline is linked where it lies", async () => {
+  test("Enter opens a student's page from the heat map, and the page links to its timeline", async () => {
     await page.locator("#heat-frame").focus();
     await Promise.all([page.waitForNavigation(), page.keyboard.press("Enter")]);
     expect(page.url()).toContain("/instructor/");
@@ -116,7 +119,7 @@ if (!hasChromium) {
     expect(await page.title()).toBe("here");
   });
 
-  test("nothing asked for anything but these files, and no script of a name ran", () => {
+  test("the pages request no other files, and no script injected through a name runs", () => {
     expect(requests.filter((url) => !url.startsWith("file:"))).toEqual([]);
     expect(errors).toEqual([]);
   });

@@ -14,7 +14,7 @@ const pagesIn = (name: string): string[] =>
     .filter((file) => file.endsWith(".html"))
     .map((file) => readFileSync(join(folder, name, file), "utf8"));
 
-test("only pages with a banner show hidden seeds, and they lie apart from the students'", () => {
+test("only pages with a banner show hidden seeds, and they are stored apart from student pages", () => {
   writeReports([gradeWith([labWith([THREW_TEST])]), FULL_GRADE], folder, { showHidden: false });
   const [students, instructors] = [pagesIn("students"), pagesIn("instructor")];
   expect(students.join("")).not.toMatch(new RegExp(`${HIDDEN}|For the instructor only`));
@@ -24,7 +24,7 @@ test("only pages with a banner show hidden seeds, and they lie apart from the st
   for (const page of others) expect(page).toContain("For the instructor only");
 });
 
-test("the class page lists who handed in nothing, and the one without names counts them", () => {
+test("the class page lists students with no submission, and the anonymous page counts them", () => {
   const absent = [{ name: "Dov <b>Tal", id: "4", login: "", section: "" }];
   const pageOf = (isAnonymous: boolean): string =>
     reportFiles([FULL_GRADE], folder, { showHidden: false, isAnonymous, absent }).get("report.html")!;

@@ -24,7 +24,7 @@ test("an instructor's copy has each failure's command, and each cause's message"
   expect(page).toContain("S0 and S2 both lead in term 3.");
 });
 
-test("a student's copy has no hidden seed, and all of the others", () => {
+test("a student's copy shows all public seeds and no hidden seeds", () => {
   const page = studentPage(GRADE, { ...OPTIONS, showHidden: false, impl: undefined });
   const hidden = failedTests(GRADE).filter(failedOnHiddenSeed);
   expect(hidden.length).toBeGreaterThan(0);
@@ -34,7 +34,7 @@ test("a student's copy has no hidden seed, and all of the others", () => {
   expect(page).toContain("This run’s seed is hidden");
 });
 
-test("a message keeps its lines, and texts from inside stay indented in it", () => {
+test("a message keeps its line breaks, and text from the submission stays indented", () => {
   const message = "A law\n  S0 threw Error: x\n        Lab 2A: 100 of 100 points\n    expected  nothing";
   const labs = GRADE.labs.map((lab) => ({
     ...lab,
@@ -43,14 +43,14 @@ test("a message keeps its lines, and texts from inside stay indented in it", () 
   expect(studentPage({ ...GRADE, labs }, OPTIONS)).toContain(`<pre class="message">${message}</pre>`);
 });
 
-test("it starts with what failed, and says at which seed a test stopped", () => {
+test("the page starts with the failures and shows the seed at which a test stopped", () => {
   const page = studentPage(gradeWith([labWith([testWith(), FAILED_TEST])]), OPTIONS);
   expect(page).toContain("<p>Seeds: stopped at seed 7 of 100.</p>");
   expect(page.indexOf("<article")).toBeLessThan(page.indexOf("initial election"));
   expect(studentPage(FULL_GRADE, OPTIONS)).not.toContain("<article");
 });
 
-test("a failed test that keeps its points says that they are points, and why it keeps them", () => {
+test("a failed test that keeps its points labels them as points and explains why", () => {
   const page = studentPage(gradeWith([labWith([{ ...FAILED_TEST, points: 6, earned: 6 }])]), OPTIONS);
   expect(page).toContain('6 <span class="faint">of 6 points</span></td><td>7 run; the test keeps its points, because');
 });
@@ -63,7 +63,7 @@ test("a timeline is linked where there is one", () => {
   expect(studentPage(GRADE, OPTIONS)).not.toContain("Timeline of this run");
 });
 
-test("a rejected one sees its problems", () => {
+test("a rejected submission's page lists its problems", () => {
   const rejected =
     CLASS.find(({ labs }) => labs[0].status === "rejected") ??
     sampleGrades(300).find(({ labs }) => labs[0].status === "rejected")!;

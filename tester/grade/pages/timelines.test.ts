@@ -18,13 +18,13 @@ const filesOf = (wanted: readonly WantedTimeline[]): string[] => wanted.map(({ f
 const FIRST = "students/ada/timelines/2a-re-election-7.html";
 const HIDDEN = "students/ada/timelines/2a-lone-server-3000000000.html";
 
-test("the first failed test of each lab part, all, or none", () => {
+test("timelines cover the first failed test of each lab part, all failed tests, or none", () => {
   expect(filesOf(wantedOf("first"))).toEqual([FIRST]);
   expect(filesOf(wantedOf("all"))).toEqual([FIRST, HIDDEN]);
   expect(wantedOf("none")).toEqual([]);
 });
 
-test("of a hidden seed only the instructor has one; the student's first is the first that may be seen", () => {
+test("only the instructor gets hidden-seed timelines; the student gets the first public failure", () => {
   const instructors = HIDDEN.replace("students", "instructor");
   expect(filesOf(wantedOf("all", false))).toEqual([FIRST, instructors]);
   const turned = gradeWith([labWith([THREW_TEST, FAILED_TEST])]);
@@ -32,12 +32,12 @@ test("of a hidden seed only the instructor has one; the student's first is the f
   expect(filesOf(wantedOf("first", false, turned))).toEqual([instructors, FIRST]);
 });
 
-test("a run that the watchdog ended has none", () => {
+test("a run killed by the watchdog has no timeline", () => {
   const failure = { ...FAILED_TEST.failure!, violation: { ...FAILED_TEST.failure!.violation, n: 0 } };
   expect(wantedOf("all", true, gradeWith([labWith([{ ...FAILED_TEST, failure }])]))).toEqual([]);
 });
 
-test("another submission or kit is another picture in the same place", () => {
+test("a changed submission or kit gives a new timeline at the same path", () => {
   const [{ key, file }] = wantedOf("first");
   const others = [
     wantedOf("first", true, { ...GRADE, submissionHash: "other" }),
@@ -49,7 +49,7 @@ test("another submission or kit is another picture in the same place", () => {
   }
 });
 
-describe("among the files", () => {
+describe("cleaning up timeline files", () => {
   let folder: string;
   beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "timelines-"))));
   afterEach(() => rmSync(folder, { recursive: true }));
@@ -60,7 +60,7 @@ describe("among the files", () => {
   };
   const whole = ({ key }: WantedTimeline): string => `<!doctype html>\n<!-- raftlab timeline ${key} -->\n`;
 
-  test("what is whole stays; half a page, a draft, an older one and a stray go; the instructor's files stay", () => {
+  test("keeps complete pages and the instructor's files; removes partial, draft, outdated and stray pages", () => {
     const wanted = wantedOf("all");
     const [first, hidden] = wanted;
     put(first.file, whole(first));
@@ -77,7 +77,7 @@ describe("among the files", () => {
     expect(missingTimelines(wanted, folder)).toEqual([hidden]);
   });
 
-  test("for students what shows a hidden seed goes, though it is whole", () => {
+  test("removes a student's timeline that shows a hidden seed, even if it is complete", () => {
     const wanted = wantedOf("all");
     for (const each of wanted) put(each.file, whole(each));
     removeOtherTimelines(wantedOf("all", false), folder);

@@ -24,7 +24,7 @@ const CLASS = [
   held("mallory"),
 ];
 
-test("each grade has its students, and a group the time of the member who has most", () => {
+test("each grade lists its students, and a group gets the latest deadline of its members", () => {
   const grades = CLASS.map(({ name }) => gradeOf(name, [labWith([testWith()])]));
   const { grades: found, absent, strangers } = attribute(grades, CLASS, { late: RULE, roster: ROSTER });
   expect(found.map(({ students }) => students?.map(({ login }) => login))).toEqual([
@@ -50,7 +50,7 @@ test("each grade has its students, and a group the time of the member who has mo
   ]);
 });
 
-test("without a roster a platform's time counts, and nothing else changes", () => {
+test("without a roster, the platform's submission time is used and nothing else changes", () => {
   const grades = CLASS.map(({ name }) => gradeOf(name));
   const found = attribute(grades, CLASS, { late: RULE });
   expect(found).toMatchObject({ absent: undefined, strangers: [] });
@@ -66,7 +66,7 @@ test("a lab part may count for more or less than its points", () => {
   expect(weighed({ "2a": 100 })).toEqual(gradeOf("mallory", labs));
 });
 
-test("a student with two submissions is said to have two, in every shard", () => {
+test("a student with two submissions is reported in every shard", () => {
   const both = [held("al1"), held("Ada Lovelace")];
   const { grades, doubles, untimed } = attribute([gradeOf("al1")], both, { late: RULE, roster: ROSTER });
   expect(doubles).toMatchObject([{ student: { login: "al1" }, submissions: ["al1", "Ada Lovelace"] }]);
@@ -78,7 +78,7 @@ test("a student with two submissions is said to have two, in every shard", () =>
   expect(untimed).toEqual(["al1", "Ada Lovelace"]);
 });
 
-test("Moodle's worksheet says when a student or a team handed in", () => {
+test("submission times for students and teams are read from Moodle's worksheet", () => {
   const worksheet = `Identifier,Full name,Group,Last modified (submission),Last modified (grade)
 Participant 1,Ada Lovelace,Kites,"Monday, 7 December 2026, 9:00 PM",-
 Participant 2,Alan Turing,Kites,"Wednesday, 9 December 2026, 1:15 AM",-

@@ -17,18 +17,18 @@ test.each([
   ["2026-12-07 12:00", "2026-12-01 12:00", undefined],
   ["2026-12-10 00:00", "2026-12-10 12:00", undefined],
   ["2027-12-10 00:00", "", { days: 368, percent: 100 }],
-])("handed in at %s with the extension %j: %j", (time, extension, lateness) => {
+])("submitted at %s with the extension %j: %j", (time, extension, lateness) => {
   expect(latenessOf(at(time, extension), RULE)).toEqual(lateness);
 });
 
-test("where nobody knows the time, the platform's word counts, and costs nothing", () => {
+test("if the time is unknown, the platform's late flag is used, with no penalty", () => {
   const submitted = { isLate: true, extension: "" };
   expect(latenessOf(submitted, RULE)).toEqual({ percent: 0 });
   expect(latenessOf({ ...submitted, isLate: false }, RULE)).toBeUndefined();
   expect(latenessOf({ ...at("2026-12-09 12:00"), isLate: true }, { percentADay: 10 })).toEqual({ percent: 0 });
 });
 
-test("its student is told", () => {
+test("the student is told that the submission was late", () => {
   expect(latenessInWords({ percent: 0 })).toBe("The submission was late.");
   expect(latenessInWords({ days: 1, percent: 0 })).toBe("The submission was 1 day late.");
   expect(latenessInWords({ days: 2, percent: 20 })).toBe(

@@ -18,7 +18,7 @@ beforeEach(() => void (said = []));
 
 const ASKED = { due: "2026-12-07 23:59", latePenalty: 10 };
 
-test("a cell that can mean two things stops the command with file, row and cell, unless the option decides", () => {
+test("an ambiguous cell stops the command with its file, row and value, unless the option resolves it", () => {
   writeFileSync(file, "login,submitted\nal1,\ngh2,11/12/2026 10:00\n");
   expect(() => rosterFrom(file, lateRuleFrom(ASKED), listener)).toThrow(
     `${file}, cell B3 ("submitted"): "11/12/2026 10:00" could be 11 December or 12 November: add --date-order`,
@@ -38,7 +38,7 @@ test.each([
   expect(latenessOf(submitted, lateRuleFrom({ ...ASKED, due }))?.days).toBe(days);
 });
 
-test("times are read and days are counted in the zone of the class, whatever the machine's is", () => {
+test("times and late days use the class's time zone, not the machine's", () => {
   // Chicago's clocks go back on November 1, so the first late day has 25 hours. In that zone, CST is unambiguous.
   const late = lateRuleFrom({ ...ASKED, due: "2026-10-31 23:59" }, zoneNamed("America/Chicago"));
   writeFileSync(

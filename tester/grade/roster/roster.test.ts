@@ -30,9 +30,9 @@ test.each([
   ["raft-labs-gh2", ["gh2"]],
   ["Ada Lovelace_201 + Kim Lee_204", ["al1", "kl4"]],
   ["mallory", []],
-])("the submission %j is %j's", (submission, owners) => expect(ownersIn(OWN, submission)).toEqual(owners));
+])("the submission %j belongs to %j", (submission, owners) => expect(ownersIn(OWN, submission)).toEqual(owners));
 
-test("a row says all of a student", () => {
+test("all of a student's fields are read from a row", () => {
   expect(new Roster(OWN).students[1]).toMatchObject({
     name: "Hopper-Murray, Grace",
     id: "202",
@@ -87,7 +87,7 @@ test.each(TABLES)("%s is a roster", (_platform, table, submission) => {
   expect(ownersIn(table, submission)).toEqual(["al1"]);
 });
 
-test("GitHub Classroom's grades: a group has one repository, and says when it was handed in", () => {
+test("GitHub Classroom's grades: a group has one repository and a submission time", () => {
   const table = `assignment_name,github_username,roster_identifier,student_repository_name,submission_timestamp
 raft,al1,ada,raft-team-1,2026-12-07T21:12:05Z
 raft,gh2,grace,raft-team-1,2026-12-07T21:12:05Z
@@ -113,11 +113,11 @@ test.each([
   ["Default group", ["kl4"]],
   ["Ramp;D_21", ["jw5"]],
   ["Swifts_23", []],
-])("a team's number is no student's: %j is %j's", (submission, owners) => {
+])("a team id isn't mistaken for a student id: %j belongs to %j", (submission, owners) => {
   expect(ownersIn(TEAMS, submission)).toEqual(owners);
 });
 
-test("what a download says besides the name counts", () => {
+test("matching also uses a download's details other than the name", () => {
   const roster = new Roster("name,id,email\nAda Lovelace,12,ada@example.org\n");
   expect(roster.ownersOf("Swifts_12", { platform: "Moodle" })).toEqual([]);
   expect(
@@ -125,12 +125,12 @@ test("what a download says besides the name counts", () => {
   ).toHaveLength(1);
 });
 
-test("Canvas's number counts before a name, which somebody who has left the course may share", () => {
+test("a Canvas id takes priority over a name, which a former student may share", () => {
   const table = `Student,ID,SIS User ID,SIS Login ID\n"Lee, Kim",50,51,kl4\n"Hopper, Grace",51,52,gh2\n`;
   expect(["leekim_50", "leekim_77", "swifts_51"].map((name) => ownersIn(table, name))).toEqual([["kl4"], [], ["gh2"]]);
 });
 
-test("a student who is listed twice is one student, and staff are none", () => {
+test("a student listed twice counts once, and staff are excluded", () => {
   const roster = new Roster("name,id,section,role,shoe\nAda,7,A,Hörer,38\nAda,7,B,,38\nAlan,1,,Teacher,\n");
   expect(roster.students).toMatchObject([{ name: "Ada", section: "A, B" }]);
   expect(roster.account).toEqual([
@@ -151,6 +151,6 @@ test.each([
   ["name,id\nAda,#N/A\n", 'cell B2 ("id"): "#N/A" is a spreadsheet error'],
   ["name,extension\nAda,\n,3\n", 'cell B3 ("extension"): "3" is in a row without a student'],
   ['name,id\n"Ada,7\nAlan",8\n', "spans several rows"],
-])("the roster %j is refused in a clause", (text, clause) => {
+])("the roster %j is rejected with a short reason", (text, clause) => {
   expect(() => new Roster(text)).toThrow(clause);
 });

@@ -55,7 +55,7 @@ test.each<[string, string | Buffer]>([
   ],
 ])("%s", (_how, content) => expect(rowsIn(content)).toEqual(ROWS));
 
-test("only a guess at the encoding is called one", () => {
+test("the encoding is reported as a guess only if it was guessed", () => {
   const isLegacy = (content: string | Buffer): boolean => (writeFileSync(file, content), spreadsheetIn(file).isLegacy);
   expect([WINDOWS, TEXT, utf16(TEXT)].map(isLegacy)).toEqual([true, false, false]);
 });
@@ -123,9 +123,9 @@ test.each<[string, string | Uint8Array]>([
     "it exceeds the limit of 1,000,000 cells",
     workbook(column(...Array.from({ length: 70 }, (_, i) => `<c r="XFD${i + 2}"><v>1</v></c>`))),
   ],
-])("refused: %s (%#)", (clause, content) => expect(() => rowsIn(content)).toThrow(clause));
+])("rejected: %s (%#)", (clause, content) => expect(() => rowsIn(content)).toThrow(clause));
 
-test("a file that is too large is refused, and so is a workbook that unpacks to too much", () => {
+test("rejects an oversized file and a workbook that is too large when unpacked", () => {
   const packed = deflateRawSync(Buffer.alloc(40 * 2 ** 20));
   // The header of a part that claims to have 9 bytes.
   const header = Buffer.from(zipSync({ a: new Uint8Array(9) }).subarray(0, 31));
@@ -172,13 +172,13 @@ describe("limits hold for the whole file", () => {
     ],
   ])("%s", (_what, clause, content) => expect(() => rowsIn(content)).toThrow(clause));
 
-  test("a link over whole columns makes no cells", () => {
+  test("a hyperlink that spans whole columns creates no cells", () => {
     const link = '<hyperlinks><hyperlink ref="A1:B600000" location="A1"/></hyperlinks>';
     expect(rowsIn(workbook(column("<c><v>4</v></c>") + link))).toEqual([["4"]]);
   });
 });
 
-test("whatever the cells, they are read as they were written", () => {
+test("arbitrary cells are read back as written", () => {
   const anyCell = fc.string({ unit: fc.constantFrom("a", "é", '"', "\n", ",", ";", "|"), minLength: 1 });
   const anyRows = fc.array(fc.tuple(anyCell, anyCell).map((cells) => cells.map((text) => `x${text}x`)));
   fc.assert(

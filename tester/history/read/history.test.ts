@@ -26,13 +26,13 @@ const PAIR = [
 const PAIR_TOLD = [`0 append("k", "a") 1-3`, `1 get("k") → "a" 2-4`];
 
 describe("Jepsen's EDN", () => {
-  test("an event a line, whatever stands between them", () => {
+  test("reads one event per line and skips comments and blank lines", () => {
     const history = readHistory(["; a comment", ...PAIR, "", ""].join("\r\n"));
     expect(history).toMatchObject({ name: "key-value", clock: "line", problems: [] });
     expect(told(history)).toEqual([`0 append("k", "a") 2-4`, `1 get("k") → "a" 3-5`]);
   });
 
-  test("one vector, also with several events a line, or an event over several", () => {
+  test("reads a vector of events regardless of line breaks", () => {
     expect(told(readHistory(`[${PAIR.join("\n ")}]\n`))).toEqual(PAIR_TOLD);
     // Events on the same line are ordered by their position.
     expect(told(readHistory(`[${PAIR.join(" ")}]`))).toEqual([`0 append("k", "a") 1-3`, `1 get("k") → "a" 2-4`]);
@@ -40,7 +40,7 @@ describe("Jepsen's EDN", () => {
     expect(told(readHistory(`[${printed.join("\n ")}]`))).toEqual([`0 append("k", "a") 1-11`, `1 get("k") → "a" 6-16`]);
   });
 
-  test("further fields, tags, and the nemesis", () => {
+  test("accepts extra fields, tags and nemesis events", () => {
     const history = readHistory(
       [
         `{:process :nemesis, :type :info, :f :start, :value #{"n1" "n2"}}`,
@@ -55,7 +55,7 @@ describe("Jepsen's EDN", () => {
     ]);
   });
 
-  test("a register: reads, writes and cas; what failed is left out, what is unknown never returns", () => {
+  test("reads register operations, drops failed ones and leaves indeterminate ones pending", () => {
     const history = readHistory(
       [
         `{:process 0, :type :invoke, :f :read, :value nil}`,
@@ -107,7 +107,7 @@ describe("jepsen.util's log lines", () => {
     expect(told(history)).toEqual(["0 read → 4 1-3", "3 cas(1, 2) → ? 2-"]);
   });
 
-  test("other lines of a log say nothing", () => {
+  test("ignores unrelated log lines", () => {
     const lines = ["INFO  jepsen.core - Worker 0 starting", ...columns.map((line) => `INFO  jepsen.util - ${line}`)];
     lines.push("INFO  jepsen.util - :nemesis\t:info\t:start\tnil");
     expect(told(readHistory(lines.join("\n")))).toEqual(["0 read → 4 2-4", "3 cas(1, 2) → ? 3-"]);
@@ -127,21 +127,21 @@ describe("the kit's own trace", () => {
   ];
   const jsonl = (some: readonly TraceEvent[]) => some.map((event) => `${encode(event)}\n`).join("");
 
-  test("clerks by their names, events by their numbers", () => {
+  test("identifies clerks by name and events by number", () => {
     const history = readHistory(jsonl(events));
     expect(history).toMatchObject({ name: "key-value", clock: "event", problems: [] });
     expect(told(history)).toEqual([`C0 put("k", "a") 2-7`, `C1 get("k") → "" 3-8`, `C1 append("k", "b") 9-`]);
     expect(history.timesUs.get(7)).toBe(40);
   });
 
-  test("of a newer format, it is refused", () => {
+  test("is rejected if its format is newer", () => {
     const newer = jsonl(events).replace('"format":2', '"format":3');
     expect(readHistory(newer).problems[0].text).toMatch(
       /starts a trace in format 3, but this version of raftlab reads only formats up to 2/,
     );
   });
 
-  test("filtered down to what clerks did", () => {
+  test("can be read when it contains only clerk events", () => {
     const history = readHistory(jsonl(events.filter(({ kind }) => kind === "invoke" || kind === "ok")));
     expect(told(history)).toEqual([`C3 put("k", "a") 2-7`, `C4 get("k") → "" 3-8`, `C4 append("k", "b") 9-`]);
   });
@@ -162,7 +162,7 @@ describe("the kit's own trace", () => {
     expect(problems(line)).toEqual([expect.stringMatching(sentence)]);
   });
 
-  test("a return of another operation", () => {
+  test("reports a return that doesn't match the pending operation", () => {
     const wrong = { ...events[4], operation: 5 } as TraceEvent;
     expect(problems(jsonl([events[0], events[2], wrong]))).toEqual([
       "3 reports ok for operation 5, but the open operation of client C0 is the put from line 2 (operation 1)",
@@ -170,7 +170,7 @@ describe("the kit's own trace", () => {
   });
 });
 
-describe("histories that make no sense are told by line", () => {
+describe("invalid histories are reported with line numbers", () => {
   const put = (rest: string) => `{:process 0, ${rest}}`;
   const invoke = put(`:type :invoke, :f :put, :key "k", :value "a"`);
 
@@ -255,18 +255,18 @@ describe("histories that make no sense are told by line", () => {
     expect(problems(lines.join("\n"))[0]).toBe(sentence);
   });
 
-  test("a model that was asked for and isn't there", () => {
+  test("an operation that the requested model doesn't have", () => {
     expect(problems(PAIR[0], "register")).toEqual(["1 calls append, but a register history has only read, write, cas"]);
   });
 
-  test("each client's first nonsense is told, and others go on", () => {
+  test("only the first error of each client is reported", () => {
     expect(problems([PAIR[2], PAIR[2], PAIR[3]].join("\n"))).toEqual([
       "1 reports ok for client 0, which has no open operation",
       "3 reports ok for client 1, which has no open operation",
     ]);
   });
 
-  test("whatever is cut from or put into a good file, nothing is thrown", () => {
+  test("truncating or corrupting a valid file never makes the reader throw", () => {
     const text = PAIR.join("\n");
     for (let i = 0; i < text.length; i++) {
       for (const put of ["", "}", "]", '"', "\n", "#", "\\"]) readHistory(text.slice(0, i) + put + text.slice(i + 1));
@@ -280,7 +280,7 @@ test.each([
   ["c01-bad", 38, 1],
   ["c10-ok", 337, 10],
   ["c10-bad", 405, 10],
-])("the sample %s is read whole", (name, operations, clients) => {
+])("the sample %s is read completely", (name, operations, clients) => {
   const history = readHistory(readFileSync(join(__dirname, "samples", `${name}.txt`), "utf8"));
   expect(history.problems).toEqual([]);
   expect(history.operations).toHaveLength(operations);

@@ -96,7 +96,7 @@ const FORMATS: [string, (first: string, second: string) => string][] = [
   ["a register of a log", (first, second) => log(written(`[0 ${first}]`, `[0 ${second}]`, undefined, "[0 nil]"))],
 ];
 
-test.each(FORMATS)("%s: a read of another kind than was written has no order", (_, history) => {
+test.each(FORMATS)("%s: reading a different type than was written is not linearizable", (_, history) => {
   for (const first of UNLIKE) {
     for (const second of UNLIKE) {
       const verdict = first === second ? "linearizable" : "not";
@@ -105,14 +105,14 @@ test.each(FORMATS)("%s: a read of another kind than was written has no order", (
   }
 });
 
-test.each(FORMATS)("%s: one value may be written in many ways", (_, history) => {
+test.each(FORMATS)("%s: different notations for one value are equal", (_, history) => {
   for (const [first, second] of ALIKE) {
     expect([first, verdictOf(history(first, second))]).toEqual([first, "linearizable"]);
     expect([first, verdictOf(history(second, first))]).toEqual([first, "linearizable"]);
   }
 });
 
-test("keys of different kinds are different keys, however they look", () => {
+test("keys of different types are distinct even if they look alike", () => {
   const put = (key: string, value: string) => edn(did(0, "put", value, value), `:key ${key},`);
   const get = (key: string, value: string) => edn(did(0, "get", value), `:key ${key},`);
   for (const [i, key] of UNLIKE.entries()) {
@@ -127,7 +127,7 @@ test("keys of different kinds are different keys, however they look", () => {
   }
 });
 
-test("so it is for registers by key, for a cas, and for clients", () => {
+test("types also distinguish register keys, cas values and clients", () => {
   const tuples = (first: string, second: string) =>
     edn([...did(0, "write", "nil", `[${first} 3]`), ...did(0, "read", `[${second} nil]`, `[${second} nil]`)]);
   expect(verdictOf(tuples("1", '"1"'))).toBe("linearizable");
@@ -142,7 +142,7 @@ test("so it is for registers by key, for a cas, and for clients", () => {
   expect(readHistory(`${asked}\n${asked}`).problems).toHaveLength(1);
 });
 
-test("a key that was never written reads as nil or as the empty text, one that holds an empty text doesn't read as nil", () => {
+test("an unwritten key reads as nil or the empty string, but a stored empty string is not nil", () => {
   const key = ":key 1,";
   const got = (value: string) => did(1, "get", value);
   expect(verdictOf(edn(got("nil"), key))).toBe("linearizable");
@@ -153,7 +153,7 @@ test("a key that was never written reads as nil or as the empty text, one that h
   expect(verdictOf(edn([...written('"x"', '"x"', ["append", "get"]), ...got("nil")], key))).toBe("not");
 });
 
-test("nothing is appended to what is no text", () => {
+test("append doesn't convert a non-string value to a string", () => {
   const key = ":key 1,";
   const appended = (first: string, seen: string) =>
     edn([...written(first, first, ["put", "get"]), ...written('"b"', seen, ["append", "get"])], key);
@@ -164,7 +164,7 @@ test("nothing is appended to what is no text", () => {
   expect(verdictOf(appended("1", "1"))).toBe("not");
 });
 
-test("values are shown by their kinds", () => {
+test("values are printed in the notation of their type", () => {
   const { operations, model } = readHistory(edn(written("1.0", '":a"', ["put", "get"]), ':key "1",'));
   expect(operations.map(({ input, output }) => model.tell(input, output))).toEqual([
     'put("1", 1.0)',

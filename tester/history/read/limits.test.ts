@@ -10,7 +10,7 @@ const DEEP = `nests values deeper than the limit of ${DEPTH_MOST} levels`;
 const nested = (levels: number) => "[".repeat(levels) + "]".repeat(levels);
 const TRACE = `{"n":1,"atUs":1,"kind":"invoke","server":3,"operation":1,"op":"put","key":"k","value":`;
 
-describe("values that nest deeply are told in one sentence", () => {
+describe("deeply nested values produce a single error message", () => {
   test.each([
     ["a value", (levels: number) => `{:process 0, :type :invoke, :f :write, :value ${nested(levels)}}`],
     [
@@ -27,18 +27,18 @@ describe("values that nest deeply are told in one sentence", () => {
     for (const levels of [5_000, 1_000_000]) expect(problems(text(levels))).toEqual([`1 ${DEEP}`]);
   });
 
-  test("over many lines", () => {
+  test("when they span many lines", () => {
     expect(problems("[\n".repeat(5_000))).toEqual(["2 isn't a complete EDN map: ["]);
     expect(problems("{:a\n".repeat(5_000))).toEqual(["1 isn't a complete EDN map: {:a"]);
   });
 
-  test("but not what servers say to each other in a trace", () => {
+  test("except in the server messages of a trace", () => {
     const said = `{"n":1,"atUs":1,"kind":"send","args":${nested(5_000)}}`;
     expect(problems([said, `${TRACE}"x"}`].join("\n"))).toEqual([]);
   });
 });
 
-test("a long line is refused in one sentence, and no more of it is held than is read", () => {
+test("an overlong line is rejected with one error message, without being buffered in full", () => {
   const sentence = `1 exceeds the limit of ${LINE_MOST.toLocaleString("en-US")} characters: write one event per line`;
   for (const begin of ['{:process 0, :value "', "0\t:invoke\t:read\t", '{"n":1,"x":"', "<html>"]) {
     const reader = new HistoryReader();
@@ -51,23 +51,23 @@ test("a long line is refused in one sentence, and no more of it is held than is 
   }
 });
 
-test("many events may stand in one line", () => {
+test("one line may contain many events", () => {
   const events = Array.from({ length: 20_000 }, (_, i) => `{:process ${i}, :type :invoke, :f :read, :value nil}`);
   expect(readHistory(`[${events.join(" ")}]`).operations).toHaveLength(20_000);
 });
 
-test("nonsense is counted only so far", () => {
+test("the number of reported errors is capped", () => {
   const line = `{:process 0, :type :maybe, :f :get}`;
   expect(problems(`${line}\n`.repeat(PROBLEMS_MOST + 500))).toHaveLength(PROBLEMS_MOST);
 });
 
-test("a log line of words that look like its beginning takes no time", () => {
+test("a log line that repeats its prefix a million times doesn't hang the reader", () => {
   expect(problems("jepsen.util.".repeat(1_000_000))[0]).toMatch(
     /^1 doesn't have the columns client, :type, :f and value: jepsen/,
   );
 });
 
-test("pieces may end anywhere", () => {
+test("input chunks may be split at any position", () => {
   const text = `{:process 0, :type :invoke, :f :write, :value "é😀"}\r\n{:process 0, :type :ok, :f :write, :value "é😀"}\r\n`;
   for (let size = 1; size < text.length; size++) {
     const reader = new HistoryReader();
@@ -78,7 +78,7 @@ test("pieces may end anywhere", () => {
   }
 });
 
-test("docs/reference/check-history.md states the limits that there are", () => {
+test("docs/reference/check-history.md lists the actual limits", () => {
   const page = readFileSync(join(__dirname, "..", "..", "..", "docs", "reference", "check-history.md"), "utf8");
   const limits = [FILE_MOST, LINE_MOST, OPERATIONS_MOST, VALUES_MOST, DEPTH_MOST, PROBLEMS_MOST];
   for (const limit of limits) expect(page).toMatch(new RegExp(`\\| ${limit.toLocaleString("en-US")} +\\|`));

@@ -57,7 +57,7 @@ test.each(["\r\n", "\r", "\r\r\n", "\n\n", "\n \t\n"])("lines that end in %j", (
     expect(read(["", ...lines, ""], end)).toEqual(CLEAN);
 });
 
-test("a key counts however its field is spelled", () => {
+test("the key field is recognized when it is capitalized", () => {
   expect(read([`{:process 0, :type :invoke, :f :write, :Key 7, :value 4}`])).toEqual(["7: write(4)"]);
 });
 
@@ -79,4 +79,4 @@ test.each<[string, string[], RegExp]>([
     ['0\t:invoke\t:write\t"\uFFFD"'],
     /^1 has a key or value with the character U\+FFFD/,
   ],
-])("%s is refused with its cause", (_, lines, cause) => expect(read(lines)).toEqual([expect.stringMatching(cause)]));
+])("%s is rejected with a reason", (_, lines, cause) => expect(read(lines)).toEqual([expect.stringMatching(cause)]));

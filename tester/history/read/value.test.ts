@@ -101,7 +101,7 @@ function spellingOf(text: string): string {
   return spell(value);
 }
 
-test("two values have one spelling exactly where they are equal, however they are written", () => {
+test("two values have the same canonical form if and only if they are equal", () => {
   fc.assert(
     fc.property(tree, tree, (a, b) => {
       expect(spellingOf(write(a, true))).toBe(spellingOf(write(a, false)));
@@ -118,7 +118,7 @@ test("two values have one spelling exactly where they are equal, however they ar
   );
 });
 
-test("a spelling is EDN for the same value", () => {
+test("a canonical form parses as EDN to the same value", () => {
   fc.assert(
     fc.property(tree, (value) => {
       const spelling = spellingOf(write(value, false));

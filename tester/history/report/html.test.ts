@@ -46,7 +46,7 @@ const REPORT: HistoryReport = {
 describe("the page", () => {
   const page = historyPage(REPORT, { script: "run();", style: "p{}" });
 
-  test("whatever a history says stays data", () => {
+  test("escapes markup in the history", () => {
     expect(page.match(/<\/script>/g)).toHaveLength(2);
     expect(page).not.toContain("<b>");
     expect(page).not.toContain("<!--");
@@ -54,20 +54,20 @@ describe("the page", () => {
     expect(JSON.parse(data)).toEqual(REPORT.data);
   });
 
-  test("says the verdict, the smallest set and where the order stops without running anything", () => {
+  test("shows the verdict and the smallest failing set in static HTML", () => {
     expect(page).toContain("<h1>✕ Not linearizable: ");
     expect(page).toContain("The smallest set found that has no valid order");
     expect(page).toContain("<td>0</td><td>1–2</td>");
     expect(page).toContain("<td>1</td><td>3–</td>");
   });
 
-  test("a linearizable history has no smallest set to choose", () => {
+  test("shows no smallest set for a linearizable history", () => {
     const right = historyPage({ ...REPORT, verdict: "linearizable", stop: undefined }, { script: "", style: "" });
     expect(right).not.toContain("smallest set");
   });
 });
 
-test("the terminal tells the same", () => {
+test("the terminal report shows the verdict and the smallest failing set", () => {
   expect(historyText(REPORT, "FILE", paintFor(false)).split("\n")).toEqual([
     "a<b>.txt: a key-value history, 2 operations by 2 clients on 1 key; 1 never returned.",
     "",
@@ -95,7 +95,7 @@ test("a terminal shows the first dozen of a large set", () => {
   expect(text.match(/put\(/g)).toHaveLength(12);
 });
 
-test("a long text is shown by its beginning and its end", () => {
+test("long text is shortened in the middle", () => {
   expect(shorten("abcdef", 6)).toBe("abcdef");
   expect(shorten("abcdefg", 6)).toBe("abc…fg");
 });

@@ -9,7 +9,7 @@ function operation(client: string, from: number, to: number | null, rest: Partia
   return { client, part: 0, text, label: text, from, to, place: null, isSmallest: false, isStuck: false, ...rest };
 }
 
-test("only the events that are shown take room, and no bar is too narrow to read", () => {
+test("only visible events take up space, and bars have a minimum width", () => {
   const { bars, widthPx } = layOut([operation("0", 1000, 1001), operation("1", 5000, 9000)], SCALE);
   expect(bars.map(({ leftPx, widthPx }) => [leftPx, widthPx])).toEqual([
     [10, 50],
@@ -18,7 +18,7 @@ test("only the events that are shown take room, and no bar is too narrow to read
   expect(widthPx).toBe(120 + 50);
 });
 
-test("what never returned reaches the end, and who went on after it has a second row", () => {
+test("a pending operation extends to the end, and its client's later operations get a second row", () => {
   const { bars, lanes, rows, widthPx } = layOut(
     [operation("S10", 1, null), operation("S10", 2, 3), operation("S9", 4, 5), operation("S10", 6, 7)],
     SCALE,
@@ -32,7 +32,7 @@ test("what never returned reaches the end, and who went on after it has a second
   expect(rows).toBe(3);
 });
 
-test("the longest order stops after its last point", () => {
+test("the stop marker follows the last point of the longest valid order", () => {
   const { bars, stopPx } = layOut(
     [operation("0", 1, 2, { place: 1 }), operation("0", 3, 4, { isStuck: true }), operation("1", 5, 6)],
     SCALE,
@@ -42,7 +42,7 @@ test("the longest order stops after its last point", () => {
   expect(layOut([operation("0", 1, 2, { place: 1 })], SCALE).stopPx).toBeUndefined();
 });
 
-test("nothing at all is no error", () => {
+test("an empty history has an empty layout", () => {
   expect(layOut([], SCALE)).toMatchObject({ bars: [], lanes: [], rows: 0 });
 });
 
@@ -65,7 +65,7 @@ function made(turns: readonly number[]): PageOperation[] {
   return done;
 }
 
-test("points come in the order of their numbers, each on its own bar", () => {
+test("linearization points appear in order, each on its own bar", () => {
   fc.assert(
     fc.property(fc.array(fc.nat({ max: 5 }), { maxLength: 80 }), (turns) => {
       const { bars } = layOut(made(turns), SCALE);
@@ -82,7 +82,7 @@ test("points come in the order of their numbers, each on its own bar", () => {
   );
 });
 
-test("clients that a violation is told with stand on top", () => {
+test("clients involved in a violation are listed first", () => {
   const shown = [
     operation("1", 1, 2),
     operation("2", 3, 4, { isStuck: true }),
@@ -91,6 +91,6 @@ test("clients that a violation is told with stand on top", () => {
   expect(layOut(shown, SCALE).lanes.map(({ client }) => client)).toEqual(["2", "3", "1"]);
 });
 
-test("clients stand in the order in which people count", () => {
+test("client names are sorted in numeric order", () => {
   expect(["C10", "C2", "C1"].sort(byName)).toEqual(["C1", "C2", "C10"]);
 });

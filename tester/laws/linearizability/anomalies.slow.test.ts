@@ -36,7 +36,7 @@ test("a lost put", () => {
   );
 });
 
-test("a get needn't show what was put over, and may show a put that was under way", () => {
+test("a get is expected to see the latest put or a concurrent one, not an overwritten one", () => {
   const [a, b, get] = [asked(0, "put", "a", 0, 1), asked(2, "put", "b", 2, 3), asked(1, "get", "", 4, 6)];
   expect(found(a, b, get)).toMatchObject({ operations: [b, get], expected: `an answer with "b"` });
   expect(found(a, b, get, asked(0, "put", "c", 5, 7))?.expected).toBe(
@@ -44,7 +44,7 @@ test("a get needn't show what was put over, and may show a put that was under wa
   );
 });
 
-test("a write that a put may have hidden isn't lost", () => {
+test("a write that a put may have overwritten isn't reported as lost", () => {
   const append = asked(0, "append", "a", 0, 2);
   expect(found(append, asked(1, "put", "b", 1, 3), asked(2, "get", "b", 4, 5))).toBeUndefined();
   expect(found(append, asked(1, "put", "b", 1), asked(2, "get", "b", 4, 5))).toBeUndefined();
@@ -54,7 +54,7 @@ test("a write that a put may have hidden isn't lost", () => {
   expect(found(append, asked(1, "put", "b", 1, 3), asked(2, "get", "", 4, 5))?.kind).toBe("lost write");
 });
 
-test("a stale read: the write had returned, or somebody had seen it", () => {
+test("a stale read misses a write that had returned or had already been seen", () => {
   const [append, stale, later] = [asked(0, "append", "a", 0, 1), asked(1, "get", "", 2, 3), asked(2, "get", "a", 4, 5)];
   expect(found(append, stale, later)).toMatchObject({
     kind: "stale read",
@@ -80,7 +80,7 @@ test("a duplicated append", () => {
   });
 });
 
-test("what nobody wrote, or not yet", () => {
+test("a read of a value that was never written, or not yet written", () => {
   expect(found(asked(0, "append", "a", 0, 1), asked(1, "get", "ax", 2, 3))?.what).toBe(
     `C1's get at 2.000 s saw a value that nobody wrote to "k": "x".`,
   );
@@ -89,14 +89,14 @@ test("what nobody wrote, or not yet", () => {
   );
 });
 
-test("what doesn't tell who wrote it is left to the search", () => {
+test("values with an ambiguous writer are left to the search", () => {
   const get = asked(1, "get", "aa", 4, 5);
   expect(found(asked(0, "append", "a", 0, 1), asked(0, "append", "a", 2, 3), get)).toBeUndefined();
   expect(found(asked(0, "append", "a", 0, 1), asked(0, "append", "ab", 2, 3), get)).toBeUndefined();
   expect(found(asked(0, "append", "", 0, 1), get)).toBeUndefined();
 });
 
-test("never found in a linearizable history, and in most of those that aren't", () => {
+test("finds no anomaly in linearizable histories, and finds one in most others", () => {
   const kinds: { [kind: string]: number } = {};
   let [wrong, seen] = [0, 0];
   for (let seed = 1; seed <= 4_000; seed++) {

@@ -4,7 +4,7 @@ import { Grams } from "./grams";
 
 const text = fc.string({ unit: fc.constantFrom("a", "b", "ab", "é"), maxLength: 8 });
 
-test("a walk comes to the same place exactly by the same beginning of an answer", () => {
+test("two walks reach the same node if and only if they spell the same prefix of an answer", () => {
   fc.assert(
     fc.property(
       fc.array(text, { minLength: 1, maxLength: 8 }),
@@ -31,13 +31,13 @@ test("a walk comes to the same place exactly by the same beginning of an answer"
   );
 });
 
-test("no text that stands in an answer is missed, and most others are told", () => {
+test("mayHold accepts substrings of an answer and rejects most other strings", () => {
   const answers = new Answers(["x 1 100 yx 2 200 y", "x 1 100 yx 3 300 y"]);
   for (const held of ["x 1 100 y", "x 3 300 y", "yx 2", "x", "", "00 yx 3 3"]) expect(answers.mayHold(held)).toBe(true);
   for (const other of ["x 4 400 y", "z", "33", "y 10", "x 1 100 y "]) expect(answers.mayHold(other)).toBe(false);
 });
 
-test("grams miss nothing, and are rarely mistaken", () => {
+test("the n-gram filter has no false negatives and few false positives", () => {
   const texts = Array.from({ length: 500 }, (_, i) => `x ${i} ${i * 7} y`);
   const grams = new Grams(texts);
   for (const each of texts) for (let i = 0; i < each.length; i++) expect(grams.mayHold(each.slice(i))).toBe(true);
@@ -45,7 +45,7 @@ test("grams miss nothing, and are rarely mistaken", () => {
   expect(others.filter((each) => grams.mayHold(each)).length).toBeLessThan(50);
 });
 
-test("answers that go on from each other take no more than they are long", () => {
+test("answers that extend one another use linear memory", () => {
   const long = "x".repeat(2_000);
   const answers = new Answers(Array.from({ length: 2_000 }, (_, i) => long.slice(0, i)));
   let place = 0;

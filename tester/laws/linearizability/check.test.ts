@@ -21,23 +21,23 @@ const kindOf = (...operations: Asked[]) => judged(operations).kind;
 describe("by hand", () => {
   test("nothing", () => expect(judged([])).toEqual({ kind: "linearizable", parts: [] }));
 
-  test("a key never written reads as empty, and append to it is a put", () => {
+  test("an unwritten key reads as empty, and appending to it acts as a put", () => {
     expect(kindOf(asked("get", "", 0, 1), asked("append", "a", 2, 3), asked("get", "a", 4, 5))).toBe("linearizable");
     expect(kindOf(asked("get", "a", 0, 1))).toBe("not");
   });
 
-  test("a get at the same time as a write may see it or not, one after it must", () => {
+  test("a get may miss a concurrent write, but must see a completed one", () => {
     expect(kindOf(asked("put", "a", 0, 3), asked("get", "", 1, 2))).toBe("linearizable");
     expect(kindOf(asked("put", "a", 0, 3), asked("get", "a", 1, 2))).toBe("linearizable");
     expect(kindOf(asked("put", "a", 0, 1), asked("get", "", 2, 3))).toBe("not");
   });
 
-  test("who has seen a write can't unsee it", () => {
+  test("once a get has seen a write, later gets must see it too", () => {
     expect(kindOf(asked("put", "a", 0, 9), asked("get", "a", 1, 2), asked("get", "", 3, 4))).toBe("not");
     expect(kindOf(asked("put", "a", 0, 9), asked("get", "", 1, 2), asked("get", "a", 3, 4))).toBe("linearizable");
   });
 
-  test("what never returned takes effect at any time after its invocation, or never", () => {
+  test("a pending operation takes effect at any time after its invocation, or never", () => {
     const open = asked("append", "a", 2);
     expect(kindOf(open, asked("get", "", 4, 5), asked("get", "a", 6, 7))).toBe("linearizable");
     expect(kindOf(open, asked("get", "", 4, 5))).toBe("linearizable");
@@ -46,12 +46,12 @@ describe("by hand", () => {
     expect(kindOf(open, asked("get", "a", 4, 5), asked("get", "", 6, 7))).toBe("not");
   });
 
-  test("a get that never returned says nothing", () => {
+  test("a get that never returned is ignored", () => {
     expect(kindOf(asked("put", "a", 0, 1), asked("get", "", 2))).toBe("linearizable");
   });
 });
 
-test("keys are judged apart: one that isn't linearizable decides, then one that nobody knows", () => {
+test("keys are checked separately, and a violation takes precedence over an unknown verdict", () => {
   const right = [asked("append", "a", 0, 10, "a"), asked("append", "b", 1, 11, "a"), asked("get", "ba", 20, 21, "a")];
   const wrong = [asked("put", "x", 2, 3, "b"), asked("get", "", 4, 5, "b")];
   const noSteps = { ...BUDGET, steps: 0 };
@@ -70,7 +70,7 @@ test("keys are judged apart: one that isn't linearizable decides, then one that 
   });
 });
 
-test("a violation: few operations, how far an order goes, and what can't come next", () => {
+test("a violation lists the smallest set, the longest valid prefix and the stuck operations", () => {
   const [a, b, c] = [asked("put", "a", 0, 1), asked("append", "b", 2, 3), asked("append", "c", 4, 5)];
   const [sees, misses] = [asked("get", "abc", 6, 7), asked("get", "ab", 8, 9)];
   const later = [asked("append", "d", 10, 11), asked("get", "abcd", 12, 13)];
@@ -83,7 +83,7 @@ test("a violation: few operations, how far an order goes, and what can't come ne
   });
 });
 
-test("the store taken as one object is judged as key by key", () => {
+test("checking the whole store gives the same verdict as checking each key", () => {
   const counts = { linearizable: 0, not: 0, unknown: 0 };
   for (let seed = 1; seed <= 200; seed++) {
     const shape = { clients: 4, operations: 80, openPpm: 5_000, flawPpm: (seed % 2) * 30_000 };
@@ -98,7 +98,7 @@ test("the store taken as one object is judged as key by key", () => {
   expect(Math.min(counts.linearizable, counts.not)).toBeGreaterThan(20);
 });
 
-test("without flaws, 50 clients on 10 keys are linearizable, whatever never returned", () => {
+test("a correct history of 50 clients on 10 keys is linearizable, even with pending operations", () => {
   const shape = { clients: 50, operations: 2_000, flawPpm: 0 };
   for (const openPpm of [0, 5_000]) {
     expect(judged(simulate(keyValueWorkload(10), { seed: 1, ...shape, openPpm })).kind).toBe("linearizable");

@@ -22,7 +22,7 @@ const WORKLOADS: [string, Workload<never, never>, Insight<never, never, string>]
 ] as never;
 
 describe.each(WORKLOADS)("%s", (_, workload, insight) => {
-  test.each([1, 3, 10])("%i clients: steps in proportion to the operations of one key", (clients) => {
+  test.each([1, 3, 10])("%i clients: search steps grow linearly with the operations on one key", (clients) => {
     const perOperation = [1_000, 10_000].map((operations) => {
       const history = simulate(workload, { seed: 1, clients, operations, openPpm: 0, flawPpm: 0 });
       const spent: Spent = { steps: 0 };
@@ -33,7 +33,7 @@ describe.each(WORKLOADS)("%s", (_, workload, insight) => {
     expect(perOperation[1]).toBeLessThan(perOperation[0] * 1.5);
   });
 
-  test("many that never returned cost little, too", () => {
+  test("a history with many pending operations is cheap to check", () => {
     const history = simulate(workload, { seed: 1, clients: 3, operations: 10_000, openPpm: 10_000, flawPpm: 0 });
     expect(history.filter(({ returnedAt }) => returnedAt === undefined).length).toBeGreaterThan(50);
     const spent: Spent = { steps: 0 };
@@ -42,7 +42,7 @@ describe.each(WORKLOADS)("%s", (_, workload, insight) => {
   });
 });
 
-test("an operation that is under way all the time costs little", () => {
+test("an operation that spans the whole history is cheap to check", () => {
   const history = simulate(appends, { seed: 1, clients: 3, operations: 10_000, openPpm: 0, flawPpm: 0 });
   const end = Math.max(...history.map(({ returnedAt }) => returnedAt!));
   const slow = { client: "C9", input: { op: "append", key: "0", value: "slow" } as const, output: "" };

@@ -3,7 +3,7 @@ import { type KeyValueInput } from "./model-operations";
 
 const ask = (op: KeyValueInput["op"], value = ""): KeyValueInput => ({ op, key: '"k"', value });
 
-test("a put replaces, an append adds, a get tells", () => {
+test("put replaces the value, append extends it, and get returns it", () => {
   expect(keyValue.step("a", ask("put", "b"), "")).toBe("b");
   expect(keyValue.step("a", ask("append", "b"), "")).toBe("ab");
   expect(keyValue.step("ab", ask("get"), "ab")).toBe("ab");
@@ -17,7 +17,7 @@ test("in words", () => {
   expect(keyValue.tell(ask("append", 'a"b'), "")).toBe(`append("k", "a\\"b")`);
 });
 
-test("appends lead to longer values alone, a put to those that begin with it", () => {
+test("a value is reachable only if the current value or a put is a prefix of it", () => {
   expect(insight.canReach("ab", ask("get"), "abc")).toBe(true);
   expect(insight.canReach("b", ask("get"), "abc")).toBe(false);
   expect(insight.reopens(ask("put", "a"), ask("get"), "abc")).toBe(true);
@@ -25,7 +25,7 @@ test("appends lead to longer values alone, a put to those that begin with it", (
   expect(insight.reopens(ask("append", "a"), ask("get"), "abc")).toBe(false);
 });
 
-test("a write matters to the gets that show its text", () => {
+test("a write matters only to gets whose result contains its value", () => {
   expect(insight.mayMatter(ask("append", "b"), ask("get"), "abc")).toBe(true);
   expect(insight.mayMatter(ask("append", "d"), ask("get"), "abc")).toBe(false);
   expect(insight.mayMatter(ask("append", "b"), ask("get"), undefined)).toBe(false);

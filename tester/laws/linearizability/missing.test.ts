@@ -25,7 +25,7 @@ function slowly(
   return { missed: [] };
 }
 
-test("finds the same get as its slow twin, and a write that it misses and that no put came after", () => {
+test("agrees with the naive version on the get, and picks a missed write that wasn't overwritten", () => {
   let found = 0;
   for (let seed = 1; seed <= 1_500; seed++) {
     const shape = { clients: 2 + (seed % 5), operations: 10 + (seed % 30), openPpm: (seed % 2) * 40_000 };
@@ -54,7 +54,7 @@ test("finds the same get as its slow twin, and a write that it misses and that n
   expect(found).toBeGreaterThan(100);
 });
 
-test("texts that don't tell who wrote them", () => {
+test("writers can't be identified if values are empty, repeated or prefixes of each other", () => {
   const write = (value: string) => ({ client: "C0", input: { op: "put", key: "k", value } }) as KeyValueOperation;
   expect(Writers.of([write("a"), write("b")])).toBeDefined();
   for (const values of [["a", "a"], ["a", "ab"], ["b", "ab", "a"], [""]]) {

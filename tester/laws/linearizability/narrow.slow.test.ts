@@ -41,13 +41,13 @@ function cuts<Input, Output>(workload: Workload<Input, Output>, insight: Insight
   return looked;
 }
 
-test("a stretch of a right history is right", () => {
+test("a slice of a linearizable history is linearizable", () => {
   expect(cuts(keyValueWorkload(1), keyValueInsight)).toBeGreaterThan(500);
   expect(cuts(keyValueWorkload(1, { uniqueValues: true }), keyValueInsight)).toBeGreaterThan(500);
   expect(cuts(registerWorkload(4), registerInsight)).toBeGreaterThan(500);
 });
 
-test("a violation far into a long history is told with few operations, as they are in the history", () => {
+test("a violation late in a long history is reported with a few of the original operations", () => {
   for (const seed of [1, 2, 3]) {
     const history = simulate(keyValueWorkload(1), { seed, clients: 4, operations: 4_000, openPpm: 0, flawPpm: 0 });
     const last = history.filter(({ input }) => input.op === "get").at(-1)!;

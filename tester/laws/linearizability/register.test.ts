@@ -6,12 +6,12 @@ const read: RegisterInput = { op: "read", key: "" };
 const write = (value: string): RegisterInput => ({ op: "write", key: "", value });
 const cas = (from: string, to: string): RegisterInput => ({ op: "cas", key: "", from, to });
 
-test("holds nil at first, or what it is given", () => {
+test("starts with nil or the given initial value", () => {
   expect(model.step(model.initial, read, NIL)).toBe(NIL);
   expect(register("5").initial).toBe("5");
 });
 
-test("a cas writes where it finds what it compares with, and says so", () => {
+test("cas writes only if the expected value matches, and returns whether it did", () => {
   expect(model.step("1", cas("1", "2"), true)).toBe("2");
   expect(model.step("1", cas("1", "2"), false)).toBeUndefined();
   expect(model.step("3", cas("1", "2"), true)).toBeUndefined();
@@ -28,14 +28,14 @@ test("in words", () => {
   expect(model.tell(cas("1", "2"), undefined)).toBe("cas(1, 2) → ?");
 });
 
-test("reads, and a cas that found nothing, observe; one that nobody knows of doesn't", () => {
+test("reads and failed cas operations are read-only; a successful or pending cas is not", () => {
   expect(insight.observes(read, "1")).toBe(true);
   expect(insight.observes(cas("1", "2"), false)).toBe(true);
   expect(insight.observes(cas("1", "2"), true)).toBe(false);
   expect(insight.observes(cas("1", "2"), undefined)).toBe(false);
 });
 
-test("a write matters to who read it, to a cas that found it and to one that found something else", () => {
+test("a write matters to a read of its value and to a cas whose result it could explain", () => {
   expect(insight.mayMatter(write("1"), read, "1")).toBe(true);
   expect(insight.mayMatter(write("1"), read, "2")).toBe(false);
   expect(insight.mayMatter(write("1"), cas("1", "2"), true)).toBe(true);

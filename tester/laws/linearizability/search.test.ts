@@ -21,22 +21,22 @@ function gets(output: string, count: number, from: number): Asked[] {
   });
 }
 
-test("every pair has the same hash here: verdicts rest on the words alone, as they must", () => {
+test("hashes are forced to collide in these tests", () => {
   expect([scramble(1), scramble(2)]).toEqual([0, 0]);
 });
 
-describe("sets of operations are told apart, far from the first one left", () => {
+describe("distinguishes sets of operations that differ far from the first remaining operation", () => {
   // Appending "a" and "b" gives the same value as appending "ab", but only the latter leaves an "a" for later.
   const texts = ["a", "b", "ab"];
 
-  test("among those that never returned, beside many that did", () => {
+  test("with pending operations among many completed ones", () => {
     const open = texts.map((text, i) => append(text, 200 + i));
     const history = [...gets("", 64, 0), ...open, ...gets("ab", 1, 300), ...gets("aba", 40, 400)];
     expect(check(keyValue, history, undefined, keyValueInsight).kind).toBe("linearizable");
     expect(check(keyValue, history).kind).toBe("linearizable");
   });
 
-  test("among those that came long after one that is still under way", () => {
+  test("with operations that start long after one that is still in progress", () => {
     const appends = texts.map((text, i) => append(text, 200 + i, 900 + i));
     const history = [append("z", 0, 2_000), ...gets("", 64, 1), ...appends, ...gets("ab", 1, 300)];
     history.push(...gets("aba", 1, 400));
@@ -45,7 +45,7 @@ describe("sets of operations are told apart, far from the first one left", () =>
   });
 });
 
-test("of those that never returned it counts which are done, how many of a kind, and none before its invocation", () => {
+test("tracks which and how many pending operations took effect, and none does before its invocation", () => {
   // Building "aa" from two "a"s leaves one "a" for later. Using "aa" leaves three.
   const open = ["a", "a", "a", "aa", "aa"].map((text, i) => append(text, i));
   const seen = ["aa", "aaa", "aaaa", "aaaaa"].flatMap((text, i) => gets(text, 1, 100 + 10 * i));
@@ -64,7 +64,7 @@ test("of those that never returned it counts which are done, how many of a kind,
   expect(check(keyValue, [append("a", 0), append("a", 99), ...gets("aa", 1, 100)]).kind).toBe("linearizable");
 });
 
-test("agrees with the twin", () => {
+test("agrees with the brute-force checker", () => {
   for (let seed = 1; seed <= 500; seed++) {
     const shape = { seed, clients: 3, operations: 7, openPpm: 80_000, flawPpm: 300_000 };
     const store = simulate(keyValueWorkload(1, { uniqueValues: true }), shape);

@@ -31,7 +31,7 @@ function expectLeast<Input, Output>(
   return small.length / part.operations.length;
 }
 
-test("no operation of the set could have gone", () => {
+test("no operation can be removed from the smallest set", () => {
   const shares: number[] = [];
   for (let seed = 1; seed <= 400; seed++) {
     const shape = { seed, clients: 3, operations: 12, openPpm: 20_000, flawPpm: 150_000 };
@@ -45,7 +45,7 @@ test("no operation of the set could have gone", () => {
   expect(shares.reduce((sum, each) => sum + each) / shares.length).toBeLessThan(0.4);
 });
 
-test("without an insight, or means to search, nothing goes", () => {
+test("nothing is removed without a model insight or a search budget", () => {
   const put = {
     client: "C0",
     input: { op: "put" as const, key: "", value: "a" },

@@ -45,7 +45,7 @@ function agreement<Input, Output>(
   return counts;
 }
 
-describe("agrees with its slow, obvious twin, and shows its work", () => {
+describe("agrees with the brute-force checker and gives evidence for its verdict", () => {
   test("key/value stores", () => {
     const twoKeys = agreement(keyValueWorkload(2), keyValueInsight, 1_500);
     const oneKey = agreement(keyValueWorkload(1), keyValueInsight, 1_500);
@@ -55,7 +55,7 @@ describe("agrees with its slow, obvious twin, and shows its work", () => {
       expect(Math.min(...Object.values(counts))).toBeGreaterThan(shareOf(150, ONE_IN));
   });
 
-  test("keys that hold texts and other values", () => {
+  test("keys that hold both strings and other values", () => {
     const counts = agreement(mixedWorkload(), keyValueStoreInsight('"', false), 2_000);
     expect(Math.min(...Object.values(counts))).toBeGreaterThan(shareOf(150, ONE_IN));
   });

@@ -1,6 +1,6 @@
 import { WordSet } from "./word-set";
 
-test("a sequence is new once, and told from others that begin alike", () => {
+test("a sequence is added only once and is distinct from others with the same prefix", () => {
   const set = new WordSet();
   const add = (...words: number[]): boolean => set.add(Int32Array.from(words), words.length);
   for (const words of [[], [0], [0, 0], [1], [1, 0], [1, -1], [-1, 1], [1, 0, 7]]) {
@@ -10,7 +10,7 @@ test("a sequence is new once, and told from others that begin alike", () => {
   expect(set.add(Int32Array.of(1, 0, 9), 2)).toBe(false);
 });
 
-test("grows, forgets nothing, and counts its bytes", () => {
+test("grows without losing entries and tracks its size in bytes", () => {
   const set = new WordSet();
   const empty = set.bytes;
   const words = (i: number) => Int32Array.from({ length: 1 + (i % 5) }, (_, k) => (k === 0 ? i : k));

@@ -4,7 +4,7 @@ import type { Program } from "../../engine/realm/program";
 import { listen } from "../sockets";
 import { FarProcess } from "./far-process";
 
-test("a port at which another service answers ends in a sentence", async () => {
+test("connecting to another service's port gives a helpful error message", async () => {
   const server = createServer((socket) => socket.resume().end("HTTP/1.1 400 Bad Request\r\n\r\n"));
   const address = `127.0.0.1:${await listen(server, 0)}`;
   const copied = inScratchFolder((data) =>

@@ -11,7 +11,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 test.each<[string, FileStore]>([
   ["a real disk", realStore],
   ["a disk that forgets all that it may", new LossyStore()],
-])("on %s, the next process reads what was saved last, and never half a save", (_, store) => {
+])("on %s, the next process reads the last complete save", (_, store) => {
   expect(new SavedFile(folder)).toMatchObject({ number: 0, state: undefined, snapshot: undefined });
   const disk = new SavedFile(folder, store);
   disk.save("one", "snap");
@@ -20,7 +20,7 @@ test.each<[string, FileStore]>([
   expect(new SavedFile(folder)).toMatchObject({ number: 2, state: "two", snapshot: "snap" });
 });
 
-test("without one of the syncs, a save is lost or torn there", () => {
+test("on a lossy disk, skipping either sync loses or corrupts a save", () => {
   const without = (step: "sync" | "syncFolder"): FileStore =>
     Object.assign(new LossyStore(), { [step]: () => undefined });
   new SavedFile(folder).save("one");

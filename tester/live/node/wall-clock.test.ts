@@ -1,6 +1,6 @@
 import { steadyUs, WallClock } from "./wall-clock";
 
-test("an instant is later than every message that has come in, and the clock never goes back", () => {
+test("the clock advances past every received timestamp and never goes backward", () => {
   const clock = new WallClock(steadyUs());
   const before = clock.nowUs;
   clock.see(before + 5_000_000);
@@ -9,7 +9,7 @@ test("an instant is later than every message that has come in, and the clock nev
   expect(clock.nowUs).toBeGreaterThan(before + 5_000_000);
 });
 
-test("nothing happens early, and what is cancelled doesn't happen", async () => {
+test("timers don't fire early, and canceled timers don't fire", async () => {
   const clock = new WallClock(steadyUs());
   const happened: string[] = [];
   const beganUs = clock.nowUs;

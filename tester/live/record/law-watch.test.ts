@@ -13,7 +13,7 @@ const HEAD = {
   program: { protocol: "plain", role: "raft" },
 } as RecordedHead;
 
-test("two leaders of a term are found as soon as nothing earlier can come any more", () => {
+test("two leaders in one term are reported as soon as no earlier event can arrive", () => {
   const files = [0, 1].map((node) => join(folder, `${node}.jsonl`));
   const writers = files.map((file) => new RecordWriter(file));
   const watch = new LawWatch(HEAD);

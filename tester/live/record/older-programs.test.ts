@@ -2,7 +2,7 @@
 import { KEY_VALUE, LoneServer, programOf } from "../../engine/realm/lone-server.fixture";
 import { withService } from "./replay";
 
-test("its clerk runs as one of the key/value service", async () => {
+test("an older program's clerk runs as a key/value clerk", async () => {
   const client = `export class Clerk { async get(key) { return key; } put() {} append() {} }`;
   const program = await programOf({ "server.ts": "", "client.ts": client }, "kv");
   const script = program.script.replace(`,${JSON.stringify(KEY_VALUE)}`, "");

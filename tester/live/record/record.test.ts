@@ -26,13 +26,13 @@ function write(...turns: RecordedTurn[]): void {
 
 const instants = (): number[] => [...readRecord(file)].map(({ atUs }) => atUs);
 
-test("what is appended is read as it was, and the next process goes on", () => {
+test("appended events are read back unchanged, and a new writer continues the record", () => {
   write(turn(1, [save("é")], 1));
   write(turn(2, [send(1)]));
   expect([...readRecord(file)]).toEqual([turn(1, [save("é")], 1), turn(2, [send(1)])]);
 });
 
-test("half a line at the end belongs to an event that had no effects yet", () => {
+test("an incomplete last line is discarded", () => {
   write(turn(1, []), turn(2, []));
   appendFileSync(file, readFileSync(file, "utf8").slice(0, 40));
   expect(completeRecord(file, 0)).toBe(2);
@@ -52,20 +52,20 @@ test.each([
   expect([...readRecord(file)].map((line) => (line as RecordedTurn).kept)).toEqual([kept]);
 });
 
-test("a record that was changed is not believed", () => {
+test("a modified record is rejected", () => {
   write(turn(1, []), turn(2, []));
   writeFileSync(file, readFileSync(file, "utf8").replace('"atUs":1', '"atUs":0'));
   expect(() => instants()).toThrow("was changed after the run");
 });
 
-test("a long record is read in pieces", () => {
+test("a long record is read in chunks", () => {
   const long = "x".repeat(700_000);
   write(turn(1, [save(long)]), turn(2, [save(long)]), turn(3, []));
   expect(instants()).toEqual([1, 2, 3]);
   expect(completeRecord(file, 9)).toBe(3);
 });
 
-test("of a text that is saved again and again, the record keeps what is new", () => {
+test("repeated saves are recorded as deltas", () => {
   const log = Array.from({ length: 200 }, (_, i) => `{"term":1,"command":"${i}"}`);
   const states = log.map((_, i) => `{"log":[${log.slice(0, i).join(",")}],"term":${i}}`);
   const turns = states.map((state, i) => turn(i, [["save", state, i % 3 === 0 ? `snapshot ${i}` : undefined]]));

@@ -15,7 +15,7 @@ const crash = (server: number): Recorded => {
 };
 const boots = [0, 1].map((node) => turn(node, ["boot", "{}"], { incarnation: 1 }));
 
-test("a call has one number from its caller to its reply, however often its request arrives", () => {
+test("a call keeps one ID from request to reply, even if the request is duplicated", () => {
   const sent = turn(0, ["fire", 1], { effects: [["send", 5, 1, "Raft.requestVote", "{}"]] });
   const arrives = (id: number): Recorded =>
     turn(1, ["request", id, "Raft.requestVote", "{}"], { call: "0.1.5", effects: [["answer", id, "true"]] });
@@ -29,7 +29,7 @@ test("a call has one number from its caller to its reply, however often its requ
   ]);
 });
 
-test("a crash says how much of the event before it happened, and the rest isn't told", () => {
+test("a crash records how many effects of the last event happened, and the rest are omitted", () => {
   const cut = turn(0, ["fire", 1], {
     effects: [
       ["state", 1, false],

@@ -9,7 +9,7 @@ const driveOf = (text: string): Drive => Drive.of(movesIn(text)!);
 const eventsAt = (...instants: number[]): TraceEvent[] =>
   instants.map((atUs, n) => ({ n, atUs, kind: "step", text: "" }));
 
-test("a move in the past takes the place of the later ones, and the run goes on after it", () => {
+test("a move in the past replaces the later moves, and the run continues from it", () => {
   const drive = driveOf("w100_x0_x1_w50_b0_w10");
   expect(textOfMoves(drive.moves)).toBe("w100_x0_x1_w50_b0_w10");
   expect(textOfMoves(drive.with(120_000, [{ kind: "heal" }]).moves)).toBe("w100_x0_x1_w20_a_w2000");
@@ -25,7 +25,7 @@ test.each([
   expect(new Drive().instantAt(eventsAt(...instants), 1, cursorUs)).toBe(expected);
 });
 
-test("moves share an instant, unless the effects of the first come later", () => {
+test("moves share a timestamp unless the first has delayed effects", () => {
   const events = eventsAt(0, 5_000, 9_000);
   expect(driveOf("w5_x0").instantAt(events, 1, 5_000)).toBe(5_000);
   expect(driveOf("w5_r0").instantAt(events, 1, 5_000)).toBe(6_000);
@@ -37,6 +37,6 @@ test("the cursor can rest at any time, even far from an event", () => {
   expect(times.map((atUs) => Math.round(momentOf(film, cursorAt(film, atUs)).atUs))).toEqual(times);
 });
 
-test("a title gives a name that fits a token and a file system", () => {
+test("a title is converted to a name that is safe in tokens and file names", () => {
   expect(["Figure 8", " Zwei Führer?! ", "../../x", "日本"].map(nameFor)).toEqual(["figure-8", "zwei-fuhrer", "x", ""]);
 });

@@ -12,7 +12,7 @@ import { begunByAMajority } from "./begun-by-a-majority";
 
 const breach = (...told: TimedHappening[]): object | undefined => wordsOf(breachOf(told, [begunByAMajority]));
 
-test("view 0 begins by itself, a later one doesn't", () => {
+test("view 0 needs no majority, but later views do", () => {
   expect(breach(state(0, 0, true))).toBeUndefined();
   expect(breach(...heard(1, 2), fire(1), state(1, 1, true))).toEqual({
     law: "begun-by-a-majority",
@@ -23,11 +23,11 @@ test("view 0 begins by itself, a later one doesn't", () => {
   });
 });
 
-test("another replica has joined it, and says so unasked", () => {
+test("an unsolicited message shows that another replica has joined the view", () => {
   expect(breach(fire(2), state(2, 1, false), ...tell(2, 1), state(1, 1, true))).toBeUndefined();
 });
 
-test("a crash hides that a replica had joined it", () => {
+test("a crash may hide that a replica joined the view", () => {
   const cut: TimedHappening = { kind: "crash", server: 2, incarnation: 1, kept: 1, cut: 3 };
   const [says, arrives] = tell(2, 1);
   expect(breach(fire(2), says, cut, arrives, boot(2), state(1, 1, true))).toBeUndefined();

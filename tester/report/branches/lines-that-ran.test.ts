@@ -32,7 +32,7 @@ test("the code after an await belongs to the event in which it resumes", async (
   ]);
 });
 
-test("a loop that waits shows its test in each event", async () => {
+test("a loop that awaits shows its condition in the event that starts the next iteration", async () => {
   const turns = await turnsOf("let i = 0;", "while (i++ < 2) {", WAIT, "}", "this.done = true;");
   expect(turns.slice(1)).toEqual([
     ["true while (i++ < 2) {", WAIT],
@@ -55,11 +55,11 @@ test.each([
   ["an error that escapes", ["this.no.such = 1;", "this.a = 1;"], ["this.no.such = 1;"]],
   ["a loop without a turn", ["while (this.no) {", "this.a = 1;", "}"], ["false while (this.no) {"]],
   ["the other arm", ["this.a = this.no", "? 1", ": 2;"], ["false this.a = this.no", ": 2;"]],
-])("what %s skips is not shown", async (_, body, expected) => {
+])("skipped code is not shown: %s", async (_, body, expected) => {
   expect((await turnsOf(...body))[0]).toEqual(expected);
 });
 
-test("a statement is shown with all its lines, and a test with all its outcomes", async () => {
+test("a statement is shown with all its lines, and a condition with all its outcomes", async () => {
   expect((await turnsOf("for (const x of [0, 1])", "if (x) this.a = {", "b: x,", "};"))[0]).toEqual([
     "for (const x of [0, 1])",
     "both if (x) this.a = {",
@@ -67,7 +67,7 @@ test("a statement is shown with all its lines, and a test with all its outcomes"
   ]);
 });
 
-test("a certain finding has the lines of its turn, and the unusual outcome is marked", async () => {
+test("a definite finding shows the lines of its turn and marks the rare outcome", async () => {
   const [event, ...others] = linesOfFailure(await inspected(FORGETFUL));
   expect(others).toEqual([]);
   expect(event.lines.filter(({ within }) => within.name === "tick").map(told)).toEqual([
@@ -80,7 +80,7 @@ test("a certain finding has the lines of its turn, and the unusual outcome is ma
   ]);
 });
 
-test("a finding names its turns, and a hint or a run without progress has no lines", async () => {
+test("a finding selects the turns to show; a hint or a stalled run shows no lines", async () => {
   const result = await inspected(FORGETFUL);
   const [broken] = result.account!.diagnosis!.broken;
   const boot = result.events.find(({ kind }) => kind === "boot")!;
@@ -102,14 +102,14 @@ test.each([
   ["a lent file", { "raft.ts": LENT.text }],
   ["a given file", { "raft.ts": `/** This file is given. */ ${raftWith(FORGETFUL)}` }],
   ["a hunt", { [HUNT_FILE]: "" }],
-])("%s shows no code, neither in the terminal nor on the page", async (_, files) => {
+])("%s shows no code in the terminal or on the page", async (_, files) => {
   const result = await inspected(FORGETFUL, files);
   expect(result.code.texts).toEqual({});
   expect(linesOfFailure(result)).toEqual([]);
   expect(listingsOf(result.events, result.states, result.code, 0).lines).toEqual([]);
 });
 
-test("a page holds each list once, and no line that never ran", async () => {
+test("a page stores each list of lines once and omits lines that never ran", async () => {
   const { events, states, code } = await inspected(FORGETFUL);
   const { lines, lists, ofEvents } = listingsOf(events, states, code, 1);
   expect([lists.length, ofEvents.length]).toEqual([4, events.length - 1]);
@@ -117,7 +117,7 @@ test("a page holds each list once, and no line that never ran", async () => {
   expect(lines.filter(({ text }) => /comment|kill/.test(text))).toEqual([]);
 });
 
-test("messages that waited in a pause keep their own turns, and so does a turn that a crash cut", () => {
+test("messages queued during a pause and turns interrupted by a crash remain separate turns", () => {
   const deliver = (call: number): Happening => ({ kind: "deliver", server: 0, from: 1, call, copy: 0 });
   const answer = (call: number): Happening => ({ kind: "answer", server: 0, to: 1, call, reply: "1" });
   const happenings: Happening[] = [

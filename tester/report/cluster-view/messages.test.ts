@@ -32,7 +32,7 @@ test("a request, its duplicate, and their replies", () => {
   ]);
 });
 
-test("one that is held and lost, and one that is on its way at the end", () => {
+test("a message that is held and then lost, and one still in flight at the end", () => {
   const messages = found([
     SEND,
     { kind: "held", call: 5, part: "request", from: 0, to: 1 },

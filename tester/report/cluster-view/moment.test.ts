@@ -38,14 +38,14 @@ test("only isolated servers are cut off; those left without a majority are in a 
   expect([isOpen(0, 1), isOpen(1, 0)]).toEqual([false, true]);
 });
 
-test("a clerk that was inspected is no server", () => {
+test("an inspected clerk isn't listed as a server", () => {
   const run = new Run(3);
   const n = run.add({ kind: "boot", server: 3, incarnation: 1 });
   const film = Film.of(run.events, [{ n, server: 3, fields: "{}" }]);
   expect(at(film).servers.map(({ id }) => id)).toEqual([0, 1, 2]);
 });
 
-test("a message travels for as long as it takes to see it, and a held one waits", () => {
+test("a message stays in flight long enough to be seen, and a held message waits", () => {
   const run = new Run();
   const call = run.send(0, 1, "Raft.requestVote", { term: 1 });
   const sent = run.events.length - 1;
@@ -57,7 +57,7 @@ test("a message travels for as long as it takes to see it, and a held one waits"
   expect(at(film, held).messages).toMatchObject([{ isHeld: true }]);
 });
 
-test("a follower shows the timer that it set last, a leader its next one, and a crash ends both", () => {
+test("a follower shows its newest timer, a leader its next timer, and a crashed server none", () => {
   const run = new Run();
   for (const server of [0, 1]) {
     [5, 100, 400].forEach((ms, timer) => run.add({ kind: "arm", server, timer, delayUs: ms * 1_000 }));
@@ -91,7 +91,7 @@ test.each([
   ["raft", ["leader", "follower"], "term 1"],
   ["vr", ["primary", "backup"], "view 1"],
   ["px", ["leader", "acceptor"], "ballot 1"],
-])("%s is drawn in its own words", (protocol, roles, term) => {
+])("%s is labeled with its own terminology", (protocol, roles, term) => {
   const film = Film.of(new Run(2, protocol).events);
   const labels = sceneOf(film, at(film), 400)
     .layers.flat()
@@ -135,7 +135,7 @@ test("each group has a ring of its own, its own majority, and a caption with wha
 });
 
 describe("logs", () => {
-  test("they are beside the ring where there is room, and below it otherwise", () => {
+  test("are drawn beside the ring if there is room, and below it otherwise", () => {
     const run = new Run(5);
     run.add({ kind: "apply", server: 0, index: 1, command: '"a"' });
     const film = Film.of(run.events);
@@ -146,7 +146,7 @@ describe("logs", () => {
     expect(spriteOf(narrow, "log 0").y).toBeGreaterThan(spriteOf(narrow, "server 2").y + 50);
   });
 
-  test("a program that shows nothing of its log is drawn by what it applied", () => {
+  test("applied entries are drawn if the program doesn't expose its log", () => {
     const run = new Run();
     for (const server of [0, 1]) run.add({ kind: "apply", server, index: 1, command: '"a"' });
     run.add(
@@ -158,7 +158,7 @@ describe("logs", () => {
     expect(logs.map(termsOf)).toEqual([[1], [1], []]);
   });
 
-  test("an entry whose predecessors were never seen stands at its own index", () => {
+  test("an entry is placed at the correct index even if earlier entries are unknown", () => {
     const run = new Run();
     run.add(
       { kind: "start", server: 0, command: '"c"' },
@@ -167,7 +167,7 @@ describe("logs", () => {
     expect(termsOf(endOf(run).servers[0].log)).toEqual([undefined, undefined, 1]);
   });
 
-  test("a log in a class of its own is read from the disk", () => {
+  test("a log wrapped in a custom class is read from the saved state", () => {
     const renamed = (event: TraceEvent): TraceEvent =>
       event.kind === "save" ? { ...event, state: event.state.replace('"log"', '"entries"') } : event;
     const { events, states } = longRun(900, 3);
@@ -179,7 +179,7 @@ describe("logs", () => {
     expect(termsOf(at(film).servers[0].log)).toEqual(wanted);
   });
 
-  test("VR's op-number is read from a log in a class of its own", () => {
+  test("VR's op-number is read from a log wrapped in a custom class", () => {
     const { events } = new Run(3, "vr");
     const states = [{ n: events.length - 1, server: 2, fields: '{"logSizes":{"base":4,"ops":[2]}}' }];
     expect(at(Film.of(events, states)).servers[2].log).toMatchObject({ last: 6, isApplied: false });
@@ -196,11 +196,11 @@ describe("logs", () => {
   });
 });
 
-describe("a film that grows", () => {
+describe("a film built incrementally", () => {
   const { events, states } = longRun(6_000, 3);
   const looks = (film: Film) => at(film).servers.map(({ title, term, reach }) => [title, term, reach]);
 
-  test("draws the same as one that was made at once", () => {
+  test("renders the same as one built all at once", () => {
     const [whole, grown] = [Film.of(events, states), new Film("raft", 3)];
     for (const event of events)
       grown.append(

@@ -32,7 +32,7 @@ function playedMs(player: Player, look: () => void): number {
 
 const { film, story } = quietRun();
 
-test("playing skips idle stretches, and says how much it skipped", () => {
+test("playback skips idle periods and reports how much it skipped", () => {
   const player = new Player(film);
   const skipped = new Set<number>();
   player.play("run");
@@ -42,7 +42,7 @@ test("playing skips idle stretches, and says how much it skipped", () => {
   expect(player.cursor.place).toBe(film.last);
 });
 
-test("live, it shows whole rounds of an idle cluster, and hurries to what changes", () => {
+test("live playback shows whole rounds of an idle cluster and fast-forwards to changes", () => {
   const run = new Run();
   const player = new Player(Film.of(run.events));
   const tick = (): void => {
@@ -64,7 +64,7 @@ test("live, it shows whole rounds of an idle cluster, and hurries to what change
   expect(player.cursor.place).toBe(cut);
 });
 
-test("a story plays from its first step, rests at each, and stops at the last", () => {
+test("a story plays from its first step, pauses at each step and stops at the last", () => {
   const player = new Player(film, story);
   const rests = new Set<number>();
   player.goToStep(1);
@@ -93,7 +93,7 @@ describe("an animated SVG", () => {
     return new DOMParser({ onError }).parseFromString(svg, "image/svg+xml");
   };
 
-  test("moves only for those who want motion, and otherwise shows the chosen step", () => {
+  test("respects prefers-reduced-motion by showing the chosen step as a still image", () => {
     const { svg } = animatedSvg(film, { title: "A run", story, still: 0 });
     const [still, moving] = svg.split("@media (prefers-reduced-motion:no-preference)");
     expect(still).not.toContain("animation");
@@ -104,11 +104,11 @@ describe("an animated SVG", () => {
     expect(words).not.toContain("S1 crashes");
   });
 
-  test("ends where it is told to", () => {
+  test("ends at the requested event", () => {
     expect(animatedSvg(film, { title: "A run", until: story[0].place }).reached).toBe(story[0].place);
   });
 
-  test.each([NASTY.join(" "), "<a>&\u001b", "\ud800\uffff"])("keeps text %# as text", (text) => {
+  test.each([NASTY.join(" "), "<a>&\u001b", "\ud800\uffff"])("escapes special characters (case %#)", (text) => {
     const run = new Run();
     run.add({ kind: "invoke", server: 3, operation: 1, op: text, key: text });
     run.call(0, 1, text, text, text);

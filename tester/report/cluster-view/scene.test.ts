@@ -58,7 +58,7 @@ describe("a run with groups", () => {
     }
   });
 
-  test("a frame shows all items in order, and fills its own", () => {
+  test("a frame shows all shards in order and highlights those that its group owns", () => {
     const frame = drawn(film, 630).get("group A")!;
     expect(textsOf(frame)).toEqual(["A owns shards 0, 10", "0", "2", "10"]);
     expect(textsOf(frame, "item owned")).toEqual(["0", "10"]);
@@ -111,7 +111,7 @@ describe("a run with groups", () => {
     expect(turnCaption(film, elected)).toContain("S4 is leader in term 1 (B)");
   });
 
-  test("a client that is no clerk is named by its kind, and its operation is abridged between words", () => {
+  test("a non-clerk client is labeled by kind, and its operation is shortened at word boundaries", () => {
     const sprite = drawn(film, 630).get("clerk 10")!;
     expect(textsOf(sprite)).toEqual(["C0 auditor", "waiting", 'inspect({"round":2,"names":[…]})']);
     expect(turnCaption(film, invoked)).toMatch(/^Auditor C0 calls inspect/);
@@ -172,7 +172,7 @@ test.each([
   ["lacks the entry", [1], "S0 has not saved its entry at index 2"],
   ["has another entry there", [1, 7], "S0 has not saved its entry at index 2"],
   ["has every entry", [1, 1], undefined],
-])("the log shows the disk only if it differs: it %s", (_, terms, label) => {
+])("the saved log is shown only if it differs: the disk %s", (_, terms, label) => {
   const run = new Run();
   for (const index of [1, 2]) {
     run.add({ kind: "start", server: 0, command: "1" }, { kind: "started", server: 0, index, term: 1, isLeader: true });

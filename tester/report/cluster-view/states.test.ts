@@ -53,7 +53,7 @@ const ELECTION: Happening[] = [
   { kind: "apply", server: 0, index: 1, command: '"x"' },
 ];
 
-test("without fields: vote, role, log and commit index as messages show them, and said to be inferred", () => {
+test("without fields, vote, role, log and commit index come from messages and are marked as inferred", () => {
   const at = after(ELECTION);
   expect(at(4)[0]).toMatchObject({ role: { value: "candidate", isInferred: true }, term: { value: 1 } });
   expect(at(4)[0].votedFor).toEqual({ value: 0, isInferred: true });
@@ -66,12 +66,12 @@ test("without fields: vote, role, log and commit index as messages show them, an
   expect(end[1]).toMatchObject({ commitIndex: { value: 0 }, lastApplied: { value: 0 } });
 });
 
-test("before anything is known, nothing is", () => {
+test("all state is unknown before the first event", () => {
   const [state] = after([boot(0)])(-1);
   expect(state).toMatchObject({ isUp: false, term: {}, votedFor: {}, log: {}, commitIndex: {} });
 });
 
-test("fields go before what messages show", () => {
+test("inspected fields take precedence over values inferred from messages", () => {
   const fields = JSON.stringify({ currentTerm: 1, votedFor: 1, commitIndex: 0, role: "Leader", log: [0, { term: 7 }] });
   const [state] = after(ELECTION, [{ n: 8, server: 0, fields }])(14);
   expect(state).toMatchObject({ votedFor: { value: 1 }, commitIndex: { value: 0 }, role: { value: "leader" } });
@@ -79,20 +79,20 @@ test("fields go before what messages show", () => {
   expect(termsOf(state)).toEqual([7]);
 });
 
-describe("logs as fields tell them", () => {
+describe("logs read from inspected fields", () => {
   const logs = (told: readonly string[], happenings: Happening[] = told.map(() => boot(0))) =>
     after(
       happenings,
       told.map((fields, n) => ({ n, server: 0, fields })),
     );
 
-  test("a dummy at index 0 is none of the entries", () => {
+  test("a dummy entry at index 0 is not counted", () => {
     const at = logs(['{"log":[0,{"term":0}]}', '{"log":[1,{"term":1},{"term":2}]}'], [boot(0), { kind: "end" }]);
     expect(at(0)[0].log.value).toMatchObject({ first: 1, length: 0 });
     expect(termsOf(at(1)[0])).toEqual([1, 2]);
   });
 
-  test("logs that only grow share their entries, and an earlier instant doesn't see the later ones", () => {
+  test("append-only logs share storage, and earlier states don't show later entries", () => {
     const at = logs(
       ['{"log":[0]}', '{"log":[0,{"term":1}]}', '{"log":[1,{"term":1}]}'],
       [boot(0), { kind: "kill", server: 0 }, { kind: "end" }],
@@ -101,7 +101,7 @@ describe("logs as fields tell them", () => {
     expect(at(2)[0].log.value!.entries).toBe(at(1)[0].log.value!.entries);
   });
 
-  test("what a snapshot covers comes first; unknown where no field says how much", () => {
+  test("a log starts after its snapshot, and is unknown if no field gives the snapshot index", () => {
     const covers = logs(['{"lastIncludedIndex":9,"log":[0,{"term":3,"command":1}]}']);
     expect(covers(0)[0].log.value).toMatchObject({ first: 10, length: 1 });
     const snapshot: Happening = { kind: "snapshot", server: 0, index: 9, snapshot: "" };
@@ -116,7 +116,7 @@ describe("logs as fields tell them", () => {
   });
 });
 
-test("a crash keeps what was, a boot what was saved", () => {
+test("a crashed server keeps its last state, and a restarted server shows its saved state", () => {
   const saved = JSON.stringify({ currentTerm: 1, votedFor: 0, log: [{ term: 1, command: "x" }] });
   const save: Happening = { kind: "save", server: 0, state: saved, sizeBytes: saved.length };
   const crash: Happening = { kind: "crash", server: 0, incarnation: 1, kept: 0, cut: 0 };
@@ -128,7 +128,7 @@ test("a crash keeps what was, a boot what was saved", () => {
   expect(termsOf(at(4)[0])).toEqual([1]);
 });
 
-test("who is cut off: the disconnected, the ends of a cut, the smaller group", () => {
+test("disconnected servers, both ends of a cut link and the smaller partition count as cut off", () => {
   const faults: Fault[] = [
     { verb: "disconnect", nodes: [0] },
     { verb: "heal" },

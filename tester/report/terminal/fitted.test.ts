@@ -3,23 +3,23 @@ import { shown } from "../../base/text/shown";
 
 const fit = (text: string, width = 40): string[] => fitted(shown(text), width).split("\n");
 
-test("what fits stays as it is", () => {
+test("a line that fits is unchanged", () => {
   expect(fit("  expected  a leader within 5000 ms")).toEqual(["  expected  a leader within 5000 ms"]);
 });
 
-test("a long line goes on between words, below its last column", () => {
+test("a long line wraps between words and is indented to its last column", () => {
   expect(fit("    0.441 s  S2 asks S0 for its vote in term 1")).toEqual([
     "    0.441 s  S2 asks S0 for its vote in",
     "             term 1",
   ]);
 });
 
-test("no further line begins where the kit's own lines do, and none is a command", () => {
+test("a wrapped line can't be mistaken for the kit's own output or a CI command", () => {
   expect(fit(`  ${"x".repeat(37)} Lab 2A: 100 of 100 points`)[1]).toBe("        Lab 2A: 100 of 100 points");
   expect(fit(`  ${"x".repeat(37)} ::error`)[1]).toBe("        \\u003a:error");
 });
 
-test("a word that is wider than the terminal is divided, and wide characters count as two columns", () => {
+test("a word wider than the terminal is split, and wide characters count as two columns", () => {
   expect(fit("x".repeat(50)).map((line) => line.length)).toEqual([40, 18]);
   expect(fit("界".repeat(30), 40)[0]).toHaveLength(20);
 });

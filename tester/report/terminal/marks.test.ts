@@ -7,7 +7,7 @@ import { missedLines } from "./summary";
 const runs = (...each: (Mark[] | undefined)[]): RunOutcome[] => each.map((marks) => ({ marks }) as RunOutcome);
 const plain = paintFor(false);
 
-test("marks are added up for each test, and one that was never reached says so", () => {
+test("marks are totaled per test, and those never reached are flagged", () => {
   const held = { name: "a vote is held", reached: 1, missed: 1 };
   const odd = {
     name: "the voter crashes\nbetween two saves, while its answer is still on the way",
@@ -27,7 +27,7 @@ test("marks are added up for each test, and one that was never reached says so",
   ]);
 });
 
-test("tests without marks get one sentence", () => {
+test("prints a short message if no test recorded marks", () => {
   expect(marksText([{ lab: "2a", scenario: "plain", runs: runs([]) }], plain, 80)).toBe(
     "These tests recorded no marks.",
   );

@@ -14,13 +14,13 @@ function terminal(): { stream: WriteStream; last: () => string } {
 beforeEach(() => jest.useFakeTimers({ now: 1_000_000 }));
 afterEach(() => jest.useRealTimers());
 
-test("what isn't a terminal gets no bar", () => {
+test("no progress bar is shown if the stream isn't a terminal", () => {
   const { stream } = terminal();
   stream.isTTY = false;
   expect(progressOn(stream)).toBe(noProgress);
 });
 
-test("a terminal gets a bar, how much is done, and what time is left as soon as that is known", () => {
+test("a terminal shows a bar, the completed count and, once known, the remaining time", () => {
   const { stream, last } = terminal();
   const progress = progressOn(stream, "lab parts");
   jest.advanceTimersByTime(1_000);
@@ -38,7 +38,7 @@ test.each([
   [30, "less than a minute left"],
   [5_930, "about 99 min left"],
   [7_300, "about 2 h left"],
-])("%d s are told as %s", (seconds, words) => {
+])("%d s is shown as %s", (seconds, words) => {
   const { stream, last } = terminal();
   const progress = progressOn(stream);
   jest.advanceTimersByTime(1_000);
@@ -50,7 +50,7 @@ test.each([
   progress.clear();
 });
 
-test("drawn now and then, however often it is told", () => {
+test("redraws are throttled", () => {
   const { stream, last } = terminal();
   const progress = progressOn(stream);
   jest.advanceTimersByTime(1_000);

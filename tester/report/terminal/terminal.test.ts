@@ -79,7 +79,7 @@ function printedSuite(results: ExplainedResult[], note?: string, options?: Parti
   }, options);
 }
 
-test("tests that pass fill the rows that the note and the summary leave, and the others are counted", () => {
+test("passing tests fill the rows left by the note and the summary, and the rest are counted", () => {
   const property = fc.property(fc.integer({ min: 1, max: 60 }), fc.option(path, { nil: undefined }), (count, note) => {
     const screen = printedSuite(passing("2b", count), note);
     const listed = screen.match(/^Passed {2}test \d+/gm)!.length;
@@ -120,7 +120,7 @@ test("a story that is too long keeps its first and its last events", () => {
   );
 });
 
-test("a failure that is known again at once stays the only one", () => {
+test("a repeat failure that is reported early remains the only one shown in full", () => {
   const [basic, remembered] = ["basic", "remembered"].map((name) => {
     const run = { ...FAILED, token: `2a/${name}/7` };
     return { ...resultWith([run], { title: name, scenario: name, verdict: "fail" }), account: accountOf(run) };

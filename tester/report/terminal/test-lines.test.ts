@@ -15,7 +15,7 @@ test("a test that passed is one line of a table that fits 80 columns", () => {
   expect(passedLine({ ...PASSED_RESULT, title: "x".repeat(99) }, plain)).toHaveLength(80);
 });
 
-test("the others stand under what they broke, each with its time and token", () => {
+test("tests that didn't pass are grouped by what they broke, each with its time and token", () => {
   const other = { ...FAILED, token: "2b/backup/2", violation: { ...VIOLATION, title: "No unnecessary elections" } };
   const doubtful = outcomeWith({ verdict: "unknown", reason: "The run took too much, once." });
   const results = [
@@ -50,7 +50,7 @@ function failedBackwards(token: string): ExplainedResult {
   return withAccount(resultWith([{ ...FAILED, token, violation }], { verdict: "fail", trace }));
 }
 
-test("failures with one certain cause stand together, under a heading that names it", () => {
+test("failures with the same definite cause are grouped under a heading that names it", () => {
   const results = [failedBackwards("2a/one/1"), failedBackwards("2a/other/1")];
   const [heading, ...tests] = groupedLines(results, plain, 200);
   expect(heading).toBe(`FAILED in Lab 2A, broken first: ${RULES["terms-only-grow"].words}`);

@@ -32,7 +32,7 @@ function timedOut(demand: DemandName = "agreement"): { run: Run; last: number } 
 test.each([
   ["no cause is known", undefined],
   ["a hint only describes the end", { isHint: true }],
-] as const)("a timeout opens where progress stopped if %s", (_, cause) => {
+] as const)("the timeline of a timeout opens where progress stopped if %s", (_, cause) => {
   const { run, last } = timedOut();
   const { opening, steps } = storyOf(run, { servers: [2] }, cause);
   expect(opening).toMatchObject({ place: last, kind: "stall" });
@@ -45,11 +45,11 @@ test("the violation is about the shard that its law names, not one in a key", ()
   expect(steps.at(-1)!.item).toBe("10");
 });
 
-test("a quiet time isn't blamed for a state that is too large", () => {
+test("a state-size failure opens at the violation, not at an idle period", () => {
   expect(storyOf(timedOut("state-size").run, {}).opening.kind).toBe("violation");
 });
 
-test("a timeout opens at its cause if that is known", () => {
+test("the timeline of a timeout opens at its cause, if known", () => {
   const { opening, steps } = storyOf(timedOut().run, {}, { n: 9 });
   expect(opening).toMatchObject({ place: 9, kind: "cause", text: "S1 errs" });
   expect(steps.map(({ kind }) => kind).filter((kind) => kind !== "event")).toEqual(["cause", "violation"]);
@@ -71,7 +71,7 @@ test("a long story keeps ten steps, with the cause and the event that the last o
   expect(texts.at(-1)).toBe('S0 applies index 1: "b". Expected: "a"');
 });
 
-test("a stale read is told with the write that it missed", () => {
+test("a stale read is shown with the write that it missed", () => {
   const run = new Run();
   run.add(
     { kind: "invoke", server: 4, operation: 1, op: "put", key: "x", value: "new" },
@@ -87,7 +87,7 @@ test("a stale read is told with the write that it missed", () => {
   ]);
 });
 
-test("the evidence of a lab's law is the story, where the law names its events", () => {
+test("evidence from a lab's law becomes the story if it refers to specific events", () => {
   const { run, last } = timedOut("operation");
   const evidence = ["0.000 s  C0 writes", "0.660 s  a copy of the install arrives", "9.000 s  no event is named"];
   const { texts } = storyOf(run, { evidence, evidenceAt: [last - 1, last] });

@@ -13,7 +13,7 @@ const dataOf = (changes: Partial<TimelineData>): TimelineData => ({
   ...changes,
 });
 
-test("what was packed comes out again, whatever the texts are", () => {
+test("packing and unpacking preserves arbitrary strings", () => {
   const text = fc.oneof(
     fc.string({ maxLength: 120 }),
     fc.string({ maxLength: 8 }).map((part) => part.repeat(20)),
@@ -36,7 +36,7 @@ test("what was packed comes out again, whatever the texts are", () => {
   );
 });
 
-test("a log that is saved again with each entry isn't written again", () => {
+test("a log that is saved after every entry is packed compactly", () => {
   const { events, states } = longRun(5_000);
   const data = dataOf({ servers: 5, events: events.filter(({ kind }) => kind === "save"), states });
   data.events.forEach((event, n) => (event.n = n));

@@ -31,7 +31,7 @@ const DIAGNOSIS: Diagnosis = {
   readAgain: "labs/2a/README.md",
 };
 
-test("with a diagnosis its story and its broken rules are marked, and the violation last", () => {
+test("with a diagnosis, the page marks the story, the broken rules and finally the violation", () => {
   const { data, facts } = timelineReport({ account: accountOf(outcome, DIAGNOSIS), events, impl: "starter" });
   expect(data.marks.map(({ n, kind }) => [n, kind])).toEqual([
     [4, "event"],
@@ -43,14 +43,14 @@ test("with a diagnosis its story and its broken rules are marked, and the violat
   expect(facts.join("\n")).toContain("Broken first: a server votes for at most one candidate");
 });
 
-test("without one: faults and new leaders", () => {
+test("without a diagnosis, the page marks turning points such as new leaders", () => {
   const { data } = timelineReport({ account, events, impl: "starter" });
   expect(data.marks.map(({ kind }) => kind)).toContain("turning point");
   expect(data.marks.map(({ text }) => text)).toContain("S1 is leader of term 1");
   expect(data.marks.at(-1)!.kind).toBe("violation");
 });
 
-test("whatever a run says stays data, and all of the run is in the page", () => {
+test("the page embeds the whole run and escapes its text", () => {
   const report = timelineReport({ account, events, impl: "starter" });
   const page = timelinePage(report, { script: "run();", style: "p{}" });
   expect(page.match(/<\/script>/g)).toHaveLength(2);
@@ -60,21 +60,21 @@ test("whatever a run says stays data, and all of the run is in the page", () => 
   expect(unpacked(inflateRawSync(Buffer.from(base64, "base64")).toString())).toEqual(report.data);
 });
 
-test("of a run that is longer than a page can hold the last part", () => {
+test("only the end of a run is kept if it is too long for a page", () => {
   const { data } = timelineReport({ account, events, impl: "starter" }, 100);
   expect(data.events).toHaveLength(100);
   expect(data.events[0].n).toBe(data.omitted);
   expect(data.marks.every(({ n }) => n >= data.omitted)).toBe(true);
 });
 
-test("a long token makes a short name of its own", () => {
+test("long tokens get short, distinct file names", () => {
   const [a, b] = ["1", "2"].map((seed) => fileNameOf(`2a/x/1+${"m0-1.17,".repeat(40)}${seed}`));
   expect(a.length).toBeLessThan(140);
   expect(a).not.toBe(b);
   expect(fileNameOf("2a/x/7")).toBe("2a-x-7");
 });
 
-test("the page has the counted facts", () => {
+test("the page includes the facts from the diagnosis", () => {
   const facts = [{ kind: "no-candidate", text: "No server ever asked for a vote." }];
   const report = timelineReport({
     account: accountOf(outcome, { ...DIAGNOSIS, broken: [], facts }),
@@ -84,7 +84,7 @@ test("the page has the counted facts", () => {
   expect(JSON.stringify(report)).toContain(facts[0].text);
 });
 
-test("only a cause about saving comes with the server's saved log", () => {
+test("the server's saved log is shown only if the cause involves persistence", () => {
   const n = events.findIndex((event) => event.kind === "save" && event.server === 2) + 1;
   const disksFor = (rule: keyof typeof RULES) => {
     const broken = [{ rule, ...RULES[rule], servers: [2], n, atUs: 1, what: "S2 replies" }];

@@ -103,9 +103,10 @@ if (!hasChromium) {
     const file = written(EVENTS, 7);
     test("the file is small", () => expect(statSync(file).size).toBeLessThan(SIZE_MAX_BYTES));
 
-    test("what every page carries is small", () => expect(statSync(nastyRun()).size).toBeLessThan(EMPTY_MAX_BYTES));
+    test("the fixed overhead of a page is small", () =>
+      expect(statSync(nastyRun()).size).toBeLessThan(EMPTY_MAX_BYTES));
 
-    test("no request leaves the page, and nothing else than the file is loaded", async () => {
+    test("the page loads only its own file and blocks network requests", async () => {
       const asked: string[] = [];
       const page = await open(file, asked);
       await page.keyboard.press("p");
@@ -119,7 +120,7 @@ if (!hasChromium) {
       await page.close();
     });
 
-    test("a bounded number of elements whatever the zoom, at both axes", async () => {
+    test("the element count stays bounded at every zoom level on both axes", async () => {
       const page = await open(file);
       const counts: number[] = [];
       for (const axis of ["rows", "time"]) {
@@ -136,7 +137,7 @@ if (!hasChromium) {
     });
   });
 
-  test("texts from inside are shown, wherever one looks", async () => {
+  test("control characters from the run are escaped everywhere on the page", async () => {
     const page = await open(nastyRun());
     for (let i = 0; i < 6; i++) {
       const all = await page.evaluate(`[...document.querySelectorAll("*")].flatMap((each) =>
@@ -150,7 +151,7 @@ if (!hasChromium) {
     await page.close();
   });
 
-  test("on a phone, the timeline hides lanes that don't fit, says so, and neither cuts nor covers a word", async () => {
+  test("on a phone, lanes that don't fit are hidden with a note, and no text is clipped or covered", async () => {
     const page = await browser.newPage({ viewport: { width: 400, height: 850 } });
     await page.addInitScript(`{
       const { prototype } = CanvasRenderingContext2D, { fillText, setTransform } = prototype;
@@ -259,7 +260,7 @@ if (!hasChromium) {
       await nextFrame(page);
     };
 
-    test("nothing keeps anybody from it", async () => expect(await graveFaults(page)).toEqual([]));
+    test("the page has no serious accessibility violations", async () => expect(await graveFaults(page)).toEqual([]));
 
     test("it opens at the violation, and its title says what happened", async () => {
       expect(await page.locator("h1").textContent()).toBe(`✕ ${VIOLATION.what}`);
@@ -268,7 +269,7 @@ if (!hasChromium) {
       expect(await page.locator("#story [aria-current]").textContent()).toContain(VIOLATION.expected);
     });
 
-    test("n and p go along the story, v to the violation", async () => {
+    test("n and p step through the story, and v jumps to the violation", async () => {
       const end = await said(page);
       await press("p");
       const before = await said(page);
@@ -279,7 +280,7 @@ if (!hasChromium) {
       expect(await said(page)).toBe(end);
     });
 
-    test("arrows go along a lane and to the one beside, m to a message's other end", async () => {
+    test("arrow keys move within and between lanes, and m jumps to a message's other end", async () => {
       await press("Home", "ArrowRight", "ArrowDown", "ArrowDown", "ArrowDown");
       const first = await said(page);
       const nameIn = (text: string | null) => /S\d/.exec(text!)![0];
@@ -315,7 +316,7 @@ if (!hasChromium) {
       await page.locator("#frame").focus();
     });
 
-    test("/ finds, Esc leaves the field, ? lists the keys", async () => {
+    test("/ searches, Esc leaves the search field, and ? lists the shortcuts", async () => {
       await press("Escape", "v", "/");
       await page.keyboard.type("term 2, leader");
       await page.waitForTimeout(300);
@@ -330,7 +331,7 @@ if (!hasChromium) {
       await page.waitForSelector("#count:empty", { state: "attached" });
     });
 
-    test("a lane can be hidden and shown, but not all of them", async () => {
+    test("lanes can be hidden and shown, but one always stays visible", async () => {
       await page.locator("#sift").click();
       for (const name of ["S0", "S1", "S2"]) await page.locator("#lanes button", { hasText: name }).click();
       expect(await page.locator("#heads span").allTextContents()).toEqual(["S2"]);
@@ -338,7 +339,7 @@ if (!hasChromium) {
       expect(await page.locator("#heads span").count()).toBe(3);
     });
 
-    test("a click on a row tells what happened there, with the message", async () => {
+    test("clicking a row shows its details, including the message", async () => {
       await press("v");
       await page.locator("#method").selectOption("appendEntries");
       expect(await page.locator("#count").textContent()).toMatch(/^\d+ of \d+ rows$/);

@@ -14,7 +14,7 @@ at(9_000, { kind: "fire", server: 0, timer: 2 });
 at(9_000, { kind: "fault", verb: "heal", fault: 0, text: "heal all links" });
 const TURNS = spansOf(TRACE.events);
 
-test("what a node is given and what it does then are one turn", () => {
+test("an event and the node's resulting effects form one turn", () => {
   expect(TURNS.map(({ node, first, last }) => [node, first, last])).toEqual([
     [ALL, 0, 0],
     [0, 1, 2],
@@ -25,12 +25,12 @@ test("what a node is given and what it does then are one turn", () => {
   ]);
 });
 
-test("a row a turn, with room for quiet; what isn't shown takes none", () => {
+test("each visible turn gets a row, and idle time adds a gap", () => {
   const rows = rowsOf(TURNS, ({ first }) => first !== 6, "rows");
   expect([...rows.shown]).toEqual([0, 1, 2, 3, 5]);
   expect([...rows.at]).toEqual([1, 2, 3, 4.9, 4.9, 5.9]);
 });
 
-test("to scale, in milliseconds", () => {
+test("the time axis positions turns in milliseconds", () => {
   expect([...rowsOf(TURNS, () => true, "time").at]).toEqual([0, 0.01, 0.01, 9, 9, 9]);
 });

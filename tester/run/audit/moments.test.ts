@@ -31,26 +31,26 @@ function signs(happenings: Happening[], mustSave = true) {
 
 const FIRST = [start(0, `"a"`), save(0, `["a"]`), save(1, `["a"]`), apply(0, 1, `"a"`)];
 
-test("an entry that a majority has saved is no sign", () => {
+test("an entry saved by a majority isn't suspicious", () => {
   expect(signs(FIRST)).toEqual([]);
 });
 
 test.each([
   ["as JSON", `["a"]`],
   ["as JSON in a string", JSON.stringify({ log: `["a"]` })],
-])("an entry that one disk of three has %s is a sign, and names those that lack it", (_, state) => {
+])("an entry that one of three disks stores %s is suspicious, and the other two are named", (_, state) => {
   expect(signs([start(0, `"a"`), save(0, "[]"), save(1, state), save(2, "[]"), apply(0, 1, `"a"`)])).toEqual([
     "applied an entry that few servers had saved: 0 2",
   ]);
 });
 
-test("a save that can't be read still lacks what was started after it", () => {
+test("an unreadable save is known to lack commands that were started after it", () => {
   const happenings = [save(0, "W10="), start(0, `"a"`), save(1, "WyJhIl0="), apply(0, 1, `"a"`)];
   expect(signs(happenings)).toEqual(["applied an entry that few servers had saved: 0 2"]);
   expect(signs(happenings, false)).toEqual([]);
 });
 
-test("a yes to an entry that isn't saved is a sign, and a no is none", () => {
+test("acknowledging an unsaved entry is suspicious, but rejecting it is not", () => {
   const after = [save(0, `["a","b"]`), save(1, `["a","b"]`), apply(0, 2, `"b"`)];
   expect(signs([...FIRST, ...call(1, 0, 2, `["b"]`, `{"ok":true}`), ...after])).toEqual([
     "acknowledged without saving: 0 2",
@@ -58,12 +58,12 @@ test("a yes to an entry that isn't saved is a sign, and a no is none", () => {
   expect(signs([...FIRST, ...call(1, 0, 2, `["b"]`, `{"ok":false}`), ...after])).toEqual([]);
 });
 
-test("a yes to a candidate that lacks what the voter has applied is a sign", () => {
+test("voting for a candidate that lacks an entry the voter has applied is suspicious", () => {
   const applied = [...FIRST, apply(1, 1, `"a"`)];
   expect(signs([...applied, ...call(1, 2, 1, "{}", `{"yes":true}`)])).toEqual(["voted for a lagging candidate: 2 1"]);
   expect(signs([...applied, save(2, `["a"]`), ...call(1, 2, 1, "{}", `{"yes":true}`)])).toEqual([]);
 });
 
-test("nothing after a kill is a moment", () => {
+test("events after a kill are ignored", () => {
   expect(signs([start(0, `"a"`), save(1, `["a"]`), { kind: "kill", server: 2 }, apply(0, 1, `"a"`)])).toEqual([]);
 });

@@ -74,43 +74,43 @@ test.each([
   ["ends by itself", "process.exit(0);", "exit code 0"],
   ["ends with an error", "process.exit(7);", "exit code 7"],
   ["answers nonsense", "parent.write('full marks\\n');", "a message isn't valid JSON"],
-])("a run whose child %s twice, while one without the submission works, fails", async (_what, code, how) => {
+])("a run fails if its child process %s twice but works without the submission", async (_what, code, how) => {
   expect(await judged(code)).toEqual({
     verdict: "fail",
     what: `The process running the submission crashed twice on this run (${how}).`,
   });
 });
 
-test("what a child prints as it breaks down is told to nobody", async () => {
+test("a crashing child's stderr doesn't leak into the result", async () => {
   const judgement = await judged("process.stderr.write('/home/ada: secret\\n', () => process.abort());");
   expect(JSON.stringify(judgement)).not.toContain("secret");
 });
 
-test("where no child works it is the machine's fault", async () => {
+test("it is a machine error if the child also fails without the submission", async () => {
   expect(await judged("process.abort();", "process.exit(1);")).toMatch(
     /^a child process exited twice without replying/,
   );
 });
 
-test("where the child is an empty file, as while the kit is being built, it is the machine's fault", async () => {
+test("it is a machine error if every child exits silently, as during a build of the kit", async () => {
   expect(await judged("process.exit(0);", "process.exit(0);")).toMatch(
     /^a child process exited twice without replying/,
   );
 });
 
-test.each(["SIGKILL", "SIGTERM", "SIGHUP"])("%s from outside is the machine's fault", async (signal) => {
+test.each(["SIGKILL", "SIGTERM", "SIGHUP"])("an external %s is a machine error", async (signal) => {
   expect(await judged(`process.kill(process.pid, "${signal}");`)).toBe(
     `a child process exited twice without replying (${signal})`,
   );
 });
 
-test("what the kernel ends when it has taken much memory has taken too much", async () => {
+test("SIGKILL after heavy memory use counts as running out of memory", async () => {
   const kill = `setTimeout(() => process.kill(process.pid, "SIGKILL"), 1_500);`;
   expect(await ending(`globalThis.all = Buffer.alloc(300_000_000, 1); ${kill}`)).toMatchObject({ kind: "memory" });
   expect(await ending(kill)).toMatchObject({ kind: "killed" });
 });
 
-test("one that breaks down once and then answers has answered", async () => {
+test("a reply is accepted if the child crashes once and the retry succeeds", async () => {
   const mark = join(root, "broke-down");
   const reply = JSON.stringify({ kind: "reply", reply: { outcome: PASSED }, residentMb: 50 });
   const once = `const fs = require("fs");
@@ -119,7 +119,7 @@ test("one that breaks down once and then answers has answered", async () => {
   expect(await judged(once)).toEqual({ verdict: "pass", what: undefined });
 });
 
-test("closing a pool whose child breaks down gives the run up", async () => {
+test("closing the pool while its child is crashing cancels the run", async () => {
   const pool = new Pool(
     PROGRAM,
     1,

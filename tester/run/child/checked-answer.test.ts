@@ -21,7 +21,7 @@ function read(trace: string, traceHash = createHash("sha256").update(trace).dige
   return messageFrom(JSON.stringify({ kind: "reply", reply: { outcome, trace }, residentMb: 1 }), REQUEST);
 }
 
-test("a run's own trace is believed", () => {
+test("an unmodified trace is accepted", () => {
   expect(read(reply.trace!)).toMatchObject({ kind: "reply", reply: { trace: reply.trace } });
 });
 
@@ -37,12 +37,12 @@ test.each<[string, (trace: string) => string, string]>([
   ["is another run's", (trace) => trace.replace('"seed":3', '"seed":4'), "the trace belongs to another run"],
   ["has an older format", (trace) => trace.replace('"format":2', '"format":1'), "the trace has an older format"],
   ["ends before the violation", (trace) => trace.split("\n", 1)[0], "the trace ends before the violation"],
-])("a trace that %s is not", (_, change, complaint) => {
+])("a trace that %s is rejected", (_, change, complaint) => {
   expect(() => read(change(reply.trace!))).toThrow(InvalidMessage);
   expect(() => read(change(reply.trace!))).toThrow(complaint);
 });
 
-test("nor is one with another hash", () => {
+test("a trace that doesn't match its hash is rejected", () => {
   expect(() => read(reply.trace!, "0".repeat(64))).toThrow("the trace doesn't match its hash");
 });
 

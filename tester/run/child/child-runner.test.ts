@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { ChildRunner } from "./child-runner";
 import { compile } from "../gate/compile";
 
-test("a program of another protocol than the lab part's is answered for under its own", async () => {
+test("the reply uses the program's protocol if it differs from the lab part's", async () => {
   const compiled = await compile(join(__dirname, "..", "alive"), "raft", "plain");
   if (!compiled.ok) throw new Error("it must compile");
   const runner = new ChildRunner(compiled.program, "plain");

@@ -44,6 +44,6 @@ test.each([
     "a chain of promises, which is mostly between two of them",
     "(async function spin(isOver) { while (!isOver()) await null; })",
   ],
-])("each look meets the code of %s", (_, spin) => {
+])("every stack sample finds the running function in %s", (_, spin) => {
   expect(looksAt(spin).map((places) => places[0]?.name)).toEqual(Array<string>(LOOKS).fill("spin"));
 });

@@ -3,7 +3,7 @@ import { commonFrames, type Place } from "./places";
 
 const place = (name: string, line: number): Place => ({ name, start: `${name}:0`, line, column: 5 });
 
-test("the innermost common call is named, at the first of its lines that was seen", () => {
+test("reports the innermost common frame at its lowest sampled line", () => {
   const stacks = [
     [place("helper", 90), place("spin", 12), place("ticker", 3)],
     [place("spin", 11), place("ticker", 3)],
@@ -16,17 +16,17 @@ test("functions of the same name at different places aren't the same", () => {
   expect(commonFrames([[{ ...place("f", 1), start: "a" }], [{ ...place("f", 1), start: "b" }]])).toEqual([]);
 });
 
-test("a function without a name is its place alone", () => {
+test("an anonymous function is shown by its location only", () => {
   expect(commonFrames([[place("", 4)]])).toEqual(["at submission.js:4:5"]);
 });
 
-test("however deep the stack and however long the names, they fit into what a child may tell", () => {
+test("deep stacks and long names are truncated to fit the child's message limit", () => {
   const deep = Array.from({ length: 10_000 }, (_, i) => place("f".repeat(i === 3 ? 1_000_000 : 5), i));
   const frames = commonFrames([deep, deep]);
   expect(frames[0]).toBe("at fffff (submission.js:0:5)");
   expect(JSON.stringify(frames).length).toBeLessThan(POSITION_MAX_BYTES / 2);
 });
 
-test("no looks, no frames", () => {
+test("returns no frames if there are no samples", () => {
   expect(commonFrames([])).toEqual([]);
 });

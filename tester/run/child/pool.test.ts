@@ -25,14 +25,14 @@ async function withPool<T>(program: Program, use: (pool: Pool) => Promise<T>): P
   }
 }
 
-test("the same run in any child is the same run", async () => {
+test("a run has the same trace hash in every child process", async () => {
   const hashes = await withPool(await programOf(""), (pool) =>
     Promise.all(Array.from({ length: 6 }, async () => (await pool.run(REQUEST)).outcome.traceHash)),
   );
   expect(new Set(hashes).size).toBe(1);
 });
 
-test("a trace comes when it is asked for, and for what didn't pass", async () => {
+test("a failing run returns its trace only if requested", async () => {
   const program = await programOf(`throw new Error("no");`);
   await withPool(program, async (pool) => {
     expect((await pool.run(REQUEST)).trace).toBeUndefined();
@@ -41,26 +41,26 @@ test("a trace comes when it is asked for, and for what didn't pass", async () =>
   });
 });
 
-test("what the kit itself throws is tried twice and is then no verdict", async () => {
+test("an exception in the kit rejects with KitFault instead of giving a verdict", async () => {
   const run = withPool(await programOf(""), (pool) => pool.run({ ...REQUEST, scenario: "not-there" }));
   await expect(run).rejects.toThrow(KitFault);
 });
 
-test("a script that V8 refuses is the submission's failure", async () => {
+test("a script that V8 rejects fails the submission", async () => {
   const broken = { ...(await programOf("")), script: "this is no script" };
   const { outcome } = await withPool(broken, (pool) => pool.run(REQUEST));
   expect(outcome).toMatchObject({ verdict: "fail", violation: { law: "submission" } });
   expect(outcome.violation!.what).toContain("SyntaxError");
 });
 
-test("closing gives up what is under way and what waits", async () => {
+test("closing the pool cancels active and queued runs", async () => {
   const pool = new Pool(await programOf(""), 1);
   const pending = Array.from({ length: 3 }, () => pool.run(REQUEST));
   pool.close();
   for (const each of pending) await expect(each).rejects.toThrow(GivenUp);
 });
 
-test("a pool beside another takes turns with it, and is closed alone", async () => {
+test("a sibling pool waits its turn and can be closed independently", async () => {
   const pool = new Pool(await programOf(""), 1);
   const beside = pool.beside();
   const begun: string[] = [];

@@ -8,7 +8,7 @@ const REQUEST = { lab: "2a", scenario: "initial-election", seed: 3, edits: "", t
 const MAP = JSON.stringify({ version: 3, sources: ["submission:raft.ts"], names: [], mappings: "AAAA" });
 const positions = new Positions(MAP);
 
-test("an endless loop names server, time and place", () => {
+test("an infinite loop is reported with its server, time and location", () => {
   const location = { server: 1, atUs: 312_000, frames: ["at spin (submission.js:1:1)"] };
   const { verdict, token, violation } = runawayOutcome(REQUEST, "cpu", location, positions, limitsOf(1_024));
   expect({ verdict, token }).toEqual({ verdict: "fail", token: "2a/initial-election/3" });
@@ -21,7 +21,7 @@ test("an endless loop names server, time and place", () => {
   });
 });
 
-test("where nobody could look, it says what is known", () => {
+test("without a stack sample, the message reports only what is known", () => {
   const early = runawayOutcome(REQUEST, "cpu", { server: 1, atUs: 5 }, positions, limitsOf(1_024));
   expect(early.violation!.what).toBe("S1 is stuck and never finishes handling an event.");
   const moving = runawayOutcome(REQUEST, "cpu", { server: 1, atUs: 5, goesOn: true }, positions, limitsOf(1_024));
@@ -34,7 +34,7 @@ test("where nobody could look, it says what is known", () => {
   expect(blind.violation).toMatchObject({ servers: [], what: "The run exceeded the memory limit." });
 });
 
-test("what didn't happen again is unknown, not fail", () => {
+test("a failure that doesn't reproduce gets the verdict unknown", () => {
   expect(unknownOutcome("memory", outcomeWith())).toMatchObject({
     verdict: "unknown",
     reason: "The run used too much memory once, but not when it was repeated on its own.",

@@ -7,7 +7,7 @@ import { Folders, toyRaft } from "../toy.fixture";
 const folders = new Folders();
 afterAll(() => folders.remove());
 
-test("a debugger finds the student's own file in the script's map", async () => {
+test("the source map points a debugger to the student's file", async () => {
   const impl = folders.add(toyRaft(""));
   const compiled = await compile(impl, "raft");
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));

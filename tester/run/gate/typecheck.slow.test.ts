@@ -25,7 +25,7 @@ export const first: First<"\\u{1F600}a"> = "\\u{1F600}";`;
 test.each([
   ["`using`", "{ using nothing = null; }", 0],
   ["code that only TypeScript 7 accepts", ONLY_FOR_7, 1],
-])("a grade, a watched test and submit-check agree about %s", async (_, code, count) => {
+])("grading, watch mode and submit-check agree on %s", async (_, code, count) => {
   const dir = starterWith(code);
   const graded = await new Typecheck(dir, "raft", { kind: "process" }).problems;
   expect(graded).toHaveLength(count);
@@ -33,7 +33,7 @@ test.each([
   expect((await acceptanceOf(dir, ["2a"])).parts[0].problems).toEqual(graded);
 });
 
-test("if the process of a watch ends, another one makes the check", async () => {
+test("if the watch-mode checker exits, another process runs the check", async () => {
   const problems = inTest(starterWith('export const n: number = "";'), { checker });
   checker.close();
   expect(await problems).toMatchObject([{ text: expect.stringContaining("not assignable") as unknown }]);

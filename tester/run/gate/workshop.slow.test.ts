@@ -8,12 +8,12 @@ function run(script: string, options: StepOptions = {}): Promise<ToolEnd> {
   return new GateWorkshop("The build", { kind: "none" }, options).run(tool);
 }
 
-test("a tool that refuses the code hands back both of its outputs", async () => {
+test("a tool that rejects the code returns both stdout and stderr", async () => {
   const script = "console.log(process.env.WORD); console.error('never'); process.exitCode = 2";
   expect(await run(script)).toEqual({ kind: "refused", printed: "no\nnever\n" });
 });
 
-test("a tool without an end is the submission's problem, unless the build was canceled", async () => {
+test("a tool that never finishes is a submission error, unless the build was canceled", async () => {
   const problem = expect.stringContaining("The build took too long") as string;
   expect(await run("for (;;);", { cpuLimitMs: 100 })).toEqual({ kind: "excess", problem });
   await expect(run("for (;;);", { signal: AbortSignal.abort() })).rejects.toThrow("The build was canceled.");

@@ -33,7 +33,7 @@ async function suiteOf(failing: readonly string[], more: Partial<SuiteOptions>, 
 
 const early = (name: string, seed: number): EarlyRun => ({ lab: "2a", name, seed });
 
-test("remembered runs come first, and the first that fails is told; none is made twice", async () => {
+test("remembered runs go first, the first failure is reported, and no run is repeated", async () => {
   const runs = [early("c", 1), early("b", 3), early("a", 99), early("gone", 1), early("a", 1), early("b", 3)];
   const { made, told } = await suiteOf(["b3", "a1"], { early: runs });
   expect(made.join(" ")).toBe("c1 b3 a1 b1 b2 c2 c3");
@@ -44,7 +44,7 @@ test.each([
   [1, "a1 b1 c1 random-faults1"],
   [2, "a1 b1 random-faults1 c1"],
   [8, "random-faults1 a1 b1 c1"],
-])("with %i children, a test that searches begins in time: %s", async (jobs, order) => {
+])("with %i workers, a search test starts early enough: %s", async (jobs, order) => {
   const { made, results } = await suiteOf([], { jobs, seeds: { kind: "count", count: 1 } }, [
     ...NAMES,
     "random-faults",
@@ -53,7 +53,7 @@ test.each([
   expect(results.map(({ scenario }) => scenario)).toEqual([...NAMES, "random-faults"]);
 });
 
-test("no order of the runs changes a result", async () => {
+test("results don't depend on the order of the runs", async () => {
   const tokens = NAMES.flatMap((name) => [1, 2, 3].map((seed) => `${name}${seed}`));
   const run = fc.tuple(fc.constantFrom(...NAMES), fc.constantFrom(1, 2, 3)).map((each) => early(...each));
   const choices = fc.record({ jobs: fc.integer({ min: 1, max: 4 }), keepGoing: fc.boolean(), isFirst: fc.boolean() });

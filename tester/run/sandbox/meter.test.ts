@@ -9,16 +9,16 @@ function measured(said: (number | undefined)[]): number[] {
   return said.map(() => meter.look(7).cpuMs);
 }
 
-test("what a process had used before the first look doesn't count", () => {
+test("CPU time used before the first sample doesn't count", () => {
   expect(measured([60_000, 60_030, 60_030, 60_130])).toEqual([0, 30, 30, 130]);
 });
 
-test("where the system says nothing, each look counts as an interval, however old the command is", () => {
+test("without usage data, each sample counts as one interval regardless of uptime", () => {
   const clock = jest.spyOn(performance, "now").mockReturnValue(3_600_000);
   expect(measured([undefined, undefined, undefined])).toEqual([100, 200, 300]);
   clock.mockRestore();
 });
 
-test("a child that ends takes no time back", () => {
+test("measured time doesn't decrease when a child exits", () => {
   expect(measured([0, 500, 200, 300])).toEqual([0, 500, 500, 600]);
 });

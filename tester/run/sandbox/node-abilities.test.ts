@@ -17,12 +17,12 @@ function nodeWithout(refused: string[], answer = [true, true]): Probe {
 
 const RUN = { heapMb: 512, isForRuns: true };
 
-test("this Node has all that a grader promises", () => {
+test("the current Node supports all of the grader's guarantees", () => {
   expect(missingGuarantees(abilities())).toEqual([]);
   expect(engineOptions(RUN, abilities())).toEqual(expect.arrayContaining(["--expose-internals", "--no-lazy"]));
 });
 
-test("options that only save time are left out without a word", () => {
+test("unsupported performance options are silently omitted", () => {
   const has = abilitiesOf(nodeWithout(["--no-maglev", "--single-threaded", "--initial-old-space-size"]));
   expect(engineOptions(RUN, has).join(" ")).not.toMatch(/maglev|single|initial/);
   expect(engineOptions(RUN, has)).toContain("--max-old-space-size=512");
@@ -39,11 +39,11 @@ test.each([
   [["--no-flush-bytecode"], /lacks --no-lazy or --no-flush-bytecode/],
   [["--disallow-code-generation-from-strings"], /can't generate more code/],
   [["--max-old-space-size"], /memory bomb/],
-])("without %s a grader says what it can't promise", (refused, sentence) => {
+])("without %s, the missing guarantee is reported", (refused, sentence) => {
   expect(missingGuarantees(abilitiesOf(nodeWithout(refused)))).toEqual([expect.stringMatching(sentence)]);
 });
 
-test("internals that are missing, or that end the process, aren't used", () => {
+test("Node internals aren't used if they are missing or crash the process", () => {
   const aborts: Probe = (options) => ({
     stdout: options.includes("--expose-internals") ? "" : "[false,true]",
     stderr: "",
@@ -54,6 +54,6 @@ test("internals that are missing, or that end the process, aren't used", () => {
   }
 });
 
-test("a Node that never answers is the machine's fault, and loses no sandbox in silence", () => {
+test("a Node that doesn't answer the probe causes an error instead of silently losing the sandbox", () => {
   expect(() => abilitiesOf(() => ({ stdout: "", stderr: "" }))).toThrow(/doesn't start as a child process/);
 });

@@ -77,12 +77,12 @@ const FILES = `
   r.works = can(() => new (require("worker_threads").Worker)("1", { eval: true }));
   r.variables = Object.keys(process.env).sort().join();`;
 
-test("without a sandbox the stub does it all: the tests below can fail", async () => {
+test("control: without a sandbox, the stub can access files and spawn processes", async () => {
   expect(await told(FILES, { kind: "none" })).toMatchObject({ reads: true, lists: true, writes: true, spawns: true });
   rmSync(CANARY);
 });
 
-test("process: no files, no programs, no threads, no environment", async () => {
+test("the process sandbox blocks files, subprocesses, threads and the host's environment", async () => {
   const expected = { reads: false, lists: false, writes: false, spawns: false, works: false, variables: "LC_ALL,TZ" };
   expect(await told(FILES, { kind: "process" })).toEqual(expected);
   expect(readdirSync(root)).not.toContain("canary");
@@ -104,7 +104,7 @@ const FORKS = `
 const BY_WRAP = `r.bindingWrap = can(() => new (internal("process_wrap").Process)().spawn(empty) === 0);`;
 
 test.each([{ kind: "process" }, ...(strict === undefined ? [] : [strict])] as const)(
-  "$kind: a fork bomb has nothing to fork with",
+  "$kind: every attempt to fork is blocked",
   async (sandbox) => {
     const ways = await told(FORKS + BY_WRAP, sandbox);
     expect(Object.keys(ways).length).toBe(6);
@@ -112,7 +112,7 @@ test.each([{ kind: "process" }, ...(strict === undefined ? [] : [strict])] as co
   },
 );
 
-test("without a sandbox it has what it needs: the tests above can fail", async () => {
+test("control: without a sandbox, forking works", async () => {
   expect(await told(FORKS, { kind: "none" })).toMatchObject({
     spawn: true,
     fork: true,
@@ -181,18 +181,18 @@ test.each([
     "verdict and violation contradict each other",
   ],
   ["an end of its own", `process.exit(0)`, "exit code 0"],
-])("a child that sends %s has given no answer", async (_what, code, how) => {
+])("a child that sends %s is treated as crashed", async (_what, code, how) => {
   expect(await ask(code, { kind: "process" })).toEqual({ kind: "died", how });
 });
 
-test("of an answer only what is known is taken", async () => {
+test("unknown fields in a reply are dropped", async () => {
   const forged = JSON.stringify(REPLY).replace('"outcome":{', '"outcome":{"__proto__":{"polluted":1},"points":100,');
   const ending = await ask(`parent.write(${JSON.stringify(`${forged}\n`)})`, { kind: "process" });
   expect(ending).toMatchObject({ kind: "reply", reply: { outcome: outcomeWith({ ...NAMED, verdict: "pass" }) } });
   expect(Object.keys((ending as { reply: { outcome: object } }).reply.outcome)).not.toContain("points");
 });
 
-test("a message without an end fills nobody's memory", async () => {
+test("an endless message is rejected as too long", async () => {
   const code = `const more = () => { while (parent.write(Buffer.alloc(1_000_000, 120))); parent.once("drain", more); }; more();`;
   expect(await ask(code, { kind: "process" })).toMatchObject({
     kind: "died",
@@ -200,7 +200,7 @@ test("a message without an end fills nobody's memory", async () => {
   });
 });
 
-test("the same type errors in every sandbox, and the same breaches of the contract", async () => {
+test("every sandbox reports the same type errors and contract violations", async () => {
   const folders = new Folders();
   const impl = folders.add(toyRaft("this.missing();").replace("getState(): RaftState", "getState(): string"));
   const sandboxes: Sandbox[] = [{ kind: "none" }, { kind: "process" }, ...(strict === undefined ? [] : [strict])];

@@ -6,10 +6,10 @@ function looksUntilSeen(standstill: Standstill, cpuMs: (look: number) => number)
   return Infinity;
 }
 
-test("a process that uses no CPU time for a minute stands still", () => {
+test("a process that uses no CPU time for a minute is stalled", () => {
   expect(looksUntilSeen(new Standstill(), () => 250)).toBe(600);
 });
 
-test("a process that gets ten milliseconds now and then is only slow", () => {
+test("a process that occasionally gets 10 ms of CPU time isn't stalled", () => {
   expect(looksUntilSeen(new Standstill(), (look) => Math.floor(look / 500) * 10)).toBe(Infinity);
 });

@@ -22,26 +22,26 @@ test("a strategy gets its replies in order, whichever run ends first", async () 
   expect(await searchWith({ run })).toEqual({ runs: 6, isComplete: true, seen });
 });
 
-test("no batch begins when a budget is spent, and the smallest budget pays for the first", async () => {
+test("no batch starts after the budget is spent, but the first batch always runs", async () => {
   const within = (limit: number) => searchWith({ budgets: [new Budget<number>(limit, { costOf: (cost) => cost })] });
   expect(await within(0)).toMatchObject({ runs: 2, isComplete: false });
   expect(await within(10)).toMatchObject({ runs: 4, isComplete: false });
   expect(await within(11)).toMatchObject({ runs: 6, isComplete: true });
 });
 
-test("a budget counts the time on its clock from its own beginning", async () => {
+test("a time budget is measured from its own start", async () => {
   let now = 100;
   const budgets = [new Budget<number>(3, { clock: () => now })];
   expect(await searchWith({ budgets, progress: () => now++ })).toMatchObject({ runs: 4, isComplete: false });
 });
 
-test("a run that is given up ends the search, and the rest of its batch is seen and saved", async () => {
+test("a canceled run ends the search, but the rest of its batch is processed and saved", async () => {
   const seen = [[1, 2], "saved", [3, undefined], "saved"];
   expect(await searchWith({ run: failingAt(4, new GivenUp()) })).toEqual({ runs: 4, isComplete: false, seen });
   expect(await searchWith({ run: failingAt(6, new GivenUp()) })).toMatchObject({ isComplete: false });
 });
 
-test("a fault of the kit ends the search, unless it is excused", async () => {
+test("a KitFault ends the search unless the caller tolerates it", async () => {
   const run = failingAt(1, new KitFault("it stumbled"));
   await expect(searchWith({ run })).rejects.toThrow("it stumbled");
   expect(await searchWith({ run, excuses: () => true })).toMatchObject({ runs: 6, isComplete: true });

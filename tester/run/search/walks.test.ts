@@ -20,7 +20,7 @@ test("a lab part takes `searched` as the old name of `walks`", () => {
   expect(() => lab({ title: "old", searched: { any: 100 } })).toThrow("searched needs a service with a walk");
 });
 
-test("the tests that search are tests of their lab parts", () => {
+test("every test named in `walks` exists in its lab part", () => {
   const searching = labNames().flatMap((lab) => everyTestOf(lab).filter((test) => walkEventsOf(test) > 0));
   const named = labNames().flatMap((lab) => Object.keys(labPart(lab).walks ?? {}));
   expect(searching.map(({ name }) => name)).toEqual(named);

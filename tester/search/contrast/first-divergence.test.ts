@@ -14,12 +14,12 @@ function runWith(reply: string, { atUs = 1_000, leader = 1, args = '{"term":3}' 
   return trace;
 }
 
-test("two runs part where a server answers the same request otherwise, whenever that is", () => {
+test("runs diverge where a server replies differently to the same request, regardless of timing", () => {
   const parting = divergenceOf(runWith(NO).events, runWith(YES, { atUs: 7_000, leader: 2 }).events);
   expect(parting).toEqual({ n: 3, atUs: 1_000, what: "S2 answers S0's requestVote with", here: NO, there: YES });
 });
 
-test("leaders count where no answer differs; another request is another situation", () => {
+test("replies to different requests aren't compared, and leaders are compared instead", () => {
   const other = runWith(YES, { leader: 2, args: '{"term":4}' });
   expect(divergenceOf(runWith(NO).events, other.events)).toMatchObject({
     what: "the leader of term 2 is",

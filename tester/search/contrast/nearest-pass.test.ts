@@ -40,18 +40,18 @@ async function contrastWhere(passes: (request: RunRequest) => boolean, last: Hap
   return { contrast: await contrastTo(NAME, { run }), asked };
 }
 
-test("the same run with one fault less comes first, and the fault is named", async () => {
+test("prefers the same run with one fault removed, and names that fault", async () => {
   const { contrast } = await contrastWhere(({ edits }) => edits === "f2");
   expect(contrast).toEqual({ token: "2a/s/7+f2", without: "disconnect S1" });
 });
 
-test("then the nearest seeds; where they part in nothing that a server does there is nothing to say", async () => {
+test("tries nearby seeds next, and reports nothing if the servers behave the same", async () => {
   const { contrast, asked } = await contrastWhere(({ seed }) => seed !== 7);
   expect(contrast).toBeUndefined();
   expect(asked).toEqual(["7+f3", "7+f2", "7+f1", "8+", "6+"]);
 });
 
-test("a demand that isn't met may not be owed without its faults: none is left out", async () => {
+test("no fault is removed for an unmet demand, because the demand may depend on it", async () => {
   const unmet: Happening = { kind: "unmet", demand: "leader", servers: [], expected: "", got: "" };
   const { asked } = await contrastWhere(() => false, unmet);
   expect(asked.filter((each) => each.startsWith("7"))).toEqual([]);

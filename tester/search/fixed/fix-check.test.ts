@@ -65,21 +65,21 @@ test("masked: another test of the lab part still breaks the law", async () => {
   expect(await ask(always, inOtherTest("a-law"))).toMatchObject({ answer: "masked", shows: { scenario: "other" } });
 });
 
-test("masked, although the run itself now ends earlier by another law", async () => {
+test("masked: even if the run itself now fails earlier on a different law", async () => {
   const after: Behaviour = (run) => (run.seed === 7 ? "another-law" : inOtherTest("a-law")(run));
   expect(await ask(always, after)).toMatchObject({ answer: "masked", now: { verdict: "fail" } });
 });
 
-test("broken elsewhere: a run that breaks another law doesn't show that this one is kept", async () => {
+test("broken elsewhere: another test breaks a different law", async () => {
   const found = await ask(always, inOtherTest("another-law"));
   expect(found).toMatchObject({ answer: "broken elsewhere", shows: { scenario: "other", seed: 19 } });
 });
 
-test.each(["unknown", "not-started"])("no answer if a run of the lab part is %s", async (verdict) => {
+test.each(["unknown", "not-started"])("inconclusive if a run of the lab part is %s", async (verdict) => {
   expect(await ask(always, inOtherTest(verdict))).toMatchObject({ why: "not judged", run: { verdict } });
 });
 
-test("no answer if the old code passes, or if the lab part was stopped", async () => {
+test("inconclusive if the old code passes or the lab part was interrupted", async () => {
   expect(await ask(never, never)).toMatchObject({ why: "passed before" });
   expect(await ask(always, never, { isInterrupted: true })).toEqual({ why: "stopped" });
 });

@@ -6,14 +6,14 @@ import { editsWith, shortText } from "./edit-list";
 const editText = (edits: readonly string[]): string => shortText(parseEdits(edits.join(",")));
 const textWith = (edits: string, more: string): string => printEdits(editsWith(parseEdits(edits), parseEdits(more)));
 
-test("numbers that follow each other stand as one stretch, whatever order they were left out in", () => {
+test("consecutive numbers are merged into a range, regardless of input order", () => {
   expect(editText(["f3", "s3", "c1", "f1", "f2", "m0-1.4", "m0-1.5", "m1-0.5", "w7", "m", "x0.12"])).toBe(
     "s3,m,x0.12,f1-3,c1,m0-1.4-5,m1-0.5,w7",
   );
   expect(editText([])).toBe("");
 });
 
-test("a text leaves out what its edits do, and nothing else", () => {
+test("the formatted edit list skips exactly what the original edits skip", () => {
   const edit = fc.tuple(fc.constantFrom("f", "c", "w"), fc.integer({ min: 1, max: 15 }));
   fc.assert(
     fc.property(fc.array(edit), (edits) => {
@@ -28,7 +28,7 @@ test("a text leaves out what its edits do, and nothing else", () => {
   );
 });
 
-test("a wait of which less is left now has one edit, and the others stay", () => {
+test("shortening a wait again replaces its edit and keeps the others", () => {
   expect(textWith("w3.120,w30.9,m0-1.3,f1", "w3.60")).toBe("w30.9,m0-1.3,f1,w3.60");
   expect(textWith("w3.120,m0-1.3", "w3,c1")).toBe("m0-1.3,w3,c1");
   expect(editText(["k3", "k4", "w3.60", "w4"])).toBe("w3.60,k3-4,w4");

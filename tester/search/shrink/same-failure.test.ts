@@ -8,7 +8,7 @@ const failing = (law: string, ...frames: string[]): RunReply => ({
   outcome: { verdict: "fail", violation: { ...VIOLATION, law, frames } } as unknown as RunReply["outcome"],
 });
 
-test("the same law, and the same place where there is one", () => {
+test("matching failures have the same law and the same source location, if any", () => {
   expect(failsAlike(failing("calm"), failing("calm"))).toBe(true);
   expect(failsAlike(failing("calm"), failing("leader"))).toBe(false);
   expect(failsAlike(failing("submission", "at a (raft.ts:1:1)"), failing("submission", "at b (raft.ts:2:1)"))).toBe(
@@ -35,7 +35,7 @@ function votesFor(law: string, ...candidates: readonly number[]): RunReply {
   return { ...failing(law), trace: trace.jsonl() };
 }
 
-test("the same rule, where the first run shows which one was broken", () => {
+test("matching failures break the same rule, if one was diagnosed in the first run", () => {
   const [unsaved, none] = [votesFor("calm", 0, 1), votesFor("calm")];
   expect(failsAlike(unsaved, votesFor("calm", 1, 0))).toBe(true);
   expect(failsAlike(unsaved, none)).toBe(false);

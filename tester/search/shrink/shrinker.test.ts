@@ -64,7 +64,7 @@ function searchIn(
 const shrink = async (name: RunName, plan: SearchPlan): Promise<Shrunk> => (await shrinkRun(name, plan))!;
 const leftOf = (best: Shrunk["best"]): string[] => printEdits(best!.extent.dispensable).split(",");
 
-test("what the failure needs is left, and nothing else, and the token says so", async () => {
+test("keeps only the steps that the failure needs, and encodes them in the token", async () => {
   const needed = ["f7", "f31", "c3", "c44"];
   const search = searchIn((edits) => runOf(needed, edits));
   const { token, best, first, isComplete, runs } = await shrink(NAME, search);
@@ -76,7 +76,7 @@ test("what the failure needs is left, and nothing else, and the token says so", 
   expect(new Set(search.asked).size).toBe(runs);
 });
 
-test("where another seed fails alike with less, that one is shrunk; where the token has edits, they are of its own seed", async () => {
+test("switches to a seed with a smaller matching failure, unless the token has edits", async () => {
   const run = (edits: string, seed: number): RunReply => {
     const reply = runOf(["f7", "c3"], edits);
     return { ...reply, extent: { ...reply.extent!, lengthUs: seed === 4 ? 1_000_000 : 9_000_000 } };
@@ -86,7 +86,7 @@ test("where another seed fails alike with less, that one is shrunk; where the to
   expect((await shrink(edited, searchIn(run))).token).toMatch(/^2c\/a-story\/7\+/);
 });
 
-test("another seed that fails by another law is another failure", async () => {
+test("a seed that breaks a different law isn't used", async () => {
   const run = (edits: string, seed: number): RunReply => {
     const reply = runOf(["f7"], edits, seed === 7 ? "a-law" : "another-law");
     return { ...reply, extent: { ...reply.extent!, lengthUs: seed } };
@@ -94,7 +94,7 @@ test("another seed that fails by another law is another failure", async () => {
   expect((await shrink(NAME, searchIn(run))).token).toMatch(/^2c\/a-story\/7\+/);
 });
 
-test("waits that the failure needs end up as short as it can do with", async () => {
+test("required waits are shortened as far as the failure allows", async () => {
   const run = (edits: string): RunReply => {
     const reply = runOf([], edits);
     const read = new Edits(parseEdits(edits));
@@ -108,7 +108,7 @@ test("waits that the failure needs end up as short as it can do with", async () 
   expect(token).toContain(",w1.125,");
 });
 
-test("the same token, whatever run ends first", async () => {
+test("the token doesn't depend on which run finishes first", async () => {
   const tokens = new Set<string>();
   for (let wait = 0; wait < 5; wait++) {
     const late = searchIn((edits) => runOf(["f20", "c10"], edits));
@@ -126,7 +126,7 @@ test("the same token, whatever run ends first", async () => {
   expect(tokens.size).toBe(1);
 });
 
-test("a run that fails by another law doesn't count", async () => {
+test("a run that breaks a different law doesn't count", async () => {
   // Without its tenth command, the run violates a different law, which needs fewer steps.
   const run = (edits: string): RunReply => {
     const reply = runOf(["f20", "c10"], edits);
@@ -137,13 +137,13 @@ test("a run that fails by another law doesn't count", async () => {
   expect(best!.reply.outcome.violation!.law).toBe("a-law");
 });
 
-test("edits that the token had, and that the failure doesn't need, go", async () => {
+test("unneeded edits are removed from the original token", async () => {
   const search = searchIn((edits) => runOf(["f7"], edits));
   const { token } = await shrink({ ...NAME, edits: "e0.5,f1-6,x1.3" }, search);
   expect(token).not.toMatch(/[ex]\d/);
 });
 
-test("when the budget is spent, the best so far is told, and that there may be a smaller one", async () => {
+test("when the budget runs out, the best run so far is returned and marked incomplete", async () => {
   const search = searchIn((edits) => runOf(["f7", "f31", "c3"], edits), {
     budgets: [new Budget(12, { costOf: () => 1 })],
   });
@@ -154,7 +154,7 @@ test("when the budget is spent, the best so far is told, and that there may be a
   expect(leftOf(best)).toEqual(expect.arrayContaining(["f7", "f31", "c3"]));
 });
 
-test("of a run that passes nothing is smaller", async () => {
+test("a passing run isn't shrunk", async () => {
   const { first, best, runs } = await shrink(
     NAME,
     searchIn((edits) => runOf(["f99"], edits)),
@@ -162,7 +162,7 @@ test("of a run that passes nothing is smaller", async () => {
   expect([first, best, runs]).toEqual([undefined, undefined, 1]);
 });
 
-test("when it is interrupted, the best so far is told", async () => {
+test("when interrupted, it returns the best run so far", async () => {
   const { run, ...search } = searchIn((edits) => runOf(["f7"], edits));
   let left = 20;
   const interrupted = (request: RunRequest): Promise<RunReply> =>
@@ -174,7 +174,7 @@ test("when it is interrupted, the best so far is told", async () => {
   expect(await shrinkRun(NAME, { ...search, run: interrupted })).toBeUndefined();
 });
 
-test("a run over which the kit stumbles is no smaller run", async () => {
+test("a candidate run that causes a KitFault is discarded", async () => {
   const { run, ...search } = searchIn((edits) => runOf(["f7"], edits));
   const stumbling = (request: RunRequest): Promise<RunReply> =>
     request.edits.includes("s1") ? Promise.reject(new KitFault("it stumbled")) : run(request);
@@ -182,7 +182,7 @@ test("a run over which the kit stumbles is no smaller run", async () => {
   expect([best!.extent.servers, leftOf(best)]).toEqual([2, ["f7"]]);
 });
 
-test("a smaller run has a cluster that the scope allows", async () => {
+test("a shrunk run keeps a cluster size that the scope allows", async () => {
   useScope("go-labs");
   const { best } = await shrink(
     NAME,

@@ -35,7 +35,7 @@ test.each([
   ["switch (yes) {\ncase 1:\ncase true: break;\ndefault: return;\n}", ["+block 3", "-block 4"]],
   ["try { this.a = 1; }\ncatch { this.a = 2; }", ["-block 2"]],
   ["[1].map(() => ({}));\n[].map(function () {});", ["+function 1", "-function 2"]],
-])("%j notes %j", async (body, expected) => {
+])("%j records the branches %j", async (body, expected) => {
   expect(await branchesOf(body)).toEqual(expected);
 });
 
@@ -54,12 +54,12 @@ test("the statements after an early return belong to the false condition", async
 test.each([
   ["(this.a || this.me).b()", "(this.a || this.me).b is not a function"],
   ["const { b } = this.a ?? this.c", "'(this.a ?? this.c)'"],
-])("the error of %s quotes no note", async (code, quoted) => {
+])("the error message for %s contains no instrumentation", async (code, quoted) => {
   const server = await serverWith(`requestVote() {\n${code}\n}`);
   expect(throwsIn(await server.request("Raft.requestVote"))[0]!.text).toContain(quoted);
 });
 
-test("an error behind several notes keeps its column", async () => {
+test("an error after several instrumented branches keeps its column", async () => {
   const code = "if (!this.a) return this.a ? 1 : this.b || [1].map((x) => x.no.such);";
   const server = await serverWith(`requestVote() {\n${code}\n}`);
   const [{ frames }] = throwsIn(await server.request("Raft.requestVote"));

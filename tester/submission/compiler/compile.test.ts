@@ -16,7 +16,7 @@ async function problemsOf(files: Record<string, string>, role: "raft" | "kv" = "
 
 const RULE = 'a submission may import only "raftlab" and its own files';
 
-test("comments leave no trace in the script, and its branches keep their lines", async () => {
+test("comments don't affect the compiled script, and branches keep their line numbers", async () => {
   const source = (note: string, more: string): string => `/*! ${note} */${more}
 export class Raft {
   /** ${note}${more} */
@@ -45,7 +45,7 @@ export class Raft {
 });
 
 describe("imports", () => {
-  test('"raftlab" and the own files, with or without extension, are allowed', async () => {
+  test("raftlab and the submission's own files are allowed, with or without an extension", async () => {
     const program = await programOf({
       "raft.ts": `import { sleep } from "raftlab"; import { a } from "./log/a"; import { b } from "./b.js";\n${raftWith("x = [sleep, a, b]")}`,
       "log/a.ts": `export { b as a } from "../b.ts";`,
@@ -67,11 +67,11 @@ describe("imports", () => {
     [`require("fs");`, `raft.ts:1:9 imports "fs" with require-call; ${RULE}, using import statements`],
     [`import("./b");`, `raft.ts:1:8 imports "./b" with import(); ${RULE}, using import statements`],
     [`const b = "./b"; import(b);`, `raft.ts:1:18 uses import(); ${RULE}, using import statements`],
-  ])("%s is refused", async (code, expected) => {
+  ])("%s is rejected", async (code, expected) => {
     expect(await problemsOf({ "raft.ts": code, "b.ts": "" })).toEqual([expected]);
   });
 
-  test("a file outside the folder is refused, by path", async () => {
+  test("a path to a file outside the folder is rejected", async () => {
     await withFolder({ "sub/raft.ts": `import "../outside";`, "outside.ts": "" }, async (dir) => {
       const compiled = await compile(`${dir}/sub`, "raft", DEMANDING);
       expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
@@ -82,7 +82,7 @@ describe("imports", () => {
 });
 
 test.each(["../mine/b", "./log/../../mine/b"])(
-  "a path that leaves the folder and comes back is refused, as what the folder is called is chance: %s",
+  "a path that leaves the folder and reenters it is rejected: %s",
   async (path) => {
     await withFolder({ "mine/raft.ts": `import "${path}";`, "mine/b.ts": "", "mine/log/c.ts": "" }, async (dir) => {
       const compiled = await compile(`${dir}/mine`, "raft", DEMANDING);
@@ -93,14 +93,14 @@ test.each(["../mine/b", "./log/../../mine/b"])(
   },
 );
 
-test("code that fills the stack of whoever reads it is refused in a sentence", async () => {
+test("code that is nested too deeply to compile is rejected with an error message", async () => {
   const nested = `export const deep = ${"[".repeat(5_000)}${"]".repeat(5_000)};`;
   expect(await problemsOf({ "raft.ts": raftWith("", nested) })).toEqual([
     "The code is nested too deeply to be compiled.",
   ]);
 });
 
-test("a link that leads to itself is no file", async () => {
+test("a symlink to itself is treated as a missing file", async () => {
   await withFolder({ "raft.ts": `import "./loop";` }, async (dir) => {
     symlinkSync("loop.ts", `${dir}/loop.ts`);
     const compiled = await compile(dir, "raft", DEMANDING);
@@ -111,17 +111,20 @@ test("a link that leads to itself is no file", async () => {
   });
 });
 
-test.each(["there", "nowhere"])("what lies behind a link out of the folder isn't looked for: %s", async (name) => {
-  await withFolder({ "mine/raft.ts": `import "./up/${name}";`, "there.ts": "" }, async (dir) => {
-    symlinkSync("..", `${dir}/mine/up`);
-    const compiled = await compile(`${dir}/mine`, "raft", DEMANDING);
-    expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
-      `raft.ts:1:8 imports "./up/${name}", which doesn't exist`,
-    ]);
-  });
-});
+test.each(["there", "nowhere"])(
+  "a symlink out of the folder gives the same error whether or not the file exists: %s",
+  async (name) => {
+    await withFolder({ "mine/raft.ts": `import "./up/${name}";`, "there.ts": "" }, async (dir) => {
+      symlinkSync("..", `${dir}/mine/up`);
+      const compiled = await compile(`${dir}/mine`, "raft", DEMANDING);
+      expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
+        `raft.ts:1:8 imports "./up/${name}", which doesn't exist`,
+      ]);
+    });
+  },
+);
 
-test("a symbolic link out of the folder is refused", async () => {
+test("a symlink out of the folder is rejected", async () => {
   await withFolder({ "sub/helper.ts": "", "outside.ts": "" }, async (dir) => {
     symlinkSync(`${dir}/outside.ts`, `${dir}/sub/raft.ts`);
     const compiled = await compile(`${dir}/sub`, "raft", DEMANDING);
@@ -131,8 +134,8 @@ test("a symbolic link out of the folder is refused", async () => {
   });
 });
 
-describe("what is missing or malformed", () => {
-  test("a missing file is one sentence", async () => {
+describe("missing or malformed files", () => {
+  test("a missing file produces one error message", async () => {
     expect(await problemsOf({})).toEqual(["There is no raft.ts, server.ts or client.ts in the submission."]);
     expect(await problemsOf({ "server.ts": "" })).toEqual(["There is no raft.ts in the submission's folder."]);
     expect(await problemsOf({ "server.ts": "" }, "kv")).toEqual(["There is no client.ts in the submission's folder."]);
@@ -144,14 +147,14 @@ describe("what is missing or malformed", () => {
     ]);
   });
 
-  test("what some take for a comment of HTML is refused with a way out", async () => {
+  test("HTML-like comment syntax is rejected with a suggested fix", async () => {
     const code = "let n = 1;\nexport const a = 1 <!--n;\n";
     expect(await problemsOf({ "raft.ts": code })).toContain(
       "raft.ts:2:20 uses <!-- or -->, which old scripts treat as a comment: add a space between the characters",
     );
   });
 
-  test("top-level await is refused", async () => {
+  test("top-level await is rejected", async () => {
     expect(await problemsOf({ "raft.ts": "await 1; export {};" })).toEqual([
       "raft.ts:1:1 uses await outside of a function: move it into an async function",
     ]);
@@ -159,7 +162,7 @@ describe("what is missing or malformed", () => {
 });
 
 describe("the program", () => {
-  test("is plain data without a path of the host, and the same wherever the folder lies", async () => {
+  test("is plain data without host paths, and doesn't depend on the folder's location", async () => {
     const files = { "raft.ts": raftWith("") };
     const [one, other] = [await programOf(files), await programOf(files)];
     expect(one).toEqual(other);
@@ -174,13 +177,13 @@ describe("the program", () => {
     expect((await programOf({ "raft.ts": raftWith("x = 1") })).hash).not.toBe(hash);
   });
 
-  test("of role kv needs both files", async () => {
+  test("includes client.ts and server.ts for the kv role", async () => {
     const files = { "server.ts": "export class KVServer {}", "client.ts": "export class Clerk {}" };
     expect((await programOf(files, "kv")).files).toEqual(["client.ts", "server.ts"]);
   });
 });
 
-test("a submission that imports the kit is refused by the compiler and by the type check, in the same words", async () => {
+test("the compiler and the type check reject an import of the kit with the same message", async () => {
   const files = { "raft.ts": `import { scenario } from "raftlab/kit";\nscenario;` };
   const sentence = `imports "raftlab/kit", which is for tests; a submission may import only "raftlab" and its own files`;
   expect(await problemsOf(files)).toEqual([expect.stringContaining(sentence)]);

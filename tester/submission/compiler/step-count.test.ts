@@ -13,7 +13,7 @@ const ENDLESS: readonly [code: string, header: string][] = [
   ["for (;;) { try { this.getState(); } catch {} }", "for (; ; )"],
 ];
 
-test.each(ENDLESS)("%s is ended, and named", async (code, header) => {
+test.each(ENDLESS)("%s is stopped and reported", async (code, header) => {
   const server = await serverWith(`all = [1]; requestVote() {\n${code}\n}`);
   const [thrown, ...others] = throwsIn(await server.request("Raft.requestVote"));
   expect(thrown).toMatchObject({ how: "endless", text: header });
@@ -21,7 +21,7 @@ test.each(ENDLESS)("%s is ended, and named", async (code, header) => {
   expect(others).toEqual([]);
 });
 
-test("what goes on by promises alone is ended too, and nothing is told of how", async () => {
+test("an infinite loop that only awaits promises is also stopped", async () => {
   const loop = "requestVote() { void this.wait(); } async wait() { while (this.me < 9) await null; }";
   const [, effects] = await effectsInChild(loop, [["request", 1, "Raft.requestVote", "null"]]);
   expect(throwsIn(effects!)).toMatchObject([{ how: "endless", text: "while (this.me < 9)" }]);
@@ -35,14 +35,14 @@ test.each(["Date.now()", "performance.now()", "+new Date()"])(
   },
 );
 
-test("each event has all steps for itself, and a long loop is no endless one", async () => {
+test("the step limit resets for each event, and a long finite loop is allowed", async () => {
   const server = await serverWith("requestVote() { let n = 0; for (let i = 0; i < 3_000_000; i++) n += 1; return n; }");
   for (let i = 0; i < 3; i++) {
     expect(await server.request("Raft.requestVote")).toEqual([["answer", 1, "3000000"]]);
   }
 });
 
-test("the submission can't reach the count, whatever it calls its own variables", async () => {
+test("the submission can't access the step counter, whatever it names its variables", async () => {
   expect(await worthOf("(() => { let $steps = 7; for (const x of [1, 2]) $steps += x; return $steps; })()")).toBe(10);
   expect(await worthOf("typeof $steps$")).toBe("undefined");
   expect(await worthOf("typeof $steps$$ + typeof $steps0 + typeof $stepsRan")).toBe("undefined".repeat(3));

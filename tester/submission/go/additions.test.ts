@@ -23,7 +23,7 @@ function configTaken(files: Record<string, string>): string | undefined {
   return takeFiles(tree, placeOf(tree, "raft").folder).files.find(({ name }) => name === "raft/config.go")?.text;
 }
 
-test("what a student has added to config.go is kept on its lines, with the imports that it needs", () => {
+test("a student's additions to config.go keep their line numbers and required imports", () => {
   const raft = "package raft\nfunc f(dump int) { logger.Print(randstring(dump), x.unused) }";
   const text = configTaken({ "raft/raft.go": raft, "raft/config.go": CONFIG })!;
   expect(text.split("\n")).toEqual([
@@ -36,6 +36,6 @@ test("what a student has added to config.go is kept on its lines, with the impor
   expect(configTaken({ "raft/raft.go": raft, "raft/config.go": text })).toBe(text);
 });
 
-test("a config.go of which the code needs nothing is left out", () => {
+test("config.go is omitted if the code uses nothing from it", () => {
   expect(configTaken({ "raft/raft.go": "package raft\nvar logger = 1", "raft/config.go": CONFIG })).toBeUndefined();
 });

@@ -36,7 +36,7 @@ test.each([
   ["// +build linux\n// +build 386\n\n", false],
   ["//go:build linux\n// +build ignore\n\n", true],
   ["/* */\n// +build ignore\n\n", true],
-])("after %j, Go 1.26 builds a file: %s", (head, is) => {
+])("with the header %j, Go 1.26 builds the file: %s", (head, is) => {
   expect(isIncluded(`${head}package raft\n\n//go:build ignore\n// +build ignore\n\n`, 26)).toBe(is);
 });
 

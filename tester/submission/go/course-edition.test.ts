@@ -29,7 +29,7 @@ test.each<[keyof typeof EDITIONS, string, RegExp]>([
   [2024, "4b", /Run: make test-3b /],
   [2024, "3a", /^runs$/],
   [2023, "4b", /no grade\. raftlab doesn't support MapReduce, .* the shard labs before 2025\.$/],
-])("a student of %i asks for %s", (year, word, answer) => {
+])("responds to a student on the %i edition who requests %s", (year, word, answer) => {
   expect(answerTo(year, word)).toMatch(answer);
 });
 
@@ -38,7 +38,7 @@ test.each([
   ["// cfg := tester.MakeConfig(t, 3, reliable, kvraft.StartKVServer)", false],
   ["cfg := tester.MakeConfig(t, 3, reliable, kvraft.StartKVServer)", true],
   ['cfg := tester.MakeConfig(t, 3, reliable, "kvraft1d", []string{})', true],
-])("a tester of the shards with %s leaves Lab 5 without a grade: %s", (line, isExtended) => {
+])("a shard tester with %s leaves Lab 5 ungraded: %s", (line, isExtended) => {
   const tree = new MemoryTree({
     "src/raft1/raft.go": 'package raft\nimport "6.5840/tester1"',
     "src/shardkv1/client.go": "package shardkv",

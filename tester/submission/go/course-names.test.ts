@@ -8,6 +8,6 @@ test.each([
   ["labrpc", "ClientEnd.Forward", true],
   ["labrpc", "ClientEnd.Send", false],
   ["constructor", "clone", false],
-])("in %s, %s is the course's: %s", (pkg, name, is) => {
+])("in package %s, %s is defined by the course: %s", (pkg, name, is) => {
   expect(isCourseName(pkg, name)).toBe(is);
 });

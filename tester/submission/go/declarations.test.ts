@@ -27,7 +27,7 @@ test.each([
   ["func (p *Persister) A() bool { q.snapshot = p.snapshot\nreturn p.raftstate == nil }", ""],
   ["func (p *Other) A() { p.snapshot = nil }", ""],
   ["func (p *Persister) RaftStateSize() int { return len(p.raftstate) }", "raftlabSize"],
-])("%j gets %j", (source, added) => {
+])("%j is instrumented with %j", (source, added) => {
   expect(
     persisterChanges(tokensOf(source))
       .map(({ text }) => text)

@@ -22,7 +22,7 @@ test.each([
   ["mine", ["mine/raft.go"]],
   ["raft1", ["kvsrv1/server.go"]],
   ["labs/raft1", ["labs/kvsrv1/lock/lock.go", "labs/kvsrv1/server.go"]],
-])("the folder of Raft is %s among %j", (folder, names) => {
+])("the Raft folder is %s for the files %j", (folder, names) => {
   expect(raftFolderIn(names.map((name) => ({ name, text: "" })))).toBe(folder);
 });
 
@@ -40,6 +40,6 @@ test.each([
     { gap: expect.stringContaining("needs the 2025 edition") as string },
   ],
   [{ name: "queue" }, 2025, { gap: expect.stringContaining("doesn't support this lab in Go") as string }],
-] as const)("the role %j in the edition of %i", (role, edition, found) => {
+] as const)("resolves the role %j in the %i edition", (role, edition, found) => {
   expect(targetOf(role as RoleInterface, edition, [])).toEqual(found);
 });

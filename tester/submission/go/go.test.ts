@@ -18,7 +18,7 @@ function problemsOf(source: string): unknown {
   return planOf([{ name: "raft/raft.go", text: source }], "raft", WORLD).problems;
 }
 
-test("a course's repository gives its own packages, and none of the course's files", () => {
+test("collects the student's packages from a course repository, without the course's files", () => {
   const files = {
     "README.md": "",
     "src/go.mod": "module 6.824\ngo 1.15\n",
@@ -34,20 +34,20 @@ test("a course's repository gives its own packages, and none of the course's fil
   expect(taken(files)).toEqual(["debug/debug.go", "go.mod", "kvraft/server.go", "raft/raft.go"]);
 });
 
-test("what was taken is taken again under the same names", () => {
+test("collecting the files a second time keeps their names", () => {
   for (const names of [["raft/raft.go"], ["go.mod", "raft1/raft.go"], ["kvraft/server.go", "raft/raft.go"]])
     expect(taken(Object.fromEntries(names.map((name) => [name, RAFT])))).toEqual(names);
 });
 
-test("files without folders get those of their packages", () => {
+test("loose files are placed in their packages' folders", () => {
   expect(taken({ "raft.go": RAFT, "server.go": "package kvraft" })).toEqual(["kvraft/server.go", "raft/raft.go"]);
 });
 
-test("TypeScript comes first", () => {
+test("TypeScript takes precedence over Go", () => {
   expect(taken({ "raft.ts": "", "old/raft.go": RAFT })).toEqual(["raft.ts"]);
 });
 
-test("no import leads out of the submission", () => {
+test("imports outside the submission aren't followed", () => {
   const files = {
     "in/go.mod": "module m",
     "in/raft/raft.go": 'package raft\nimport "../../out"',
@@ -56,7 +56,7 @@ test("no import leads out of the submission", () => {
   expect(taken(files)).toEqual(["go.mod", "raft/raft.go"]);
 });
 
-test.each(["C", "example.com/other", "raftlab/host"])("the import of %s is refused at its line", (path) => {
+test.each(["C", "example.com/other", "raftlab/host"])("importing %s is rejected with the line number", (path) => {
   expect(problemsOf(`package raft\nimport (\n"fmt"\n"${path}"\n)`)).toEqual([
     { file: "raft/raft.go", line: 4, text: expect.stringContaining(`imports "${path}"; a submission may import only`) },
   ]);
@@ -76,13 +76,13 @@ test("a file without a package clause is left to the compiler", () => {
   expect(problemsOf("```go\npackage raft\n```")).toEqual([]);
 });
 
-test("a directive that reaches into the runtime is refused", () => {
+test("//go:linkname is rejected", () => {
   expect(problemsOf("package raft\n//go:linkname a runtime.b\nvar a int")).toEqual([
     { file: "raft/raft.go", line: 2, text: "uses //go:linkname, which isn't allowed in a submission" },
   ]);
 });
 
-test("the bodies of goroutines are found, and no other", () => {
+test("finds only the function bodies that run as goroutines", () => {
   const marked =
     "func (rf *Raft) a(x int) @{\ngo func(y int) @{}(x)\ngo rf.a(1)\ngo b()\n}\nfunc b() bool @{}\nfunc c() {}";
   const tokens = tokensOf(marked);

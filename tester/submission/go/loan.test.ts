@@ -51,7 +51,7 @@ test.each([
   ]);
 });
 
-test("another language or edition keeps its own Raft, and the instructor hears what each edition can take", () => {
+test("a submission in another language or edition keeps its own Raft, and the instructor gets a note", () => {
   const typeScript = join(written({ "raft.ts": "export class Raft {}" }), "raft.ts");
   const all = [candidate({ "raft.ts": "" }), candidate(OLDER), candidate(SERVICE, typeScript)];
   expect(all.flatMap(({ impl }) => filesIn(impl)).filter(({ text }) => isLent(text))).toEqual([]);
@@ -66,7 +66,7 @@ test("another language or edition keeps its own Raft, and the instructor hears w
   ]);
 });
 
-test("neither an endless loop nor the compiler quotes the course's Raft, and a misfit has no grade", () => {
+test("loop and compiler errors don't quote the course's Raft, and incompatible code is left ungraded", () => {
   const files = filesIn(candidate(SERVICE).impl);
   expect(planOf(files, "raft", { kitFile: () => "package tester", isStandard: () => false }).loops).toEqual({});
   const gapOf = (file: string, text: string) => gapAmong([{ file, line: 4, text }], { files, isOnLinux: () => false });
@@ -79,6 +79,6 @@ test.each([
   [{ "log.go": "package raft" }, "has no raft.go"],
   [{ "raft.go": "package raft" }, "no Make function"],
   [{ "raft.go": RAFT.replace("tester1", "debug") }, 'imports "6.5840/debug"'],
-])("--replica refuses %j", (files, words) => {
+])("--replica rejects %j", (files, words) => {
   expect(() => loanOf(written(files))).toThrow(words);
 });

@@ -20,7 +20,7 @@ test.each([
   ["for i := 0; !done; i++ @{ mu.Lock() }", "polls"],
   ["for votes < 2 @{ select { case <-granted: votes++; default: } }", "polls"],
   ["again: if !done { @goto again }", "polls"],
-])("%j starts at the mark, and is %s", (marked, kind) => {
+])("the loop in %j starts at the @ and is classified as %s", (marked, kind) => {
   const loops = loopsIn(tokensOf(marked.replace("@", "")), pollingFunctions([tokensOf(FUNCTIONS)]));
   expect(loops.map((loop) => [loop.start.at, loop.kind])).toEqual([[marked.indexOf("@"), kind]]);
 });

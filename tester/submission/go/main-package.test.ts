@@ -18,7 +18,7 @@ function textsFor(table: GoService, ...declared: string[]): string[] {
   return serviceFiles(table, declares).map(({ text }) => text);
 }
 
-test("each class has a file of the package main, and the last file lists them with the lab's names", () => {
+test("each class gets a file in package main, and the last file lists them under the lab's names", () => {
   const files = serviceFiles(TABLE, () => true);
   expect(new Set(files.map(({ name }) => name)).size).toBe(4);
   for (const { text } of files) expect(text).toMatch(/^\/\/go:build go1\.21\npackage main\n/);
@@ -33,7 +33,7 @@ test.each([
   ["NewServer", ["StartServer", "NewServer"]],
   ["StartServer", ["StartServer"]],
   ["StartServer", []],
-])("%s makes the server if its package declares %j", (constructor, declared) => {
+])("%s is the server's constructor if its package declares %j", (constructor, declared) => {
   expect(textsFor(TABLE, ...declared)[0]).toContain(
     `import it "course/queue1/server"\nvar newQueue = it.${constructor}\n`,
   );

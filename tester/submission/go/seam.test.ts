@@ -12,7 +12,7 @@ const ABOUT_OTHER_THINGS = ["tester/build/build.ts", "tester/engine/sim/chacha.t
 const NAMES_GO =
   /\bGo\b(?! (on|to|back|beyond|labs)\b)|\b(is|[iI]n)Go\b|\bgo(?!On|To|Back)[A-Z]|\bGO_(?!LABS)|_GO\b|\/go[/"]|\.go\b(?!\()|(= |\[)"go"|[gG]oroutine/;
 
-test("only the labs, Go's folders and the list of languages name Go, or import it", () => {
+test("only the labs, the go/ folders and the language list mention or import Go", () => {
   const sources = ["tester", "starter"]
     .flatMap((folder) => sourcesUnder(kitRoot(), folder))
     .filter((file) => !/\/go\/|\.(test|fixture)\.ts$/.test(file) && !ABOUT_OTHER_THINGS.includes(file));
@@ -27,6 +27,6 @@ test.each([
   "const isGo = true;",
   "const GO_WEIGHT = 5;",
   "// Go's Start may wait.",
-])("it finds %s", (line) => {
+])("detects the reference to Go in %s", (line) => {
   expect(line).toMatch(NAMES_GO);
 });

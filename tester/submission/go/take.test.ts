@@ -25,14 +25,14 @@ test.each([
   ["lab/src/raft", "old/src/raft"],
   ["course/labs/2024/src/raft", "notes"],
   [".", "backup/raft"],
-])("%s is taken and not %s, and a note says so", (real, other) => {
+])("%s is chosen over %s, with a note", (real, other) => {
   const [taken, left] = [real, other].map((folder) => `${folder}/raft.go`.replace(/^\.\//, ""));
   const { files, notes } = handedIn({ [taken]: REAL, [left]: `${RAFT}// a longer draft` });
   expect(files).toEqual([{ name: "raft/raft.go", text: REAL }]);
   expect(notes[0]).toBe(`The submission is written in Go. The grader uses ${taken} and ignores ${left}.`);
 });
 
-test("the package of the newer edition is taken, and of two alike the one with more code", () => {
+test("prefers the package from the newer edition, then the one with more code", () => {
   const newer = 'package raft\nimport "6.5840/tester1"';
   const older = { "src/raft/raft.go": REAL, "src/kvraft/server.go": 'package kvraft\nimport "6.824/raft"' };
   expect(namesOf({ ...older, "src/raft1/raft.go": newer })).toEqual(["raft1/raft.go"]);
@@ -51,7 +51,7 @@ test("a missing go.mod is mentioned", () => {
   expect(handedIn({ "raft.go": RAFT, "go.mod": "" }).notes).toHaveLength(1);
 });
 
-test("a file that its constraint leaves out is listed", () => {
+test("a file excluded by its build constraint is listed as ignored", () => {
   const { files, ignored } = handedIn({ "raft.go": RAFT, "old.go": "// +build ignore\n\npackage raft" });
   expect([files.length, ignored]).toEqual([1, ["old.go (excluded by its build constraint)"]]);
 });
@@ -66,7 +66,7 @@ test.each([
   expect(namesOf({ ...files, ...(goMod && { "go.mod": goMod }) })).toContain("tools/trace/trace.go");
 });
 
-test("embedded files are taken, and no others", () => {
+test("data files are collected only if they are embedded", () => {
   const others = ["a.txt", "b.txt", "c.md", "data/x.json", "data/.hidden", "my notes"];
   const files = Object.fromEntries(others.map((name) => [`raft/${name}`, "text"]));
   const source = `${RAFT}//go:embed [^b]*.txt data\n//go:embed "my notes"\nvar files embed.FS`;
@@ -75,7 +75,7 @@ test("embedded files are taken, and no others", () => {
   );
 });
 
-test("a file over the limit is named, and only one of Raft's costs every lab", () => {
+test("an oversized file is reported, and blocks all labs only if it is in the Raft package", () => {
   const large = "/".repeat(FILE_BYTES_MAX + 1);
   expect(handedIn({ "raft/raft.go": RAFT, "raft/table.go": large })).toMatchObject({
     files: [],

@@ -47,11 +47,11 @@ test.each([
     `${LEADS} private run() { console.log(\`leader: \${this.isLeader()}\`); }`,
     /^this string shows a promise/,
   ],
-])("%s is warned of", async (_, member, expected) => {
+])("warns about %s", async (_, member, expected) => {
   expect(await warningsFor(member)).toEqual([expect.stringMatching(expected)]);
 });
 
-test("right ways to go on without waiting are not", async () => {
+test("doesn't warn about valid fire-and-forget calls", async () => {
   const code = `${LEADS} ${RESTS}
     private async elect(): Promise<void> { await sleep(1); await this.rest(1); if (await this.isLeader()) this.persist(); }
     private run(): void {
@@ -67,7 +67,7 @@ test("right ways to go on without waiting are not", async () => {
   expect(await warningsFor(code)).toEqual([]);
 });
 
-test("a clerk's operation that returns too early is warned of, and one that awaits isn't", async () => {
+test("warns about a clerk operation that returns too early, but not one that awaits", async () => {
   const textOf = (file: string) => readFileSync(join(kitRoot(), "starter", file), "utf8");
   const warningsOf = (body: string) => {
     const client = textOf("client.ts").replace('todo("3a", "Clerk.put");', body);

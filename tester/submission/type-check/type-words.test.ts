@@ -11,7 +11,7 @@ function errorsIn(text: string): string[] {
   return findTypeErrors(sources, "raft", DEMANDING.replica, kitRoot()).diagnostics.map((problem) => problem.text);
 }
 
-test("what a submission has of ES2024 has types, even where a student expected an error", () => {
+test("supported ES2024 features type-check, even under @ts-expect-error", () => {
   const code = `// @ts-expect-error
     const { resolve } = Promise.withResolvers<number>();
     export const all = [resolve, Object.groupBy([1], String), Map.groupBy([1], String), "a".isWellFormed()];`;
@@ -29,9 +29,11 @@ test.each([
   ["void /a/v;", /^error TS1501: This isn't supported: a submission must be plain ES2023 /],
   ['export { Shape } from "./shape";', /^error TS1205: Re-exporting a type requires using 'export type'\.$/],
   ['export { old } from "./old.js";', /^imports "\.\/old\.js", which is JavaScript: make it a \.ts file$/],
-])("%s is told what to write", (code, sentence) => expect(errorsIn(code)).toEqual([expect.stringMatching(sentence)]));
+])("the error for %s suggests a fix", (code, sentence) =>
+  expect(errorsIn(code)).toEqual([expect.stringMatching(sentence)]),
+);
 
-test("no error of TypeScript's about code advises a setting or a package", () => {
+test("no TypeScript error about code suggests changing a setting or installing a package", () => {
   const { Diagnostics } = ts as unknown as { Diagnostics: Record<string, ts.DiagnosticMessage> };
   // The other error codes concern configuration files, and 1295 and 2209 require a package.json.
   const isAboutCode = (code: number): boolean => (code < 5_000 || code > 7_000) && ![1295, 2209].includes(code);

@@ -21,7 +21,7 @@ function check(from: string | RegExp, to: string): Promise<{ diagnostics: string
   });
 }
 
-test("what is right has no problems", async () => {
+test("correct code has no errors", async () => {
   expect(await check("", "")).toEqual({ diagnostics: [], contract: [] });
 });
 
@@ -46,7 +46,7 @@ test.each([
   expect(diagnostics[0]).toMatch(new RegExp(`^raft.ts(:78:\\d+)? ${expected.replace(/[.()]/g, "\\$&")}`));
 });
 
-test("a call knows the arguments and the reply of each method", async () => {
+test("RPC arguments and replies are typed by method", async () => {
   const call = (code: string) =>
     check(`return todo("2a", "Raft.getState");`, `void (async () => { ${code} }); return todo("2a", "x");`);
   const right = `const reply = await this.peers[0]!.call("Raft.requestVote", { term: 1, candidateId: 0, lastLogIndex: 0, lastLogTerm: 0 });`;
@@ -59,13 +59,13 @@ test("a call knows the arguments and the reply of each method", async () => {
   );
 });
 
-test("a syntax error is told once, however much it confuses what follows", async () => {
+test("a syntax error is reported once, without cascading errors", async () => {
   const { diagnostics, contract } = await check("getState(): RaftState {", "getState(): RaftState {{");
   expect(diagnostics).toHaveLength(1);
   expect(contract).toEqual([]);
 });
 
-test.each(["dom", "webworker", "es2022.intl", "esnext"])('/// <reference lib="%s" /> is refused', async (lib) => {
+test.each(["dom", "webworker", "es2022.intl", "esnext"])('/// <reference lib="%s" /> is rejected', async (lib) => {
   const line = `/// <reference lib="${lib}" />`;
   const { diagnostics } = await check(/^/, `${line}\ntype Title = string; // ${lib}\n`);
   expect(diagnostics).toEqual([
@@ -73,7 +73,7 @@ test.each(["dom", "webworker", "es2022.intl", "esnext"])('/// <reference lib="%s
   ]);
 });
 
-test("a library is refused in every file that is reached, and its names with it", async () => {
+test("a lib reference is rejected in every reachable file, and its globals stay undefined", async () => {
   const files = {
     "raft.ts": `/// <reference path="./names.d.ts" />\nimport "./more";\n${RAFT}`,
     "names.d.ts": `/// <reference lib="dom" />\n`,
@@ -91,7 +91,7 @@ test.each([
   ['/// <reference types="node" />', /TS2688: Cannot find type definition file for 'node'/],
   ['/// <reference path="/etc/passwd" />', /TS6231: Could not resolve the path/],
   ['/// <reference no-default-lib="true" />', /^$/],
-])("%s brings nothing in, and switches nothing off", async (line, says) => {
+])("%s adds no types and disables no checks", async (line, says) => {
   const { diagnostics } = await check(/^/, `${line}\nconst n: number = "x"; void n; // ${line.length}\n`);
   expect(diagnostics.some((each) => each.includes("TS2322: Type 'string' is not assignable"))).toBe(true);
   expect(diagnostics.filter((each) => !each.includes("TS2322")).join()).toMatch(says);
@@ -109,7 +109,7 @@ test.each([
   });
 });
 
-test("all that the interface promises may be used", async () => {
+test("all globals that the interface provides type-check", async () => {
   const code = `
     const t: number = setTimeout((a: string, b: number) => a + b, 5, "a", 1); clearTimeout(t); clearInterval(setInterval(() => {}, 1));
     clearImmediate(setImmediate(() => {})); queueMicrotask(() => {}); performance.now(); crypto.randomUUID();
@@ -158,11 +158,11 @@ test.each([
   [/  snapshot\([^}]*\}/, ""],
   ["  requestVote(", "  askedForVote("],
   [/  appendEntries\([^}]*\}/, ""],
-])("contract: %s may be %s", async (from, to) => {
+])("contract: %s may be replaced with %s", async (from, to) => {
   expect((await check(from, to)).contract).toEqual([]);
 });
 
-test("a solution of another lab is told which protocol it speaks, unless it has handlers of this one", async () => {
+test("the error for another lab's solution names its protocol, unless it also has this lab's handlers", async () => {
   const other = "class Raft {\n  ascend(): void {}\n  descend(): void {}\n";
   expect(await check("class Raft {", other)).toMatchObject({ contract: [] });
   const renamed = RAFT.replace("class Raft {", other)
@@ -173,7 +173,7 @@ test("a solution of another lab is told which protocol it speaks, unless it has 
   });
 });
 
-test("contract of lab 3", async () => {
+test("checks the lab 3 contract", async () => {
   const files = {
     "raft.ts": RAFT,
     "server.ts": `export class KVServer { raft = { start() {} }; }`,
@@ -209,7 +209,7 @@ test("an unchanged submission is not checked again, a changed one is", async () 
   });
 });
 
-test("an editor sees the same language as the tester", () => {
+test("the starter's tsconfig.json matches the tester's language settings", () => {
   const path = join(kitRoot(), "starter", "tsconfig.json");
   const { config } = parseConfigFileTextToJson(path, readFileSync(path, "utf8")) as {
     config: { compilerOptions: { lib: string[] } };

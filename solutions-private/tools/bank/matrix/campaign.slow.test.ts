@@ -65,7 +65,7 @@ test("with --until third, one test can kill a mutant more than once", async () =
   expect(await played("third", "third", partOf(...runs))).toMatchObject({ runs: 3, kills: 3, first: { number: 1 } });
 });
 
-test("an audit kills a program, but doesn't take the points of a fake's test", async () => {
+test("an audit counts as a kill, except when scoring a fake's points", async () => {
   const late = allMutants.find(({ name }) => name === "own-entry-saved-after-it-is-applied")!;
   const parts = [partOf(...[1, 2, 3].map((seed) => ({ lab: "2c", scenario: "servers-restart", seed, number: seed })))];
   const means = { kit: frozenKit(), signal: new AbortController().signal };

@@ -16,13 +16,13 @@ test("a program that one test always catches runs no other test", async () => {
   expect(await measured(() => true)).toEqual({ chances: { a: 0.94 }, runs: "aaaaaaa" });
 });
 
-test("the run that first catches a program doesn't count toward the test's chance", async () => {
+test("the run that first catches a program doesn't count toward the test's detection rate", async () => {
   const { chances, runs } = await measured((test, seed) => test === "b" && seed === 2);
   expect(chances).toEqual({ b: 0.06 });
   expect(runs).toBe("abc" + "abbbbbbbc" + "ac" + "ac");
 });
 
-test("every test has two seeds, and the rest of the budget goes to the test that catches a rare program most cheaply", () => {
+test("every test gets two seeds, and the rest go to the test that catches a rare bug most cheaply", () => {
   const cpuMs = { cheap: 10, dear: 100, idle: 10 };
   const programs = { rare: { cheap: 0.1, dear: 0.2 }, common: { idle: 0.94 } };
   expect(chooseSeeds({ cpuMs, programs }, 2)).toEqual({ cheap: 2, dear: 2, idle: 2 });
@@ -39,6 +39,6 @@ test("a program is missed more often if it was held out", () => {
   expect(heldOut(evidence, 4)).toBeCloseTo(0.9 ** 4);
 });
 
-test("the table of seeds is the one that the evidence chooses", () => {
+test("the seed table matches the one computed from the stored evidence", () => {
   expect(gradeSeeds).toEqual(tableOf(storedEvidence()));
 });

@@ -56,22 +56,22 @@ function expectNoGrade({ code, stderr }: Printed, cause: RegExp): void {
     expect(existsSync(join(root, "grades", name))).toBe(false);
 }
 
-test("the compiler breaks down over every program, and passes its self-test", async () => {
+test("no grades are given if the compiler passes its self-test but crashes on every program", async () => {
   before("compile-child.js", `if (!process.argv.includes("self-test")) process.abort();`);
   expectNoGrade(await grade("process"), /doesn't compile here \(The compiler crashed/);
 });
 
-test("the type check lacks a file, and blames the code", async () => {
+test("no grades are given if a library file of the type checker is empty", async () => {
   change(join(kit, "node_modules", "typescript", "lib", "lib.es2015.promise.d.ts"), () => "");
   expectNoGrade(await grade("none"), /doesn't compile here/);
 });
 
-test("the sandbox refuses what a run needs", async () => {
+test("no grades are given if the sandbox denies access that a run needs", async () => {
   before("child.js", `require("fs").readdirSync(${JSON.stringify(root)});`);
   expectNoGrade(await grade("process"), /crashed .*Access to this API has been restricted/);
 });
 
-test("the child does other runs than it should, and grade-one tells its platform that there is no grade", async () => {
+test("if the control run's trace differs, grade-one tells its platform that there is no grade", async () => {
   change(at("inside.js"), (text) => `${text}\nMath.random = () => 0.5;`);
   const [results, score] = [join(root, "results.json"), join(root, "score.json")];
   expectNoGrade(
@@ -92,7 +92,7 @@ test("the child does other runs than it should, and grade-one tells its platform
   expect(existsSync(score)).toBe(false);
 });
 
-onLinux("the clock runs far too fast", async () => {
+onLinux("no grades are given if the CPU clock runs far too fast", async () => {
   before(
     "cli.js",
     `{ const fs = require("fs"), read = fs.readFileSync; let ticks = 0;
@@ -101,7 +101,7 @@ onLinux("the clock runs far too fast", async () => {
   expectNoGrade(await grade("none"), /compiles too slowly here/);
 });
 
-test("the machine runs out of memory after the first control run", async () => {
+test("no grades are given if the machine runs out of memory after the first control run", async () => {
   const mark = JSON.stringify(join(root, "ran-once"));
   before(
     "child.js",
@@ -112,7 +112,7 @@ test("the machine runs out of memory after the first control run", async () => {
   expectNoGrade(await grade("none"), /fails its run here \(The run exceeded the memory limit/);
 });
 
-longTest("on a Node without the internals, tests run, and the grader says what it can't promise", async () => {
+longTest("without Node's internal bindings, tests run, and the grader warns that results could be forged", async () => {
   for (const name of ["cli.js", "instructors.js", "child.js"] as const)
     change(at(name), (text) => text.replaceAll("internal/test/binding", "internal/gone"));
   const { code, stderr } = await grade("process");

@@ -42,7 +42,7 @@ beforeAll(async () => {
   first = filesIn(out);
 });
 
-test("the folder has the late penalty, and not the salt", () => {
+test("the output folder records the late penalty but not the salt", () => {
   expect(first["gradebook.csv"]).toContain("ada,3\nBob Marsh,2,bob,2.4\n");
   expect(Object.values(first).join("")).not.toContain(SALT);
 });
@@ -53,14 +53,14 @@ test("a regrade in a new terminal stops without the salt, and changes nothing", 
   expect(filesIn(out)).toEqual(first);
 });
 
-test("with the salt it tests one student again, and keeps the roster, the penalties and every output", async () => {
+test("with the salt, a regrade retests one student, and keeps the roster, penalties and all outputs", async () => {
   const { code, stderr } = await gradeAgain(SALT, "--only", "Cyd Fenn");
   expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringContaining("--due 2026-12-07T23:59:59+01:00") });
   expect(stderr.match(/(?<=^\d\/3 )\w+/gm)).toEqual(["cyd"]);
   expect(filesIn(out)).toEqual({ ...first, "journal.jsonl": expect.any(String) });
 });
 
-test("an adjustment reaches the outputs, a student who left leaves them, and the old grades are kept", async () => {
+test("the outputs reflect an adjustment and a dropped student, and the old grades are kept", async () => {
   put(out, { "adjustments.csv": "student,add,reason\nBob Marsh,0.5,was ill\n", "students/cyd/mail.txt": "mine" });
   rmSync(join(course, "class", "cyd"), { recursive: true });
   const { code, stdout, stderr } = await gradeAgain(SALT, "--compare", out, "--forget", "anonymous");
@@ -76,7 +76,7 @@ test("an adjustment reaches the outputs, a student who left leaves them, and the
   expect(read("earlier/1/grades.csv")).toBe(first["grades.csv"]);
 });
 
-test("a folder without a record asks for its roster", async () => {
+test("regrading a folder without recorded options asks for the roster", async () => {
   for (const name of ["grading.json", "outputs.json"]) rmSync(join(out, name));
   const { code, stderr } = await gradeAgain(SALT);
   expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining("was graded with --roster, but") });

@@ -99,28 +99,31 @@ async function prove(out: string, commands: readonly string[][], last: () => Pro
     expect(readFileSync(join(out, file), "utf8")).toBe(readFileSync(join(gradings.folder, "calm", file), "utf8"));
 }
 
-onLinux(`ended ${ENDS} times from seed ${SEED} on, on this machine alone`, async () => {
+onLinux(`local grading gives the same grades after ${ENDS} kills (seed ${SEED})`, async () => {
   const args = gradings.args("disk/alone");
   await prove(join(path, "alone"), [args], () => raftlab(args));
 });
 
-(HAS_REDIS ? onLinux : test.skip)(`ended ${ENDS} times from seed ${SEED} on, under a queue`, async () => {
-  const port = await freePort();
-  const url = `redis://127.0.0.1:${port}`;
-  const data = mkdtempSync(join(tmpdir(), "redis-"));
-  const redis = await startRedis(port, data);
-  const args = [...gradings.args("disk/queued"), "--queue", url];
-  const worker = gradings.workerArgs(url, 4);
-  try {
-    await prove(join(path, "queued"), [args, worker], async () => {
-      const working = spawn(process.execPath, [builtPath("cli.js"), ...worker], { cwd: kitRoot(), stdio: "ignore" });
-      const printed = await raftlab(args);
-      working.kill("SIGTERM");
-      return printed;
-    });
-    expect(await gradings.leftovers()).toEqual([]);
-  } finally {
-    redis.kill("SIGKILL");
-    rmSync(data, { recursive: true, force: true });
-  }
-});
+(HAS_REDIS ? onLinux : test.skip)(
+  `queued grading gives the same grades after ${ENDS} kills (seed ${SEED})`,
+  async () => {
+    const port = await freePort();
+    const url = `redis://127.0.0.1:${port}`;
+    const data = mkdtempSync(join(tmpdir(), "redis-"));
+    const redis = await startRedis(port, data);
+    const args = [...gradings.args("disk/queued"), "--queue", url];
+    const worker = gradings.workerArgs(url, 4);
+    try {
+      await prove(join(path, "queued"), [args, worker], async () => {
+        const working = spawn(process.execPath, [builtPath("cli.js"), ...worker], { cwd: kitRoot(), stdio: "ignore" });
+        const printed = await raftlab(args);
+        working.kill("SIGTERM");
+        return printed;
+      });
+      expect(await gradings.leftovers()).toEqual([]);
+    } finally {
+      redis.kill("SIGKILL");
+      rmSync(data, { recursive: true, force: true });
+    }
+  },
+);

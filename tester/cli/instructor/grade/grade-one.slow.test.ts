@@ -26,7 +26,7 @@ const gradeOne = (path: string, ...more: string[]): Promise<Printed> =>
 const written = (file: string): Record<string, unknown> =>
   JSON.parse(readFileSync(join(folder, file), "utf8")) as Record<string, unknown>;
 
-test("a folder and a zip come to the same, in files and on standard output", async () => {
+test("a folder and a zip give the same output files and stdout", async () => {
   const salt = ["--salt-file", join(folder, "salt")];
   const one = await gradeOne("ada", "--write", `gradescope=${join(folder, "one.json")}`, "--write", "junit=-", ...salt);
   expect(one.code).toBe(0);
@@ -61,7 +61,7 @@ test.each([
   [["ada", "--salt-file", "nowhere"], /^raftlab: nowhere can't be read: there is no such file\.\n$/],
   [["ada", "--timeout", "0"], /^raftlab: --timeout takes a number of seconds for each lab part, not "0"\.\n$/],
   [["ada", "--write", "gradescope=/dev/null/x"], /^raftlab: \/dev\/null\/x can't be written: .*\n$/m],
-])("%j is refused in a sentence", async ([path, ...more], sentence) => {
+])("%j is rejected with a one-line error", async ([path, ...more], sentence) => {
   const { code, stdout, stderr } = await gradeOne(path, ...more);
   expect({ code, stdout }).toEqual({ code: 1, stdout: "" });
   expect(stderr).toMatch(sentence);

@@ -91,7 +91,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-test("a folder, a clone of the handout and a zip of it come to the same; the clone's own tester is not run, and that is said", () => {
+test("a folder, a handout clone and a zip grade the same; the clone's tester is ignored, with a note", () => {
   expect(first.code).toBe(0);
   const all = grades();
   expect([...all.keys()]).toEqual(["broken", "clone", "notes.txt", "packed", "plain"]);
@@ -111,14 +111,14 @@ test("a folder, a clone of the handout and a zip of it come to the same; the clo
   expect(readdirSync(join(out, "submissions", "packed"))).toEqual(["raft.ts"]);
 });
 
-test("what platforms read is written, and the gradebook is filled", () => {
+test("the platforms' result files are written, and the gradebook is filled in", () => {
   expect(readdirSync(join(out, "gradescope"))).toHaveLength(5);
   expect(readdirSync(join(out, "junit")).length).toBeGreaterThan(0);
   expect(first.stdout).toContain("gradebook: 1 of 5 grades filled in");
   expect(readFileSync(join(out, "gradebook.csv"), "utf8")).toBe(BOOK.replace("plain,", "plain,0"));
 });
 
-test("the first failed test of a lab part has a timeline, and the page leads there; what is missing or half is drawn again", async () => {
+test("a lab part's first failed test links to a timeline, and missing or partial ones are rerendered", async () => {
   const [name, ...others] = timelines("plain");
   expect(others).toEqual([]);
   expect(page("plain")).toContain(`<a href="timelines/${name}">Timeline of this run</a>`);
@@ -152,7 +152,7 @@ test.each([
     ["--hidden-tests", "never"],
     '--hidden-tests takes visible, hidden, after_due_date, after_published, not "never".\n',
   ],
-])("%j is refused in a sentence, before anything is graded", async (args, sentence) => {
+])("%j is rejected with a one-line error before anything is graded", async (args, sentence) => {
   const { code, stdout, stderr } = await raftlab(["grade", submissions, "--out", join(folder, "none"), ...args]);
   expect({ code, stdout, stderr }).toEqual({
     code: 1,
@@ -162,7 +162,7 @@ test.each([
   expect(existsSync(join(folder, "none", "journal.jsonl"))).toBe(false);
 });
 
-test("a name that is there twice, and a folder without submissions", async () => {
+test("duplicate submission names and an empty class folder are rejected", async () => {
   cpSync(join(submissions, "packed.zip"), join(submissions, "plain.zip"));
   expect(await grade()).toMatchObject({
     code: 1,

@@ -54,7 +54,7 @@ afterEach(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-withRedis("workers grade as one machine does, one of them killed in the middle, and Redis restarted", async () => {
+withRedis("workers give the same grades as one machine, despite a killed worker and a Redis restart", async () => {
   let redis = await redisHere();
   const doomed = startWorker();
   const graded = raftlab(argsFor("queue", "--queue", url()));
@@ -70,7 +70,7 @@ withRedis("workers grade as one machine does, one of them killed in the middle, 
 });
 
 withRedis(
-  "Redis killed three times without its data gives the same bytes, and nothing shows its password",
+  "the output is identical after Redis loses its data three times, and its password is never shown",
   async () => {
     const password = "s3cret-of-redis";
     const forgetful = async (): Promise<ChildProcess> => started(await startRedis(port, undefined, password));
@@ -104,7 +104,7 @@ withRedis(
   },
 );
 
-withRedis("a grader killed in the middle finds what the workers did meanwhile", async () => {
+withRedis("a killed grader picks up the results that workers finished in the meantime", async () => {
   await redisHere();
   const doomed = start(argsFor("again", "--queue", url()));
   startWorker();
@@ -115,14 +115,14 @@ withRedis("a grader killed in the middle finds what the workers did meanwhile", 
   expect(filesOf("again")).toEqual(filesOf("calm"));
 });
 
-withRedis("a grader that nobody works for says so", async () => {
+withRedis("a grader reports that it has no workers", async () => {
   await redisHere();
   const said = { whenError: "No worker with this kit", signal: "SIGTERM" } as const;
   const { code, stderr } = await raftlab(argsFor("lonely", "--queue", url()), said);
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining("Start one: raftlab worker") });
 });
 
-withRedis("two graders of one class have a grade each", async () => {
+withRedis("two concurrent graders of one class both finish with the same output", async () => {
   await redisHere();
   startWorker();
   const few = ["--queue", url(), "--labs", "2a/lone-server"];
@@ -131,7 +131,7 @@ withRedis("two graders of one class have a grade each", async () => {
   expect(filesOf("one")).toEqual(filesOf("other"));
 });
 
-withRedis("a grader whose Redis has gone ends when it is told to", async () => {
+withRedis("a grader can still be stopped after losing Redis", async () => {
   const redis = await redisHere();
   const grader = start(argsFor("alone", "--queue", url()));
   // Once this folder exists, the grading has started and will soon listen for signals and Redis.
@@ -145,7 +145,7 @@ withRedis("a grader whose Redis has gone ends when it is told to", async () => {
   expect(performance.now() - toldAtMs).toBeLessThan(8_000);
 });
 
-test("without a Redis it says so at once", async () => {
+test("an unreachable Redis is reported immediately", async () => {
   const { code, stderr } = await raftlab(argsFor("none", "--queue", url()));
   expect(code).toBe(1);
   expect(stderr).toContain(`raftlab: Can't connect to Redis at ${url()} (ECONNREFUSED).\n`);

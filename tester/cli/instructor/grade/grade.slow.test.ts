@@ -39,7 +39,7 @@ const timelinesIn = (out: string): string[] =>
     .filter((file) => /timelines.*\.html$/.test(file))
     .sort();
 
-test("a class is graded: a line a submission, whatever it is", async () => {
+test("grading a class gives one row per submission, valid or not", async () => {
   const { code, stdout } = await raftlab(sandboxed("calm"));
   expect({ code, stdout }).toEqual({
     code: 0,
@@ -52,7 +52,7 @@ test("a class is graded: a line a submission, whatever it is", async () => {
   expect(messages).not.toContain(folder);
 });
 
-longTest("the same with other jobs and no sandbox, and a sample graded once more is the same", async () => {
+longTest("grades are the same with another job count and no sandbox, and a regraded sample matches", async () => {
   const { code, stdout } = await raftlab(argsFor("jobs", "--jobs", "1", "--verify", "3"));
   expect({ code, stdout }).toEqual({
     code: 0,
@@ -61,24 +61,21 @@ longTest("the same with other jobs and no sandbox, and a sample graded once more
   expect([csvOf("jobs"), jsonOf("jobs")]).toEqual([csvOf("calm"), jsonOf("calm")]);
 });
 
-longTest(
-  "a sample that differs when it is graded once more is told, and the grades are there all the same",
-  async () => {
-    const forged = join(folder, "forged");
-    cpSync(join(folder, "calm"), forged, { recursive: true });
-    const journal = join(forged, "journal.jsonl");
-    const hash = /("scenario":"lone-server".*?"hash":")[0-9a-f]{12}/;
-    writeFileSync(journal, readFileSync(journal, "utf8").replace(hash, "$1000000000000"));
-    rmSync(join(forged, "grades.csv"));
-    const { code, stdout } = await raftlab(argsFor("forged", "--verify", String(CLASS.length + 1)));
-    expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining(": 1 result differs.") });
-    expect(stdout).toMatch(/^\S+ 2a: lone-server changed from (pass|fail) \(000000000000\) to \1 \([0-9a-f]{12}\)$/m);
-    expect(csvOf("forged")).toBe(csvOf("calm"));
-  },
-);
+longTest("a mismatch in the regraded sample is reported, and the grades are still written", async () => {
+  const forged = join(folder, "forged");
+  cpSync(join(folder, "calm"), forged, { recursive: true });
+  const journal = join(forged, "journal.jsonl");
+  const hash = /("scenario":"lone-server".*?"hash":")[0-9a-f]{12}/;
+  writeFileSync(journal, readFileSync(journal, "utf8").replace(hash, "$1000000000000"));
+  rmSync(join(forged, "grades.csv"));
+  const { code, stdout } = await raftlab(argsFor("forged", "--verify", String(CLASS.length + 1)));
+  expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining(": 1 result differs.") });
+  expect(stdout).toMatch(/^\S+ 2a: lone-server changed from (pass|fail) \(000000000000\) to \1 \([0-9a-f]{12}\)$/m);
+  expect(csvOf("forged")).toBe(csvOf("calm"));
+});
 
 /** grade-ends.long.test.ts repeats this with many different kill times. */
-test("killed twice and resumed, it comes to the same bytes, and repeats nothing that was done", async () => {
+test("grading that is killed twice and resumed gives identical output, and repeats no finished work", async () => {
   const killed = await raftlab(argsFor("killed"), { whenError: "throw-in-timer 2a: ", signal: "SIGKILL" });
   expect(killed.code).toBeNull();
   await killedAfter(1_000, argsFor("killed"));
@@ -92,7 +89,7 @@ test("killed twice and resumed, it comes to the same bytes, and repeats nothing 
   expect(new Set(names).size).toBe(names.length);
 });
 
-longTest("two machines with a shard each, merged, are one", async () => {
+longTest("merging two shards gives the same grades as one machine", async () => {
   await raftlab(argsFor("shard-1", "--shard", "1/2"));
   await raftlab(argsFor("shard-2", "--shard", "2/2"));
   const merge = (out: string, ...shards: string[]): Promise<Printed> =>
@@ -120,7 +117,7 @@ longTest("two machines with a shard each, merged, are one", async () => {
   expect(pages).toEqual(timelinesIn("calm"));
 });
 
-test("a submission that changed is graded again, and only that one; a total that stays is no change", async () => {
+test("only a changed submission is regraded, and an unchanged total isn't reported as a change", async () => {
   const later = join(folder, "later");
   cpSync(join(folder, "calm"), later, { recursive: true });
   cpSync(join(badSubmission("throw-in-timer"), "raft.ts"), join(submissions, "missing-file", "raft.ts"));
@@ -141,12 +138,12 @@ test.each([
     ["grade", "tester", "--out", "tester/x"],
     "--out tester/x is inside the folder of submissions. Name a folder outside of it.",
   ],
-])("%j is refused in a sentence", async (args, sentence) => {
+])("%j is rejected with a one-line error", async (args, sentence) => {
   const { code, stderr } = await raftlab(args);
   expect({ code, stderr }).toEqual({ code: 1, stderr: `raftlab: ${sentence}\n` });
 });
 
-test("--only names a submission that is there, and a second grader waits", async () => {
+test("--only rejects an unknown submission, and a second grader on a locked folder exits with an error", async () => {
   const { stderr } = await raftlab(argsFor("calm", "--only", "type-eror"));
   expect(stderr).toContain(`raftlab: There is no submission "type-eror". Did you mean type-error?\n`);
   const file = join(folder, "calm", "lock");

@@ -80,14 +80,14 @@ onLinux.each([
   ["submit-check", "2a", "--impl", impl, "--json", "/dev/full"],
   ["bundle", "gradescope", "/dev/full"],
   ["grade-one", badSubmission("missing-file"), ...FEW.slice(0, -2), "--write", "gradescope=/dev/full"],
-])("a full disk: %s %s …", async (...args) => {
+])("a full disk is reported: %s %s …", async (...args) => {
   const { stderr, ...printed } = await raftlab(args);
   // An invalid history produces additional lines.
   const said = stderr.replace(/^raftlab: docs\/.*\n|^Unknown: .*\n|^Sandbox: .*\n/gm, "");
   expectSentence({ ...printed, stderr: said }, 3, FULL);
 });
 
-onLinux("a full disk behind standard output", () => {
+onLinux("a full disk is reported when writing to stdout", () => {
   const { status, stderr } = spawnSync("sh", ["-c", '"$0" "$@" > /dev/full', process.execPath, CLI, "list"], {
     encoding: "utf8",
   });
@@ -98,7 +98,7 @@ onLinux("a full disk behind standard output", () => {
 });
 
 longTests(() => {
-  onLinux("a file that may not become that large (EFBIG)", () => {
+  onLinux("exceeding the file size limit (EFBIG) is reported", () => {
     const out = join(scratch, "large");
     const printed = afterShell("ulimit -f 1", gradeInto(out));
     expectSentence(
@@ -114,13 +114,13 @@ test.each([
   ["journal.jsonl", /journal\.jsonl is a folder, but must be a file: move it/],
   ["grades.csv", /grades\.csv is a folder, but must be a file: move it/],
   ["lock", /lock is a folder, but must be a file: move it/],
-])("a folder in place of OUT/%s", async (name, sentence) => {
+])("a folder in place of OUT/%s is reported", async (name, sentence) => {
   const out = join(scratch, `folder-for-${name}`);
   mkdirSync(join(out, name), { recursive: true });
   expectSentence(await raftlab(gradeInto(out)), 3, sentence);
 });
 
-longTest("a file in place of OUT/students, and of OUT", async () => {
+longTest("a file in place of OUT/students or OUT is reported", async () => {
   const out = join(scratch, "file-for-students");
   mkdirSync(out);
   writeFileSync(join(out, "students"), "");
@@ -133,7 +133,7 @@ longTest("a file in place of OUT/students, and of OUT", async () => {
   expectSentence(await raftlab(["merge", grades, "--out", file]), 1, /is a file\. Choose an empty or new folder/);
 });
 
-onLinux("a system that has no place for folders ends it at once", async () => {
+onLinux("an output folder that can't be created is reported", async () => {
   expectSentence(await raftlab(gradeInto("/proc/raftlab")), 1, /\/proc\/raftlab can't be written: ENOENT/);
 });
 
@@ -141,7 +141,7 @@ test.each([
   ["no JSON", "full marks"],
   ["another's JSON", '{"format":"raftlab/grades/1"}'],
   ["more points than there are", undefined],
-])("grades.json that is %s: merge and --compare name it", async (_what, text) => {
+])("merge and --compare report a grades.json that is %s", async (_what, text) => {
   const old = join(scratch, "old");
   cpSync(grades, old, { recursive: true });
   const file = join(old, "grades.json");
@@ -152,7 +152,7 @@ test.each([
   expectSentence(await raftlab(gradeInto(grades, "--compare", old)), 3, sentence);
 });
 
-test("a journal with a line that isn't one: its place is named, and nothing is lost", async () => {
+test("a corrupt journal line is reported with its location, and nothing is lost", async () => {
   const out = join(scratch, "tampered");
   cpSync(grades, out, { recursive: true });
   const journal = join(out, "journal.jsonl");
@@ -179,16 +179,16 @@ function readSome(args: readonly string[], bytes: number): Promise<Printed> {
   });
 }
 
-test("whoever stops reading ends a command whose answer that was", async () => {
+test("a command that prints its result stops early when stdout is closed", async () => {
   const args = ["export", "2a/initial-election/1", "--impl", impl, "--to", "perfetto"];
   expectSentence(await readSome(args, 0), 2, /^raftlab: The output was closed, so the command stopped early/);
 });
 
-test("the help ends without a word when nobody reads it", async () => {
+test("the help exits silently when stdout is closed", async () => {
   expect(await readSome(["test", "--help"], 0)).toMatchObject({ code: 0, stderr: "" });
 });
 
-longTest("a command whose answer lies in files goes on", async () => {
+longTest("a command that writes files continues when stdout is closed", async () => {
   const out = join(scratch, "unread");
   const printed = await readSome(gradeInto(out), 0);
   expectSentence(printed, 0, /^raftlab: The output was closed\. The command will continue and write its files/);
@@ -197,7 +197,7 @@ longTest("a command whose answer lies in files goes on", async () => {
 });
 
 longTests(() => {
-  onLinux("umask 777: what raftlab writes is its own to read, and everybody has the same grade", () => {
+  onLinux("with umask 777, raftlab can still read its own files, and the grades are unchanged", () => {
     const own = join(scratch, "toys");
     cpSync(impl, join(own, "ada"), { recursive: true });
     const args = (out: string): string[] => ["grade", own, "--out", join(scratch, out), ...FEW.slice(0, 4)];
@@ -210,7 +210,7 @@ longTests(() => {
 
 const withSmallDisk = SmallDisk.canMount() ? test : test.skip;
 
-withSmallDisk("a disk that fills while a class is graded, and one that is read-only", async () => {
+withSmallDisk("a disk that fills up during grading or is read-only is reported", async () => {
   const disk = SmallDisk.mount(join(scratch, "disk"), "12k")!;
   try {
     const out = join(disk.folder, "grades");

@@ -42,7 +42,7 @@ function shares(): (number | undefined)[] {
   );
 }
 
-test("a part of a name and a namesake get nothing, and the command says why", async () => {
+test("partial and ambiguous name matches get no gradebook score, and the command explains why", async () => {
   const late = ["--due", "2026-12-07 23:59", "--late-penalty", "10"];
   const tables = ["--roster", "../roster.csv", "--gradebook", "../book.csv"];
   const { stdout } = await grade("--labs", "2a/lone-server", "--seeds", "1", ...late, ...tables);
@@ -54,14 +54,14 @@ test("a part of a name and a namesake get nothing, and the command says why", as
   expect(shares()).toEqual([undefined, undefined, undefined]);
 });
 
-test("the printed options settle the guesses, and the folder remembers them all", async () => {
+test("the suggested options resolve uncertain matches, and the output folder remembers them", async () => {
   await grade("--match", "jo-lee=jhart", "--gradebook-match", "bergeva_61=eberg2");
   const { code, stdout } = await grade("--match", "bergeva_61=eva");
   expect({ code, stdout }).toEqual({ code: 0, stdout: expect.not.stringContaining("goes to") });
   expect(shares()).toEqual([100, undefined, 80]);
 });
 
-test("merge keeps them", async () => {
+test("merge preserves the name matches", async () => {
   await raftlab("merge", "../grades", "--out", "../merged");
   const [graded, merged] = ["grades", "merged"].map((name) =>
     readFileSync(join(course, name, "gradebook.csv"), "utf8"),

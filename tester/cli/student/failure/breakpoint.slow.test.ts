@@ -9,7 +9,7 @@ import { raftlab, runNode } from "../../command.fixture";
 const folders = new Folders();
 afterAll(() => folders.remove());
 
-test("--in-process: a breakpoint in the student's TypeScript is hit, and the run is the same run", async () => {
+test("--in-process: a breakpoint in the student's TypeScript is hit without changing the run", async () => {
   const impl = folders.add(toyRaft("setTimeout(() => this.kill(), 100);"));
   const line =
     toyRaft("")
@@ -47,7 +47,7 @@ const TALKER = toyRaft("")
   )
   .replace("    return args;", "    const echo = args; // in the handler\n    return echo;");
 
-describe("--break stops in the student's first line of an event", () => {
+describe("--break stops at the first line of student code in an event", () => {
   const impl = folders.add(TALKER);
   const token = "2a/initial-election/4";
   let events: TraceEvent[];
@@ -87,7 +87,7 @@ describe("--break stops in the student's first line of an event", () => {
     expect(more).toEqual([]);
   });
 
-  test("the violation: the last event before a demand that wasn't met; and an instant", async () => {
+  test("it accepts a time, or `violation` for the last event before an unmet demand", async () => {
     const violation = await stopsAt("violation");
     const last = events.filter((each) => each.kind === "return").at(-1)!;
     expect(violation[0]).toContain(`event ${last.n}: `);
@@ -113,7 +113,7 @@ test.each([
   ["99999", "Run 2a/lone-server/3 has no event 99999. Its events are 0 to"],
   ["violation", "Run 2a/lone-server/3 breaks no law, so there is no violation to stop at"],
   ["9999 s", "Nothing happens in the run at 9999 s or later. It ends at"],
-])("--break %s is refused in a sentence", async (event, sentence) => {
+])("--break %s is rejected with a one-line error", async (event, sentence) => {
   const lone = toyRaft("").replace("{ term: 0, isLeader: false };", "{ term: 1, isLeader: true };");
   const impl = folders.add(lone);
   const { stderr, stdout, code } = await raftlab(["replay", "2a/lone-server/3", "--impl", impl, "--break", event]);

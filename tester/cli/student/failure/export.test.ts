@@ -20,7 +20,7 @@ const BAD: [token: string, options: Omit<ExportOptions, "impl">, sentence: RegEx
   ["nonsense", { to: "log" }, /nonsense/],
 ];
 
-test.each(BAD)("%s with %j is refused in a sentence", async (token, options, sentence) => {
+test.each(BAD)("%s with %j is rejected with a one-line error", async (token, options, sentence) => {
   await expect(exportRun(token, { ...options, impl: "starter" })).rejects.toThrow(
     expect.objectContaining({ name: "UsageError", message: expect.stringMatching(sentence) as string }) as Error,
   );

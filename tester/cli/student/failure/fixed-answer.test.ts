@@ -5,13 +5,13 @@ import { answerText } from "./fixed-answer";
 const FOUND = { failed: FAILED, now: outcomeWith({ seed: 7 }), runs: 541 };
 const said = (found: Finding): string => answerText(found, "starter", false, 80);
 
-test("fixed says what was run", () => {
+test("a `fixed` result says what was run", () => {
   expect(said({ ...FOUND, answer: "fixed" })).toBe(`Fixed.
   2a/initial-election/7 passes now. No similar run fails, and all tests of Lab
   2A pass with as many seeds as grading uses (541 runs in total).`);
 });
 
-test("masked names the run that still fails", () => {
+test("a `masked` result names the run that still fails", () => {
   expect(said({ ...FOUND, answer: "masked", shows: { ...FAILED, token: "2a/re-election/3" } })).toBe(`Masked, not fixed.
   2a/initial-election/7 passes now, but 2a/re-election/3 still breaks the same
   law: At most one leader per term.
@@ -19,7 +19,7 @@ test("masked names the run that still fails", () => {
   Replay:    npx raftlab replay 2a/re-election/3`);
 });
 
-test("a run that breaks another law now isn't said to pass", () => {
+test("a run that now breaks a different law isn't reported as passing", () => {
   const now = { ...FAILED, violation: { ...VIOLATION, title: "Terms only grow" } };
   expect(said({ ...FOUND, answer: "broken elsewhere", now, shows: now })).toContain(
     "2a/initial-election/7 breaks another law now: Terms only grow.",

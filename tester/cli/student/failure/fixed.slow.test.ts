@@ -27,7 +27,7 @@ async function failedBy(text: string): Promise<string> {
   return impl;
 }
 
-test("the code that failed is kept, and compared with the edited code: unchanged, broken elsewhere", async () => {
+test("compares the saved failing code with the current code, and reports Unchanged or Broken elsewhere", async () => {
   const impl = await failedBy(EVERYONE_LEADS);
   const same = await raftlab(["fixed", TOKEN, "--impl", impl]);
   expect(same.stdout).toContain(
@@ -48,7 +48,7 @@ test("the code that failed is kept, and compared with the edited code: unchanged
   expect([same.code, other.code]).toEqual([1, 1]);
 }, 120_000);
 
-test("masked: the failed run goes another way, and runs near it still break the law", async () => {
+test("reports Masked when the failed run takes another path but similar runs still break the law", async () => {
   const impl = await failedBy(EVERYONE_LEADS);
   writeFileSync(join(impl, "raft.ts"), SOME_LEAD);
   const { stdout, code } = await raftlab(["fixed", TOKEN, "--impl", impl]);
@@ -56,7 +56,7 @@ test("masked: the failed run goes another way, and runs near it still break the 
   expect(code).toBe(1);
 }, 120_000);
 
-test("a failure that isn't kept is told in a sentence", async () => {
+test("a failure that wasn't saved gives a one-line error", async () => {
   rmSync(join(FAILURES, "2a-initial-election-999.json.gz"), { force: true });
   const { stderr, code } = await raftlab(["fixed", "2a/initial-election/999", "--impl", "starter"]);
   expect(stderr).toContain("The tester has no saved failure for 2a/initial-election/999.");
@@ -64,7 +64,7 @@ test("a failure that isn't kept is told in a sentence", async () => {
 }, 120_000);
 
 longTest(
-  "a long token stands in a file, which every command takes in its place",
+  "a long token is stored in a file, which commands accept in its place",
   async () => {
     const impl = await failedBy(EVERYONE_LEADS);
     const waits = Array.from({ length: 40 }, (_, i) => `w${100 + 2 * i}`).join();

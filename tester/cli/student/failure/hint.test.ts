@@ -10,7 +10,7 @@ import { HINTS_FILE, takeHint } from "./taken-hints";
 const folder = mkdtempSync(join(tmpdir(), "hints-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test("hints name the field and then its lines: nothing that the failure says, and no code", () => {
+test("hints name the field and then its lines, without repeating the failure or showing code", () => {
   const stage = new TraceBuilder();
   stage.state(0, 3);
   stage.fire(0);
@@ -34,11 +34,11 @@ test("hints name the field and then its lines: nothing that the failure says, an
   expect(hints.join()).not.toMatch(/[;{}=]/);
 });
 
-test("where nothing is certain there is no hint", () => {
+test("there is no hint if the diagnosis is uncertain", () => {
   expect(hintsFor(FAILED, undefined, [])).toBeUndefined();
 });
 
-test("a file counts the hints of each failure, up to the last one", () => {
+test("a file tracks how many hints each failure has used, up to the last hint", () => {
   const taken = [1, 2, 3].map(() => takeHint("2a/x/1", "one-vote-a-term", 2, folder));
   expect(taken).toEqual([0, 1, 2]);
   expect(takeHint("2a/x/1", "without-hints", 0, folder)).toBe(0);

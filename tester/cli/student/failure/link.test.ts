@@ -8,6 +8,6 @@ test.each([
   ],
   ["2a/initial-election/1", "file:///x", /^"file:\/\/\/x" is not a valid URL\./],
   ["2a/initial-election/1", "", /^Your course has no playground yet\./],
-])("no link for %s at %j, and a sentence that says why", (token, site, sentence) => {
+])("no link is made for %s at %j, and the error explains why", (token, site, sentence) => {
   expect(() => link(token, { impl: "starter", site })).toThrow(sentence);
 });

@@ -35,7 +35,7 @@ interface Written {
   smaller: { token: string; law: string; delivered: number; faults: number; commands: number };
 }
 
-test("a smaller run that breaks the same law, the same each time, and replayed byte for byte", async () => {
+test("deterministically finds a smaller run that breaks the same law and replays byte for byte", async () => {
   const { stdout, code, json } = await shrunk(TOKEN, everyoneLeads);
   expect(code).toBe(1);
   expect(json.smaller.law).toBe("elected-by-a-majority");
@@ -51,12 +51,12 @@ test("a smaller run that breaks the same law, the same each time, and replayed b
   expect(one).toBe(other);
 }, 120_000);
 
-test("what isn't owed where pieces are left out isn't demanded: who never leads fails by the demand of a leader", async () => {
+test("a program that never elects a leader still fails the leader demand after shrinking", async () => {
   const { json } = await shrunk("2a/re-election/1", nobodyLeads);
   expect(json.smaller.law).toBe("leader");
 }, 120_000);
 
-test("Ctrl-C ends it with what there is", async () => {
+test("Ctrl-C stops shrinking with the best result so far", async () => {
   const { stdout, code } = await raftlab(["shrink", TOKEN, "--impl", nobodyLeads, "--budget", "900"], {
     when: "Searching",
   });
@@ -64,7 +64,7 @@ test("Ctrl-C ends it with what there is", async () => {
   expect([1, 2]).toContain(code);
 }, 120_000);
 
-test("sentences for what can't be shrunk", async () => {
+test("input that can't be shrunk gets an error message", async () => {
   const quiet = folders.add(toyRaft(""));
   const passing = await raftlab(["shrink", "2a/lone-server/1", "--impl", "starter"]);
   expect(passing.stdout).toContain("isn't written yet, so there is nothing to shrink");
@@ -77,13 +77,13 @@ test("sentences for what can't be shrunk", async () => {
   expect([nowhere.code, badToken.code, badBudget.code]).toEqual([1, 1, 1]);
 }, 120_000);
 
-test("a run that passes is told in a sentence, and is no failure", async () => {
+test("shrinking a passing run prints a short message, and isn't an error", async () => {
   const { stdout, code } = await raftlab(["shrink", "2a/lone-server/1", "--impl", everyoneLeads]);
   expect(stdout).toContain("2a/lone-server/1 passes with this submission, so there is nothing to shrink.");
   expect(code).toBe(0);
 }, 120_000);
 
-test("with --all, the first failure of a lab is told with a smaller one, unless nobody wants it", async () => {
+test("with --all, only a lab's first failure is shrunk, and --no-shrink disables that", async () => {
   const asked = ["test", "2c/random-faults", "2c/figure-8", "--seed", "1", "--all", "--impl", everyoneLeads];
   const { stdout } = await raftlab(asked);
   const [, told] = /Replay: +npx raftlab replay (2c\/[\w-]+)\/1 /.exec(stdout)!;

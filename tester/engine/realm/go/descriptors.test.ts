@@ -44,7 +44,7 @@ test("calls fail as on a real system", () => {
   expect(calls.map(errorOf)).toEqual([8, 8, 20, 31, 54, 55, 44]);
 });
 
-test("a long log is written whole, and only its start is kept", () => {
+test("writing a long log succeeds, but only its start is kept", () => {
   const files = new Descriptors();
   const log = files.open("/a", APPEND);
   for (let i = 0; i < 100; i++) files.write(log, Buffer.alloc(100_000, "x"));

@@ -25,7 +25,7 @@ class Memory {
   }
 }
 
-test("only the changes of a log are told", () => {
+test("only changes to a log are reported", () => {
   const memory = new Memory();
   expect(memory.replace(0, [])).toBe('{"log":[0]}');
   expect(memory.replace(0, [1, 1, 1, 2])).toBe('{"log":[0,{"term":1},{"term":1},{"term":1},{"term":2}]}');
@@ -41,7 +41,7 @@ test("a growing log of pointers isn't read again in each event", () => {
   expect(memory.reads.mock.calls.length).toBeLessThan(5_000);
 });
 
-test("a log that is rebuilt in each event is read only now and then, and its last state is told", () => {
+test("a log that is rebuilt in every event is read only occasionally, and its final state is reported", () => {
   const memory = new Memory();
   for (let i = 0; i < 300; i++) memory.replace(0, Array<number>(1_000).fill(1));
   expect(memory.reads.mock.calls.length).toBeLessThan(30_000);

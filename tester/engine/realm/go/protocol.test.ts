@@ -31,7 +31,7 @@ test.each([
     { me: -1, runs: "controller" },
     { class: "Controller", group: -1, me: -1 },
   ],
-])("the node %j learns its class, its place and all groups", (boot, place) => {
+])("the node %j receives its class, its position and all groups", (boot, place) => {
   const groups = [
     { name: "store", class: "Store", size: 1, isPlain: true },
     { name: "G1", class: "Shard", size: 3 },
@@ -39,7 +39,7 @@ test.each([
   expect(nodeOf({ ...boot, groups: GROUPS })).toEqual({ ...place, groups, limit: -1 });
 });
 
-test("the servers of a run without groups form one", () => {
+test("in a run without groups, all servers form one group", () => {
   expect(nodeOf({ me: 2 })).toMatchObject({ group: 0, me: 2, groups: [{ class: "Shard", size: 4 }] });
 });
 

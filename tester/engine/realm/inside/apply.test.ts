@@ -52,7 +52,7 @@ const KV = {
     }`,
 };
 
-test("what goes through an ApplyChannel is recorded too, and comes out in order", async () => {
+test("messages sent through an ApplyChannel are also recorded, and are received in order", async () => {
   const server = new LoneServer(await programOf(KV, "kv"));
   await server.boot({ role: "kv" });
   expect(await server.request("KVServer.put", { index: 1, command: "c" })).toEqual([

@@ -3,7 +3,7 @@ import { serverWith } from "../lone-server.fixture";
 test.each([
   ["timeouts", "for (let i = 0; i < 150; i++) setTimeout(() => {}, 0);"],
   ["calls", 'for (let i = 0; i < 150; i++) this.peers[1].call("Raft.requestVote", null);'],
-])("the line that makes a second busy is known: %s", async (_, code) => {
+])("records the source line that keeps a server busy: %s", async (_, code) => {
   const server = await serverWith(`requestVote() {
     ${code}
   }`);
@@ -12,13 +12,13 @@ test.each([
   expect(server.busyFrames()[0]).toMatch(/^at Raft\.requestVote \(raft\.ts:\d+:\d+\)$/);
 });
 
-test("of an interval that goes on by itself it is the line that started it", async () => {
+test("for a repeating interval, the busy line is the one that started it", async () => {
   const server = await serverWith("begin() { setInterval(() => {}, 1); }");
   for (let timer = 1; timer < 150; timer++) await server.event("fire", timer);
   expect(server.busyFrames()[0]).toMatch(/^at Raft\.begin/);
 });
 
-test("one of a few timers is not looked at", async () => {
+test("no busy line is recorded for a small number of timers", async () => {
   const server = await serverWith("begin() { for (let i = 0; i < 50; i++) setTimeout(() => {}, 0); }");
   expect(server.busyFrames()).toEqual([]);
 });

@@ -18,7 +18,7 @@ test.each([
 });
 
 test.each(["() => 1", "{ f() {} }", "Symbol('s')", "Promise.resolve()", "new WeakMap()"])(
-  "structuredClone(%s) is a DataCloneError",
+  "structuredClone(%s) throws a DataCloneError",
   async (value) => {
     const code = `(() => { try { structuredClone(${value}); } catch (error) { return error.name; } })()`;
     expect(await worthOf(code)).toBe("DataCloneError");

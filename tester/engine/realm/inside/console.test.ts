@@ -5,7 +5,7 @@ async function logged(code: string): Promise<string[][]> {
   return ofKind(await server.request("Raft.requestVote"), "log").map(([level, text]) => [level, text]);
 }
 
-test.each(["log", "info", "warn", "error", "debug"])("console.%s is a log of its level", async (level) => {
+test.each(["log", "info", "warn", "error", "debug"])("console.%s logs at the matching level", async (level) => {
   expect(await logged(`console.${level}("a", 1)`)).toEqual([[level, "a 1"]]);
 });
 
@@ -25,7 +25,7 @@ test.each([
   expect(await logged(`console.log(${args})`)).toEqual([["log", expected]]);
 });
 
-test("an error is logged with its stack, in the student's own lines", async () => {
+test("an error is logged with a stack that points to the student's source lines", async () => {
   const [[, text]] = (await logged("console.log(new TypeError('odd'))")) as [[string, string]];
   expect(text).toBe("TypeError: odd\n    at Raft.requestVote (raft.ts:13:31)");
 });
@@ -50,7 +50,7 @@ test("the rest of console works", async () => {
   ]);
 });
 
-test("a very long line is cut", async () => {
+test("a very long line is truncated", async () => {
   const [[, text]] = (await logged("console.log('x'.repeat(20000))")) as [[string, string]];
   expect(text).toMatch(/x… \(10000 more\)$/);
 });

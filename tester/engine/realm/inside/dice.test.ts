@@ -7,17 +7,17 @@ const diceOf = (seed: number): Dice => new Randomness(seed).dice(0, 1);
 
 const TEN = "Array.from({ length: 10 }, Math.random)";
 
-test("the same seed draws the same, another one doesn't", async () => {
+test("the same seed gives the same random numbers, and a different seed doesn't", async () => {
   const drawn = await worthOf(TEN, { dice: diceOf(7) });
   expect(await worthOf(TEN, { dice: diceOf(7) })).toEqual(drawn);
   expect(await worthOf(TEN, { dice: diceOf(8) })).not.toEqual(drawn);
 });
 
-test("the draws of a seed are these, on every machine", async () => {
+test("a seed produces a fixed, known sequence", async () => {
   expect(await worthOf("Array.from({ length: 3 }, Math.random)", { dice: diceOf(1) })).toMatchSnapshot();
 });
 
-test("draws are spread evenly over [0, 1), the first ones of neighbouring seeds too", async () => {
+test("random numbers are uniform over [0, 1), including the first numbers of neighboring seeds", async () => {
   const draws = (await worthOf("Array.from({ length: 10000 }, Math.random)")) as number[];
   expect(Math.min(...draws)).toBeGreaterThanOrEqual(0);
   expect(Math.max(...draws)).toBeLessThan(1);
@@ -27,7 +27,7 @@ test("draws are spread evenly over [0, 1), the first ones of neighbouring seeds 
   expect(new Set(firsts.map((x) => Math.floor((x as number) * 100))).size).toBeGreaterThan(2);
 });
 
-test("randomUUID is of version 4, and another one each time", async () => {
+test("randomUUID returns a new version 4 UUID each time", async () => {
   const [one, other] = (await worthOf("[crypto.randomUUID(), crypto.randomUUID()]")) as string[];
   expect(one).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/);
   expect(other).not.toBe(one);
@@ -50,7 +50,7 @@ test.each([
   expect(await worthOf(code)).toBe(name);
 });
 
-test("the draws are ChaCha's, beyond those that the host has drawn too, whatever is patched", async () => {
+test("random numbers match ChaCha past the host's initial batch, even with patched built-ins", async () => {
   const dice = diceOf(9);
   const patches =
     "for (const C of [Int32Array, Uint8Array, Uint32Array, Array]) for (const n of Object.getOwnPropertyNames(C.prototype)) { const d = Object.getOwnPropertyDescriptor(C.prototype, n); if (typeof d.value === 'function' && n !== 'constructor' && d.configurable) Object.defineProperty(C.prototype, n, { value() { throw 1; } }); }";

@@ -53,15 +53,15 @@ const ABSENT = [
   "Temporal",
 ];
 
-test.each(PRESENT)("%s is there", async (name) => {
+test.each(PRESENT)("%s is available", async (name) => {
   expect(await worthOf(`typeof ${name}`)).not.toBe("undefined");
 });
 
-test.each(ABSENT)("%s is not there", async (name) => {
+test.each(ABSENT)("%s is not available", async (name) => {
   expect(await worthOf(`typeof ${name}`)).toBe("undefined");
 });
 
-test("the global object holds nothing beyond the language and these", async () => {
+test("the global object has only the language's built-ins and the listed globals", async () => {
   const bare = [
     "Object",
     "Function",
@@ -129,14 +129,14 @@ test("the global object holds nothing beyond the language and these", async () =
 });
 
 test.each(["new Function('return 1')()", "Reflect.construct((async () => {}).constructor, ['1'])", "setTimeout('1')"])(
-  "no code from text: %s",
+  "code can't be generated from strings: %s",
   async (code) => {
     const server = await serverWith(`requestVote() { return ${code}; }`);
     expect(throwsIn(await server.request("Raft.requestVote"))[0]?.text).toMatch(/^(EvalError|TypeError): /);
   },
 );
 
-test("nothing of the host's can be reached from what is there", async () => {
+test("no host object is reachable from the globals", async () => {
   // A host function's constructor would be the host's Function, which can compile code from strings.
   const code = `(() => {
     const seen = new Set(), foreign = [];

@@ -7,7 +7,7 @@ const FIGURE_2 = `
     Object.assign(this, { currentTerm: 1, votedFor: null, log: [], commitIndex: 0, secret: "x", role: "follower" });
   }`;
 
-test("own fields under Figure 2's names are told, and then what changes", async () => {
+test("own fields with Figure 2's names are reported first in full, then only when they change", async () => {
   const server = await inspected(`${FIGURE_2}
     requestVote() { this.currentTerm = 2; this.votedFor = 1; return 1; }`);
   expect(JSON.parse(server.inspect())).toEqual({
@@ -22,14 +22,14 @@ test("own fields under Figure 2's names are told, and then what changes", async 
   expect(JSON.parse(server.inspect())).toEqual({ currentTerm: 2, votedFor: 1 });
 });
 
-test("a log in a class of its own tells its numbers and the lengths of its lists", async () => {
+test("for a log in a custom class, its numeric fields and array lengths are reported", async () => {
   const server = await inspected(`
     begin() { this.log = { base: 4, name: "x", ops: [1, 2], get last() { throw new Error("no getter runs"); } }; }`);
   expect(server.inspect()).toBe('{"logSizes":{"base":4,"ops":[2]}}');
   expect(server.inspect()).toBe("");
 });
 
-test("of the log only what follows the entries that stay", async () => {
+test("only the log entries after the unchanged prefix are reported", async () => {
   const server = await inspected(`${FIGURE_2}
     requestVote({ length, term }) { this.log.length = length; this.log.push({ term, command: "c" }); return 1; }`);
   server.inspect();
@@ -42,11 +42,11 @@ test("of the log only what follows the entries that stay", async () => {
   expect(server.inspect()).toBe("");
 });
 
-test("nothing is told unless somebody said that he would ask", async () => {
+test("nothing is reported unless inspection is enabled", async () => {
   expect((await serverWith(FIGURE_2)).inspect()).toBe("");
 });
 
-describe("no code of the submission's runs", () => {
+describe("inspection runs none of the submission's code", () => {
   /** Inspects a server, and returns the result and how often the submission's code ran. */
   async function callsOf(members: string): Promise<{ told: string; calls: unknown }> {
     const server = await inspected(`${members} requestVote() { return [globalThis.calls ?? 0]; }`);
@@ -94,7 +94,7 @@ describe("no code of the submission's runs", () => {
   });
 });
 
-test("private fields, functions, maps and what is too long stay unsaid", async () => {
+test("private fields, functions, maps and overlong values are omitted", async () => {
   const server = await inspected(`#currentTerm = 1;
     begin() {
       this.commitIndex = () => 1;

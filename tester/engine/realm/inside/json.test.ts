@@ -52,14 +52,14 @@ test.each([
   expect(await callWith(args)).toEqual({ told: [`misuse: ${text}`], caught: [true, text] });
 });
 
-test("nor does what is nested more than 100 deep", async () => {
+test("a value nested more than 100 levels deep is rejected", async () => {
   const { told } = await callWith("JSON.parse('['.repeat(101) + ']'.repeat(101))");
   expect(told).toEqual([
     expect.stringMatching(/^misuse: .*\[…\[0\].*is nested more than 100 levels deep; only JSON values are allowed$/),
   ]);
 });
 
-test("a misuse that isn't caught is told once, with its frames", async () => {
+test("an uncaught misuse is reported once, with its stack frames", async () => {
   const server = await serverWith("requestVote() { this.peers[1].call('Raft.requestVote', new Map()); }");
   expect(throwsIn(await server.request("Raft.requestVote"))).toEqual([
     {
@@ -70,7 +70,7 @@ test("a misuse that isn't caught is told once, with its frames", async () => {
   ]);
 });
 
-test("replies are checked alike", async () => {
+test("replies are checked in the same way", async () => {
   const server = await serverWith(
     "requestVote() { return { at: new Date() }; } async appendEntries() { return [NaN]; }",
   );
@@ -86,7 +86,7 @@ test("replies are checked alike", async () => {
   });
 });
 
-test("what the submission does to built-ins doesn't reach the boundary", async () => {
+test("patching built-ins doesn't affect serialization at the realm boundary", async () => {
   const server = await serverWith(`requestVote() {
     Object.prototype.toJSON = () => "forged"; JSON.stringify = () => "forged"; Array.prototype.map = null;
     String.prototype.slice = null; Map.prototype.get = null; Promise.prototype.then = null; String.prototype.indexOf = null;

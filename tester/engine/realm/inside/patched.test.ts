@@ -316,7 +316,7 @@ describe("a realm whose built-ins are all patched", () => {
   const PATCH = `Raft.tools.patch(${JSON.stringify(kitWords())})`;
   const runOf = (patch: string, events: EventIn[]): Promise<Effect[][]> => effectsInChild(membersWith(patch), events);
 
-  test("has the same effects as any other, and the kit calls nothing that was patched", async () => {
+  test("produces the same effects as an unpatched realm, and the kit calls no patched function", async () => {
     const last = request(15, "count");
     const plain = await runOf("", [...EVENTS, last]);
     const patched = await runOf(PATCH, [...EVENTS, last]);
@@ -327,7 +327,7 @@ describe("a realm whose built-ins are all patched", () => {
     expect((answerIn(patched.at(-1)!) as number[])[0]).toBeGreaterThan(20);
   });
 
-  test("fails as any other, in whatever way", async () => {
+  test("fails in the same ways as an unpatched realm", async () => {
     const events = [...FAILURES.map((name, i) => request(i + 1, name)), request(9, "seen")];
     const plain = await runOf("", events);
     const patched = await runOf(PATCH, events);
@@ -335,7 +335,7 @@ describe("a realm whose built-ins are all patched", () => {
     expect(patched).toEqual(plain);
   });
 
-  test("is inspected as any other", async () => {
+  test("gives the same inspection results as an unpatched realm", async () => {
     const fields = `Object.assign(this, { currentTerm: 1, votedFor: null, log: [{ term: 1, command: "a" }], value: 2, role: { set: 1 } });`;
     const grow = `grow = Raft.tools.own(() => { this.log[1] = { term: 2 }; this.log[2] = 5; return null; });`;
     const toldBy = async (patch: string): Promise<unknown> => {
@@ -350,7 +350,7 @@ describe("a realm whose built-ins are all patched", () => {
   });
 });
 
-describe("nothing is forged", () => {
+describe("a submission can't forge effects", () => {
   /** A method whose name contains field separators. */
   const NAMED = '"x;apply;1;2:{}5:Raft"() {}';
   const FORGE = `
@@ -381,7 +381,7 @@ describe("nothing is forged", () => {
     expect(throwsIn(effects)).toMatchObject([{ how: "misuse", text: expect.stringMatching(/^call needs/) as string }]);
   });
 
-  test("by a method's name that holds what separates fields", async () => {
+  test("by a method name that contains the field separator", async () => {
     const method = "Raft.x;apply;1;2:{}5:Raft";
     const effects = await forged(`this.peers[1].call("${method}", "x");`);
     expect(effects).toEqual([
@@ -390,7 +390,7 @@ describe("nothing is forged", () => {
     ]);
   });
 
-  test("by a log, when the library that shows objects is made to return no text", async () => {
+  test("by logging after making the object formatter return a non-string", async () => {
     const code = `
       const fake = { length: 1, slice: () => "1;apply;1;2:{}", toString: () => "1;apply;1;2:{}" };
       console.log("before", /a/, { a: [1, 2] });
@@ -405,14 +405,14 @@ describe("nothing is forged", () => {
     ]);
   });
 
-  test("by an answer that changes when it is read again", async () => {
+  test("by a return value that changes when it is read again", async () => {
     const server = await serverWith(
       `start() { return { index: 1, term: 1, n: 0, get isLeader() { return this.n++ === 0 ? true : ";apply;1;2:{}"; } }; }`,
     );
     expect(await server.event("start", "1")).toEqual([["started", 1, 1, true]]);
   });
 
-  test("and the dice stay unseen", async () => {
+  test("or see the random state through getters on Object.prototype", async () => {
     const top = `const seen = []; const look = { configurable: true, get() { seen.push(Object.keys(this).join()); } };
       for (const name of ["state", "snapshot", "isInspected"]) Object.defineProperty(Object.prototype, name, look);`;
     const server = await serverWith("requestVote() { return seen; }", {}, top);

@@ -3,7 +3,7 @@ import { serverWith, throwsIn, worthOf } from "../lone-server.fixture";
 const ALL =
   "[this.persister.readRaftState() ?? null, this.persister.readSnapshot() ?? null, this.persister.raftStateSize()]";
 
-test("a first boot finds nothing", async () => {
+test("the persister is empty on first boot", async () => {
   expect(await worthOf(ALL)).toEqual([null, null, 0]);
 });
 

@@ -12,7 +12,7 @@ test("a call is sent, and settles with its reply", async () => {
   expect(ofKind(await server.event("noreply", 3), "log")).toEqual([["log", "undefined"]]);
 });
 
-test("a call settles once; an unknown id is let be", async () => {
+test("a call settles once, and an unknown id is ignored", async () => {
   const server = await serverWith(`begin() { this.peers[1].call("Raft.x", 1).then((r) => console.log(r)); }`);
   expect(await server.event("reply", 1, "5")).toHaveLength(1);
   expect(await server.event("reply", 1, "6")).toEqual([]);
@@ -37,14 +37,14 @@ test("a handler may wait as long as it likes", async () => {
   expect(await server.event("fire", 1)).toEqual([["answer", 1, "1"]]);
 });
 
-test("arguments are a copy, made anew for each request", async () => {
+test("each request gets a fresh copy of its arguments", async () => {
   const server = await serverWith("requestVote(args) { args.list.push(1); return args.list.length; }");
   expect(await server.request("Raft.requestVote", { list: [] })).toEqual([["answer", 1, "1"]]);
   expect(await server.request("Raft.requestVote", { list: [] })).toEqual([["answer", 1, "1"]]);
 });
 
 test.each(["requestVote() { throw new Error('no'); }", "async requestVote() { await null; throw new Error('no'); }"])(
-  "%s is a throw",
+  "%s is reported as a thrown error",
   async (members) => {
     const server = await serverWith(members);
     expect(await server.request("Raft.requestVote").then(throwsIn)).toEqual([
@@ -80,7 +80,7 @@ test("there is no k/v server in lab 2", async () => {
 });
 
 test.each(["'requestVote'", "'Raft.a\\tb'", "'Raft.a\\nb'", "5", "undefined", "'Clerk.get'"])(
-  "call(%s) is a misuse, and breaks no line",
+  "call(%s) is reported as a misuse and has no other effect",
   async (method) => {
     const server = await serverWith(`requestVote() { this.peers[0].call(${method}, 1); }`);
     const effects = await server.request("Raft.requestVote");

@@ -1,7 +1,7 @@
 import { evaluateInChild } from "../child-realm.fixture";
 import { serverWith, throwsIn, worthOf } from "../lone-server.fixture";
 
-test("frames are the student's own, by method, file and line", async () => {
+test("stack frames show the student's method, file and line", async () => {
   const server = await serverWith(
     `requestVote() { [1].map(() => this.inner()); }
      inner() { helper(); }
@@ -35,13 +35,13 @@ test("a class that mentions itself keeps its name", async () => {
   ]);
 });
 
-test("a stack names no file of the host's or the kit's", async () => {
+test("a stack trace names no host or kit files", async () => {
   const stack = await worthOf("(() => { try { raftlab.todo('2a', 'x'); } catch (error) { return error.stack; } })()");
   expect(stack).toMatch(/^Todo: lab 2a: x is still to be written\n/);
   expect(stack).not.toMatch(/inside|node:|\/|realm/);
 });
 
-test("no call site can be had", async () => {
+test("call site objects are inaccessible", async () => {
   const code = `(() => {
     const seen = [];
     for (const where of [Error, TypeError, globalThis]) {
@@ -56,7 +56,7 @@ test("no call site can be had", async () => {
   expect(await worthOf(code)).toEqual(["string", 0]);
 });
 
-test("deep recursion is the submission's own RangeError", async () => {
+test("deep recursion throws a RangeError that belongs to the submission", async () => {
   const server = await serverWith("requestVote() { return this.requestVote(); }");
   const [thrown] = throwsIn(await server.request("Raft.requestVote"));
   expect(thrown).toMatchObject({ how: "throw", text: "RangeError: Maximum call stack size exceeded" });
@@ -81,11 +81,11 @@ const READS_STACKS_NEAR_OVERFLOW = `(() => {
   return { ...found, own: found.own > 60 };
 })()`;
 
-test("recursion that ends in the reading of a stack gives away no foreign error", async () => {
+test("a stack overflow while reading a stack trace leaks no error from outside the realm", async () => {
   expect(await evaluateInChild(READS_STACKS_NEAR_OVERFLOW)).toEqual({ own: true, foreign: 0, accessors: 0 });
 });
 
-test("recursion that ends in the kit's own functions gives away no foreign error", async () => {
+test("a stack overflow in the kit's functions leaks no error from outside the realm", async () => {
   const code = `(() => {
     const own = [];
     const dig = (what) => { try { what(); } catch (error) { own.push(error instanceof RangeError && error.constructor.constructor === Function); } };

@@ -10,7 +10,7 @@ async function boot(files: Record<string, string>, options: Partial<Boot> = {}):
 const breaches = (effects: Effect[]): string[] => throwsIn(effects).map(({ how, text }) => `${how}: ${text}`);
 
 describe("boot", () => {
-  test("makes the Raft with its peers, number, disk and channel, and asks its state", async () => {
+  test("creates the Raft with its peers, id, persister and channel, and calls getState", async () => {
     const members =
       "begin() { console.log(this.peers.length, this.me, this.persister.readRaftState(), typeof this.applyCh.send); }";
     expect(await boot({ "raft.ts": raftWith(members) }, { servers: 5, me: 2, state: "s" })).toEqual([
@@ -29,12 +29,12 @@ describe("boot", () => {
     ]);
   });
 
-  test("a Raft in the functional style is one too", async () => {
+  test("accepts a Raft written in a functional style", async () => {
     const text = `export function Raft() { return { start() {}, getState: () => ({ term: 3, isLeader: true }), kill() {}, requestVote() {}, appendEntries() {} }; }`;
     expect(await boot({ "raft.ts": text })).toEqual([["state", 3, true]]);
   });
 
-  test("a constructor that throws, and a module that throws, are throws; no state is asked", async () => {
+  test("reports an error thrown by the constructor or module, and doesn't call getState", async () => {
     expect(breaches(await boot({ "raft.ts": raftWith("begin() { throw new Error('early'); }") }))).toEqual([
       "throw: Error: early",
     ]);
@@ -87,7 +87,7 @@ describe("contract", () => {
     ]);
   });
 
-  test("snapshot is demanded at its first use only", async () => {
+  test("the snapshot method isn't required until it is first used", async () => {
     const server = await serverWith("");
     expect(breaches(await server.event("snapshot", 3, "s"))).toEqual(["contract: class Raft has no method snapshot"]);
     const other = await serverWith("snapshot(index, text) { console.log(index, text); }");
@@ -96,7 +96,7 @@ describe("contract", () => {
 });
 
 describe("getState", () => {
-  test("is asked after every event, and told when it changed", async () => {
+  test("is called after every event, and its result is reported when it changes", async () => {
     const server = await serverWith(
       "t = 0; getState() { return { term: this.t, isLeader: this.t > 2 }; } requestVote(t) { this.t = t; }",
     );
@@ -106,7 +106,7 @@ describe("getState", () => {
     expect(ofKind(await server.request("Raft.requestVote", 3), "state")).toEqual([]);
   });
 
-  test("is not asked after kill", async () => {
+  test("is not called after kill", async () => {
     const server = await serverWith("n = 0; getState() { return { term: ++this.n, isLeader: false }; }");
     expect(await server.event("kill")).toEqual([]);
   });
@@ -134,7 +134,7 @@ describe("getState", () => {
       "this.applyCh.send({ index: 1, command: 1 }); return { term: 0, isLeader: false }",
       "getState must have no side effects, but it sent an ApplyMsg",
     ],
-  ])("{ %s } is a breach", async (body, reportViolation) => {
+  ])("{ %s } violates the getState contract", async (body, reportViolation) => {
     expect(breaches(await boot({ "raft.ts": raftWith(`getState() { ${body} }`) }))).toEqual([
       `contract: ${reportViolation}`,
     ]);
@@ -153,7 +153,7 @@ describe("getState", () => {
 });
 
 describe("start", () => {
-  test("gets a copy of the command, and its answer is told after its effects", async () => {
+  test("gets a copy of the command, and its result is reported after its effects", async () => {
     const server = await serverWith(
       "start(c) { this.persister.save(JSON.stringify(c)); return { index: 4, term: 2, isLeader: true, more: 1 }; }",
     );
@@ -180,13 +180,13 @@ describe("start", () => {
       "start's term must be an integer from 0 to 2^53 - 1, but is 1.5",
     ],
     ["return { index: 1, term: 1 }", "start's isLeader must be true or false, but is undefined"],
-  ])("{ %s } is a breach", async (body, reportViolation) => {
+  ])("{ %s } violates the start contract", async (body, reportViolation) => {
     const server = await serverWith(`start() { ${body}; }`);
     expect(breaches(await server.event("start", "1"))).toEqual([`contract: ${reportViolation}`]);
   });
 });
 
-test("todo is told as such, by lab and gap", async () => {
+test("a todo is reported with its lab and the missing part", async () => {
   const server = await serverWith("requestVote() { raftlab.todo('2a', 'requestVote'); }");
   expect(throwsIn(await server.request("Raft.requestVote"))).toMatchObject([
     {
@@ -211,7 +211,7 @@ test("an endless flood of effects is a misuse, and takes no more memory than its
   expect(await server.request("Raft.appendEntries")).toEqual([]);
 });
 
-test("kill calls kill", async () => {
+test("a kill event calls the submission's kill method", async () => {
   const server = await serverWith("kill() { console.log('killed'); }");
   expect(await server.event("kill")).toEqual([["log", "log", "killed"]]);
 });
@@ -233,7 +233,7 @@ describe("k/v server and clerk", () => {
     }`,
   };
 
-  test("requests reach the server and its Raft; getState is its Raft's; kill is the server's", async () => {
+  test("requests reach the server and its Raft, getState goes to the Raft, and kill goes to the server", async () => {
     const server = new LoneServer(await programOf(files, "kv"));
     expect(await server.boot({ role: "kv", maxRaftState: 1000 })).toEqual([["state", 7, false]]);
     expect(await server.request("KVServer.get", "k")).toEqual([["answer", 1, '["k",1000]']]);
@@ -244,7 +244,7 @@ describe("k/v server and clerk", () => {
     expect(await server.event("kill")).toEqual([["log", "log", "kv killed"]]);
   });
 
-  test("a clerk's operations end in done, with a value for get alone", async () => {
+  test("a clerk's operations end with a done effect, which has a value only for get", async () => {
     const clerk = new LoneServer(await programOf(files, "kv"));
     expect(await clerk.boot({ role: "clerk", me: -1 })).toEqual([]);
     expect(await clerk.event("operation", 8, "get", "k", undefined)).toEqual([["send", 1, 1, "KVServer.get", '"k"']]);

@@ -40,7 +40,7 @@ test("an interval that is waiting is cleared by its handle", async () => {
   expect(await server.event("fire", 2)).toEqual([]);
 });
 
-test("clearing disarms once, and lets everything else be", async () => {
+test("clearing a timer cancels it once and affects nothing else", async () => {
   const server = await serverWith(
     "requestVote() { const t = setTimeout(() => {}, 5); for (const x of [t, t, 99, undefined, null, {}]) clearTimeout(x); }",
   );
@@ -61,7 +61,7 @@ test("microtasks run within the event, in order with promises", async () => {
   expect(logs).toEqual(["at once", "first", "second"]);
 });
 
-test("errors in timers and microtasks are told, with their frames", async () => {
+test("errors in timers and microtasks are reported with their stack frames", async () => {
   const server = await serverWith(`begin() { setTimeout(() => { this.fail(); }, 5); }
     fail() { throw new RangeError("in a timer"); }
     requestVote() { queueMicrotask(() => this.fail()); }`);

@@ -42,7 +42,7 @@ class Stage extends TraceBuilder {
 const found = (stage: Stage): string[] =>
   brokenRules(stage.events).flatMap(({ rule, what }) => (rule === "majority-elects" ? [] : what));
 
-test("messages that nobody has asked for acknowledge what was sent before", () => {
+test("one-way messages are read as acknowledgments of earlier requests", () => {
   const stage = new Stage();
   stage.acknowledges(1);
   stage.acknowledges(2);
@@ -53,7 +53,7 @@ test("messages that nobody has asked for acknowledge what was sent before", () =
   expect(found(stage)).toEqual([]);
 });
 
-test("a commit that no acknowledgement allows", () => {
+test("reports a commit that no acknowledgment justifies", () => {
   const stage = new Stage();
   for (let upTo = 1; upTo < 7; upTo++) stage.acknowledges(upTo);
   stage.acknowledges(7, 8);
@@ -62,7 +62,7 @@ test("a commit that no acknowledgement allows", () => {
   ]);
 });
 
-test("a follower that acknowledges more than it was sent", () => {
+test("reports a follower that acknowledges more than it was sent", () => {
   const stage = new Stage();
   for (let upTo = 1; upTo < 10; upTo++) stage.acknowledges(upTo);
   stage.sends(10);

@@ -46,7 +46,7 @@ const figure13 = (first: number, last: number): object => {
   };
 };
 
-test("a log that was cut without its snapshot can be read, and says so", () => {
+test("a log trimmed without its snapshot is still parsed, and the missing snapshot is noted", () => {
   const stage = leader(figure13);
   const world = cutAt(stage, 3, figure13(4, 4));
   expect(world.read(JSON.stringify(figure13(4, 4)))).toMatchObject({ base: 3, entries: [{ command: '"command 4"' }] });
@@ -55,7 +55,7 @@ test("a log that was cut without its snapshot can be read, and says so", () => {
   );
 });
 
-test("entries may carry their own index, and the last one that a snapshot covers stands before them", () => {
+test("entries may carry their own index and be preceded by the snapshot's last entry", () => {
   const indexed: Entry = (Index) => ({ Term: 1, Index, Data: Index === 0 ? null : `command ${Index}` });
   const state = (first: number, last: number): object => {
     return { HardState: { Term: 1, Vote: 1 }, Entries: row(indexed, first - 1, last) };
@@ -65,7 +65,7 @@ test("entries may carry their own index, and the last one that a snapshot covers
   expect(world.read(JSON.stringify(cut))).toMatchObject({ base: 4, baseTerm: 1, entries: [] });
 });
 
-test("the end of the snapshot may have a name of the program's own, even where no entry is left after it", () => {
+test("the snapshot's last index may have a custom name, even if no entries follow it", () => {
   const state = (index: number, last: number): object => {
     return {
       term: 1,
@@ -83,7 +83,7 @@ test("the end of the snapshot may have a name of the program's own, even where n
   expect(world.read(JSON.stringify(state(4, 4)))).toMatchObject({ base: 4, entries: [] });
 });
 
-test("votes may stand in a list by terms: then they are unknown, and not missing", () => {
+test("votes stored in a list by term count as unknown, not missing", () => {
   const state = (first: number, last: number): object => {
     return { epoch: 1, votes: { "1": 0 }, entries: row(plain, first, last) };
   };
@@ -93,7 +93,7 @@ test("votes may stand in a list by terms: then they are unknown, and not missing
   });
 });
 
-test("a command may stand in a wrapper", () => {
+test("a command may be inside a wrapper", () => {
   const wrapped: Entry = (index) => ({ term: 1, id: 7 * index, data: { buf: `command ${index}` } });
   const state = (first: number, last: number): object => ({ term: 1, vote: 0, log: row(wrapped, first, last) });
   const world = new World(leader(state).events);
@@ -103,7 +103,7 @@ test("a command may stand in a wrapper", () => {
   ]);
 });
 
-test("commands may be written as JSON text, or in a way that nobody can compare", () => {
+test("commands may be stored as JSON text or in an opaque encoding", () => {
   const commandsOf = (write: (command: string) => unknown): (string | undefined)[] => {
     const entry: Entry = (index) => ({ term: 1, data: write(`command ${index}`) });
     const state = (first: number, last: number): object => ({ term: 1, vote: 0, log: row(entry, first, last) });
@@ -113,7 +113,7 @@ test("commands may be written as JSON text, or in a way that nobody can compare"
   expect(commandsOf((command) => [...command].reverse().join(""))).toEqual([undefined]);
 });
 
-test("a log that was cut one entry too late is a fact", () => {
+test("a trimmed log that overlaps its snapshot by one entry is reported as a fact", () => {
   const stage = leader(figure13);
   stage.record({ kind: "snapshot", server: 0, index: 3, snapshot: "up to 3" });
   for (let i = 0; i < 9; i++) save(stage, { ...figure13(3, 4), lastIncludedIndex: 3 }, "up to 3");
@@ -126,7 +126,7 @@ test("a log that was cut one entry too late is a fact", () => {
   );
 });
 
-describe("the item before the first entry may come or go with the first snapshot", () => {
+describe("a sentinel entry may appear or disappear with the first snapshot", () => {
   const BLANK = { term: 0, command: null };
   const FIELDS = { currentTerm: 1, votedFor: 0, lastIncludedTerm: 1 };
   const dropped = (base: number, last: number): object[] => [
@@ -167,7 +167,7 @@ describe("the item before the first entry may come or go with the first snapshot
     brokenRules(events).flatMap(({ rule, what }) => (rule.includes("snapshot") ? [what] : []));
 
   describe.each(Object.entries(SHAPES))("%s", (_, state) => {
-    test.each([2, 4])("a cut at index %i is read, and breaks no rule", (base) => {
+    test.each([2, 4])("a log trimmed at index %i is parsed and breaks no rule", (base) => {
       const stage = goesOn(state, base, `up to ${base}`);
       const world = new World(stage.events);
       const read = (at: number, last: number): unknown => world.read(JSON.stringify(state(at, last)));
@@ -179,7 +179,7 @@ describe("the item before the first entry may come or go with the first snapshot
       expect(ofSnapshots(stage)).toEqual([]);
     });
 
-    test("a snapshot that isn't saved is still missed", () => {
+    test("an unsaved snapshot is still reported", () => {
       expect(ofSnapshots(goesOn(state, 2))).toContain(
         "S0 saves a log that starts after index 2, but passes no snapshot to the persister with it",
       );

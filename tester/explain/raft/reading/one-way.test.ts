@@ -22,14 +22,14 @@ function ask(stage: TraceBuilder, candidate: number, isYes: boolean): void {
 test.each([
   [false, []],
   [true, ["S0 voted for S1 in term 1, but now votes for S2 in the same term"]],
-])("answers that are messages of their own are read as answers: a second yes is %s", (isYes, told) => {
+])("replies sent as separate messages are read as replies: a second yes is %s", (isYes, told) => {
   const stage = new TraceBuilder();
   ask(stage, 1, true);
   ask(stage, 2, isYes);
   expect(brokenRules(stage.events).map(({ what }) => what)).toEqual(told);
 });
 
-test("of what came in a pause, an answer goes with the request that such answers belong to", () => {
+test("after a pause, a one-way reply is matched to the right kind of request", () => {
   const stage = new TraceBuilder();
   const send = (method: string, to: number): number => stage.send(1 - to, to, `Raft.${method}`, { term: 1 });
   const receive = (call: number): void => {

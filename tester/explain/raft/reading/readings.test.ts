@@ -27,7 +27,7 @@ test.each([
   ["numbers", (epoch: number, isYes: boolean) => ({ epoch, ok: isYes ? 1 : 0 })],
   ["words", (epoch: number, isYes: boolean) => ({ epoch, verdict: isYes ? "yours" : "taken" })],
   ["arrays", (epoch: number, isYes: boolean) => [epoch, isYes]],
-])("a second vote, told in %s", (_, reply) => {
+])("detects a second vote expressed in %s", (_, reply) => {
   const stage = new TraceBuilder();
   elect(
     stage,
@@ -49,7 +49,7 @@ test.each([
   ]);
 });
 
-test("copies of a request that were answered differently don't say what an answer means", () => {
+test("duplicate requests with different replies aren't used to infer what a reply means", () => {
   const stage = new TraceBuilder();
   stage.fire(1);
   const call = ask(stage, 1, 0, 1);
@@ -69,7 +69,7 @@ test("copies of a request that were answered differently don't say what an answe
   expect(brokenRules(stage.events)).toEqual([]);
 });
 
-test("ids 0 and 1 in answers aren't a no and a yes", () => {
+test("ids 0 and 1 in replies aren't mistaken for booleans", () => {
   const stage = new TraceBuilder();
   const reply = (from: number): object => ({ epoch: 1, from });
   elect(
@@ -112,7 +112,7 @@ test("a log that is saved as a Map, with a sentinel at index 0, holds what its l
   expect(brokenRules(stage.events).map(({ what }) => what)).toEqual([]);
 });
 
-test("a heartbeat that leaves its entries out has none; one whose entries can't be read may have some", () => {
+test("a heartbeat that omits its entries has none, but one with unparsable entries may have some", () => {
   const stage = new TraceBuilder();
   stage.state(0, 1, "leader");
   const place = { term: 1, leaderId: 0, prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
@@ -129,7 +129,7 @@ test("a heartbeat that leaves its entries out has none; one whose entries can't 
   ]);
 });
 
-test("an answer says what a follower has, whatever that is called and where it counts from", () => {
+test("a follower's match index is recognized in a reply, whatever its name or base", () => {
   for (const above of [0, 1]) {
     const stage = new TraceBuilder();
     stage.state(0, 1, "leader");
@@ -146,7 +146,7 @@ test("an answer says what a follower has, whatever that is called and where it c
   }
 });
 
-test("an answer may say for whom its server has voted: ids 0 and 1 aren't a no and a yes", () => {
+test("a reply may say who the server voted for, and ids 0 and 1 aren't mistaken for booleans", () => {
   const stage = new TraceBuilder();
   const asks = (candidate: number, to: number, term: number, vote: number, wins: boolean): void => {
     stage.fire(candidate);
@@ -166,7 +166,7 @@ test("an answer may say for whom its server has voted: ids 0 and 1 aren't a no a
   expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([true, true, false]);
 });
 
-test("positions may count an entry that every log begins with, and messages name both servers", () => {
+test("indexes may include a sentinel entry, and messages may name both servers", () => {
   const stage = new TraceBuilder();
   const send = (to: number, type: string, body: object): number =>
     stage.send(0, to, "Raft.deliver", { src: "n0", dest: `n${to}`, body: { type, term: 1, ...body } });
@@ -194,7 +194,7 @@ function savedIn(events: readonly TraceEvent[]): string {
   return events.flatMap((event) => (event.kind === "save" ? event.state : [])).at(-1)!;
 }
 
-test("a message's kind may stand in two words, and a state may hold JSON once more", () => {
+test("a message's kind may be split across two words, and saved state may contain nested JSON text", () => {
   const stage = new TraceBuilder();
   const send = (from: number, to: number, procedure: string, callType: string, body: object): number =>
     stage.send(from, to, "Raft.receive", { endpoint: `n${from}`, message: { callType, procedure, ...body } });
@@ -215,7 +215,7 @@ test("a message's kind may stand in two words, and a state may hold JSON once mo
   expect(world.read(savedIn(world.events))).toMatchObject({ term: 1, votedFor: 0, entries: [] });
 });
 
-test("the number of the own server in a saved state is no vote", () => {
+test("a server's own id in its saved state isn't mistaken for a vote", () => {
   const stage = new TraceBuilder();
   const save = (server: number, currentTerm: number): void => {
     const state = JSON.stringify({ ID: server, currentTerm, logs: [] });
@@ -252,7 +252,7 @@ test("a message's kind may be a number, and equal numbers are told apart by thei
   expect(world.requestOf({ call: heartbeat })).toMatchObject({ kind: "heartbeat", leaderCommit: 1 });
 });
 
-test("a number that tells a yes from a no says neither in the answer of a server in a later term", () => {
+test("a number that signals success or failure is ignored in a reply from a later term", () => {
   const stage = new TraceBuilder();
   stage.state(0, 1, "leader");
   stage.fire(0);
@@ -275,7 +275,7 @@ test("a number that tells a yes from a no says neither in the answer of a server
 test.each([
   [{ term: 2 }, { who: 1, base: 10, baseTerm: 2, data: "up to 10" }],
   [{ mandato: 2 }, { lider: 1, hasta: 10, mandatoHasta: 2, datos: "up to 10" }],
-])("a sender's number isn't taken for the term at a snapshot's end, though it would fit", (heartbeat, install) => {
+])("a sender's id isn't mistaken for a snapshot's last term, even if the values match", (heartbeat, install) => {
   const stage = new TraceBuilder(3, "2d");
   for (const [server, term] of [
     [0, 1],
@@ -292,7 +292,7 @@ test.each([
   expect(new World(stage.events).requestOf({ call })).toMatchObject({ lastIncludedIndex: 10, lastIncludedTerm: 2 });
 });
 
-test("a snapshot ends where the service made it, though the sender's number is the end of another", () => {
+test("a snapshot ends where the service took it, even if the sender's id matches another snapshot's end", () => {
   const stage = new TraceBuilder(3, "2d");
   stage.state(1, 2, "leader");
   for (const index of [1, 10]) stage.record({ kind: "snapshot", server: 1, index, snapshot: `up to ${index}` });
@@ -303,7 +303,7 @@ test("a snapshot ends where the service made it, though the sender's number is t
   expect(new World(stage.events).requestOf({ call })).toMatchObject({ lastIncludedIndex: 10, lastIncludedTerm: 1 });
 });
 
-test("where a follower says up to where it has the log, null is a no", () => {
+test("a null match index in a follower's reply means rejection", () => {
   const stage = new TraceBuilder();
   stage.state(0, 1, "leader");
   for (const [i, has] of [null, 2, null, null, 6].entries()) {
@@ -316,7 +316,7 @@ test("where a follower says up to where it has the log, null is a no", () => {
   expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([false, true, false, false, true]);
 });
 
-test("in answers about entries 0 may be an index, and no refusal", () => {
+test("0 in an AppendEntries reply may be an index rather than a rejection", () => {
   const stage = new TraceBuilder();
   stage.state(0, 1, "leader");
   for (const end of [0, 1]) {
@@ -331,7 +331,7 @@ test("in answers about entries 0 may be an index, and no refusal", () => {
   expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([true, true]);
 });
 
-test("a term isn't taken for the place where a follower's log ends, though it counts alike", () => {
+test("a term isn't mistaken for a follower's last index, even if the values match", () => {
   const stage = new TraceBuilder(7);
   for (const term of [2, 3, 4]) {
     stage.fire(0);
@@ -344,7 +344,7 @@ test("a term isn't taken for the place where a follower's log ends, though it co
   expect(answers.map((answer) => world.replyOf(answer).upTo)).toEqual([undefined, undefined, undefined]);
 });
 
-test("a number that is a no stays one in the answer of a server in a later term", () => {
+test("a number that means rejection still does in a reply from a later term", () => {
   const stage = new TraceBuilder();
   const ask = (term: number, to: number, given: number, told = term): void => {
     stage.fire(0);
@@ -363,7 +363,7 @@ test("a number that is a no stays one in the answer of a server in a later term"
   expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([true, true, false]);
 });
 
-test("a kind may be a word with a mark after it", () => {
+test("a message's kind may end with punctuation", () => {
   const stage = new TraceBuilder();
   const base = { kind: "log?", epoch: 1, after: { at: 0, epoch: 0 } };
   const vote = stage.send(1, 0, "Raft.handle", { kind: "vote?", epoch: 1, who: 1, tail: { at: 0, epoch: 0 } });
@@ -373,7 +373,7 @@ test("a kind may be a word with a mark after it", () => {
   expect([vote, beat].map((call) => world.requestOf({ call })?.kind)).toEqual(["vote", "heartbeat"]);
 });
 
-test("in a run of one term, it is the number that all requests have", () => {
+test("in a single-term run, the term is the numeric field that all requests share", () => {
   const stage = new TraceBuilder();
   stage.fire(1);
   const vote = stage.send(1, 0, "Raft.pedirVoto", { mandato: 1, candidato: 1, ultimoIndice: 0, ultimoMandato: 0 });
@@ -388,7 +388,7 @@ test("in a run of one term, it is the number that all requests have", () => {
   ]);
 });
 
-test("a short snapshot isn't the kind of its message", () => {
+test("a short snapshot isn't mistaken for the message's kind", () => {
   const stage = new TraceBuilder();
   stage.state(2, 1, "leader");
   const calls = [10, 20].map((index) => {

@@ -1,6 +1,6 @@
 import { linesOf } from "./saved-text";
 
-test("saved texts that aren't JSON", () => {
+test("handles saved state that isn't JSON", () => {
   const entries = [{ t: 1, c: "a b" }];
   expect(linesOf('3 -\n{"t":1,"c":"a b"}')).toEqual({ head: [3, "-"], log: entries });
   expect(linesOf("3\n1")).toEqual({ head: [3, 1], log: [] });

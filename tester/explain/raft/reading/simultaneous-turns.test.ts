@@ -2,7 +2,7 @@ import { turnsOf } from "../../../engine/trace/turns";
 import { TraceBuilder } from "../trace-builder.fixture";
 import { together } from "./simultaneous-turns";
 
-test("what comes at one instant, before anything is done on it, is one turn", () => {
+test("events that arrive at the same time, before the server acts on them, form one turn", () => {
   const stage = new TraceBuilder();
   const calls = [1, 2].map((from) => stage.send(from, 0, "Raft.requestVote", { term: 1, candidateId: from }));
   const { length } = stage.events;

@@ -24,17 +24,17 @@ test.each([
   "redis:/:sesame@host",
   "http://:sesame@host",
   "",
-])("%j is refused, and isn't repeated", (url) => {
+])("%j is rejected without being echoed", (url) => {
   expect(() => queueAddress(url)).toThrow(/^--queue takes an address such as/);
   expect(() => queueAddress(url)).not.toThrow(/ses.?ame/);
 });
 
-test("the password of the address counts before the one beside it", () => {
+test("a password in the address overrides one given separately", () => {
   expect(queueAddress("redis://host", "beside").password).toBe("beside");
   expect(queueAddress("redis://:own@host", "beside").password).toBe("own");
 });
 
-test("an answer that repeats the password loses it", () => {
+test("the password is redacted from a reply that echoes it", () => {
   const answer = "ERR unknown command 'HELLO', with args beginning with: 'AUTH' 'sesame'";
   expect(withoutPassword(answer, queueAddress("redis://:sesame@host"))).toBe(answer.replace("sesame", "…"));
 });

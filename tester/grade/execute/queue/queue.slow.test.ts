@@ -102,39 +102,33 @@ afterEach(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-withRedis(
-  "Redis loses its data three times, each while a job runs and others wait, and every result comes",
-  async () => {
-    const names = ["ada", "bob", "cyd", "dan"];
-    const deadly = new Set(names.slice(0, 3));
-    startWorker(async (name) => {
-      if (deadly.delete(name)) await restartEmpty();
-      return doneFor(name);
-    });
-    const grader = await startGrader();
-    expect(await Promise.all(names.map(grader.grade))).toEqual(names.map(doneFor));
-    expect(deadly.size).toBe(0);
-    expect(told).toContain(`Redis at redis://127.0.0.1:${port} is unreachable. Waiting for it to come back.`);
-    expect(told).toContain(`Redis at redis://127.0.0.1:${port} is back.`);
-  },
-);
+withRedis("every result arrives even if Redis loses its data three times with jobs running and queued", async () => {
+  const names = ["ada", "bob", "cyd", "dan"];
+  const deadly = new Set(names.slice(0, 3));
+  startWorker(async (name) => {
+    if (deadly.delete(name)) await restartEmpty();
+    return doneFor(name);
+  });
+  const grader = await startGrader();
+  expect(await Promise.all(names.map(grader.grade))).toEqual(names.map(doneFor));
+  expect(deadly.size).toBe(0);
+  expect(told).toContain(`Redis at redis://127.0.0.1:${port} is unreachable. Waiting for it to come back.`);
+  expect(told).toContain(`Redis at redis://127.0.0.1:${port} is back.`);
+});
 
-withRedis(
-  "a worker gets the submission's own earlier results, and the grader hears which program it graded",
-  async () => {
-    const program = { compiled: "c1", sources: "s1" };
-    const own: Earlier = { result: doneFor("ada").result, program, isOwn: true, hasThisKitsWords: true };
-    let got: unknown;
-    startWorker(async (name, _signal, earlier) => ((got = earlier), { ...doneFor(name), program }));
-    const grader = await startGrader();
-    expect(await grader.gradeAfter([{ ...own, result: doneFor("bob").result, isOwn: false }, own])).toMatchObject({
-      program,
-    });
-    expect(got).toEqual([own]);
-  },
-);
+withRedis("a worker gets the submission's earlier results and reports which program it graded", async () => {
+  const program = { compiled: "c1", sources: "s1" };
+  const own: Earlier = { result: doneFor("ada").result, program, isOwn: true, hasThisKitsWords: true };
+  let got: unknown;
+  startWorker(async (name, _signal, earlier) => ((got = earlier), { ...doneFor(name), program }));
+  const grader = await startGrader();
+  expect(await grader.gradeAfter([{ ...own, result: doneFor("bob").result, isOwn: false }, own])).toMatchObject({
+    program,
+  });
+  expect(got).toEqual([own]);
+});
 
-withRedis("a worker that gets a lost job again while it is still at it grades it once", async () => {
+withRedis("a worker that receives a lost job again while still running it grades it only once", async () => {
   let gradings = 0;
   startWorker(
     async (name) => {
@@ -162,22 +156,19 @@ withRedis("a result is found behind 120 newer ones of another grader, and isn't 
   await untilThere("zcard", "completed", 120);
 });
 
-withRedis(
-  "a job that fails three times is a fault, and one that failed for an earlier grader is tried anew",
-  async () => {
-    const stopped = await startGrader();
-    void stopped.grade("ada");
-    await untilThere("llen", "wait", 1);
-    stopped.stop();
-    let failures = 0;
-    startWorker(() => Promise.reject(new Error(`failure ${++failures}`)));
-    await untilThere("zcard", "failed", 1);
-    const done = await (await startGrader()).grade("ada");
-    expect(done!.result).toMatchObject({ status: "fault", because: "failure 6" });
-  },
-);
+withRedis("a job that fails three times is a fault, and one that failed for an earlier grader is retried", async () => {
+  const stopped = await startGrader();
+  void stopped.grade("ada");
+  await untilThere("llen", "wait", 1);
+  stopped.stop();
+  let failures = 0;
+  startWorker(() => Promise.reject(new Error(`failure ${++failures}`)));
+  await untilThere("zcard", "failed", 1);
+  const done = await (await startGrader()).grade("ada");
+  expect(done!.result).toMatchObject({ status: "fault", because: "failure 6" });
+});
 
-withRedis("workers whose machines fail hand the job back and end, and it costs the job no attempt", async () => {
+withRedis("a worker on a failing machine returns its job and exits without using up an attempt", async () => {
   const graded = (await startGrader()).grade("ada");
   const fault = new MachineFault("This machine can't grade.");
   for (let i = 0; i < 3; i++) await expect(startWorker(() => Promise.reject(fault)).end).rejects.toBe(fault);
@@ -195,7 +186,7 @@ withRedis("a worker whose first control run fails takes no job", async () => {
   expect(grade).not.toHaveBeenCalled();
 });
 
-withRedis("a worker that is told to end hands its job back at once", async () => {
+withRedis("a worker that is told to stop returns its job immediately", async () => {
   void (await startGrader()).grade("ada");
   const worker = startWorker(
     (_, signal) => new Promise((resolve) => signal.addEventListener("abort", () => resolve(undefined))),
@@ -206,7 +197,7 @@ withRedis("a worker that is told to end hands its job back at once", async () =>
   expect(await ask("llen", keyOf("wait"))).toBe(1);
 });
 
-withRedis("a Redis without memory is named once, and the grading goes on when it has some", async () => {
+withRedis("Redis running out of memory is reported once, and grading resumes when memory is available", async () => {
   const grader = await startGrader();
   await ask("config", "set", "maxmemory", "1");
   const graded = grader.grade("ada");
@@ -217,7 +208,7 @@ withRedis("a Redis without memory is named once, and the grading goes on when it
   expect(told.filter((sentence) => sentence.includes("OOM"))).toHaveLength(1);
 });
 
-withRedis("a wrong password, a missing one and a missing Redis are a sentence each", async () => {
+withRedis("a wrong password, a missing password and an unreachable Redis each give a short error message", async () => {
   const open = (at: QueueAddress) => QueueExecutor.open(at, KIT, new AbortController().signal, tell);
   const plain = `redis://127.0.0.1:${port}`;
   await expect(open(address("wrong"))).rejects.toThrow(`Redis at ${plain} rejected the password.`);
@@ -227,7 +218,7 @@ withRedis("a wrong password, a missing one and a missing Redis are a sentence ea
   await expect(open(address())).rejects.toThrow(`Can't connect to Redis at ${plain} (ECONNREFUSED).`);
 });
 
-withRedis("a class with Go waits for a worker with that Go, which also grades other classes", async () => {
+withRedis("a class that uses Go waits for a worker with that Go version, which also grades other classes", async () => {
   startWorker(async () => doneFor("the older Go"), { go: "go1.25.1" });
   const inGo = (await startGrader("go1.26.3")).grade("gopher");
   expect(await (await startGrader()).grade("ada")).toEqual(doneFor("the older Go"));

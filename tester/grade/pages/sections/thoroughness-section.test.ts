@@ -13,6 +13,6 @@ test("a lab part's row has the median and the worst of those who passed", () => 
   expect(section.replace(/(<[^>]*>)+/g, "|")).toContain("|2A|3|9|8|7|2.0 %|30.0 %|");
 });
 
-test("students don't get these figures, with which a program could spell a hidden seed", () => {
+test("students don't see these figures, which a program could use to leak a hidden seed", () => {
   expect(thoroughnessSection([forStudents(grade(0.01))])).toBe("");
 });

@@ -58,11 +58,11 @@ const CASES: [submission: string, expected: string, clues?: Clues][] = [
 ];
 
 test.each(CASES.map(([name, expected, clues = {}]) => [name, expected, clues] as const))(
-  "%j is %j's with %j",
+  "the submission %j is matched to %j given %j",
   (submission, expected, clues) => expect(found(submission, clues)).toBe(expected),
 );
 
-test("the start that most names of a class have is the assignment's", () => {
+test("a prefix shared by most submission names is treated as the assignment name", () => {
   expect(sharedStart(["ds-raft-ada", "ds-raft-mary-ann", "ds-raft-mary-jo", "ds-raft-bo", "eve"])).toBe("ds-raft");
   expect([sharedStart(["mary-ann"]), sharedStart(["mary-ann", "mary-jo", "ada", "bo"])]).toEqual(["", ""]);
 });
@@ -70,7 +70,7 @@ test("the start that most names of a class have is the assignment's", () => {
 const words = (submission: string): string[] =>
   matchInWords(submission, matchOf(directory, submission), { directory, option: "--match" });
 
-test("each match that isn't exact is listed, with the option that settles it", () => {
+test("each inexact match is listed with the option that resolves it", () => {
   expect(["ann", "mary-ann", "Ann Reed", "Ann $(Reed)"].flatMap(words)).toEqual([
     '"mary-ann" goes to nobody, because only part of it matches a name, id or login.',
     "  If it belongs to Mary-Ann Stone, add --match mary-ann=mstone",
@@ -82,7 +82,7 @@ test("each match that isn't exact is listed, with the option that settles it", (
   ]);
 });
 
-test("a later --match replaces an earlier one, and takes a name as it is printed", () => {
+test("a later --match overrides an earlier one, and accepts a name as printed", () => {
   const confirmed = new Confirmed("--match", ["a=b=ann", "a=b=jw4", "Zoë\\u200b=", "c=Kim Lee"]);
   expect(["a=b", "Zoe\u0308\u200b", "d"].map((name) => confirmed.of(name))).toEqual(["jw4", "", undefined]);
   expect(() => confirmed.checkStudents(["c"], directory, "roster")).toThrow('2 students match "Kim Lee"');
@@ -90,11 +90,14 @@ test("a later --match replaces an earlier one, and takes a name as it is printed
   expect(() => new Confirmed("--match", ["ann"]).checkSubmissions(["ann"])).toThrow("takes a submission and a student");
 });
 
-test.each(["Last name/First name", "First name / Last name", "Nachname, Vorname"])("a column %j has names", (name) => {
-  expect(new Roster(`"${name}",id\nReed/Ann,7\n`).ownersOf("Ann Reed")).toMatchObject([{ id: "7" }]);
-});
+test.each(["Last name/First name", "First name / Last name", "Nachname, Vorname"])(
+  "the column %j is recognized as a name column",
+  (name) => {
+    expect(new Roster(`"${name}",id\nReed/Ann,7\n`).ownersOf("Ann Reed")).toMatchObject([{ id: "7" }]);
+  },
+);
 
-describe("names that are nearly another student's", () => {
+describe("names that closely resemble another student's", () => {
   const roster = new Roster(`name,login,email,team
 Li,l11,,
 Lin Ing,li,,

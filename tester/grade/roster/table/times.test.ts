@@ -18,14 +18,14 @@ test.each([
   ["submitted", ["9/12/26 10:00", "30/11/26 10:00"], [2, 0]],
   ["submitted (MM/DD/YYYY)", ["12/9/2026 10:00"], [2]],
   ["Zuletzt geändert (Abgabe)", ["Mittwoch, 9. Dezember 2026, 02:00"], [2]],
-])("the column %j with %j", (header, rows, days) => expect(daysLate(header, rows)).toEqual(days));
+])("parses the column %j with %j", (header, rows, days) => expect(daysLate(header, rows)).toEqual(days));
 
 test.each([
   ["Extension (days)", ["3", "1", "0", "3.0", "+2", "n/a"], [1, 3, 4, 1, 2, 4]],
   ["EXTENSION_HOURS", ["48", "1 week"], [2, 0]],
   ["extension", ["2 Tage", "24h", "2026-12-11", "2026-12-10", "10.12.2026"], [2, 3, 0, 1, 1]],
   ["Due date", ["2026-12-11 09:00"], [1]],
-])("the extensions %j with %j", (header, rows, days) => {
+])("parses the extensions %j with %j", (header, rows, days) => {
   expect(
     daysLate(
       `submitted;${header}`,
@@ -50,7 +50,7 @@ test("a cell or a column may name its zone", () => {
   );
 });
 
-test("a zone that several places use counts only in one of them", () => {
+test("an ambiguous time zone abbreviation is accepted only in a region that uses it", () => {
   const readIn = (zone: string): number | undefined =>
     new Roster("login,submitted\na,2026-12-09 10:00 CST", { ...RULE, zone: IANAZone.create(zone) }).students[0]
       .submittedAtMs;
@@ -77,7 +77,7 @@ test.each([
   ["extension;Extra days", ["1;2"], '"2" differs from "1" in cell B2'],
   ["Extension granted", ["2"], 'its column "Extension granted" may contain extensions'],
   ["Uploaded", ["2026-12-09 10:00"], 'its column "Uploaded" may contain submission times'],
-])("the column %j with %j stops", (header, rows, clause) => expect(() => daysLate(header, rows)).toThrow(clause));
+])("the column %j with %j is rejected", (header, rows, clause) => expect(() => daysLate(header, rows)).toThrow(clause));
 
 describe("columns for single lab parts", () => {
   const rosterFor = (graded: string[], header: string, row: string): Roster =>
@@ -99,7 +99,7 @@ describe("columns for single lab parts", () => {
     expect(rosterFor(graded, header, row).students[0].extension).toBe(extension);
   });
 
-  test("the time of handing in is that of the lab part, and the other column is said to be ignored", () => {
+  test("uses the lab part's submission time and reports the other column as ignored", () => {
     const { students, account } = rosterFor(["2a"], "submitted (2A);submitted (2B)", ";2026-12-20 10:00");
     expect(students[0].submittedAtMs).toBeUndefined();
     expect(account).toContain('Columns ignored: "submitted (2B)".');
@@ -111,22 +111,24 @@ describe("columns for single lab parts", () => {
     [["2a"], "Extension (HW3)", "5", 'it has a column "Extension (HW3)", but none for Lab 2A'],
     [["2a"], "Extension (votes);Extension (log)", ";5", '"Extension (votes)" and "Extension (log)" may be for'],
     [["2a"], "Extension;Slip days 2A", ";5", 'its column "Slip days 2A" may contain extensions'],
-  ])("%j with %j stops", (graded, header, row, clause) => expect(() => rosterFor(graded, header, row)).toThrow(clause));
+  ])("%j with %j is rejected", (graded, header, row, clause) =>
+    expect(() => rosterFor(graded, header, row)).toThrow(clause),
+  );
 });
 
-test("an extension's time includes its minute", () => {
+test("an extension lasts until the end of its stated minute", () => {
   const rows = ["2026-12-10 12:00:59", "2026-12-10 12:01:00"].map((time) => `${time};2026-12-10 12:00`);
   expect(daysLate("submitted;extension", rows)).toEqual([0, 1]);
 });
 
-test("all rows with a wrong year are named at once", () => {
+test("all rows with a wrong year are reported together", () => {
   const rows = ["2025-12-12;2026-12-10 10:00", ";2027-12-07 10:00", ";1796810400000", ";2026-01-05 10:00"];
   expect(() => daysLate("extension;submitted", rows)).toThrow(
     /^cell [A-Z]2 .*"2025-12-12" is 360 days before.*\ncell [A-Z]3 .* is 364 days after.*\ncell [A-Z]5 .* before the deadline: check/,
   );
 });
 
-test("a date that is odd, but may be meant, counts and is named", () => {
+test("an unusual but plausible date is accepted and reported", () => {
   const rows = ["a,2026-12-01,", "b,,2026-07-12 10:00", "c,,2026-12-30 10:00", "d,90,", "e,3,2026-12-09 10:00"];
   const text = ["login,extension,submitted", ...rows].join("\n");
   const { account } = new Roster(text, { ...RULE, nowMs: new Date(2026, 11, 20).getTime() });
@@ -138,7 +140,7 @@ test("a date that is odd, but may be meant, counts and is named", () => {
   ]);
 });
 
-test("without a deadline, the times of handing in are ignored, and that is said", () => {
+test("without a deadline, submission times are ignored, with a notice", () => {
   expect(new Roster("login,submitted\na,last night").account).toContain('Columns ignored: "submitted".');
 });
 
@@ -160,5 +162,6 @@ describe("an extension in the status of Moodle's worksheet", () => {
     );
   });
 
-  test("a date in another table's status is none", () => expect(late("enrolled 2026-12-10", "7")).toBe(4));
+  test("a date in another table's status column isn't an extension", () =>
+    expect(late("enrolled 2026-12-10", "7")).toBe(4));
 });

@@ -27,7 +27,7 @@ test.each([
   for (const token of tokens) expect([token, spellNumber(token)]).toEqual([token, spelled]);
 });
 
-test("what looks like a number and is none", () => {
+test("malformed numbers are rejected", () => {
   const none = [
     "",
     "+",
@@ -51,7 +51,7 @@ test("what looks like a number and is none", () => {
   for (const token of [...none, "1e9999999999M"]) expect([token, spellNumber(token)]).toEqual([token, undefined]);
 });
 
-test("long ones take no time", () => {
+test("million-digit numbers don't hang the parser", () => {
   const digits = "7".repeat(1_000_000);
   expect(spellNumber(digits)).toBe(`${digits}N`);
   expect(spellNumber(`${digits}.${"0".repeat(1_000_000)}M`)).toBe(`${digits}M`);

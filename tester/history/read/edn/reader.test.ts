@@ -45,7 +45,7 @@ test.each([
   ),
 ])("%s is %s", (text, fault) => expect(read(text).at(-1)).toBe(fault));
 
-test("a value that never ends deepens no stack, and takes no memory", () => {
+test("an unterminated value stops at the depth or size limit", () => {
   for (const open of ["[", "(", "{", "#{", "#a ", "#_", "{1 ", "[#_ #a "]) {
     expect(read(open.repeat(5_000)).at(-1)).toBe("too deep");
     expect(read(open.repeat(1_000_000)).at(-1)).toBe("too deep");
@@ -54,7 +54,7 @@ test("a value that never ends deepens no stack, and takes no memory", () => {
   expect(read(`[${"1 ".repeat(VALUES_MOST)}]`)).toEqual(["too many"]);
 });
 
-test("many short texts in one line are read once each", () => {
+test("reads a line with 200,000 short strings", () => {
   const texts = Array(200_000).fill(`"a"`).join(" ");
   expect(read(`${texts} "\\n"`)).toHaveLength(200_002);
 });

@@ -28,7 +28,7 @@ function breach({ laws, changed }: Dialect, ...told: TimedHappening[]): object |
   );
 }
 
-test("every dialect has a name that says it is one of Raft, and says its rule in the handout", () => {
+test("every dialect has a name that starts with raft- and a handout text", () => {
   for (const { name, handout } of dialects) {
     expect(name).toMatch(/^raft-/);
     expect(handout.length).toBeGreaterThan(0);
@@ -36,7 +36,7 @@ test("every dialect has a name that says it is one of Raft, and says its rule in
 });
 
 describe("terms grow by three", () => {
-  test("a term as in the paper", () => {
+  test("reports a term that isn't a multiple of three", () => {
     expect(breach(byThrees, state(1, 1, false))).toEqual({
       law: "terms-grow-by-three",
       servers: [1],
@@ -46,20 +46,20 @@ describe("terms grow by three", () => {
     });
   });
 
-  test("a term is left out", () => {
+  test("reports a skipped term", () => {
     expect(breach(byThrees, state(1, 3, false), state(2, 9, false))).toMatchObject({
       expected: "term 6, because the highest term so far is 3",
     });
   });
 
-  test("servers that were away may miss terms, and a crash may hide one", () => {
+  test("a lagging server may skip terms, and a crash may hide one", () => {
     const cut: TimedHappening = { kind: "crash", server: 1, incarnation: 1, kept: 1, cut: 2 };
     expect(breach(byThrees, state(1, 3, false), state(1, 6, true), state(2, 6, false))).toBeUndefined();
     expect(breach(byThrees, state(1, 3, false), cut, boot(1), state(2, 9, false))).toBeUndefined();
   });
 });
 
-test("a server leads a term of another one; it may follow there", () => {
+test("a server may follow, but not lead, in a term that another server owns", () => {
   expect(breach(ownTerms, state(1, 4, true), state(0, 4, false))).toBeUndefined();
   expect(breach(ownTerms, state(1, 5, false), state(1, 5, true))).toEqual({
     law: "terms-have-owners",
@@ -76,7 +76,7 @@ describe("a leader begins its term with a no-op", () => {
     started(server, index, term),
   ];
 
-  test("the first entry of all is a command", () => {
+  test("reports a command as the very first entry", () => {
     expect(breach(noOps, ...takes(0, 1, 1), apply(0, 1, '"c1"'))).toEqual({
       law: "terms-begin-with-a-no-op",
       servers: [0],
@@ -86,14 +86,14 @@ describe("a leader begins its term with a no-op", () => {
     });
   });
 
-  test("a later term begins with a command", () => {
+  test("reports a later term that begins with a command", () => {
     const first = [...takes(0, 2, 1), apply(1, 1, "null"), apply(1, 2, '"c2"')];
     expect(breach(noOps, ...first)).toBeUndefined();
     expect(breach(noOps, ...first, ...takes(1, 3, 2), apply(1, 3, '"c3"'))).toMatchObject({ got: '"c2"' });
     expect(breach(noOps, ...first, ...takes(1, 4, 2), apply(1, 3, "null"), apply(1, 4, '"c4"'))).toBeUndefined();
   });
 
-  test("nothing is said of a command that was taken twice at its index, nor of one right after a snapshot", () => {
+  test("ignores a command that was accepted twice at one index or directly follows a snapshot", () => {
     const twice = [...takes(0, 3, 1, '"c"'), ...takes(1, 2, 2), ...takes(1, 3, 2, '"c"')];
     expect(breach(noOps, ...twice, apply(1, 1, "null"), apply(1, 2, "null"), apply(1, 3, '"c"'))).toBeUndefined();
     expect(breach(noOps, ...takes(0, 5, 1), applySnapshot(1, 4), apply(1, 5, '"c5"'))).toBeUndefined();
@@ -101,7 +101,7 @@ describe("a leader begins its term with a no-op", () => {
   });
 });
 
-test("half of an even cluster, with S0, owes progress; other demands have their usual words", () => {
+test("the tie-breaker law reports only unmet demands on the half of the cluster with S0", () => {
   const unmet = (expected: string): TimedHappening => ({
     kind: "unmet",
     demand: "leader",
@@ -117,7 +117,7 @@ test("half of an even cluster, with S0, owes progress; other demands have their 
   });
 });
 
-describe("messages have the names of the course", () => {
+describe("messages use the course's names", () => {
   const send = (method: string, args: object): TimedHappening => ({
     kind: "send",
     server: 0,
@@ -134,7 +134,7 @@ describe("messages have the names of the course", () => {
     reply: JSON.stringify(reply),
   });
 
-  test("calls, requests and replies", () => {
+  test("checks method names, request fields and reply fields", () => {
     expect(breach(renamed, send("Raft.canvass", { epoch: 1 }), answer({ epoch: 1 }))).toBeUndefined();
     expect(breach(renamed, send("Raft.preVote", { epoch: 1 }), answer([]))).toBeUndefined();
     expect(breach(renamed, send("Raft.requestVote", { epoch: 1 }))).toEqual({

@@ -1,7 +1,7 @@
 import { boot, breach, crash, state, wordsOf } from "../../../laws/made-trace.fixture";
 import { beginsAsFollower } from "./begins-as-follower";
 
-test("a server that has restarted leads the term that it led before", () => {
+test("reports a server that leads the same term again after a restart", () => {
   expect(wordsOf(breach([state(0, 3, true), crash(0), boot(0), state(0, 3, true)], [beginsAsFollower]))).toEqual({
     law: "begins-as-follower",
     servers: [0],
@@ -11,7 +11,7 @@ test("a server that has restarted leads the term that it led before", () => {
   });
 });
 
-test("it follows, and leads a later term; without a crash it may come back to its own", () => {
+test("a server may lead a later term after a restart, or the same term again without one", () => {
   expect(
     breach([state(0, 3, true), crash(0), boot(0), state(0, 3, false), state(0, 4, true)], [beginsAsFollower]),
   ).toBeUndefined();

@@ -22,38 +22,38 @@ const NOBODY = {
   got: "answers from none",
 };
 
-test("a server makes itself leader: at once, or a while after it has raised its term", () => {
+test("reports a server that becomes leader without votes, immediately or after a delay", () => {
   expect(breach(state(1, 4, true))).toEqual(NOBODY);
   expect(breach(state(1, 4, false), fire(1), state(1, 4, true))).toEqual(NOBODY);
 });
 
-test("what it heard before it stood is no vote", () => {
+test("replies from before the candidacy don't count as votes", () => {
   expect(breach(...heard(1, 0), ...heard(1, 2), fire(1), state(1, 4, false), fire(1), state(1, 4, true))).toEqual(
     NOBODY,
   );
 });
 
-test("a message that comes in after it stood, from who hadn't heard of that, is no vote", () => {
+test("a message from a server that doesn't know of the candidacy isn't a vote", () => {
   const [asks, arrives] = tell(0, 1);
   expect(breach(asks, fire(1), state(1, 4, false), arrives, state(1, 4, true))).toEqual(NOBODY);
 });
 
-test("elected by an answer", () => {
+test("a vote may arrive in a reply", () => {
   expect(breach(fire(1), state(1, 4, false), ...heard(1, 2), state(1, 4, true))).toBeUndefined();
 });
 
-test("elected by a call back, and by word through a third server", () => {
+test("a vote may arrive in a separate RPC or through a third server", () => {
   expect(breach(fire(1), state(1, 4, false), ...tell(1, 2), ...tell(2, 1), state(1, 4, true))).toBeUndefined();
   const around = [...tell(1, 2), ...tell(2, 0), ...tell(0, 1)];
   expect(breach(fire(1), state(1, 4, false), ...around, state(1, 4, true))).toBeUndefined();
 });
 
-test("what it asked in the very turn in which it raised its term counts", () => {
+test("a request sent in the turn that increments the term counts", () => {
   const [asks, ...answered] = heard(1, 2);
   expect(breach(fire(1), asks, state(1, 4, false), ...answered, state(1, 4, true))).toBeUndefined();
 });
 
-test("a crash cut the turn short in which it stood: what it had asked counts, and so does a vote that comes later", () => {
+test("requests and later votes count even if a crash interrupted the start of the candidacy", () => {
   const cut: TimedHappening = { kind: "crash", server: 1, incarnation: 1, kept: 1, cut: 3 };
   const [asks, arrives] = tell(1, 2);
   expect(
@@ -61,12 +61,12 @@ test("a crash cut the turn short in which it stood: what it had asked counts, an
   ).toBeUndefined();
 });
 
-test("a term that it shows again after a crash is the one in which it stood", () => {
+test("a candidacy continues if the server restarts in the same term", () => {
   const stands = [fire(1), state(1, 4, false), ...tell(1, 2), crash(1), boot(1), state(1, 4, false)];
   expect(breach(...stands, ...tell(2, 1), state(1, 4, true))).toBeUndefined();
 });
 
-test("a term later it has to be elected anew", () => {
+test("a leader needs a new election for the next term", () => {
   const first = [fire(1), state(1, 4, false), ...heard(1, 2), state(1, 4, true)];
   expect(breach(...first, fire(1), state(1, 5, true))).toMatchObject({
     what: "S1 leads term 5, but no majority has elected it.",
@@ -83,12 +83,12 @@ describe("at the end of a run", () => {
   // Nobody votes in term 5, so the verdict depends on term 4.
   const elects = [...tell(2, 1), state(1, 4, true), ...byClock(5), END];
 
-  test("a voter may raise its term without a campaign now and then", () => {
+  test("a voter may occasionally increment its term without campaigning", () => {
     expect(breach(...byClock(4), END)).toBeUndefined();
     expect(breach(...byVote(2), ...byVote(3), ...byClock(4), ...byClock(5), END)).toBeUndefined();
   });
 
-  test("servers that usually come to a term by themselves, and ask nobody, have elected no leader", () => {
+  test("reports a leader whose voters usually enter terms on their own without requesting votes", () => {
     expect(breach(...byVote(3), ...byClock(4), ...byClock(5), END)).toEqual({
       law: "elected-by-a-majority",
       servers: [1],
@@ -98,13 +98,13 @@ describe("at the end of a run", () => {
     });
   });
 
-  test("a candidate that asks itself for its vote, at once or later, may give it to another one", () => {
+  test("a server that requests votes, immediately or later, may still vote for another candidate", () => {
     const [asks] = tell(2, 0);
     expect(breach(fire(1), comes(1), fire(2), asks, comes(2), ...heard(1, 2), ...elects)).toBeUndefined();
     expect(breach(fire(1), comes(1), fire(2), comes(2), fire(2), asks, ...heard(1, 2), ...elects)).toBeUndefined();
   });
 
-  test("who learned of it from a candidate can, whoever that was", () => {
+  test("a server that learned the term from any candidate can vote in it", () => {
     expect(breach(fire(1), comes(1), ...tell(1, 2), comes(2), ...elects)).toBeUndefined();
     const others = [fire(0), comes(0), ...tell(0, 2), comes(2)];
     expect(breach(...others, fire(1), comes(1), ...tell(1, 2), ...elects)).toBeUndefined();
@@ -115,7 +115,7 @@ describe("at the end of a run", () => {
     expect(breach(...forgets, fire(1), comes(1), ...tell(1, 2), comes(2), ...elects)).toBeUndefined();
   });
 
-  test("a crash may have hidden how a server came to its term, and from whom others learned of it", () => {
+  test("a crash may hide how a server entered its term and how others learned of it", () => {
     const cut: TimedHappening = { kind: "crash", server: 0, incarnation: 1, kept: 1, cut: 3 };
     const [asks, arrives] = tell(0, 2);
     expect(breach(fire(0), asks, cut, arrives, comes(2), fire(1), comes(1), ...tell(1, 2), ...elects)).toBeUndefined();

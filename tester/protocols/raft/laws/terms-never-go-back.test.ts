@@ -18,16 +18,16 @@ const BACK = {
   got: "term 4",
 };
 
-test("a term goes back", () => {
+test("reports a term that decreases", () => {
   expect(wordsOf(breach([state(2, 5, false), state(2, 4, false)], [termsNeverGoBack]))).toEqual(BACK);
 });
 
-test("a term goes back over a restart, although the server has spoken in it for long", () => {
+test("reports a term lost in a restart if the server was still replying long after entering it", () => {
   const told = [state(2, 5, false), answer(2, 2_000), crash(2), boot(2), state(2, 4, false)];
   expect(wordsOf(breach(told, [termsNeverGoBack]))).toEqual(BACK);
 });
 
-test("a term is lost with a crash that nobody had heard of: it need not have been saved yet", () => {
+test("a crash may lose a term that no other server has seen", () => {
   expect(breach([state(2, 5, false), crash(2), boot(2), state(2, 4, false)], [termsNeverGoBack])).toBeUndefined();
   expect(
     breach([state(2, 5, false), answer(2, 150), crash(2), boot(2), state(2, 4, false)], [termsNeverGoBack]),
@@ -47,38 +47,38 @@ function answers(server: number, reply: unknown): TimedHappening[] {
   ];
 }
 
-describe("a term that was told a moment before the crash", () => {
+describe("a term sent just before a crash", () => {
   const lives = (...told: TimedHappening[]): object | undefined => wordsOf(breach(told, [termsNeverGoBack]));
   const before = [state(2, 4, false), ...answers(2, { era: 4, ok: true }), state(2, 5, false)];
   const after = [crash(2), boot(2), state(2, 4, false)];
 
-  test("is gone, although an answer with it has arrived, whatever the field is called", () => {
+  test("must survive if a reply delivered it, under any field name", () => {
     expect(lives(...before, ...answers(2, { era: 5, ok: true }), ...after)).toEqual(BACK);
     const listed = [state(2, 4, false), ...answers(2, [4, 0]), state(2, 5, false), ...answers(2, [5, 0])];
     expect(lives(...listed, ...after)).toEqual(BACK);
   });
 
-  test("is gone, and was told in the very turn in which the server came to it", () => {
+  test("must survive even if it was sent in the turn in which the server entered it", () => {
     const [asks, arrives, says, returns] = answers(2, { era: 5 });
     const turn = [{ ...says, atMs: 5_000 }, { ...state(2, 5, false), atMs: 5_000 }, returns];
     expect(lives(...before.slice(0, -1), asks, arrives, ...turn, ...after)).toEqual(BACK);
   });
 
-  test("was told by nobody: the answer didn't arrive, or has no term, or another's", () => {
+  test("may be lost if the reply was dropped, had no term or had a different term", () => {
     const [lost] = [answers(2, { era: 5 }).slice(0, -1)];
     expect(lives(...before, ...lost, ...after)).toBeUndefined();
     expect(lives(...before, ...answers(2, null), ...after)).toBeUndefined();
     expect(lives(...before, ...answers(2, { era: 4 }), ...after)).toBeUndefined();
   });
 
-  test("equals a number that isn't always the term", () => {
+  test("may be lost if the matching field doesn't always hold the term", () => {
     const counts = answers(1, { era: 7 });
     expect(lives(state(1, 3, false), ...counts, ...before, ...answers(2, { era: 5 }), ...after)).toBeUndefined();
     expect(lives(...before.slice(2), ...answers(2, { size: 5 }), ...after)).toBeUndefined();
   });
 });
 
-test("a term stays, jumps, or is lower at another server", () => {
+test("a term may stay the same, jump or be lower on another server", () => {
   expect(
     breach([state(2, 5, false), state(2, 5, true), state(2, 900, false), state(1, 3, false)], [termsNeverGoBack]),
   ).toBeUndefined();

@@ -11,7 +11,7 @@ test("time begins at 2020-01-01T00:00Z and is whole milliseconds", async () => {
   ]);
 });
 
-test("Date goes on with virtual time, and performance.now counts from the boot", async () => {
+test("Date follows virtual time, and performance.now counts from boot", async () => {
   const members = "requestVote() { return [Date.now() - Date.UTC(2020, 0, 1), performance.now()]; }";
   const server = new LoneServer(await programOf({ "raft.ts": raftWith(members) }));
   server.nowUs = 40_000;
@@ -41,7 +41,7 @@ test.each([
   expect(typeof shown === "string" ? shown.replace("\u202f", " ") : shown).toEqual(expected);
 });
 
-test("a text without a zone is in UTC, whatever the host's zone", async () => {
+test("a date string without a time zone is parsed as UTC, regardless of the host's zone", async () => {
   // This local time doesn't exist in New York, because daylight saving time starts.
   const local = ["2020-03-08T02:30", "Mar 8 2020 2:30", "02:30 2020-03-08", "2:30 2020 8 Mar"];
   const texts = [...local, "2020-03-08T03:30+01:00", "2020-03-07T21:30-05:00", "Mar 7 2020 21:30 EST"];
@@ -50,7 +50,7 @@ test("a text without a zone is in UTC, whatever the host's zone", async () => {
   expect(await evaluateInChild(code, { TZ: "America/New_York" })).toEqual([...texts.flatMap(() => [ms, ms]), 120]);
 });
 
-test("texts of any form mean what V8 makes of them in UTC", async () => {
+test("date strings in any format are parsed as V8 parses them in UTC", async () => {
   const pieces =
     "2020|2020-03-08|-03|T02:30|:15|.5|Z| | |,|-|/|::|Mar|Sun|EST|GMT|pm|8|99|0|24:00|2:30|+0100|-05:00|(x)|(|+002020|Mar 8 2020 ";
   const texts = fc
@@ -68,7 +68,7 @@ test("texts of any form mean what V8 makes of them in UTC", async () => {
   expect(sample.filter((_, i) => parsed[i] !== expected[i])).toEqual([]);
 });
 
-test("the text that an object stands for is in UTC, too", async () => {
+test("an object that converts to a date string is also parsed as UTC", async () => {
   const objects = `[["2020-03-08T02:30"], { [Symbol.toPrimitive]: () => "2020-03-08T02:30" }, new Number(7), new Date(7)]`;
   const ms = Date.UTC(2020, 2, 8, 2, 30);
   expect(await evaluateInChild(`${objects}.map((each) => +new Date(each))`, { TZ: "Asia/Tokyo" })).toEqual([
