@@ -2,7 +2,7 @@
 import { rangesOf } from "../../engine/trace/ranges";
 import type { Group } from "./film";
 import type { Frame } from "./layout";
-import { box, clipped, text, widthOf, type Emphasis, type Shape, type Sprite } from "./sprite";
+import { box, clipped, text, widthOf, type Shape, type Sprite } from "./sprite";
 
 const PADDING_PX = 8;
 const ITEM = { topPx: 25, heightPx: 16, widthMinPx: 6, widthMaxPx: 24, sizePx: 11, spareMinPx: 4 };
@@ -16,18 +16,16 @@ export function captionOf({ name, owns }: Group): string {
   return `${name} owns ${owns.length === 1 ? "shard" : "shards"} ${ranges.join(", ")}`;
 }
 
-export function frameSprites(frames: readonly Frame[], emphasis: Emphasis | undefined): Sprite[] {
+export function frameSprites(frames: readonly Frame[]): Sprite[] {
   const owned = frames.flatMap(({ group }) => group.owns ?? []);
   const items = [...new Set(owned)].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
   return frames.map(({ group, x, y, width, height }) => {
     const label = captionOf(group);
     const innerPx = width - 2 * PADDING_PX;
-    const isInvolved = group.servers.some((id) => emphasis?.nodes.includes(id));
-    const marked = (isInvolved ? items : group.owns)?.find((item) => item === emphasis?.item);
     const shapes = [
       box("border", 0, 0, width, height, 8),
       text("heading", PADDING_PX, 14, clipped(label, 13, innerPx)),
-      ...itemShapes(items, group.owns, marked, innerPx),
+      ...itemShapes(items, group.owns, innerPx),
     ];
     const covers = [{ x: 0, y: 0, width, height: ITEM.topPx + ITEM.heightPx }];
     return { key: `group ${group.name}`, x, y, className: "group", shapes, label, covers };
@@ -35,14 +33,14 @@ export function frameSprites(frames: readonly Frame[], emphasis: Emphasis | unde
 }
 
 /** Draws a cell for every item of the run, and fills those that the group owns. A longer label gets a wider cell. */
-function itemShapes(items: readonly string[], owns: Group["owns"], marked: string | undefined, width: number): Shape[] {
+function itemShapes(items: readonly string[], owns: Group["owns"], width: number): Shape[] {
   const cellPx = Math.min(ITEM.widthMaxPx, width / items.length);
   if (owns === undefined || cellPx < ITEM.widthMinPx) return [];
   const sparePx = cellPx - widthOf(items.join(""), ITEM.sizePx) / items.length;
   const hasLabels = sparePx >= ITEM.spareMinPx;
   let right = PADDING_PX;
   return items.flatMap((item) => {
-    const className = `item${owns.includes(item) ? " owned" : ""}${item === marked ? " bad" : ""}`;
+    const className = owns.includes(item) ? "item owned" : "item";
     const [left, ownPx] = [right, hasLabels ? widthOf(item, ITEM.sizePx) + sparePx : cellPx];
     right += ownPx;
     const cell = box(className, left, ITEM.topPx, ownPx - 1, ITEM.heightPx, 2);

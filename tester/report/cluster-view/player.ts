@@ -14,8 +14,6 @@ export interface Step {
   nodes?: readonly NodeId[] | undefined;
   /** Present if the step involves state that a server hasn't saved. */
   disk?: Disk | undefined;
-  /** The shard that the step is about. */
-  item?: string | undefined;
 }
 
 /** Returns the index of a failure's first known or suspected cause, or of its violation if it has none. */

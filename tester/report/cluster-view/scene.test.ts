@@ -86,13 +86,6 @@ describe("a run with groups", () => {
     expect(sprites.get("group C")!.y).toBeLessThan(sprites.get("group B")!.y);
   });
 
-  test("the violation's shard is marked at its owner and at the failing group", () => {
-    const sprites = drawn(film, 630, { ...violation, item: "2" });
-    expect(textsOf(sprites.get("group A")!, "item bad")).toEqual([]);
-    expect(textsOf(sprites.get("group B")!, "item owned bad")).toEqual(["2"]);
-    expect(textsOf(sprites.get("group C")!, "item bad")).toEqual(["2"]);
-  });
-
   test.each([376, 630])("no arrow from a client crosses a server, at %i px", (width) => {
     const ids = [...Array(10).keys()];
     for (const [server, to] of ids.flatMap((id) => [10, 11].map((client) => [client, id]))) {

@@ -56,7 +56,7 @@ export function sceneOf(
     const words = `and ${moment.clerks.length - clerks.length} more`;
     below.push({ key: "more", ...more, className: "more", shapes: [text("note", 0, 0, words)] });
   }
-  const frames = frameSprites(layout.frames, emphasis);
+  const frames = frameSprites(layout.frames);
   const layers = [
     seated.flatMap(({ id }) => haloSprite(id, seats.get(id)!, emphasis)),
     linkSprites(film, moment, layout),
@@ -112,7 +112,6 @@ export function emphasisOf(player: Player): Emphasis | undefined {
     isMessageBad: isBad && (isSent || event.kind === "ok"),
     index: "index" in event && event.index > 0 ? event.index : undefined,
     disk: step?.disk,
-    item: step?.item,
   };
 }
 

@@ -43,7 +43,6 @@ export interface Emphasis {
   isMessageBad: boolean;
   index?: number | undefined;
   disk?: Disk | undefined;
-  item?: string | undefined;
 }
 
 /** The log that a server has saved: the terms of its entries from index `first` on. */

@@ -59,8 +59,6 @@ path{fill:none;stroke-linecap:round;stroke-linejoin:round}
 rect.item{fill:var(--panel)}
 text.item{fill:var(--faint)}
 rect.item.owned{fill:var(--ink)}
-rect.item.bad{stroke:var(--bad);stroke-width:3}
-rect.owned.bad{fill:var(--bad)}
 text.item.owned{fill:var(--paper)}
 .row{text-anchor:start;fill:var(--faint)}
 .name.row{font-size:13px;fill:var(--ink)}

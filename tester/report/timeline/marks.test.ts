@@ -40,11 +40,6 @@ test.each([
   expect(steps.length).toBeGreaterThanOrEqual(5);
 });
 
-test("the violation is about the shard that its law names, not one in a key", () => {
-  const { steps } = storyOf(timedOut().run, { what: 'S1 served a get of "shard 3" from shard 10.' });
-  expect(steps.at(-1)!.item).toBe("10");
-});
-
 test("a state-size failure opens at the violation, not at an idle period", () => {
   expect(storyOf(timedOut("state-size").run, {}).opening.kind).toBe("violation");
 });

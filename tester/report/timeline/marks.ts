@@ -84,9 +84,7 @@ function violationMark({ violation }: Failure, event: TraceEvent, narrator: Narr
     said === undefined && got && `Got: ${got}`,
   ];
   const text = expected === "" ? what : sentences.filter(Boolean).join(". ");
-  // Quoted text comes from the submission, so only the law's own words may name a shard.
-  const item = /\bshard (\d+)/.exec(what.replace(/"(?:[^"\\]|\\.)*"?/g, ""))?.[1];
-  return { n: event.n, kind: "violation", text: brief(text, CAPTION_MAX), nodes: [...servers], item };
+  return { n: event.n, kind: "violation", text: brief(text, CAPTION_MAX), nodes: [...servers] };
 }
 
 /** Returns the mark of the first mistake. For an unexplained timeout, it also marks the point where progress stopped. */
