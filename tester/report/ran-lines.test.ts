@@ -33,14 +33,14 @@ test("prints each function's lines with their outcomes and joins short adjacent 
     trigger: "boot",
   });
   expect(rows([eventOf(VOTE), boot])).toEqual([
-    "  This code ran on S1 at 0.412 s, in starter/raft.ts (* = a rare outcome):",
+    "  This code ran on S1 at 0.412 s, in starter/raft.ts (excerpt; * = rare):",
     "  -  99 false  if (args.term < this.term) return no;  (in requestVote)",
     "    100 true*  if (!this.votedFor) {",
     "    101-102     this.votedFor = args.id; this.persist();",
     '    103         console.log("voted for", args.id, "in the term", args.term);',
     "  and in starter/log.ts:",
     "  -   7        return this.entries.length;  (in last)",
-    "  This code ran on S1 as it booted at 0.412 s, in starter/raft.ts:",
+    "  This code ran on S1 as it booted at 0.412 s, in starter/raft.ts (excerpt):",
     "  -  20        this.read();  (in constructor)",
   ]);
 });
@@ -66,7 +66,7 @@ test("a second turn repeats a line only if its outcome differs", () => {
 test("in Go it names the functions", () => {
   const head = lineOf(90, "func (rf *Raft) persist() {", { file: "raft/raft.go", part: "head" });
   expect(rows([eventOf([head])])).toEqual([
-    "  These functions ran on S1 at 0.412 s, in starter/raft/raft.go:",
+    "  These functions ran on S1 at 0.412 s, in starter/raft/raft.go (excerpt):",
     "  - 90  func (rf *Raft) persist() {",
   ]);
 });

@@ -57,7 +57,7 @@ function pathOf(file: string, taken: number, { impl, width }: RanOptions): Shown
 function heading({ name, atUs, trigger, lines }: RanEvent, hasLegend: boolean, options: RanOptions): Shown {
   const when = line`${trigger === "boot" ? "as it booted " : ""}at ${secondsOf(atUs)}`;
   const start = line`  ${isOfFunctions(lines) ? "These functions" : "This code"} ran on ${shownLine(name)} ${when}, in `;
-  const end = hasLegend ? line` (* = a rare outcome):` : line`:`;
+  const end = hasLegend ? line` (excerpt; * = rare):` : line` (excerpt):`;
   return cutTo(line`${start}${pathOf(lines[0].file, start.length + end.length, options)}${end}`, options.width);
 }
 
