@@ -38,3 +38,10 @@ fi
 
 # An image that can't grade fails here, before any student submits.
 "$node" .raftlab/cli.js doctor
+if grep -qx strict options; then
+  command -v bwrap > /dev/null || { apt-get update -qq && apt-get install -y -qq bubblewrap; }
+  if ! bwrap --unshare-all --unshare-user --ro-bind / / --proc /proc true; then
+    echo "This image can't run a strict sandbox. Build the bundle without --sandbox strict." >&2
+    exit 1
+  fi
+fi

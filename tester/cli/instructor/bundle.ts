@@ -5,7 +5,7 @@ import { releaseOf } from "../../build/course/release";
 import { gradescopeBundle, zipOf } from "../../build/gradescope/bundle";
 import { BUNDLED_NODE } from "../../build/gradescope/node";
 import { EXIT } from "../../run/outcome";
-import { confinementFrom } from "../../run/sandbox/choose-confinement";
+import { checkSandboxKind, memoryFrom } from "../../run/sandbox/choose-confinement";
 import { joined, line, shown, shownLine } from "../../base/text/shown";
 import { writeWhole } from "../../grade/class/format-options";
 import { textsOf, withValues, type ChoiceTexts } from "../../grade/folder/choice-texts";
@@ -92,9 +92,8 @@ function planArgs(options: BundleOptions): string[] {
 }
 
 function limitArgs({ sandbox, memory, timeout }: BundleOptions): string[] {
-  // Only validate the values. The platform may have a strict sandbox even if this machine doesn't.
-  confinementFrom(sandbox === "strict" || sandbox === "auto" ? "none" : sandbox, memory);
-  const limit = memory === undefined ? [] : ["--memory", memory];
+  checkSandboxKind(sandbox);
+  const limit = memory === undefined ? [] : ["--memory", String(memoryFrom(memory))];
   return ["--sandbox", sandbox, ...limit, "--timeout", String(secondsFrom(timeout))];
 }
 

@@ -22,11 +22,17 @@ export function confinementFrom(kind: string, memory?: string): Confined {
   return { confinement: { sandbox, limits: limitsOf(memoryFrom(memory)) }, notice };
 }
 
-function sandboxFrom(kind: string): { sandbox: Sandbox; notice?: string | undefined } {
-  if (kind === "none" || kind === "process") return { sandbox: { kind } };
-  if (kind !== "strict" && kind !== "auto") {
+export const SANDBOX_KINDS: readonly unknown[] = ["strict", "process", "none", "auto"];
+
+/** @throws UsageError if `--sandbox` has no such value */
+export function checkSandboxKind(kind: string): void {
+  if (!SANDBOX_KINDS.includes(kind))
     throw new UsageError(`--sandbox takes strict, process, none or auto, not "${kind}".`);
-  }
+}
+
+function sandboxFrom(kind: string): { sandbox: Sandbox; notice?: string | undefined } {
+  checkSandboxKind(kind);
+  if (kind === "none" || kind === "process") return { sandbox: { kind } };
   const found = findStrict();
   if (kind === "strict" && "missing" in found) {
     throw new UsageError(
@@ -41,7 +47,8 @@ function sandboxFrom(kind: string): { sandbox: Sandbox; notice?: string | undefi
   return { sandbox: { kind: "process" }, notice };
 }
 
-function memoryFrom(text: string | undefined): number {
+/** Parses `--memory`. @throws UsageError */
+export function memoryFrom(text: string | undefined): number {
   if (text === undefined) return MEMORY_LIMIT_MB;
   const mb = /^\d{1,6}$/.test(text) ? Number(text) : 0;
   if (mb >= MEMORY_MIN_MB && mb <= MEMORY_MAX_MB) return mb;
