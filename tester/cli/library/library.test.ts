@@ -19,7 +19,12 @@ test.each([
   [{ latePenalty: 10 }, "In gradeClass, latePenalty needs due, the deadline"],
   [{ out: "class/grades" }, /^In gradeClass, out .*grades is inside the folder of submissions/],
   [{ out: "notes.txt" }, /^In gradeClass, out .*notes\.txt is a file/],
+  [{ signal: {} as AbortSignal }, "gradeClass, signal must be an AbortSignal"],
   [{ sandbox: "jail" }, 'gradeClass, sandbox must be "strict", "process", "none" or "auto"'],
 ])("gradeClass reports %j under the option's own name", async (options, message) => {
   await expect(gradeWith(options)).rejects.toThrow(message);
+});
+
+test("run rejects a file in place of a folder", async () => {
+  await expect(library.run(__filename, "2a/lone-server")).rejects.toThrow("is a file. Pass the submission's folder.");
 });

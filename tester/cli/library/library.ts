@@ -5,10 +5,10 @@ import { gradeClass as gradeFolder, type GradeOptions } from "../../grade/class/
 import { formatFrom } from "../../grade/folder/choice-texts";
 import { choicesIn } from "../../grade/folder/choices";
 import { chooseJobs, JOBS_MAX } from "../../run/jobs";
-import { confinementFrom } from "../../run/sandbox/choose-confinement";
+import { confinementFrom, SANDBOX_KINDS } from "../../run/sandbox/choose-confinement";
 import { noListener } from "../../grade/listener";
 import { isGraded, pointsOf } from "../../grade/result";
-import { checkDefinition, COUNT, FUNCTION, listOf, OBJECT, optional, TEXT, type Rule } from "../../course/definition";
+import { checkDefinition, COUNT, FUNCTION, listOf, optional, TEXT, type Rule } from "../../course/definition";
 import type { ClassOptions, Library, SubmissionGrade } from "../../run/library";
 import { timeZoneFrom } from "../instructor/grade/options";
 import { historyResults } from "../student/check-history";
@@ -43,11 +43,11 @@ const CLASS_OPTIONS: Readonly<Record<keyof ClassOptions, Rule>> = {
   jobs: optional(within(1, JOBS_MAX)),
   sandbox: optional({
     wanted: '"strict", "process", "none" or "auto"',
-    fits: (kind) => ["strict", "process", "none", "auto"].includes(kind as string),
+    fits: (kind) => SANDBOX_KINDS.includes(kind),
   }),
   timeoutSeconds: optional(within(1, 999_999)),
   onMessage: optional(FUNCTION),
-  signal: optional(OBJECT),
+  signal: optional({ wanted: "an AbortSignal", fits: (signal) => "addEventListener" in Object(signal) }),
 };
 
 /** Converts the library's options. Omitted options stay absent, so that they don't override saved ones. */

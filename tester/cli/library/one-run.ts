@@ -1,4 +1,5 @@
 /** Executes one run for a script, in the script's own process. */
+import { statSync } from "node:fs";
 import pLimit from "p-limit";
 import { UsageError } from "../../base/usage-error";
 import { checkLab } from "../../course/choose-tests";
@@ -45,6 +46,8 @@ function given(test: ScenarioDefinition, part: string | LabPart = lab({ title: "
 }
 
 async function play(submission: string, { scenario, protocol, seed, edits }: Asked): Promise<RunResult> {
+  if (statSync(submission, { throwIfNoEntry: false })?.isFile())
+    throw new UsageError(`${submission} is a file. Pass the submission's folder.`);
   const role = scenario.service ?? "raft";
   const compiled =
     (await buildInOtherLanguage({ kind: "none" }, submission, role, { protocol })) ??
