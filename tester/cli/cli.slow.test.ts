@@ -39,6 +39,10 @@ test.each([
     ["test", "--impl", "LICENSE"],
     "raftlab: LICENSE is not a submission. The file is neither a folder nor a zip. Submit a zip of the .ts files.\n",
   ],
+  [
+    ["test", "2a/lone-server", "--in-process", "--sandbox", "process"],
+    "raftlab: --in-process runs without a sandbox. Leave out --sandbox.\n",
+  ],
   [["test", "2a", "--in-process"], "raftlab: --in-process runs only one test. Name it, such as 2a/initial-election.\n"],
   [
     ["replay", "7"],

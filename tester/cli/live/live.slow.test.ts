@@ -30,6 +30,7 @@ live("a store survives killing one server and then all of them, and its recordin
   expect((await raftlab(["live", "record", record, "--data", second.data])).code).toBe(0);
   const replayed = await raftlab(["replay", record, "--impl", REFERENCE]);
   expect(replayed.stdout).toMatch(/The replay matches the real run exactly: \d+ events/);
+  expect(replayed.stdout).toContain("stored in the recording, not your current code");
   expect(replayed.stdout).toMatch(/No law was broken in \d+ events with 7 crashes\.\nThe 3 client operations/);
   expect(replayed.code).toBe(0);
   expect((await raftlab(["export", record, "--to", "log"])).stdout).toContain("CRASHES");

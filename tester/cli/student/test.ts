@@ -121,9 +121,10 @@ export async function test(what: readonly string[], options: TestOptions, watche
 async function inProcess(
   impl: string,
   scenarios: readonly Scenario[],
-  { seed, base }: TestOptions,
+  { seed, base, sandbox }: TestOptions,
   protocol: string,
 ): Promise<SuiteResult> {
+  if (sandbox !== "none") throw new UsageError("--in-process runs without a sandbox. Leave out --sandbox.");
   if (scenarios.length !== 1)
     throw new UsageError("--in-process runs only one test. Name it, such as 2a/initial-election.");
   const [scenario] = scenarios;

@@ -64,6 +64,7 @@ function replayRecord(file: string, options: ReplayOptions): Promise<number> {
     writeRun(suite, impl, options);
     if (options.json !== undefined) writeResults(options.json, suite, { kind: "count", count: 1 }, 0);
   };
+  say(line`This replay runs the code stored in the recording, not your current code.`);
   return replayLive(file, impl, isWritten ? write : undefined);
 }
 
