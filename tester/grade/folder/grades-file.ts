@@ -41,7 +41,9 @@ export function tellGrades(grades: readonly Grade[], out: string, listener: List
   const ungraded = grades.filter((each) => !isGraded(each));
   const full = grades.filter(hasAllPoints);
   const file = shownLine(join(out, "grades.csv"));
-  listener.result(line`${counted(grades.length, "submission")} graded, ${full.length} with full points: ${file}`);
+  listener.result(
+    line`${counted(grades.length - ungraded.length, "submission")} graded, ${full.length} with full points: ${file}`,
+  );
   for (const grade of ungraded) listener.result(whyUngraded(grade));
   const hasFault = grades.some(({ labs }) => labs.some(({ status }) => status === "fault"));
   return hasFault ? EXIT.testerError : ungraded.length > 0 ? EXIT.unknown : EXIT.pass;

@@ -101,7 +101,7 @@ export function tellRoster(attributed: Attributed, listener: Listener): void {
   if (doubles.length > 0) listener.result(line`Remove the submissions that don't count, and run the command again.`);
   if (remote.length > 0)
     listener.result(
-      line`Check the year in --due. These submissions are dated many months from the deadline: ${listOf(remote.map(showName))}.`,
+      line`Check the deadline's year. These submissions are dated many months from the deadline: ${listOf(remote.map(showName))}.`,
     );
   if (untimed.length > 0)
     listener.result(
