@@ -3,7 +3,7 @@ import type { Program } from "../../engine/realm/program";
 import type { Confinement } from "../sandbox/sandbox";
 import { ChildRunner } from "./child-runner";
 
-/** Use this only for successive versions of one student's code. Grading never lets two submissions share a child. */
+/** Use this only for one student's code, or for trusted programs. Grading never lets two submissions share a child. */
 export class SpareChildren {
   private idle: ChildRunner[] = [];
   private isClosed = false;
