@@ -8,12 +8,22 @@ cd "$kit"
 # The user that runs a submission must not be able to read the salt.
 if [ -f salt ]; then chmod 600 salt; fi
 
-if ! command -v npm > /dev/null; then
+install_package() {
   if command -v apt-get > /dev/null; then
     apt-get update -qq
-    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends npm ca-certificates > /dev/null
+    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$1" ca-certificates > /dev/null
   else
-    dnf install -y -q npm
+    dnf install -y -q "$1"
+  fi
+}
+
+command -v npm > /dev/null || install_package npm
+
+if grep -qx strict options; then
+  command -v bwrap > /dev/null || install_package bubblewrap
+  if ! bwrap --unshare-all --unshare-user --ro-bind / / --proc /proc prlimit --version > /dev/null; then
+    echo "This image can't run a strict sandbox. Build the bundle without --sandbox strict." >&2
+    exit 1
   fi
 fi
 
@@ -38,10 +48,3 @@ fi
 
 # An image that can't grade fails here, before any student submits.
 "$node" .raftlab/cli.js doctor
-if grep -qx strict options; then
-  command -v bwrap > /dev/null || { apt-get update -qq && apt-get install -y -qq bubblewrap; }
-  if ! bwrap --unshare-all --unshare-user --ro-bind / / --proc /proc true; then
-    echo "This image can't run a strict sandbox. Build the bundle without --sandbox strict." >&2
-    exit 1
-  fi
-fi

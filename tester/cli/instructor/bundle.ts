@@ -54,6 +54,7 @@ async function forClassroom50(zip: string, options: BundleOptions): Promise<numb
   writeWhole(zip, zipOf(await classroom50Files(releaseOf(kitRoot(), labs), args)));
   say(line`${shownLine(zip)}: labs ${joined(labs.map(shown), ", ")}, with no hidden seeds or hidden tests.`);
   if (hidden > 0) say(line`Left out: ${counted(hidden, "hidden test")}. raftlab grade runs all tests.`);
+  if (options.sandbox === "strict") say(line`Nobody gets a grade unless the container may run bubblewrap.`);
   say(line`Unzip it, and run docker build in that folder.`);
   return EXIT.pass;
 }
