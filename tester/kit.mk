@@ -67,9 +67,10 @@ fast-suites: build
 suites: build
 	@$(KIT) --maxWorkers=3 --testSequencer ./.raftlab/slow-first.js --json --outputFile .raftlab/kit-tests.json
 
-# Some slow tests run only a sample in CI (tester/dev/sample.fixture.ts). Here they run everything.
+# Some slow tests run only a sample in CI (tester/dev/sample.fixture.ts). Here they run everything. Many of these suites wait
+# for timeouts, so three workers keep two cores busy.
 test-long: build
-	@WHOLE=1 $(KIT) --maxWorkers=2 --testSequencer ./.raftlab/slow-first.js --testPathIgnorePatterns /node_modules/ \
+	@WHOLE=1 $(KIT) --maxWorkers=3 --testSequencer ./.raftlab/slow-first.js --testPathIgnorePatterns /node_modules/ \
 	  --testPathPatterns '\.long\.test\.ts$$' $$(grep -rlE --include='*.test.ts' 'sample.fixture|env.WHOLE' tester solutions-private)
 
 sources: types lint format-check
