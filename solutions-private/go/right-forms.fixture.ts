@@ -13,7 +13,7 @@ const [SERVER, CLIENT] = ["kvraft/server.go", "kvraft/client.go"];
 const textOf = (name: string): string => readFileSync(join(dirname(GO_REFERENCE), "stand-ins", name), "utf8");
 const newFile = (name: string, text: string): GoChange => [name, "", text];
 
-/** Adds a file of stand-ins/ under another name. */
+/** Adds a file from stand-ins/ under another name. */
 export const standInFile = (name: string, source: string): GoChange => newFile(name, textOf(source));
 
 const TYPE =

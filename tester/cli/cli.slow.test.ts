@@ -37,7 +37,7 @@ test.each([
   [["test", "--impl", "nowhere"], "raftlab: The folder nowhere doesn't exist. Check the path in --impl or IMPL=.\n"],
   [
     ["test", "--impl", "LICENSE"],
-    "raftlab: LICENSE is not a submission. The file is neither a folder nor a zip. Submit a zip of the .ts files.\n",
+    "raftlab: LICENSE is not a submission. The file isn't a zip. Submit a zip of the .ts files.\n",
   ],
   [
     ["test", "2a/lone-server", "--in-process", "--sandbox", "process"],

@@ -67,7 +67,7 @@ function objectionToTest({
     return `the seed counts are inconsistent: ${seedsPassed} passed, ${seedsRun} run, ${seedsPlanned} planned`;
   if (verdict === "pass" && seedsPassed === 0) return "it is marked as passed, but has no runs";
   if (verdict === "pass" && (earned !== points || seedsPassed !== seedsPlanned))
-    return "it is marked as passed, but lacks points or seeds";
+    return "it is marked as passed, but didn't earn all its points or pass all its seeds";
   if (earned > rounded((points * seedsPassed) / seedsPlanned)) return "it has more points than its seeds earned";
   return undefined;
 }

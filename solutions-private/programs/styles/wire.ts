@@ -172,7 +172,7 @@ const ways: readonly Style[] = [
     labs: LAB_2,
     changes: [
       beforeClass(`
-/** Who waits for an answer, and to what. */
+/** The number and the sender of a request that awaits a reply. */
 interface Asker {
   number: number;
   from: number;

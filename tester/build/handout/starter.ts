@@ -24,7 +24,7 @@ export function withDependencies(labs: readonly string[]): string[] {
   return [...all].sort();
 }
 
-/** Throws if a starter file has lost a lab part's `todo` calls, even an unreleased part's, because it then holds a solution. */
+/** Throws if a starter file lacks the `todo` calls of a lab part, released or not. Such a file may contain a solution. */
 function checkGaps(root: string, file: string): void {
   if (!existsSync(join(root, file)))
     throw new UsageError(`A lab part lists ${file} as a starter file, but that file doesn't exist.`);

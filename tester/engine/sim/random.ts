@@ -21,7 +21,7 @@ export interface Streams {
   fate: [number, number, number];
   /** How late a timer fires: node, incarnation, timer. */
   late: [number, number, number];
-  /** When a caller learns that the server crashed while handling its request: sender, receiver, and number on that link. */
+  /** How soon a caller learns that the server crashed while handling its request: sender, receiver, message number. */
   news: [number, number, number];
   /** The scenario's faults and their times. After a `redraw` edit, the stream's numbers are that edit's `fault` and `draw`. */
   scenario: [] | [number, number];

@@ -34,7 +34,7 @@ export function executes(replica: ReplicaSeen, index: number): Mistake | undefin
   const told = [...(replica.logs.get(view)?.values() ?? [])];
   if (!told.some((log) => log?.commitNumber === index - 1)) return undefined;
   if (index > applied) {
-    const what = `executes operation ${index} as its first in view ${view}, but has never executed operation ${applied + 1}, which it was told is committed`;
+    const what = `starts view ${view} by executing operation ${index}, but has never executed operation ${applied + 1}, which it was told is committed`;
     return { rule: "new-primary-executes", what };
   }
   const what = `received commit-number ${index - 1} for view ${view}, and executes operation ${index} after operation ${applied}`;

@@ -93,7 +93,7 @@ test.each([
   [
     "a pass of fewer points",
     { [`${TEST}.earned`]: 19, "result.earned": 19 },
-    "it is marked as passed, but lacks points or seeds",
+    "it is marked as passed, but didn't earn all its points or pass all its seeds",
   ],
   [
     "a rejected lab with points",

@@ -7,8 +7,8 @@ const NAME_MAX = 80;
 const RESERVED = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i;
 
 /**
- * Returns a folder name for a submission that is valid on every system. A safe name is used unchanged. Any other name is
- * sanitized, and gets eight hex digits of its SHA-256 to keep it unique.
+ * Returns a portable folder name for a submission. A safe name is used unchanged. Any other name is sanitized, and gets eight
+ * hex digits of its SHA-256 to keep it unique. A name like `nul.txt` keeps its reserved stem, which released folders rely on.
  */
 export function folderName(name: string): string {
   const kept = name

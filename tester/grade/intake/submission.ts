@@ -59,7 +59,7 @@ function treeAt(path: string | ReadonlyMap<string, string>): Found {
   const ending = archiveEnding(path);
   if (ending !== undefined)
     throw new Refusal(`The file is a ${ending} archive, which raftlab can't read. Submit a zip.`);
-  throw new Refusal("The file is neither a folder nor a zip. Submit a zip of the .ts files.");
+  throw new Refusal("The file isn't a zip. Submit a zip of the .ts files.");
 }
 
 function collectFrom({ tree, notes, folder }: Found, protocol: string): Submission {

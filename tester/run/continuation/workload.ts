@@ -106,7 +106,7 @@ class ClerkWorkload implements Workload {
   private readonly clerks: Clerk[] = [];
   private readonly operations: Operations;
   private readonly walk: Walk | undefined;
-  /** The name of a read that takes a key. */
+  /** The name of the service's operation that reads one key, if it has one. */
   private readonly read: string | undefined;
   private readonly keys: Json[];
   private readonly begunAt: number;

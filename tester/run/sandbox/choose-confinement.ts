@@ -53,6 +53,6 @@ export function memoryFrom(text: string | undefined): number {
   const mb = /^\d{1,6}$/.test(text) ? Number(text) : 0;
   if (mb >= MEMORY_MIN_MB && mb <= MEMORY_MAX_MB) return mb;
   throw new UsageError(
-    `--memory takes a number of MB for each child process, at least ${MEMORY_MIN_MB}, not "${text}".`,
+    `--memory takes a number of MB for each child process, at least ${MEMORY_MIN_MB} and at most ${MEMORY_MAX_MB}, not "${text}".`,
   );
 }
