@@ -1,4 +1,4 @@
-import { appendFileSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -59,3 +59,27 @@ test.each(Object.entries(WAYS))(
   },
   60_000,
 );
+
+test("a save that is half written at the recheck is noticed once, when it is complete", () => {
+  jest.useFakeTimers();
+  writeFileSync(file, "");
+  const seen: string[] = [];
+  const watcher = onSave(folder, () => seen.push(readFileSync(file, "utf8")));
+  watchers.push(watcher);
+  writeFileSync(file, "first");
+  watcher.emit("all", "change", file);
+  jest.advanceTimersToNextTimer();
+  writeFileSync(file, "");
+  jest.advanceTimersToNextTimer();
+  writeFileSync(file, "second");
+  jest.advanceTimersByTime(1_000);
+  jest.useRealTimers();
+  expect(seen).toEqual(["first", "second"]);
+});
+
+test("a save before the watcher is ready is noticed", async () => {
+  writeFileSync(file, "");
+  const seen = new Promise((resolve) => watchers.push(onSave(folder, () => resolve(readFileSync(file, "utf8")))));
+  writeFileSync(file, "early");
+  expect(await seen).toBe("early");
+});

@@ -31,17 +31,27 @@ function signatureOf(folder: string, names: readonly string[]): string {
 export function onSave(folder: string, saved: () => void, namesIn = sourcesIn): FSWatcher {
   let signature = signatureOf(folder, namesIn(folder));
   let timer: NodeJS.Timeout | undefined;
+  // A timer can fire after the watcher is closed, when the folder may be gone.
+  const current = (): string => (watcher.closed ? signature : signatureOf(folder, namesIn(folder)));
+  const changed = (): void => {
+    clearTimeout(timer);
+    timer = setTimeout(settled, SETTLE_MS);
+  };
+  // The recheck may catch the editor in the middle of a save, so it is debounced like an event.
+  const recheck = (): void => {
+    if (current() !== signature) changed();
+  };
   const settled = (): void => {
-    const now = signatureOf(folder, namesIn(folder));
+    const now = current();
     if (now === signature) return;
     signature = now;
-    timer = setTimeout(settled, RECHECK_MS).unref();
+    timer = setTimeout(recheck, RECHECK_MS).unref();
     saved();
   };
   const ignored = (path: string): boolean => UNWATCHED.test(relative(folder, path));
-  return watch(folder, { ignoreInitial: true, ignored }).on("all", (_, file) => {
-    if (!IMPORTABLE.test(file) && languageOfFile(file) === undefined) return;
-    clearTimeout(timer);
-    timer = setTimeout(settled, SETTLE_MS);
+  // A save during the watcher's initial scan causes no event.
+  const watcher = watch(folder, { ignoreInitial: true, ignored }).on("ready", recheck);
+  return watcher.on("all", (_, file) => {
+    if (IMPORTABLE.test(file) || languageOfFile(file) !== undefined) changed();
   });
 }

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { writeFileSync } from "node:fs";
+import { renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
@@ -25,7 +25,9 @@ test("each save reuses the same processes, and cancels runs of the old code", as
   };
   const saved = (source: string, words = "Waiting for a change"): Promise<string> => {
     text = "";
-    writeFileSync(join(impl, "raft.ts"), source);
+    // Save atomically. A long pause in the middle of a write counts as two saves, and the second would cancel a run.
+    writeFileSync(join(impl, "raft.tmp"), source);
+    renameSync(join(impl, "raft.tmp"), join(impl, "raft.ts"));
     return until(words);
   };
   try {
@@ -48,4 +50,4 @@ test("each save reuses the same processes, and cancels runs of the old code", as
     child.kill();
   }
   expect(await once(child, "exit")).toEqual([130, null]);
-}, 60_000);
+});
