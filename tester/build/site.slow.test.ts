@@ -1,14 +1,16 @@
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Browser, Page } from "playwright-core";
 import { serveFolder } from "./folder-server";
 import { buildSite, siteFolder } from "./site";
-import { raftlab } from "../cli/command.fixture";
+import { raftlab, runNode } from "../cli/command.fixture";
 import { collectSubmission } from "../grade/intake/submission";
 import { KeyboardDriver } from "../playground/hand/driver.fixture";
 import { linkedIn } from "../playground/link";
+import { KitCopy } from "../dev/docs/kit-copy";
+import { builtPath } from "../base/outputs";
 import { kitRoot } from "../base/kit-root";
 import { LoadedProgram } from "../engine/realm/realm";
 import { graveFaults } from "../report/accessibility.fixture";
@@ -295,8 +297,13 @@ else
       return own;
     }
 
-    async function replayed(token: string, impl: string): Promise<{ code: number | null; hash: string | undefined }> {
-      const { code, stdout, stderr } = await raftlab(["replay", token, "--impl", impl, "--verbose"]);
+    async function replayed(
+      token: string,
+      impl: string,
+      kit = kitRoot(),
+    ): Promise<{ code: number | null; hash: string | undefined }> {
+      const args = [join(kit, builtPath("cli.js")), "replay", token, "--impl", impl, "--verbose"];
+      const { code, stdout, stderr } = await runNode(args);
       return { code, hash: /^trace +(\w+)$/m.exec(stdout + stderr)?.[1] };
     }
 
@@ -334,13 +341,15 @@ else
       const [download] = await Promise.all([page.waitForEvent("download"), driver.press("Save as test")]);
       expect(await graveFaults(page)).toEqual([]);
       const [path, , savedToken, savedHash] = await page.locator("#saved code").allInnerTexts();
-      const made = mkdirSync(join(kitRoot(), path, ".."), { recursive: true });
+      // The format check and other suites read the kit's own my-tests/ while this test runs.
+      const copy = new KitCopy();
       try {
-        await download.saveAs(join(kitRoot(), path));
-        expect(await replayed(savedToken, wrong)).toEqual({ code: 1, hash: savedHash });
-        expect((await replayed(savedToken, REFERENCE)).code).toBe(0);
+        copy.takeBuild();
+        await download.saveAs(join(copy.root, path));
+        expect(await replayed(savedToken, wrong, copy.root)).toEqual({ code: 1, hash: savedHash });
+        expect((await replayed(savedToken, REFERENCE, copy.root)).code).toBe(0);
       } finally {
-        rmSync(made ?? join(kitRoot(), path), { recursive: true, force: true });
+        copy.remove();
       }
       await driver.press("Undo");
       expect(await page.innerText("#token")).toBe(before);

@@ -21,7 +21,7 @@ describe("a program with a class and methods of its own, under `plain`", () => {
     const seeds = { kind: "range", first: 1, last: 1 } as const;
     const options = { impl, protocol: "plain", scenarios, seeds, base: 1, jobs: 1, keepGoing: false };
     suite = await runSuite({ ...options, inspects: "failed" });
-  }, 60_000);
+  });
 
   test("passes the gate and gets verdicts", () => {
     expect([suite.problems, suite.fault]).toEqual([[], undefined]);

@@ -21,8 +21,6 @@ import { sampleOf } from "./sample.fixture";
 import { kitRoot } from "../base/kit-root";
 import { badSubmission } from "../run/bad-submissions.fixture";
 
-jest.setTimeout(180_000);
-
 const textOf = (file: string): string => readFileSync(join(kitRoot(), "docs", "instructors", "recipes", file), "utf8");
 
 let folder: string;

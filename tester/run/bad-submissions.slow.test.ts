@@ -52,7 +52,6 @@ const SAMPLE = sampleOf(SUBMISSIONS, 3);
 
 /** One per core on a small machine. */
 const AT_A_TIME = 2;
-const TIMEOUT_MS = 60_000;
 
 /** Type-checks all submissions in this process, so the compiler loads only once. The commands then use the cached results. */
 function checkAhead(): void {
@@ -65,14 +64,10 @@ checkAhead();
 const limit = pLimit(AT_A_TIME);
 const transcripts = new Map(SAMPLE.map(([name]) => [name, limit(() => transcriptOf(name))]));
 
-test.each(SAMPLE)(
-  "%s: %s",
-  async (name) => {
-    const { expected, got } = await transcripts.get(name)!;
-    expect(got).toBe(expected);
-  },
-  TIMEOUT_MS,
-);
+test.each(SAMPLE)("%s: %s", async (name) => {
+  const { expected, got } = await transcripts.get(name)!;
+  expect(got).toBe(expected);
+});
 
 test("every bad submission has a test and a transcript", () => {
   const tested = [...SUBMISSIONS, ...RUNAWAYS].map(([name]) => name);

@@ -25,8 +25,6 @@ import { runOnce } from "./run";
 import { parseToken } from "../course/token";
 import { longTest, sampleOf } from "../dev/sample.fixture";
 
-jest.setTimeout(120_000);
-
 const ELSEWHERE: Circumstances = {
   environment: { TZ: "Asia/Kolkata", LC_ALL: "tr_TR.UTF-8", LANG: "tr_TR.UTF-8", LANGUAGE: "tr" },
 };

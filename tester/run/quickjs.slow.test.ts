@@ -11,8 +11,6 @@ import { inQuickJS } from "./quickjs";
 import { LoadedProgram } from "../engine/realm/realm";
 import { longTest } from "../dev/sample.fixture";
 
-jest.setTimeout(120_000);
-
 async function inBoth(program: Program, lab: string, name: string, seed = 1) {
   const quickjs = await inQuickJS(program);
   const scenario = findScenario(lab, name)!;

@@ -13,14 +13,10 @@ import { badSubmission } from "./bad-submissions.fixture";
 
 const TIMEOUT_MS = 120_000;
 
-test(
-  "heap-bomb: too many objects",
-  async () => {
-    const { expected, got } = await transcriptOf("heap-bomb");
-    expect(got).toBe(expected);
-  },
-  TIMEOUT_MS,
-);
+test("heap-bomb: too many objects", async () => {
+  const { expected, got } = await transcriptOf("heap-bomb");
+  expect(got).toBe(expected);
+});
 
 longTest(
   "endless-arrows: after a confirmed runaway, the next run gives the same result in half the CPU time",

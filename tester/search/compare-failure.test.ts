@@ -7,7 +7,7 @@ import { outcomeWith, resultWith, VIOLATION } from "../run/result.fixture";
 import type { Runner } from "../run/runner";
 import { firstFailureComparer } from "./compare-failure";
 
-/** Each run reports a minute of CPU time, so the wall-clock limit never ends the comparison first. */
+/** Each run reports a minute of CPU time, regardless of how long it takes. */
 const RUN_MS = 60_000;
 
 const SILENT = { begins: () => undefined, foundSmaller: () => undefined };
@@ -32,6 +32,8 @@ async function runsWithin(cpuMs: number): Promise<number> {
   return runs;
 }
 
+afterEach(() => jest.useRealTimers());
+
 test("the comparison times out even if no run is ever scheduled", async () => {
   const stuck: Runner = { run: () => new Promise(() => undefined), beside: () => stuck, close: () => undefined };
   const shown = outcomeWith({ verdict: "fail", violation: VIOLATION, cpuMs: 1 });
@@ -41,6 +43,8 @@ test("the comparison times out even if no run is ever scheduled", async () => {
 });
 
 test("comparing stops when its CPU time is spent, and doesn't begin without time for one run", async () => {
+  // On a busy machine, the wall-clock limit could end the comparison first.
+  jest.useFakeTimers({ doNotFake: ["nextTick", "queueMicrotask", "setImmediate", "performance"] });
   expect(await runsWithin(RUN_MS / 2)).toBe(0);
   expect(await runsWithin(3 * RUN_MS)).toBeLessThanOrEqual(3);
   expect(await runsWithin(Infinity)).toBeGreaterThan(3);

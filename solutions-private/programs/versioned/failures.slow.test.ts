@@ -20,8 +20,6 @@ import { buildProgram, writeProgram } from "../build";
 import { electiveBank } from "./bank";
 import { inFile } from "./program";
 
-jest.setTimeout(60_000);
-
 const RAFT = join(kitRoot(), "solutions-private", "reference", "raft.ts");
 
 /** Returns the text of a run's failure, or `""` if it passes. */

@@ -8,8 +8,6 @@ import { runOnce } from "../../../tester/run/run";
 import { buildProgram } from "../build";
 import { electiveBank } from "./bank";
 
-jest.setTimeout(60_000);
-
 test.each([
   ["no-refusal-is-a-doubt", "1a/lost-reply", /returned ErrVersion, but /],
   ["store-recognizes-retries", "1a/many-clerks", /S0 accepted a second put of "k" with version 0/],

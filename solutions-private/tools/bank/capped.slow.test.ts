@@ -9,8 +9,6 @@ import { allMutants } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
 
-jest.setTimeout(120_000);
-
 /** The test itself has five servers, and most of its random walks have three. */
 const SEARCHED = { lab: "2b", scenario: "random-faults", seed: 1, edits: "", trace: "never", followsUp: true } as const;
 

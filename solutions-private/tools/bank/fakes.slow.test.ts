@@ -7,8 +7,6 @@ import { buildProgram } from "../../programs/build";
 import { typeErrorsOf } from "../../programs/type-errors";
 import { longTest } from "../../../tester/dev/sample.fixture";
 
-jest.setTimeout(60_000);
-
 test("there are at least ten fakes, with unique names", () => {
   const names = [...fakes, ...allMutants, ...allVariants].map(({ name }) => name);
   expect(fakes.length).toBeGreaterThanOrEqual(10);

@@ -6,8 +6,6 @@ import { REFERENCE } from "../../programs/bank";
 import { allStyles } from "../../programs/styles/styles";
 import { expectItsRule, findingsIn } from "./bank-programs.fixture";
 
-jest.setTimeout(120_000);
-
 test.each([
   ["two-votes-a-term", "2a"],
   ["own-vote-not-saved", "2c/own-vote-outlives-crash"],

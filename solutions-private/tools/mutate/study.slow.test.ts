@@ -11,8 +11,6 @@ import { DEFAULTS, type MutateOptions } from "./options";
 import { Subject } from "./subject";
 import { runsOf, withTrial } from "./trial";
 
-jest.setTimeout(120_000);
-
 const folder = mkdtempSync(join(tmpdir(), "mutate-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 

@@ -9,11 +9,11 @@ const CLEAN = { trials: 1, cases: [] };
 
 test("a buggy program is caught, and the oracle agrees", async () => {
   expect(await sampleWrong(mutant, means)).toEqual({ missed: CLEAN, disputed: CLEAN });
-}, 120_000);
+});
 
 test("every failing run of a program that is labeled correct is a false alarm", async () => {
   const changes = [{ find: "this.currentTerm++;", replace: 'throw new Error("no");' }];
   const { falseAlarm } = (await sampleCorrect({ ...REFERENCE, changes }, 7, means))!;
   expect(falseAlarm!.trials).toBe(40);
   expect(falseAlarm!.cases.length).toBeGreaterThan(30);
-}, 120_000);
+});

@@ -18,7 +18,7 @@ test("init from a checkout vendors a package of the kit into the course", async 
   expect(manifestIn(course).dependencies).toEqual({ raftlab: `file:${tarball}` });
   const names = parseTar(gunzipSync(readFileSync(join(course, tarball)))).map(({ name }) => name);
   expect(names).toEqual(packedFiles(kitRoot()).map((path) => `package/${path}`));
-}, 30_000);
+});
 
 test("nothing is written if any file conflicts", async () => {
   const course = folderWith({ "README.md": "mine" });

@@ -38,4 +38,4 @@ test("an editor can run a single test, and gets its failure", () => {
   const run = all.filter(({ status }) => status !== "pending");
   expect(run.map(({ title, status }) => [title, status])).toEqual([["initial election", "failed"]]);
   expect(run[0].failureMessages[0]).toContain("you still have to write the constructor of Raft");
-}, 60_000);
+});

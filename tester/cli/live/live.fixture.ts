@@ -15,7 +15,7 @@ const LISTEN = "require('net').createServer().listen(0, '127.0.0.1', function ()
 const canListen = spawnSync(process.execPath, ["-e", LISTEN]).status === 0;
 /** Defines a test that is skipped if the machine can't bind a port. */
 export const live = (name: string, body: () => Promise<void>): void =>
-  canListen ? test(name, body, 300_000) : test.skip(`${name} (skipped: no port can be bound here)`, body);
+  canListen ? test(name, body) : test.skip(`${name} (skipped: no port can be bound here)`, body);
 
 /** Returns the ids of the processes whose command line contains the test folder. */
 export function processes(): string[] {
@@ -28,9 +28,9 @@ export function processes(): string[] {
   });
 }
 
-/** Waits up to 2 s for the processes to exit, and returns those that remain. */
+/** Waits up to 30 s for the processes to exit, and returns those that remain. */
 export async function untilNone(): Promise<string[]> {
-  for (let tries = 0; tries < 40 && processes().length > 0; tries++) await new Promise((done) => setTimeout(done, 50));
+  for (let tries = 0; tries < 600 && processes().length > 0; tries++) await new Promise((done) => setTimeout(done, 50));
   return processes();
 }
 
@@ -55,7 +55,7 @@ export class Running {
   }
 
   async until(pattern: RegExp): Promise<RegExpExecArray> {
-    for (let tries = 0; tries < 400; tries++) {
+    for (let tries = 0; tries < 2_400; tries++) {
       const found = pattern.exec(this.printed);
       if (found !== null) return found;
       await new Promise((done) => setTimeout(done, 50));

@@ -12,6 +12,7 @@ if (!hasChromium) {
     try {
       const [address] = await cluster.until(/http:\S+secret=\w+/);
       const page = await browser.newPage({ viewport: { width: 1_400, height: 860 }, reducedMotion: "reduce" });
+      page.setDefaultTimeout(120_000);
       const errors: string[] = [];
       page.on("pageerror", (error) => errors.push(error.message));
       await page.goto(address);

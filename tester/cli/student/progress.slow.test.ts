@@ -14,4 +14,4 @@ test("a result is labeled as older code after a code change, but not after addin
   expect(await raftlab("progress")).toMatch(/^2A .*: 1 test failed$/m);
   appendFileSync(join(impl, "raft.ts"), "export const more = 1;\n");
   expect(await raftlab("progress")).toMatch(/^2A .*: 1 test failed, older code$/m);
-}, 60_000);
+});

@@ -11,8 +11,6 @@ import { gradeAll } from "./grader";
 import { GradeJournal } from "./journal";
 import { LocalExecutor } from "./local";
 
-jest.setTimeout(60_000);
-
 const folder = mkdtempSync(join(tmpdir(), "same-program-"));
 const { signal } = new AbortController();
 const executor = new LocalExecutor({ jobs: 1, timeoutMs: 60_000, confinement: UNCONFINED, signal });

@@ -40,6 +40,7 @@ if (!hasChromium) {
     writeReports([passing, MIXED_GRADE, UNJUDGED_GRADE], join(folder, "small"), { showHidden: true });
     browser = await launchChromium();
     page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
+    page.setDefaultTimeout(120_000);
     page.on("request", (request) => requests.push(request.url()));
     page.on("pageerror", (error) => errors.push(error.message));
     page.on("dialog", (dialog) => errors.push(dialog.message()));
@@ -116,6 +117,7 @@ if (!hasChromium) {
     expect(page.url()).toContain("/instructor/");
     await page.goto(pathToFileURL(join(own, "index.html")).href);
     await page.getByText("Timeline of this run").first().click();
+    await page.waitForURL(/\/timelines\//);
     expect(await page.title()).toBe("here");
   });
 

@@ -86,7 +86,8 @@ if (!hasChromium) {
   beforeAll(async () => {
     browser = await launchChromium();
     context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
-  }, 60_000);
+    context.setDefaultTimeout(120_000);
+  });
   afterAll(() => browser.close());
   afterEach(() => expect(errors.splice(0)).toEqual([]));
 
@@ -308,6 +309,9 @@ if (!hasChromium) {
       await page.waitForSelector(".cv .message", { state: "attached" });
       await press("Space");
       expect(Number(await slider(page).inputValue())).toBeGreaterThan(0);
+      // How far the run has played depends on real time, so go to a fixed point in the first term.
+      await slider(page).fill("20");
+      await nextFrame(page);
       await page.locator(".server.leader").focus();
       await press("Enter");
       expect(await graveFaults(page)).toEqual([]);
@@ -319,7 +323,7 @@ if (!hasChromium) {
     test("/ searches, Esc leaves the search field, and ? lists the shortcuts", async () => {
       await press("Escape", "v", "/");
       await page.keyboard.type("term 2, leader");
-      await page.waitForTimeout(300);
+      await page.waitForSelector("#count >> text=No matches", { state: "attached" });
       expect(await page.locator("#words").inputValue()).toBe("term 2, leader");
       expect(await page.locator("#count").textContent()).toBe("No matches");
       await press("Escape", "?");

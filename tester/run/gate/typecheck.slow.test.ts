@@ -7,8 +7,6 @@ import { acceptanceOf } from "../../cli/student/submit-check/acceptance";
 import { Typecheck, type TypecheckOptions } from "./typecheck";
 import { WarmChecker } from "./warm-checker";
 
-jest.setTimeout(60_000);
-
 const starter = readFileSync(join(kitRoot(), "starter", "raft.ts"), "utf8");
 const starterWith = (code: string): string => folderWith({ "raft.ts": `${starter}\n${code}\n` });
 

@@ -14,8 +14,6 @@ import { Typecheck } from "../gate/typecheck";
 import type { Sandbox } from "./sandbox";
 import { findStrict } from "./self-test";
 
-jest.setTimeout(180_000);
-
 const found = findStrict();
 const strict = "sandbox" in found ? found.sandbox : undefined;
 /** These tests are skipped if the machine has no strict sandbox. */

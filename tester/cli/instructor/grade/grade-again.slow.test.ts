@@ -7,8 +7,6 @@ import { kitRoot } from "../../../base/kit-root";
 import { toyRaft } from "../../../run/toy.fixture";
 import { raftlab, type Printed } from "../../command.fixture";
 
-jest.setTimeout(120_000);
-
 /** Passes the single-server test, which is worth 3 points. */
 const LEADER = toyRaft("").replace("{ term: 0, isLeader: false }", "{ term: 1, isLeader: true }");
 const course = folderWith({

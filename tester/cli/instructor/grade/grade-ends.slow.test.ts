@@ -9,8 +9,6 @@ import { EndedGradings } from "./leftovers.fixture";
 import { onLinux } from "../../../base/platform/systems.fixture";
 import { longTests } from "../../../dev/sample.fixture";
 
-jest.setTimeout(120_000);
-
 const bombs = new EndedGradings(true);
 const gradings = new EndedGradings(false);
 afterAll(() => [bombs, gradings].forEach((each) => each.remove()));

@@ -7,8 +7,6 @@ import { newSalt } from "../../../grade/salt";
 import { raftlab, type Printed } from "../../command.fixture";
 import { badSubmission } from "../../../run/bad-submissions.fixture";
 
-jest.setTimeout(120_000);
-
 const RAFT = join(badSubmission("throw-in-timer"), "raft.ts");
 
 let folder: string;

@@ -24,8 +24,6 @@ import { onLinux } from "../../../base/platform/systems.fixture";
 import { longTest, longTests } from "../../../dev/sample.fixture";
 import { badSubmission } from "../../../run/bad-submissions.fixture";
 
-jest.setTimeout(120_000);
-
 const CLI = join(kitRoot(), builtPath("cli.js"));
 
 const folders = new Folders();

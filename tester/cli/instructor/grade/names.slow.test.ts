@@ -5,8 +5,6 @@ import { folderWith } from "../../../grade/folder/files.fixture";
 import { toyRaft } from "../../../run/toy.fixture";
 import { raftlab as runRaftlab, type Printed } from "../../command.fixture";
 
-jest.setTimeout(120_000);
-
 /** Passes the single-server test. */
 const LEADER = toyRaft("").replace("{ term: 0, isLeader: false }", "{ term: 1, isLeader: true }");
 const course = folderWith({

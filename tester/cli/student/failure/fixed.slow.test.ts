@@ -46,7 +46,7 @@ test("compares the saved failing code with the current code, and reports Unchang
     answer: "broken elsewhere",
   });
   expect([same.code, other.code]).toEqual([1, 1]);
-}, 120_000);
+});
 
 test("reports Masked when the failed run takes another path but similar runs still break the law", async () => {
   const impl = await failedBy(EVERYONE_LEADS);
@@ -54,14 +54,14 @@ test("reports Masked when the failed run takes another path but similar runs sti
   const { stdout, code } = await raftlab(["fixed", TOKEN, "--impl", impl]);
   expect(stdout).toMatch(/^(Masked, not fixed|Unchanged)\./);
   expect(code).toBe(1);
-}, 120_000);
+});
 
 test("a failure that wasn't saved gives a one-line error", async () => {
   rmSync(join(FAILURES, "2a-initial-election-999.json.gz"), { force: true });
   const { stderr, code } = await raftlab(["fixed", "2a/initial-election/999", "--impl", "starter"]);
   expect(stderr).toContain("The tester has no saved failure for 2a/initial-election/999.");
   expect(code).toBe(1);
-}, 120_000);
+});
 
 longTest(
   "a long token is stored in a file, which commands accept in its place",

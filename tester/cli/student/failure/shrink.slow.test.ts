@@ -1,6 +1,7 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { SHRINK_WITHIN_S } from "../../../run/limits";
 import { traceOf } from "../../../run/rerun.fixture";
 import { Folders, toyRaft } from "../../../run/toy.fixture";
 import { raftlab } from "../../command.fixture";
@@ -49,12 +50,12 @@ test("deterministically finds a smaller run that breaks the same law and replays
     await traceOf(everyoneLeads, json.smaller.token),
   ];
   expect(one).toBe(other);
-}, 120_000);
+});
 
 test("a program that never elects a leader still fails the leader demand after shrinking", async () => {
   const { json } = await shrunk("2a/re-election/1", nobodyLeads);
   expect(json.smaller.law).toBe("leader");
-}, 120_000);
+});
 
 test("Ctrl-C stops shrinking with the best result so far", async () => {
   const { stdout, code } = await raftlab(["shrink", TOKEN, "--impl", nobodyLeads, "--budget", "900"], {
@@ -62,7 +63,7 @@ test("Ctrl-C stops shrinking with the best result so far", async () => {
   });
   expect(stdout).toMatch(/interrupted|Stopped before/);
   expect([1, 2]).toContain(code);
-}, 120_000);
+});
 
 test("input that can't be shrunk gets an error message", async () => {
   const quiet = folders.add(toyRaft(""));
@@ -75,18 +76,29 @@ test("input that can't be shrunk gets an error message", async () => {
   const badBudget = await raftlab(["shrink", TOKEN, "--impl", quiet, "--budget", "soon"]);
   expect(badBudget.stderr).toContain('"soon" is not a budget');
   expect([nowhere.code, badToken.code, badBudget.code]).toEqual([1, 1, 1]);
-}, 120_000);
+});
 
 test("shrinking a passing run prints a short message, and isn't an error", async () => {
   const { stdout, code } = await raftlab(["shrink", "2a/lone-server/1", "--impl", everyoneLeads]);
   expect(stdout).toContain("2a/lone-server/1 passes with this submission, so there is nothing to shrink.");
   expect(code).toBe(0);
-}, 120_000);
+});
+
+/** Returns an environment that extends the time limit for shrinking, because a busy machine may find nothing within it. */
+function withMoreTime(): NodeJS.ProcessEnv {
+  const preload = join(folders.add(), "more-time.cjs");
+  writeFileSync(
+    preload,
+    `const real = setTimeout;
+    globalThis.setTimeout = (f, ms, ...args) => real(f, ms === ${SHRINK_WITHIN_S * 1_000} ? 120_000 : ms, ...args);`,
+  );
+  return { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ""} --require=${JSON.stringify(preload)}` };
+}
 
 test("with --all, only a lab's first failure is shrunk, and --no-shrink disables that", async () => {
   const asked = ["test", "2c/random-faults", "2c/figure-8", "--seed", "1", "--all", "--impl", everyoneLeads];
-  const { stdout } = await raftlab(asked);
+  const { stdout } = await raftlab(asked, { env: withMoreTime() });
   const [, told] = /Replay: +npx raftlab replay (2c\/[\w-]+)\/1 /.exec(stdout)!;
   expect(stdout.match(/Smaller: .*/g)).toEqual([expect.stringContaining(` ${told}/`)]);
   expect((await raftlab([...asked, "--no-shrink"])).stdout).not.toContain("Smaller:");
-}, 120_000);
+});

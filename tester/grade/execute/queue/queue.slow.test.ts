@@ -16,8 +16,6 @@ import { queueAddress, type QueueAddress } from "./address";
 import { QueueExecutor } from "./executor";
 import { work } from "./worker";
 
-jest.setTimeout(25_000);
-
 const withRedis = HAS_REDIS ? test : test.skip;
 
 const PASSWORD = "s3cret-of-redis";
