@@ -19,7 +19,7 @@ import type { TestOptions } from "./cli/student/test";
 import { end, explain, watchOutput } from "./cli/ending";
 import { collect, exitsWith, jobsOf, MEMORY, SANDBOX } from "./cli/shared-options";
 import { printAside } from "./cli/say";
-import { UsageError } from "./base/usage-error";
+import { nearest, UsageError } from "./base/usage-error";
 import { optionsIn } from "./cli/make-variables";
 import { shownLines } from "./base/text/shown";
 import { LANGUAGE_NAMES } from "./submission/languages";
@@ -364,9 +364,20 @@ function addLiveCommand(raftlab: Command): void {
     .option("--fresh", "start with empty disks")
     .option("--respawn", "restart a server one second after it exits")
     .addHelpText("after", LIVE_NOTES)
+    .hook("preAction", rejectUnknownSubcommand)
     .action(exitsWith(() => load.live().live, withReleasedLab));
   addLiveTests(live);
   addLiveTools(live);
+  // Allowed last, so that the subcommands don't inherit the setting.
+  live.allowExcessArguments();
+}
+
+/** Commander would report a mistyped subcommand as "too many arguments", because the parent has an action of its own. */
+function rejectUnknownSubcommand(parent: Command, chosen: Command): void {
+  const [word] = parent.args;
+  if (chosen !== parent || word === undefined) return;
+  const names = parent.commands.map((each) => each.name());
+  throw new UsageError(`There is no command "live ${word}". Did you mean "live ${nearest(word, names)}"?`);
 }
 
 /** Returns the options of a live command. If the default lab part hasn't been released yet, a released one replaces it. */

@@ -39,10 +39,7 @@ test.each([
     ["test", "--impl", "LICENSE"],
     "raftlab: LICENSE is not a submission. The file isn't a zip. Submit a zip of the .ts files.\n",
   ],
-  [
-    ["test", "2a/lone-server", "--in-process", "--sandbox", "process"],
-    "raftlab: --in-process runs without a sandbox. Leave out --sandbox.\n",
-  ],
+  [["live", "kil", "S1"], 'raftlab: There is no command "live kil". Did you mean "live kill"?\n'],
   [["test", "2a", "--in-process"], "raftlab: --in-process runs only one test. Name it, such as 2a/initial-election.\n"],
   [
     ["replay", "7"],
@@ -56,6 +53,13 @@ test.each([
   [["test", "--sees", "5"], "error: unknown option '--sees'\n(Did you mean one of --seed, --seeds?)\n"],
 ])("%j is rejected with a one-line error", async (args, sentence) => {
   expect(await raftlab(args)).toEqual({ stdout: "", stderr: sentence, code: 1 });
+});
+
+test("--in-process still runs with --sandbox, and warns that there is none", async () => {
+  const args = ["test", "2a/lone-server", "--impl", impl, "--in-process", "--sandbox", "process"];
+  const { stdout, stderr } = await raftlab(args);
+  expect(stderr).toContain("Warning: --in-process ignores --sandbox, so this run has no sandbox.\n");
+  expect(stdout).toContain("a cluster of one");
 });
 
 test("--version and --help", async () => {

@@ -2,7 +2,7 @@ import type { SuiteResult } from "../../run/result";
 import { EXIT } from "../../run/outcome";
 import { WarmProcesses } from "../../run/suite-in-children";
 import { exitCodeOf } from "../../run/verdict";
-import { shown, type Shown } from "../../base/text/shown";
+import { line, shown, type Shown } from "../../base/text/shown";
 import { chooseSeed, chooseSeeds, protocolFor } from "../choose";
 import { beyondIn } from "../choose-scope";
 import { checkLabsSupported, editionAt } from "../course-numbers";
@@ -124,7 +124,7 @@ async function inProcess(
   { seed, base, sandbox }: TestOptions,
   protocol: string,
 ): Promise<SuiteResult> {
-  if (sandbox !== "none") throw new UsageError("--in-process runs without a sandbox. Leave out --sandbox.");
+  if (sandbox !== "none") sayAside(line`Warning: --in-process ignores --sandbox, so this run has no sandbox.`);
   if (scenarios.length !== 1)
     throw new UsageError("--in-process runs only one test. Name it, such as 2a/initial-election.");
   const [scenario] = scenarios;
