@@ -55,7 +55,7 @@ export default lab({
     "one-entry-a-command": 7,
     "applied-as-sent": 7,
     "commit-to-the-last-new-entry": 8,
-    "majority-commits": 9,
+    "majority-commits": 10,
     "own-term-commits": 9,
     "commit-index-only-grows": 4,
     "commit-told-to-followers": "build",
