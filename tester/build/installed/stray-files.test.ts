@@ -12,6 +12,8 @@ test("a test outside labs/ is reported, unless it belongs to another project", (
     "class/ada/package.json": "{}",
     "class/ben/raft.ts": "\0",
     "tools/try.mjs": 'import { run } from "raftlab/kit";\nawait run("ada", "2a/x/1");',
+    "tools/inline.mjs":
+      'import { run, scenario } from "raftlab/kit";\nawait run("ada", scenario("x", {}, async () => {}));',
   });
   expect(
     notesOnStrays(course)

@@ -41,5 +41,6 @@ export function isStray(root: string, path: string): boolean {
 
 export function notesOnStrays(course: string): string[] {
   const outside = codeBelow(course, "", 0).filter((path) => !path.startsWith("labs/") || path.includes("/."));
-  return outside.filter((path) => isStray(course, path)).map((path) => `${path} isn't used. ${WHERE_THEY_BELONG}`);
+  const strays = outside.filter((path) => isStray(course, path) && !new LabSource(course, path).isScript());
+  return strays.map((path) => `${path} isn't used. ${WHERE_THEY_BELONG}`);
 }
