@@ -80,3 +80,20 @@ test.each([
   rmSync(root, { recursive: true });
   expect({ code: status, hasResults }).toEqual(expected);
 });
+
+test.each([
+  { sandbox: "strict", bwrap: 1, stops: true },
+  { sandbox: "strict", bwrap: 0, stops: false },
+  { sandbox: "auto", bwrap: 1, stops: false },
+])("with --sandbox $sandbox and bubblewrap's exit code $bwrap, setup.sh stops: $stops", ({ sandbox, bwrap, stops }) =>
+  inScratchFolder((root) => {
+    mkdirSync(join(root, "source"));
+    writeFileSync(join(root, "source", "options"), `--sandbox\n${sandbox}\n`);
+    writeFileSync(join(root, "bwrap"), `#!/bin/sh\nexit ${bwrap}`, { mode: 0o755 });
+    // This npm ends the script with its own exit code, right after the sandbox check.
+    writeFileSync(join(root, "npm"), "#!/bin/sh\nexit 42", { mode: 0o755 });
+    const env = { PATH: `${root}:${process.env.PATH}`, AUTOGRADER_ROOT: root };
+    const { status, stderr } = spawnSync("bash", [join(__dirname, "setup.sh")], { env, encoding: "utf8" });
+    expect([status, stderr.includes("can't run a strict sandbox")]).toEqual([stops ? 1 : 42, stops]);
+  }),
+);
