@@ -16,7 +16,7 @@ export type Size = "whole" | "names";
 const CELL_PX = 18;
 /** The height of the column labels, which are written vertically. */
 const LABELS_PX = 215;
-const SMALLEST = { widthPx: 3, heightPx: 2 };
+const SMALLEST = { widthPx: 1, heightPx: 2 };
 /** The smallest row height or column width at which a label is legible. */
 export const LEGIBLE_PX = 11;
 
@@ -26,7 +26,7 @@ export function gridFor(size: Size, view: { widthPx: number; heightPx: number },
     return { widthPx: CELL_PX, heightPx: CELL_PX, leftPx: namesPx, topPx: LABELS_PX, rows, columns };
   const fit = (roomPx: number, count: number, least: number) => Math.min(CELL_PX, Math.max(least, roomPx / count));
   const isTall = (view.heightPx - 24) / rows >= LEGIBLE_PX;
-  const leftPx = isTall ? namesPx : 8;
+  const leftPx = isTall && namesPx + columns * SMALLEST.widthPx < view.widthPx ? namesPx : 8;
   const widthPx = fit(view.widthPx - leftPx - 1, columns, SMALLEST.widthPx);
   const topPx = widthPx >= LEGIBLE_PX ? LABELS_PX : 24;
   return { widthPx, heightPx: fit(view.heightPx - topPx - 1, rows, SMALLEST.heightPx), leftPx, topPx, rows, columns };

@@ -111,7 +111,7 @@ export class HeatPainter {
     const { heightPx, leftPx, topPx } = grid;
     context.fillStyle = this.page.paper;
     context.fillRect(0, topPx, leftPx, view.heightPx);
-    if (heightPx < LEGIBLE_PX) return;
+    if (Math.min(heightPx, leftPx) < LEGIBLE_PX) return;
     context.textAlign = "right";
     context.direction = "ltr";
     context.fillStyle = this.page.ink;
@@ -133,6 +133,7 @@ export class HeatPainter {
     context.fillStyle = this.page.ink;
     const isNamed = widthPx >= LEGIBLE_PX;
     let last = "";
+    let freePx = -Infinity;
     for (const column of inView(columns.length, widthPx, view.xPx, view.widthPx - leftPx)) {
       const { lab, scenario } = this.data.tests[columns[column]];
       const xPx = leftPx + column * widthPx - view.xPx;
@@ -145,17 +146,20 @@ export class HeatPainter {
           chosen?.column === column,
         );
       }
-      if (isByLab && lab !== last) this.labName(lab, Math.max(xPx, leftPx));
+      if (!isByLab || lab === last || xPx < freePx) continue;
+      freePx = this.labName(lab, Math.max(xPx, leftPx));
       last = lab;
     }
     if (!isByLab && !isNamed) this.labName("most failed first →", leftPx);
   }
 
-  private labName(text: string, xPx: number): void {
+  /** Draws a heading, and returns the position from which there is room for the next. */
+  private labName(text: string, xPx: number): number {
     const { context } = this;
     context.font = "bold 13px system-ui, sans-serif";
     context.textAlign = "left";
     context.fillText(text, xPx, 12);
+    return xPx + context.measureText(`${text} `).width;
   }
 
   private upright(text: string, xPx: number, yPx: number, roomPx: number, isChosen: boolean): void {
