@@ -23,3 +23,7 @@ test("a word wider than the terminal is split, and wide characters count as two 
   expect(fit("x".repeat(50)).map((line) => line.length)).toEqual([40, 18]);
   expect(fit("界".repeat(30), 40)[0]).toHaveLength(20);
 });
+
+test.each(["5.089 s", "5.089 s.", "150 ms,", "(5.08 s)"])("the time %s stays on one line with its unit", (time) => {
+  expect(fit(`${"x".repeat(34)} ${time} then`)[1]).toBe(`        ${time} then`);
+});

@@ -35,8 +35,8 @@ function linesFrom(line: string, width: number): string[] {
   return wrapped(line, width, Math.max(HANGING, line.slice(0, COLUMN_MAX).lastIndexOf("  ") + 2));
 }
 
-/** Matches an unbreakable piece. A line may break before a space, or after a comma in JSON. */
-const PIECE = / *(?:[^ ,]|,(?!["{[]))+,?|,/g;
+/** Matches an unbreakable piece. A line may break before a space, or after a comma in JSON, but not within `5 ms`. */
+const PIECE = / *(?:[^ ,]|(?<=\d) (?=m?s\b)|,(?!["{[]))+,?|,/g;
 
 /** Wraps a line to `width` columns, indenting later lines by `indent`. A word is split only if it is longer than a line. */
 export function wrapped(line: string, width: number, indent: number): string[] {
