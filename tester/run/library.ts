@@ -50,7 +50,7 @@ export interface HistoryResult {
 export interface ClassOptions {
   /** The output folder. A later grading run resumes from it. */
   out: string;
-  /** Lab parts or single tests: `["2a", "2b/backup"]`. */
+  /** Lab parts or single tests: `["2a", "2b/backup"]`. An empty list selects the course's default lab parts. */
   labs?: readonly string[];
   /** The number of seeds per test. Defaults to the grade tier's count. */
   seeds?: number;
