@@ -8,7 +8,7 @@ import { launchOf } from "../sandbox/launch";
 import { ProcessGroup } from "../sandbox/process-group";
 
 /** After this timeout, the check falls back to a fresh process with the usual limits. */
-const PATIENCE_MS = 10_000;
+const PATIENCE_MS = 30_000;
 const ANSWER_MAX_BYTES = 4 * 1_048_576;
 
 type Answered = (checked: Checked | undefined) => void;
