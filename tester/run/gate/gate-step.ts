@@ -27,7 +27,7 @@ export type StepResult<T> = { answer: T } | { excess: string } | { breakdown: st
 /** The argument that makes a step's tool run only a self-test, in the same sandbox and folder. */
 const SELF_TEST = "self-test";
 
-const TOO_LONG = `took too long: more than ${GATE_CPU_LIMIT_MS / 1_000} s of CPU time, twice.`;
+const TOO_LONG = `took too long: more than ${GATE_CPU_LIMIT_MS / 1_000} s of CPU time.`;
 
 /** Whether the problem is a timeout of the compiler or type check, rather than an error in the code. */
 export function isOutOfTime({ file, text }: Problem): boolean {
@@ -36,7 +36,8 @@ export function isOutOfTime({ file, text }: Problem): boolean {
 
 export function excessOf(what: string, kind: "cpu" | "memory" | "output"): string {
   if (kind === "cpu") return `${what} ${TOO_LONG}`;
-  return `${what} took too much memory: more than ${GATE_MEMORY_MB} MB, twice.`;
+  if (kind === "output") return `${what} printed too much output.`;
+  return `${what} took too much memory: more than ${GATE_MEMORY_MB} MB.`;
 }
 
 /** Resolves symlinks. A missing folder is only made absolute, so that its reader reports the error. */

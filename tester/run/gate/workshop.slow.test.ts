@@ -18,3 +18,8 @@ test("a tool that never finishes is a submission error, unless the build was can
   expect(await run("for (;;);", { cpuLimitMs: 100 })).toEqual({ kind: "excess", problem });
   await expect(run("for (;;);", { signal: AbortSignal.abort() })).rejects.toThrow("The build was canceled.");
 });
+
+test("a tool that prints too much isn't said to have run out of memory", async () => {
+  const end = await run("process.stdout.write(Buffer.alloc(80 * 1_048_576))");
+  expect(end).toEqual({ kind: "excess", problem: "The build printed too much output." });
+});
