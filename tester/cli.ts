@@ -111,7 +111,7 @@ function addInstructorsOptions(raftlab: Command, load: () => Instructors): void 
   for (const command of raftlab.commands.filter((each) => RUNNERS.includes(each.name()))) {
     command.option(
       "--grades <dir name...>",
-      "use a submission from the grades folder dir; name is the submission's or the student's",
+      "use a graded submission: give the grades folder, then the name of a submission or a student",
     );
     command.hook("preAction", () => {
       const { grades } = command.opts<SubmissionAsked>();

@@ -54,7 +54,7 @@ async function forClassroom50(zip: string, options: BundleOptions): Promise<numb
   writeWhole(zip, zipOf(await classroom50Files(releaseOf(kitRoot(), labs), args)));
   say(line`${shownLine(zip)}: labs ${joined(labs.map(shown), ", ")}, with no hidden seeds or hidden tests.`);
   if (hidden > 0) say(line`Left out: ${counted(hidden, "hidden test")}. raftlab grade runs all tests.`);
-  if (options.sandbox === "strict") say(line`Nobody gets a grade unless the container may run bubblewrap.`);
+  if (options.sandbox === "strict") say(line`The container must be allowed to run bubblewrap, or nobody gets a grade.`);
   say(line`Unzip it, and run docker build in that folder.`);
   return EXIT.pass;
 }
@@ -75,7 +75,9 @@ function forGradescope(zip: string, options: BundleOptions): number {
   const replica = replicaFrom(options.replica, plan)?.bundled;
   const language = languageOfFiles(replica?.files ?? []);
   if (language !== undefined && options[language.id] === undefined)
-    throw new UsageError(`--replica names a Raft in ${language.name}, so the bundle needs --${language.id}, too.`);
+    throw new UsageError(
+      `--replica names a Raft written in ${language.name}, so the bundle needs --${language.id}, too.`,
+    );
   const bytes = gradescopeBundle(kitRoot(), { args, salt, compilers: options, replica });
   writeWhole(zip, bytes);
   const hidden = line`${salt === undefined ? "" : ", with hidden seeds"}${hasHiddenTests ? ", with hidden tests" : ""}`;

@@ -41,7 +41,7 @@ export async function hunt(out: string, options: HuntOptions): Promise<number> {
   const students = studentsFrom(options);
   const { key } = saltFrom(options.salt ?? process.env.RAFTLAB_SALT, printer);
   if (key === undefined)
-    throw new UsageError("A hunt needs --salt to pick the programs. Create one with raftlab salt.");
+    throw new UsageError("A hunt needs --salt to pick the programs. Create a salt with raftlab salt.");
   // Picking the programs takes a while, so check the folder first.
   checkFree(out, options);
   const request: HuntRequest = {

@@ -54,7 +54,7 @@ export async function debugLive(file: string, impl: string, choose: ChooseDelive
   const compiled = await compile(impl, program.role, program.protocol, true);
   if (!compiled.ok || compiled.program.hash !== program.hash)
     throw new UsageError(
-      `The code in ${impl} isn't the code that ran, so a debugger can't show it. Name its folder with --impl.`,
+      `The code in ${impl} isn't the code that ran, so a debugger can't show it. Use --impl to name the folder of the code that ran.`,
     );
   const { shown: outcome } = resultOfRecord(file, judgeRecord(file));
   const chosen = choose(outcome!, traceOfRecord(file), turnsOfRecord(file));

@@ -62,7 +62,7 @@ export async function explore(lab: string, options: ExploreOptions): Promise<num
     isFresh: options.fresh ?? false,
     stopsAtFirst: !options.keepGoing,
     resumes: (groups) =>
-      say(line`Continuing an earlier search of ${counted(groups, "group")} of schedules (--fresh starts over).`),
+      say(line`Continuing an earlier search: ${counted(groups, "group")} of schedules done (--fresh starts over).`),
     progress: (runs, total) => progress.update(runs, total),
   }).finally(() => progress.clear());
   for (const outcome of coverage.found.slice(0, 1))

@@ -43,7 +43,7 @@ function sentenceFor({ answer, failed, now, shows, runs }: Finding): Shown {
       return line`${state}, but ${shownLine(shows!.token)} still breaks the same law: ${law}.`;
     case "broken elsewhere": {
       const other = shows === now ? state : line`${state}, but ${shownLine(shows!.token)} breaks another law`;
-      return line`${other}: ${titleIn(shows!)}. No run broke the old law (${law}), but a run that ends early can hide it. Fix this failure next.`;
+      return line`${other}: ${titleIn(shows!)}. No run broke the original law (${law}), but the new failure may hide the old one. Fix this failure next.`;
     }
     case "fixed":
       return line`${state}. No similar run fails, and all tests of Lab ${labName(failed.lab)} pass with as many seeds as grading uses (${counted(runs, "run")} in total).`;
