@@ -24,7 +24,7 @@ export interface Callable {}
 /** The labs' class names that the submission hasn't declared in `Callable`. */
 type OtherClass = Exclude<"Raft" | "Replica" | "KVServer", keyof Callable>;
 
-/** An RPC name, such as `"Raft.requestVote"`. It is checked against the classes in `Callable`; with none, any string works. */
+/** An RPC name, such as `"Raft.requestVote"`. Any string works unless you declare your classes in `Callable`. */
 export type MethodName = [keyof Callable] extends [never]
   ? string
   : {

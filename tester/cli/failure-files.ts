@@ -16,7 +16,7 @@ import { pageOfRun } from "../report/timeline/run-page";
 /** The maximum length of a file name. Tokens with many edits are long, and file systems don't allow much longer names. */
 const NAME_MAX = 120;
 
-/** Above this trace length in characters, the log is written only on request. Such logs are too long to read and fill disks. */
+/** If a trace has more characters than this, its log is written only on request. Logs that long would fill the disk. */
 const LOGGED_MAX = 5_000_000;
 
 /** Matches the path of a live run's recording, which can be given instead of a token. Captures the base name. */

@@ -28,7 +28,7 @@ function fileOf(token: string): string {
 
 const packedPrograms = new WeakMap<Program, Buffer>();
 
-/** Compresses a failure. The program can be megabytes, so it is gzipped once and appended, which is still valid gzip. */
+/** Gzips a failure. The program is large, so it is gzipped separately and cached. Concatenated gzip streams are valid gzip. */
 function packed({ program, ...rest }: KeptFailure): Buffer {
   const tail = packedPrograms.get(program) ?? gzipSync(`${JSON.stringify(program)}}`, { level: 1 });
   packedPrograms.set(program, tail);

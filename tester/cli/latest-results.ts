@@ -23,7 +23,7 @@ export interface LatestResult {
   compiled?: string | undefined;
   /** Set if only an audit or a walk failed, in which case the test keeps its points. */
   keepsPoints?: true;
-  /** If a run of this test caused the lab part's points to be capped, that run. */
+  /** The run of this test that caused the lab part's points to be capped, if any. */
   cappedBy?: CappingRun | undefined;
 }
 

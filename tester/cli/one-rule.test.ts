@@ -28,8 +28,8 @@ function importing(path: string): string {
 const WHOLE = `${BEAT}${STARTER}`;
 
 /**
- * Returns the program or the problems that the tests, the grader and the playground each get from these files, plus the tests'
- * folder.
+ * Submits these files to the tests (`tested`), the grader (`candidate`) and the playground (`opened`), and returns each result.
+ * `impl` is the folder that the tests use.
  */
 async function outcomesOf(files: Files) {
   const folder = mkdtempSync(join(scratch, "ada-"));

@@ -5,7 +5,7 @@ import type { Happening, NodeId, TraceEvent } from "../engine/trace/event";
 import { condensed } from "../report/cluster-view/condensed";
 import { opened, type FromNode } from "./frame";
 
-/** The number of recent events that are all kept. An older event is kept only if it still affects what the page shows. */
+/** This many of the latest events are always kept. An older event is kept only if it still affects what the page shows. */
 const WHOLE = 2_000;
 /** A message longer than this is shown without its fields, and a longer value is truncated. */
 const MESSAGE_MAX = 20_000;

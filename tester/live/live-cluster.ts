@@ -56,7 +56,7 @@ export class LiveCluster {
   readonly happenings = new Happenings(() => this.clock.nowUs);
   private readonly switchboard: Switchboard;
   private readonly processes = new Map<string, ServerProcess>();
-  /** For each process, a time such that the process has finished all earlier events. */
+  /** For each process, the time up to which it has finished all its events. */
   private readonly doneUs = new Map<string, number>();
   private readonly launcher: Launcher;
   private readonly boots: Boots;

@@ -10,7 +10,7 @@ const BOUNDS: Bounds = { lab: "2b", servers: 3, seed: 1, deviations: 2, within: 
 /** The tests call the edits f0 to f3 "a" to "d". */
 const lettersOf = (edits: string): string => edits.replace(/f(\d)/g, (_, number: string) => "abcd"[Number(number)]);
 
-/** Every run offers these choices. By default, a run's shape is its set of edits. */
+/** Every run offers these choices. By default, two runs count as equivalent only if they have the same edits. */
 const CHOICES = [0, 3, 3, 7].map((n, i): Choice => ({ n, edit: { kind: "fault", range: [i] } }));
 
 interface World {

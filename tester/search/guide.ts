@@ -13,7 +13,7 @@ import { parseEdits, printEdits } from "../engine/trace/edit";
 
 /** One out of every `FRESH_RUN_EVERY` runs starts from scratch, with a new seed. */
 const FRESH_RUN_EVERY = 2;
-/** How many discoveries to sample before continuing from the rarest. Branches need many, because most are common. */
+/** The search samples this many discoveries and continues from the rarest. Most branches are common, so their sample is large. */
 const CANDIDATES = { met: 4, branches: 40, rules: 2 };
 type Kind = keyof typeof CANDIDATES;
 const KINDS = Object.keys(CANDIDATES) as Kind[];
@@ -90,7 +90,7 @@ export class Guide {
   private meet(kind: Kind, { id, fault }: Reached, run: RunName): void {
     const known = this.byName.get(`${kind} ${id}`);
     if (known === undefined) return this.add(kind, { id, runs: 1, chosen: 0, run, fault });
-    // A run can branch only at a random fault, so prefer a run that had one. For a branch or a rule, also prefer the run that
+    // A run can be forked only at a random fault, so prefer a run that had one. For a branch or a rule, also prefer the run that
     // gets there sooner, because it is cheaper to replay.
     const isBetter = known.fault === 0 || (kind !== "met" && fault > 0 && fault < known.fault);
     Object.assign(known, { runs: known.runs + 1 }, isBetter && { run, fault });

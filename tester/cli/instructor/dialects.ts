@@ -38,7 +38,7 @@ export function dialects({ roster: file, salt, among }: DialectsOptions): number
     // The grader uses one dialect for a team's submission: that of its first member.
     const first = team === "" ? student : students.find((each) => handleOf(each.team) === handleOf(team))!;
     const { name: dialect, rule } = drawnFor(first, key, chosen);
-    // Drop the plus sign of a value such as `+3 days`. It would be escaped as a formula, which the grader can't read.
+    // Drop the plus sign of `+3 days`, or the cell would be escaped like a spreadsheet formula and the grader couldn't read it.
     const times = unreadTimes.map(({ cells }) => cells[i].replace(/^\+/, ""));
     return [name, id, login, section, extension, dialect, rule, ...(hasTeams ? [team] : []), ...times];
   });

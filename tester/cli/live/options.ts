@@ -110,7 +110,7 @@ export function diskFor({ disk }: LiveAsked): DiskKind {
   throw new UsageError(`There is no disk type "${disk}". Use real or lossy.`);
 }
 
-/** Prepares the data folder. Data from other code or options is deleted, but from a `--data` folder only with `--fresh`. */
+/** Clears the data folder if the code or the options have changed. A folder given with `--data` is cleared only by `--fresh`. */
 export async function prepare(
   data: string,
   { fresh, data: named }: LiveAsked,

@@ -43,7 +43,7 @@ export async function runForStudent(
   const compare = shrinks ? comparedForFirst(() => firstOf(found)) : undefined;
   const asked = { ...options, early, compare, inspects: "failed", notesBranches: true } as const;
   const suite = await runSuite(asked, listenerFor(options, output, found), warm);
-  // After an interrupt, a run may have failed again in a test that has no result yet. If so, remember that run.
+  // If one of last time's failures recurred before an interrupt, remember that run, because its test may have no result yet.
   const known = suite.isInterrupted && found.again.length > 0 ? found.again.slice(0, 1) : suite.scenarios;
   keepLastFailures(impl, known, firstOf(found));
   return { ...suite, compiled: found.compiled };

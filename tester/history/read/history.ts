@@ -108,7 +108,7 @@ export class HistoryReader {
     );
   }
 
-  /** Stops reading if the first operation is unknown, or if any is from another Jepsen workload. Later lines would fail too. */
+  /** Stops reading if no model fits: the first operation is unknown, or an operation is from an unsupported Jepsen workload. */
   private refusesModel({ type, f, line }: HistoryEvent): boolean {
     if (type !== "invoke" || f === undefined || modelWith(f) !== undefined) return false;
     if (this.name !== undefined && otherSubjectOf(f) === undefined) return false;

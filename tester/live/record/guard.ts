@@ -52,7 +52,7 @@ export class Guard {
     this.group.kill();
   }
 
-  /** Requests a check. Calls must not overlap. Resolves with undefined if the child has exited, as it does on too long a run. */
+  /** Requests a check. Calls must not overlap. Resolves with undefined if the child has exited (as in a very long run). */
   private look(request: CheckRequest): Promise<CheckResult | undefined> {
     const looked = new Promise<CheckResult>((done) => (this.answered = done));
     if (this.group.isStarted) sendJson(this.group.pipe<Duplex>(0), request);

@@ -94,7 +94,7 @@ export interface Judged {
 /** If the machine delays heartbeats this much, it can cause needless elections, so a missed deadline doesn't prove a bug. */
 const LATE_MS = 100;
 
-/** If the machine was too busy, turns an unmet demand, or a tested behavior that never occurred, into an unknown verdict. */
+/** Makes the verdict unknown if the machine was busy and the run only missed a demand or never showed the tested behavior. */
 function forgiven(breach: Breach, happening: Happening, lateUs: number): Breach {
   const isDemand = happening.kind === "unmet" || breach.law === showsItsPoint.name;
   const lateMs = Math.round(lateUs / 1_000);

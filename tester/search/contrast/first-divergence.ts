@@ -14,7 +14,7 @@ interface Decision {
   outcome: string;
 }
 
-/** Returns the first event at which the runs diverge. Leaders vary from seed to seed, so they count only if nothing else differs. */
+/** Returns the first event at which the runs diverge. Election winners vary from seed to seed, so they are compared last. */
 export function divergenceOf(failing: readonly TraceEvent[], passing: readonly TraceEvent[]): Divergence | undefined {
   const there = groupBy(decisionsIn(passing), ({ situation }) => situation);
   const isElection = ({ event }: Decision): number => Number(event.kind === "state");

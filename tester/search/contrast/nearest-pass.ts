@@ -44,7 +44,7 @@ export async function contrastTo(name: RunName, plan: SearchPlan): Promise<Contr
 
 /**
  * Returns variants of the run with one fault removed. After an unmet demand, only message losses are undone, because removing one
- * of the scenario's faults could make it pass simply by requiring less.
+ * of the scenario's faults could weaken the demand, and a pass would then prove nothing.
  */
 function withOneFaultLess(name: RunName, { dispensable }: Extent, events: readonly TraceEvent[]): RunName[] {
   const kinds = events.at(-1)?.kind === "unmet" ? (["pardon"] as const) : (["fault", "pardon"] as const);

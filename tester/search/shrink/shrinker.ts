@@ -149,7 +149,7 @@ class Shrinker {
     }
   }
 
-  /** Undoes each edit that doesn't remove a step, unless the failure depends on it. */
+  /** Tries to undo each edit in turn, except for those that remove or shorten a step. */
   private *takeBack(): Strategy {
     for (const edit of this.bestEditsBut("shorten", ...REMOVED_WHOLE[0]))
       yield* this.tryFirst([this.best.edits.filter((each) => !isSameEdit(each, edit))]);

@@ -41,7 +41,7 @@ afterEach(() => {
 /** Prepends code to a built file. */
 const before = (name: OutputName, code: string) => change(at(name), (text) => `${code}\n${text.replace(/^#!.*/, "")}`);
 
-/** Packages that the command itself loads come from the real kit. */
+/** Runs raftlab from the copy of the kit, with the real kit's node_modules. */
 const command = (...args: string[]) =>
   runNode([at("cli.js"), ...args], { env: { NODE_PATH: join(kitRoot(), "node_modules") } });
 const LITTLE = ["--labs", "2a/lone-server", "--seeds", "1"];

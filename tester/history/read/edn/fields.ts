@@ -13,7 +13,7 @@ const WRITTEN: Readonly<Record<Syntax, (name: string) => string>> = {
   JSON: (name) => `"${name}"`,
 };
 
-/** Normalizes a field's name: `:key`, `"key"`, `":key"` and `"Key"` become `key`. Missing `key` would merge all registers. */
+/** Normalizes a field's name, such as `:key`, `":key"` or `"Key"`. If `key` went unrecognized, all registers would be merged. */
 function plainName(spelling: string): string {
   return spelling
     .replace(/^"?\s*:?|"$/g, "")
