@@ -55,7 +55,7 @@ const SENTENCES: Readonly<Record<string, (at: string) => string>> = {
   ENOMEM: () => `The machine is out of memory: close other programs or use fewer --jobs, ${AGAIN}.`,
   EAGAIN: () => `The machine can't start another process: close other programs or use fewer --jobs, ${AGAIN}.`,
   EIO: (at) => `${at} can't be read or written, because its disk reports an error: check the disk, ${AGAIN}.`,
-  ESTALE: (at) => `${at} is on a network drive that has changed: reconnect the drive, ${AGAIN}.`,
+  ESTALE: (at) => `${at} can't be reached on its network drive (stale file handle): reconnect the drive, ${AGAIN}.`,
 };
 
 /** The placeholder for an error without a path, such as one on standard output. */

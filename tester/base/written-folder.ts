@@ -48,7 +48,7 @@ export function checkFree(folder: string, { force = false }: { force?: boolean }
   if (!statSync(folder).isDirectory()) throw new UsageError(`${folder} is a file. Choose an empty or new folder.`);
   if (force || readdirSync(folder).length === 0) return;
   throw new UsageError(
-    `${folder} is not empty. Choose another folder, or use --force to replace what an earlier run wrote there. Other files in it stay.`,
+    `${folder} is not empty. Choose another folder, or use --force to replace what an earlier run wrote there. Other files will be kept.`,
   );
 }
 

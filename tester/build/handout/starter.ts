@@ -62,7 +62,9 @@ export function starterOf({ root, labs }: Release): string[] {
   const given = offered.flatMap((path) => filesAt(root, path)).filter((path) => !isLater(path));
   const stray = given.find((path) => isStray(root, path));
   if (stray !== undefined)
-    throw new UsageError(`Move ${stray}: students get everything in starter/. ${WHERE_THEY_BELONG}`);
+    throw new UsageError(
+      `Move ${stray} out of starter/, because students get everything in that folder. ${WHERE_THEY_BELONG}`,
+    );
   const files = [...closureOf(root, given)].filter((path) => path.startsWith(`${STARTER}/`));
   for (const file of files) checkGaps(root, file);
   return files;

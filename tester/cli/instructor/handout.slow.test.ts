@@ -48,7 +48,7 @@ test("the command prints the file count and one combined hash", () => {
 longTest("existing files aren't overwritten without --force", async () => {
   expect(await raftlab(["handout", out])).toEqual({
     stdout: "",
-    stderr: `raftlab: ${out} is not empty. Choose another folder, or use --force to replace what an earlier run wrote there. Other files in it stay.\n`,
+    stderr: `raftlab: ${out} is not empty. Choose another folder, or use --force to replace what an earlier run wrote there. Other files will be kept.\n`,
     code: 1,
   });
   expect(await raftlab(["handout", out, "--force"])).toEqual({ stdout, stderr: "", code: 0 });

@@ -84,6 +84,6 @@ export async function verified(
   for (const { submission, lab, what } of displayed(differing)) listener.result(line`${submission} ${lab}: ${what}`);
   const count = counted(differing.length, "result differs", "results differ");
   const whole = line`${counted(sample.length, "submission")} graded again: ${count}.`;
-  listener.result(signal.aborted ? line`Interrupted while regrading: ${count} so far.` : whole);
+  listener.result(signal.aborted ? line`Verification was interrupted: ${count} so far.` : whole);
   return differing.length === 0 && !signal.aborted;
 }

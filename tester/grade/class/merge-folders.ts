@@ -28,7 +28,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const { out, showHiddenRuns: showHidden = false } = options;
   const found = merged(folders, options, listener);
   if (folders.some((folder) => realPath(folder) === realPath(out)))
-    throw new UsageError(`--out ${out} is one of the folders to merge. Name another one.`);
+    throw new UsageError(`--out ${out} is one of the folders to merge. Choose a different output folder.`);
   const { provenance, absent } = found;
   const grades = adjusted(found.grades, adjustmentsIn(out, classListOf(found), listener));
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.

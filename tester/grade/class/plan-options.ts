@@ -27,5 +27,5 @@ function tellOfMissingOpenSeeds(labs: readonly LabPlan[], listener: Listener): v
   const count = labs.flatMap(({ tests }) => tests).filter((test) => !test.isHidden && openSeedsOf(test) === 0).length;
   if (count === 0) return;
   listener.note(line`The salt hides the only seed of ${counted(count, "test")}, so students can't see those runs.`);
-  listener.note(line`If a test has two or more seeds, one of them stays visible to students.`);
+  listener.note(line`A test needs two or more seeds for students to see any of its runs.`);
 }

@@ -165,7 +165,7 @@ describe("with the current grading plan", () => {
     [
       "a share where all seeds must pass",
       { [`${TEST}.verdict`]: "fail", [`${TEST}.seedsPassed`]: 50, [`${TEST}.earned`]: 10, "result.earned": 10 },
-      "its 10 points don't match its seeds",
+      "its 10 points don't match the number of seeds that passed",
     ],
   ])("%s: refused", (_what, changes, objection) => {
     expect(() => read(tampered(changes))).toThrow(objection);

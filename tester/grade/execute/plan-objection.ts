@@ -34,5 +34,5 @@ function testObjection(
   if (test.seedsPlanned !== seeds.length) return `it has ${test.seedsPlanned} seeds instead of ${seeds.length}`;
   // A test with a machine-dependent result earns no points.
   const earned = test.note === undefined ? earnedBySeeds(test, credit) : 0;
-  return test.earned === earned ? undefined : `its ${test.earned} points don't match its seeds`;
+  return test.earned === earned ? undefined : `its ${test.earned} points don't match the number of seeds that passed`;
 }

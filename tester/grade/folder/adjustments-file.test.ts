@@ -54,7 +54,7 @@ test.each([
   ["aq1,,,x", 'cell B2 ("add") is empty'],
   ["aq1,1,,", 'cell D2 ("reason") is empty'],
   ["aq1,1,,ill, with a note", "row 2 has more cells than the header"],
-  ["aq1,1,,x\n201,,9,y", 'cell C3 ("total"): "9" is a second row for "quillada_77"'],
+  ["aq1,1,,x\n201,,9,y", 'cell C3 ("total"): "9" is a second adjustment for "quillada_77"'],
 ])("the row %j is rejected", (row, words) => expect(() => read(`student,add,total,reason\n${row}\n`)).toThrow(words));
 
 test("an id distinguishes two students with the same name", () => {

@@ -68,7 +68,7 @@ export class AdjustmentsTable {
       throw this.table.errorAt(
         row,
         column,
-        `is a second row for ${inQuotes(submission)}, but a submission with a total can have only one row`,
+        `is a second adjustment for ${inQuotes(submission)}, but a "total" can't be combined with other adjustments`,
       );
     const reason = this.table.text(row, this.reason).replace(/\s+/g, " ");
     earlier.push({ kind, points, reason });

@@ -24,7 +24,9 @@ export function submissionsIn(folder: string, listener: Listener): Holdings {
     throw new UsageError(`There is no folder ${folder}. Name a folder that has a folder or a zip for each submission.`);
   const held = handedIn(realPath(folder));
   if (held.texts.length > 0)
-    listener.note(line`Ignored, because online text isn't a submission: ${someNames(held.texts)}.`);
+    listener.note(
+      line`These entries were ignored, because they are typed text or links, not uploaded files: ${someNames(held.texts)}.`,
+    );
   if (held.unlisted.length > 0)
     listener.note(
       line`These submissions have no entry in ${shownLine(METADATA_FILE)}, so their authors are unknown: ${someNames(held.unlisted)}.`,

@@ -62,7 +62,7 @@ function checkSheets(workbook: string, relations: string): void {
   );
   const files = ids.flatMap((id) => targets.get(id) ?? []);
   if (new Set(files).size < files.length)
-    throw new TableError("it is a damaged workbook (two sheets share their cells): save it again");
+    throw new TableError("it is a damaged workbook (two sheets share the same internal file): save it again");
 }
 
 /** Counts a sheet's cells as if it were a CSV file: the empty cells before each row's last cell count too. */
