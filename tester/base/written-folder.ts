@@ -128,7 +128,7 @@ class Update {
 /**
  * Writes `contents` and their {@link SUMS} into `folder`. With `force`, the folder doesn't have to be empty: files from an
  * earlier run are replaced, and all others are kept. A file that the user has changed is kept, and its new version is written
- * next to it. Files for which `isGivenOnce` is true always count as changed, because the user may have edited them in a clone.
+ * next to it. A file that `isGivenOnce` selects is kept even if it is unchanged here, as the user may have edited it in a clone.
  * @returns the changed files, and one SHA-256 hash for all of `contents`
  */
 export function updateFolder(

@@ -17,7 +17,7 @@ const JUDGING = /^tester\/((api|kit|load-course)\.ts$|(base|engine|submission|la
 
 const GRADE_SEEDS = "tester/course/grade-seeds.json";
 
-/** Not hashed as code. The first two only locate other files. `seedsOf` hashes `GRADE_SEEDS` per test, as handouts omit some. */
+/** Excluded from the code hash. The first two only locate files. Handouts get only part of the third, so `seedsOf` hashes it. */
 const LEFT_OUT = ["tester/base/outputs.ts", "tester/base/kit-root.ts", GRADE_SEEDS];
 
 /** Scenarios that no graded test uses: those for `explore`, the playground and students' own tests. */

@@ -1,6 +1,6 @@
 /**
  * Starts the kit's command from V8's code cache in every process that a suite starts, as the Makefile does. This halves the cost
- * of a short command, also when a script or a page of the manual runs it. Copies of the kit still start without the cache.
+ * of a short command, even one run by a script or taken from the docs. Copies of the kit still start without the cache.
  */
 const { existsSync, realpathSync } = require("node:fs");
 const { join } = require("node:path");

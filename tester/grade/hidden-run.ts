@@ -43,7 +43,7 @@ export function withholdRuns<T extends Pick<Grade, "labs">>(grade: T, isWithheld
   return { ...grade, labs };
 }
 
-/** Hides the token of the run that triggered the safety cap, as it may have a hidden seed, unless that run is shown anyway. */
+/** The run that triggered the safety cap may have a hidden seed. Hides its token, unless it is the test's reported failure. */
 function withoutOtherToken(test: TestGrade): TestGrade {
   const { cappedBy, failure } = test;
   if (cappedBy === undefined || cappedBy.token === failure?.token) return test;

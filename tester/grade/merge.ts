@@ -22,7 +22,7 @@ const MISSING_SHOWN = 20;
 
 /** Merges the shards, or returns why they can't be merged, as a sentence without a final period. */
 export function mergeGrades(shares: readonly Share[]): Merged | { conflict: string } {
-  // Compare all shards with one that records a compiler version, since a shard without one matches any version.
+  // Prefer a shard that records a compiler version as the baseline. A shard that records none would match any version.
   const first = shares.find(({ provenance }) => versionsIn(provenance?.kit ?? {}).length > 0) ?? shares[0];
   const known = new Map<string, { grade: Grade; folder: string }>();
   for (const share of shares) {

@@ -1,4 +1,4 @@
-/** An error in a grading option, for callers that spell the options differently. */
+/** An error in a grading option. Its message can use either the command line's option names or the library's. */
 import { UsageError } from "../base/usage-error";
 import { optionOf, type Choice } from "./folder/choices";
 

@@ -102,7 +102,7 @@ function labOf(plan: LabPlan): Provenance["labs"][number] {
   };
 }
 
-/** Returns a phrase for the first difference between two gradings, or undefined if they belong to the same class. */
+/** Returns a phrase for the first difference between two gradings, or undefined if their options and submissions match. */
 export function differenceBetween(one: Provenance, other: Provenance): string | undefined {
   return waysToDiffer(one, other).at(0) ?? differenceOfClass(one.submissions, other.submissions);
 }

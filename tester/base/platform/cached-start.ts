@@ -8,7 +8,7 @@ import { CodeCache, requireThrough } from "./code-cache";
 const [, path = "", command = ""] = process.argv;
 const program = basename(path, ".js");
 
-/** There is one cache per command and `engine`: commands call different functions, and V8 rejects code from another engine. */
+/** Each command calls different functions, so it gets its own cache. So does each Node setup, or V8 would reject the code. */
 const use = program === "cli" && /^[a-z-]{1,20}$/.test(command) ? command : program;
 const engine = `${process.version}-${process.arch}-${process.execArgv.length}`;
 const cache = new CodeCache(join(projectRoot(), BUILT, "cache", `${use}-${engine}.code`));

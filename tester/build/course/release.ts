@@ -1,4 +1,4 @@
-/** Computes the students' view of the course: only the released lab parts, with no trace of the hidden tests. */
+/** Computes the students' view of the course: only the released lab parts, with no mention of the hidden tests. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "esbuild";
@@ -51,7 +51,7 @@ function openTests(parts: readonly LabFiles[]): { key: string; points: number; i
   );
 }
 
-/** Returns the students' settings. Public tests that share a part with hidden ones get explicit points, to match the grader's. */
+/** Returns the students' settings. If a lab part has hidden tests, its public tests are given the points that the grader uses. */
 function settingsFor(
   parts: readonly LabFiles[],
   { bounds, raft, scope = "auto", continuations = false, tests, grading, playground }: Settings,

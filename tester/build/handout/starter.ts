@@ -37,7 +37,7 @@ function checkGaps(root: string, file: string): void {
     );
 }
 
-/** Returns the starter files that a lab part needs. If it lists none, uses those of the first part of its protocol and role. */
+/** Returns a lab part's starter files. A part that lists none gets those of the first part with the same protocol and role. */
 function gapsOf(lab: string): string[] {
   const gapsBelow = (name: string) => withDependencies([name]).flatMap((each) => labPart(each).gaps);
   const { protocol, role } = labPart(lab);

@@ -204,7 +204,7 @@ describe("in a course", () => {
   });
 
   test("the grader for Classroom 50 has no hidden test, and gives the points of the handout", async () => {
-    // The image goes inside the course, so that the grader finds the course's packages.
+    // Unpack the Docker image's files inside the course, so that the grader finds the course's packages.
     const [zip, image] = [join(top, "public.zip"), join(course, "image")];
     expect(await installed(course, `bundle classroom50 ${zip} --labs 2a --seeds 1`)).toMatchObject(PASSED);
     const files = Object.entries(unzipSync(readFileSync(zip))).map(([name, bytes]) => [name, strFromU8(bytes)]);

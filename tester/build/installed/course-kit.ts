@@ -19,7 +19,7 @@ import { notesOnStrays } from "./stray-files";
 
 const HOST = hostname().replace(/\W/g, "-");
 
-/** Matches the name of an in-use marker or a draft. Captures the kit's hash, and the owner's host and process id. */
+/** Matches the name of an in-use marker or an unfinished build. Captures the kit's hash, and the owner's host and process id. */
 const OWNED = /^(\w+)\.([\w-]*)\.(\d+)\.(?:user|draft)$/;
 
 /** A process on another machine counts as running, because there is no way to check it. */

@@ -155,7 +155,7 @@ class Session {
     };
   }
 
-  /** If the write fails, stops grading and leaves the error for the final write to report. Throwing would cause a retry. */
+  /** Stops grading if the write fails, because throwing would make the lab part run again. The final write reports the error. */
   private writeDraft(): void {
     try {
       this.write(this.draft.grade());

@@ -99,7 +99,7 @@ function merged(folders: readonly string[], { allowMissing = false }: MergeOptio
   return found;
 }
 
-/** Only warns about shards from version 0.1, which can't be checked, because that version also merged them without checks. */
+/** Shards from version 0.1 can't be checked against each other. This is only a warning, so that they can still be merged. */
 function warnOfOlder(ungraded: string, listener: Listener): void {
   listener.note(
     line`These grades don't record how they were made, so raftlab can't check that all shards used the same salt and kit.`,

@@ -105,7 +105,7 @@ class Grading {
     const groundHash = groundHashOf(kit, lab, this.candidate);
     const known = journal.get({ submission, submissionHash, groundHash, lab: lab.lab });
     const { fault } = this.candidate;
-    // Unreadable files hash like an empty submission. In that case, reuse a stored result only if its tests actually ran.
+    // An unreadable submission has the same hash as an empty one. So after a fault, reuse a result only if its tests ran.
     const isOfTheseFiles = fault === undefined || known?.result.status === "graded";
     if (known !== undefined && isOfTheseFiles && counts(submission, known.result)) {
       const unit = await this.explained(known, lab);

@@ -26,7 +26,7 @@ const WHAT =
 export const NOTE =
   "The program depends on the machine: a run of this test gave a different result when it was repeated in a fresh process.";
 
-/** Whether a test has the {@link NOTE}, not a bug hunt's note. It matches one phrase, as older grades word it differently. */
+/** Whether a test's note is {@link NOTE}. It looks for just one phrase, because older grades word the rest differently. */
 export function dependsOnMachine({ note = "" }: TestGrade): boolean {
   return note.includes("depends on the machine");
 }

@@ -153,7 +153,7 @@ export function unsupportedGrade(lab: LabPlan, gap: string): LabGrade {
   return { ...faultGrade(lab, gap), isUnsupported: true };
 }
 
-/** Returns a lab part's result after a fault that occurred before any test ran, so its cost is zero. */
+/** Returns the result of a lab part that hit a machine or kit error before any test ran. */
 export function withoutGrade(lab: LabPlan, fault: string): UnitRun {
   return { result: faultGrade(lab, fault), cost: NO_COST };
 }

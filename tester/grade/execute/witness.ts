@@ -14,7 +14,7 @@ export function doubtAboutProblems(problems: readonly Problem[]): Doubt {
   return problems.some(isOutOfTime) ? "time" : "other";
 }
 
-/** Returns why these results need a control run, or undefined if no run was killed. Only a kill can depend on the machine. */
+/** Returns why these results need a control run, if they do. The machine can be to blame only if a run was killed. */
 export function doubtAboutTests(results: readonly ScenarioResult[]): Doubt | undefined {
   const ended = results.flatMap(({ runs }) => runs).filter(isEndedFromOutside);
   if (ended.length === 0) return undefined;

@@ -109,7 +109,7 @@ export function areHiddenSeedsUnknown({ grades, provenance }: GradesFile): boole
 
 /**
  * Returns whether the salt must have changed, because the plan has none of the hidden seeds that the old grades failed on. A test
- * is ignored if the plan gives it too few seeds to reach the position of the failed seed.
+ * is ignored if it now has fewer seeds than it ran before, since that alone could explain the missing seed.
  */
 export function hasOtherHiddenSeeds({ grades }: GradesFile, plan: Plan): boolean {
   const planned = plan.labs.flatMap(({ tests }) => tests);

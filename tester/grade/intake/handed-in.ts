@@ -83,7 +83,7 @@ export function handedIn(folder: string): Holdings {
   };
 }
 
-/** Returns the newest folder or zip, or the files uploaded separately after it (oldest first) if they include an entry file. */
+/** Returns the newest folder or zip. If later uploads include an entry file such as raft.ts, returns those, oldest first. */
 function newestOf(owner: string, entries: readonly Entry[]): Entry[] {
   const inOrder = withoutOtherZips(entries).sort((a, b) => a.order - b.order || (a.name < b.name ? -1 : 1));
   const [whole, other] = inOrder.filter(({ isWhole }) => isWhole).reverse();

@@ -131,7 +131,7 @@ class OwnerFinder<T extends Known> {
     return platform === undefined ? /^[^\s\p{Lu}]+_\d+$/u.test(submission) : platform === "Canvas";
   }
 
-  /** Whether the submission's name rules the person out: it has a number of the same kind as theirs, but a different one. */
+  /** Whether the number in the submission's name rules this person out, as it looks like someone else's id or Moodle number. */
   private hasOtherNumber(person: T, number: string, looksLikeCanvas: boolean): boolean {
     const { platform } = this.clues;
     if (participantNumberOf(person) !== "")

@@ -83,7 +83,7 @@ function rowsIn(text: string, delimiter: string, firstNumber: number): Row[] {
   throw new RowError(`row ${firstNumber + rowsRead}: a cell has an opening quotation mark but no closing one`);
 }
 
-/** Writes rows as they were read. A cell that needs quotes gets them. */
+/** Formats rows as CSV in the original file's layout. A cell is quoted if it was quoted before, or if it needs to be. */
 export function csvText(rows: readonly (readonly Cell[])[], { mark, separator, lineEnd, closing }: Layout): string {
   const written = ({ text, quoted }: Cell): string =>
     quoted || text.includes(separator) || /["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;

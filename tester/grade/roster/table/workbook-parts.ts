@@ -14,7 +14,7 @@ export function tooLargeUnpacked(): TableError {
   return new TableError(`it exceeds the limit of ${UNPACKED_BYTES_MAX / 2 ** 20} MB when unpacked`);
 }
 
-/** Returns the parts that cells are read from, by their paths. @throws TableError */
+/** Returns the parts (the files in the workbook's zip) that are needed to read its cells, keyed by path. @throws TableError */
 export function workbookParts(bytes: Uint8Array): Record<string, Uint8Array> {
   const parts = unpacked(bytes);
   if (!parts.has("xl/workbook.xml"))
@@ -80,7 +80,7 @@ function cellsIn(xml: string): number {
   return cells;
 }
 
-/** Removes the ranges of links and formulas, which the library would copy into every cell. We need only the values. */
+/** Removes hyperlinks and formula ranges, which the library would copy into every cell that they cover. We need only values. */
 function withoutRanges(xml: string): string {
   return xml
     .replace(/<(?:\w+:)?hyperlink\s[^<>]*>/g, "")
