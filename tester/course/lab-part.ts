@@ -133,7 +133,7 @@ export function lab(definition: LabDefinition): LabPart {
   return { ...definition, scenarios, laws, role, protocol, standsOn, gaps, targetCpuMs, teaches, walks };
 }
 
-/** Checks that audits and walks are told which operations to issue. Audits of groups are exempt, since they only read. */
+/** Checks that a part with audits or walks says which operations they may issue. Audits of groups only read, so are exempt. */
 function checkFollowUps(owner: string, { service, search, isAudited, searched, walks }: LabDefinition): void {
   if ((service === undefined ? search : service.walk) !== undefined) return;
   const field = isAudited && !service?.interface.hasGroups ? "isAudited" : walks ? "walks" : searched && "searched";

@@ -112,7 +112,7 @@ interface Tests {
   foreign: readonly Scenario[];
 }
 
-/** Applies the measured number of grade seeds, if any, and caps the quick seeds at one fewer. The cap is never below 2. */
+/** Applies the measured number of grade seeds, if any, and caps the quick seeds at `grade` − 1 or 2, whichever is larger. */
 function withSeeds<Test extends SeedCounts>(test: Test, grade: number | undefined): Test {
   if (grade === undefined) return test;
   return { ...test, grade, quick: Math.min(test.quick ?? DEFAULT_SEEDS.quick, Math.max(2, grade - 1)) };

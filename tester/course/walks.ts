@@ -11,7 +11,7 @@ import type { LabPart, SearchAbilities } from "./lab-part";
 import { scenario, type ScenarioContext, type ScenarioDefinition, type Walkable } from "./scenario";
 import type { Walk } from "./service";
 
-/** The walks' names, which end in the number of servers. `walk-3` finds the most bugs per run, so it is repeated for weight. */
+/** The walks' names, which end in the number of servers. `walk-3` finds the most bugs per run, so it is listed most often. */
 export const WALKS: readonly string[] = ["walk-3", "walk-3", "walk-3", "walk-3", "walk-4", "walk-5"];
 
 /** The rate and size of occasional large commands, which are too big to share a message with other commands. */

@@ -1,7 +1,7 @@
 import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 import { isMethodCall } from "../engine/trace/method-calls";
 
-/** The latest news that a node has about one server's knowledge, received directly or through other nodes. */
+/** A node's latest copy of one server's vector clock, received directly or through other nodes. */
 interface Row {
   /** Increases whenever the server learns something. */
   readonly version: number;

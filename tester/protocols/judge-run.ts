@@ -61,7 +61,7 @@ function inGroups(views: readonly GroupView[], judgeOf: (view: GroupView) => Jud
   };
 }
 
-/** Picks the violation to report. One group showing the test's required behavior is enough, but any other violation counts. */
+/** Picks the violation to report. `showsItsPoint` counts only if every group violates it, and other laws if any group does. */
 function atTheEnd(breaches: readonly (Breach | undefined)[]): Breach | undefined {
   const other = breaches.find((breach) => breach !== undefined && breach.law !== showsItsPoint.name);
   return other ?? (breaches.includes(undefined) ? undefined : breaches[0]);

@@ -8,7 +8,7 @@ import type { RunOptions } from "./playthrough";
 import { runOnce, type Run } from "./run";
 import { searchByWalks, walkEventsOf } from "./search/walks";
 
-/** If a replayed audit passes, it is retried at this many events, because a code change may have moved the critical one. */
+/** If a replayed audit passes, it is retried from this many events, since a code change may have shifted the event numbers. */
 const AUDITED_AGAIN = 6;
 
 interface FurtherRuns {

@@ -42,7 +42,7 @@ export const outcomeSchema = z.object({
   stats: statsSchema,
   /** How often the scenario reached or missed each situation that it aims for. Older files lack this field. */
   marks: list(z.object({ name: text(MARK_CHARS_MAX), reached: count, missed: count }), MARKS_MAX).optional(),
-  /** For a failed run: a server that set many timers or sent many RPCs in a second without commands, and where it did so. */
+  /** For a failed run: a server that set many timers or sent many RPCs while it had no commands, and the code responsible. */
   storm: z.object({ server: count, second: count, timers: count, calls: count, frames: texts }).optional(),
   /** The virtual time at which an audit took over from the scenario. */
   auditedAtUs: count.optional(),

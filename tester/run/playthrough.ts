@@ -32,7 +32,7 @@ interface Watch {
 /** Wraps a realm's mailbox to observe each event. It must not change anything. */
 export type MailboxWrapper = (realm: Mailbox, trace: Trace) => Mailbox;
 
-/** Only `without` affects the run itself. */
+/** The options of a run. All except the `without` option only observe the run, and don't change it. */
 export interface RunOptions {
   watch?: Watch | undefined;
   /** A law or demand to disable, in order to measure what it catches. Such a run is never used for a verdict. */

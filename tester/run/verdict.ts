@@ -9,7 +9,7 @@ export function verdictOfBreach(breach: Breach | undefined): Verdict {
   return breach.todo === undefined ? "fail" : "not-started";
 }
 
-/** The verdicts from worst to best. A broken law says more than unwritten code, which says more than `unknown`. */
+/** The verdicts from worst to best. */
 const WORST_FIRST: readonly Verdict[] = ["fail", "not-started", "unknown", "pass"];
 
 /** Returns the worst verdict. An empty list proves nothing, so it gives `unknown`. */

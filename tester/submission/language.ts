@@ -114,7 +114,7 @@ export interface Language<Id extends string = string> extends Finding, Building,
   /** The language's key in programs and grades, and the name of its command-line option and of its folder in a bundle. */
   id: Id;
   name: string;
-  /** The course that students of this language usually take. Their commands use its scope, unless the settings name one. */
+  /** The course that students of this language usually take. Its `scope` is their default, unless the settings give another. */
   course: { scope: Scope; title: string };
   editionOf(files: readonly SubmittedFile[]): CourseEdition;
 }

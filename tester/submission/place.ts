@@ -13,7 +13,7 @@ function folderNamed(items: readonly Item[], wanted: string): string | undefined
   return (found.find(({ name }) => name === wanted) ?? found.at(0))?.name;
 }
 
-/** Finds the starter folder in a copy of the handout. Another protocol's starter is in a subfolder of that name. */
+/** Finds the starter folder in a copy of the handout. If starter/ has a subfolder named after the protocol, uses that. */
 function starterOf(
   tree: Tree,
   { folder, notes }: Place,

@@ -6,7 +6,7 @@ export interface Storm extends BusySecond {
   server: NodeId;
 }
 
-/** The seconds of virtual time in which commands were submitted. A command accounts for work in that second and the next. */
+/** The seconds of virtual time in which commands were submitted. Servers may be busy in each such second and the next. */
 export type Commanded = ReadonlySet<number>;
 
 function isQuiet(second: number, commanded: Commanded): boolean {

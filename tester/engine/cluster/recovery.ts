@@ -123,7 +123,7 @@ export class Recoveries {
     return members.includes(id) && this.cluster.majorityOf().isMadeBy(helpers) ? helpers : undefined;
   }
 
-  /** Returns a key that changes when the helpers, leader or term do, or undefined if a helper isn't in the leader's term. */
+  /** Returns a key that covers the leader, its term and `helpersOf(id)`, or undefined unless they all share that term. */
   private leadershipKey(id: NodeId): string | undefined {
     const { cluster } = this;
     const helpers = this.helpersOf(id);

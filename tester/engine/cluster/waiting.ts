@@ -1,4 +1,4 @@
-/** A condition that a scenario is waiting for. */
+/** Suspends a scenario until a delay has passed or a condition holds. */
 import { endOfEvent } from "../../base/platform/end-of-event";
 import type { Clock } from "../sim/simulator";
 

@@ -17,7 +17,7 @@ interface Episode {
   /** The text that is recorded in the trace when the episode starts. */
   title: string;
   play: (stage: Stage) => Promise<void>;
-  /** How often it is picked: [without clerks, with clerks]. Labs with clerks get fewer elections, which earlier labs test. */
+  /** How often the episode is picked: [without clerks, with clerks]. With clerks, elections are rarer: earlier labs test them. */
   weights: readonly [number, number];
   needs?: keyof Features;
 }

@@ -1,5 +1,5 @@
 /**
- * The options of a random walk, which aims its faults at what has just happened. A swarm injects faults at random times, so most
+ * Runs a random walk, which aims its faults at what has just happened. A swarm injects faults at random times, so most
  * of them hit an idle cluster. A walk instead waits for an election, a save or a commit, and hits that server right then.
  *
  * A walk consists of many short episodes, and requires progress after each. A long series of faults would hide a stuck server,

@@ -2,7 +2,7 @@
 import { charCodeAt } from "./inside/builtins";
 
 const EDITS_MAX = 2;
-/** The number of letters that a name needs for each edit in a suggestion, so that `get` isn't suggested for `put`. */
+/** A suggestion may differ from the name by one edit per this many letters, so that `get` isn't suggested for `put`. */
 const LETTERS_AN_EDIT = 3;
 /** The bit that makes an ASCII letter lowercase. */
 const SMALL = 32;

@@ -3,7 +3,7 @@ import { WRONG, type Automaton } from "./automaton";
 import type { KeyValueInput, KeyValueOutput } from "./model-operations";
 import type { Operation } from "./operation";
 
-/** Two extra states for a value that no get's result starts with: a string, or a non-string. No get is valid until a put. */
+/** The states for values that no get's result starts with: one for strings, one for other types. Only a put can leave them. */
 const LOST_TEXT = -2;
 const LOST_OTHER = -3;
 /** Marks a put whose node hasn't been looked up yet. */

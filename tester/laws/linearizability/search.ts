@@ -47,7 +47,7 @@ export class OrderFinder {
   private readonly nextWrite: Int32Array;
   private readonly previousWrite: Int32Array;
   private readonly isWrite: Uint8Array;
-  /** A circular doubly linked list of the groups that have operations left. The head is at the number of groups. */
+  /** A circular doubly linked list of the `part.groups` that have operations left. The head is at `part.groups.length`. */
   private readonly nextGroup: Int32Array;
   private readonly previousGroup: Int32Array;
   /** The number of operations taken from each group. `groupOf` maps each pending operation to its group. */

@@ -29,7 +29,7 @@ export interface Moment {
   unwanted?: NodeId | undefined;
 }
 
-/** How many of the next committed commands we look for in an acknowledged request, to learn which entries it carried. */
+/** To learn which entries an acknowledged request carried, we search it for this many of the next committed commands. */
 const LOOKED_AHEAD = 3;
 
 /** A new command is usually within this many characters of the end of a save, so that part is searched first. */

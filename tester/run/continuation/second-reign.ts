@@ -57,7 +57,7 @@ async function withoutItsMajority(
   unheard.drop();
 }
 
-/** Gives the leader between the two reigns a different majority than the one that elected it. Returns that majority. */
+/** Connects the interim leader to a different majority than the one that elected it. Returns that majority. */
 async function reign(stage: Stage, leader: NodeId, [first, ...followers]: readonly NodeId[]): Promise<NodeId[]> {
   const { cluster, dice } = stage;
   const audience = stage.majorityWith([leader, ...followers], first);

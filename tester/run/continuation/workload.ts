@@ -43,7 +43,7 @@ const CLERKS_MAX = 3;
 /** How long to wait for an operation that isn't required to finish. */
 const OPERATION_MS = 1_500;
 
-/** How many new requests from a controller may extend its deadline. Otherwise, numbered retries would extend it forever. */
+/** How many distinct requests may extend a controller's deadline. Retries that carry a counter all look distinct. */
 const STEPS_MAX = 100;
 
 export function workloadOf(

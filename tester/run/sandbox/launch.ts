@@ -27,7 +27,7 @@ const INNER_NODE = "/node";
 const NOBODY = 65_534;
 
 /**
- * Returns where a path of the kit really is: first as Node resolves it, and last with links resolved. A package may be installed
+ * Returns a kit file's path as Node finds it and then, if different, its path with links resolved. A package may be installed
  * in a folder above the kit, and esbuild's binary next to esbuild. The strict sandbox mounts them all in the kit's node_modules.
  */
 function placesOf(kit: string, path: string): string[] {

@@ -64,7 +64,7 @@ const TRIED = [
 ];
 
 export interface Abilities {
-  /** The names of the options that it accepts. */
+  /** The names of the command-line options that this Node accepts. */
   options: ReadonlySet<string>;
   /** Whether a realm can format its own stack traces (base/platform/stack-writer.ts). */
   choosesStackWriters: boolean;

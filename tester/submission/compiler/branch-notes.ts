@@ -164,7 +164,7 @@ export class BranchNotes {
    */
   private addRest(statement: AnyNode, within: number | undefined, hasExit: boolean, isLast: boolean) {
     const block = this.path.at(-1)!;
-    // Any statement in a `try` may throw without ending the run.
+    // A statement in a `try` may throw and be caught, so the code after it may be skipped.
     const isTried = (this.path.at(-2) as TryStatement).block === block;
     const hasWaited = hasExit && SIMPLE.test(statement.type);
     const isNeeded = hasWaited || ((hasExit || isTried) && !isLast && !LEAVES.test(statement.type));

@@ -73,7 +73,7 @@ function withRaft(
   const folder = raftFolderIn(files);
   const others = files.filter(({ name }) => posix.dirname(name) !== folder);
   if (editionOf(raftFolderIn(others) === folder ? others : files) !== edition) return undefined;
-  // Drop the build constraints. They were checked when the package was read, and Go doesn't allow one after the marker.
+  // Drop the build constraints. They have already been checked, and Go rejects one after the comment that `asLent` adds.
   const lent = raft.map(({ name, text }) => ({ name, text: asLent(text.replace(/^\/\/go:build .*/m, "")) }));
   return [...others, ...lent.map((file) => movedTo(folder, file))].sort(byName);
 }

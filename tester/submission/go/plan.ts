@@ -58,7 +58,7 @@ export interface GoWorld {
   /** Returns the text of a file in the kit's own module. */
   kitFile(path: string): string;
   isStandard(path: string): boolean;
-  /** If true, only imports are rewritten. If only the plain build compiles, the kit's other rewrites are at fault. */
+  /** If true, only imports are rewritten. If such a build compiles and the normal one doesn't, the kit is at fault. */
   isPlain?: boolean;
 }
 

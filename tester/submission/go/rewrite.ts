@@ -41,7 +41,7 @@ export function goroutinesIn(tokens: readonly Token[], names: ReadonlySet<string
   });
 }
 
-/** Finds the brace that opens a body. It handles only no result, a bool or an error, since goroutines rarely return more. */
+/** Finds the brace that opens a function's body, if it returns nothing, a bool or an error. Most goroutines qualify. */
 function bodyAfter(tokens: readonly Token[], parametersEnd: number): Token[] {
   const [first, second] = tokens.slice(parametersEnd + 1, parametersEnd + 3);
   if (first?.text === "{") return [first];

@@ -10,7 +10,7 @@ interface Constructed {
 /** A class that the lab provides, such as a client that wraps the submission's clerk. */
 interface Written {
   /**
-   * A Go file without a package clause. It declares `new` followed by the class name, and imports the submission's packages by
+   * A Go file without a package clause. It declares a function `new<ClassName>`, and imports the submission's packages by
    * paths such as `course/kvsrv1`. All files of one table share a package.
    */
   source: string;

@@ -201,7 +201,7 @@ function absentNames(program: ts.Program, source: ts.SourceFile): Problem[] {
 }
 
 const REFERENCE_RULE = "a submission can't load additional type declarations: remove the line";
-/** The maximum number of characters of that directive that the message quotes. */
+/** The maximum number of characters of a `/// <reference>` line that the error message quotes. */
 const LINE_MAX = 100;
 
 /**

@@ -2,7 +2,7 @@
 import { isUtf8 } from "node:buffer";
 import { BUDGETS } from "../../cluster/budget";
 
-/** The fraction of the print budget that each boot of a Go server may use. Stopping short keeps the budget from failing a run. */
+/** The fraction of the print budget that each boot of a Go server may use. The margin keeps printing from failing a run. */
 const SHARE = 0.9;
 
 const LEFT_OUT = "… (too much output: the tester omits the rest of this second)";

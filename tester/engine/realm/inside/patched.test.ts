@@ -47,13 +47,13 @@ const TOOLS = `
       state.own = before;
       return value;
     };
-    /** The kit's code runs within. */
+    /** Calls a function that enters the kit's code, with spying turned on. */
     const kit = (use) => {
       const before = state.own;
       state.own = 0;
       try { return use(); } finally { state.own = before; }
     };
-    /** A function that the kit will call. */
+    /** Wraps a callback that the kit will call, so that it runs with spying turned off. */
     const own = (use) => mine(function (...args) {
       const before = state.own;
       state.own = 1;
@@ -88,7 +88,7 @@ const TOOLS = `
         const found = getOwnPropertyDescriptor(object, key);
         if (object === globalThis && isKits(key)) continue;
         walk(found.value, name);
-        // await compares it, and then goes through the submission's own then.
+        // Don't patch a promise's constructor: await would notice the change, and call the patched then().
         if (!found.configurable || (object === Promise.prototype && key === "constructor")) continue;
         if (typeof found.value === "function") patches.push([object, key, { __proto__: null, ...found, value: watched(name, found.value) }]);
         else if (found.get !== undefined || found.set !== undefined) {

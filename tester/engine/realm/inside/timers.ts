@@ -27,7 +27,7 @@ interface Timer {
   args: unknown[];
   delayUs: number;
   repeats: boolean;
-  /** For a fast interval, the stack at its creation. We keep it because no submission code is on the stack at a rearm. */
+  /** For a fast interval, the stack at its creation. When the interval repeats, the stack has none of the submission's code. */
   frames: string;
 }
 

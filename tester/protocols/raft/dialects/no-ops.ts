@@ -18,7 +18,7 @@ interface Latest {
 class FirstCommands {
   private readonly asked = new Map<NodeId, JsonText>();
   private readonly begun = new Set<number>();
-  /** Maps `index command` to the term whose first command it was, or to undefined if any term had it as a later command. */
+  /** Maps `index command` to the term in which that command came first, or to undefined if it followed another in any term. */
   private readonly taken = new Map<string, number | undefined>();
 
   ask({ server, command }: EventOf<"start">): void {
