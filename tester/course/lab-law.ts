@@ -126,7 +126,7 @@ function nameFrom(title: string): string {
 }
 
 function checked(owner: string, handlers: LawHandlers): LawHandlers {
-  checkValue(owner, "the result of the third argument", handlers, OBJECT);
+  checkValue(owner, "the callback's return value", handlers, { ...OBJECT, wanted: "an object of event handlers" });
   const kinds = EVENT_KINDS.filter((kind) => kind !== "run");
   checkNames(owner, "kind of event", handlers, kinds);
   for (const [kind, handler] of Object.entries(handlers)) checkValue(owner, kind, handler, FUNCTION);
@@ -141,11 +141,16 @@ function callHandler(owner: string, handlers: LawHandlers, event: TraceEvent): F
   try {
     said = handler.call(handlers, event);
   } catch (cause) {
-    throw new UsageError(`In ${owner}, ${event.kind} threw at event ${event.n}: ${String(cause)}`, { cause });
+    throw new UsageError(`In ${owner}, the ${event.kind} handler threw at event ${event.n}: ${String(cause)}`, {
+      cause,
+    });
   }
   if (said === undefined) return undefined;
   const found = typeof said === "string" ? { what: said } : said;
-  checkValue(owner, `the result of ${event.kind}`, found, { ...OBJECT, wanted: "a sentence, a finding or undefined" });
+  checkValue(owner, `the ${event.kind} handler's return value`, found, {
+    ...OBJECT,
+    wanted: "a sentence, a finding or undefined",
+  });
   checkFields(`a finding of ${owner}`, found, FINDING);
   const { what, servers = "server" in event ? [event.server] : [], expected = "", got = "" } = found as LawFinding;
   const { evidence, evidenceAt, often } = found as LawFinding;

@@ -138,7 +138,9 @@ function checkFollowUps(owner: string, { service, search, isAudited, searched, w
   if ((service === undefined ? search : service.walk) !== undefined) return;
   const field = isAudited && !service?.interface.hasGroups ? "isAudited" : walks ? "walks" : searched && "searched";
   if (field !== undefined)
-    throw new UsageError(`In ${owner}, ${field} needs a service with a walk, or search in a part without a service.`);
+    throw new UsageError(
+      `In ${owner}, ${field} needs a service with a walk, or the "search" field if there is no service.`,
+    );
 }
 
 /** Returns a copy of another lab part's scenario, with different points. */

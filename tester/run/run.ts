@@ -89,8 +89,7 @@ function stormOf({ storm }: ClusterEngine, language?: Language): RunOutcome["sto
   return language?.polls && (storm?.calls ?? 0) < STORM_PER_SECOND ? undefined : storm;
 }
 
-const NOT_REPEATED =
-  "An audit or a run with random faults did not pass, but passed when it was repeated from its token.";
+const NOT_REPEATED = "An audit or a run with random faults didn't pass at first, but passed when it was replayed.";
 
 /** Reruns a failed audit or walk from its token, and returns the rerun. If the rerun passes, the verdict is `unknown`. */
 export async function confirmFailure(...named: Parameters<typeof runOnce>): Promise<Run> {
