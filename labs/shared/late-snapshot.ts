@@ -17,8 +17,8 @@ const BEYOND_A_TAIL = 2 * SNAPSHOT_EVERY;
 export type Knowledge = "stored" | "committed";
 
 /**
- * Delivers a snapshot to a server that has already acknowledged later entries, which completed their majority. Then disconnects
- * the sender. The next leader must have those entries.
+ * Delivers a snapshot to a server that has already acknowledged later entries, and is part of the bare majority that stores them.
+ * Then disconnects the sender. The next leader must have those entries.
  * @param covered "committed" if the receiver has also just learned that the snapshot's entries are committed
  */
 export async function lateSnapshot(stage: ScenarioContext, covered: Knowledge): Promise<void> {

@@ -59,7 +59,7 @@ export interface Account {
   failure?: Failure;
 }
 
-/** Violations of these laws get no guessed cause. Their stack trace says more, or, in a dialect, the law names the rule. */
+/** We don't guess a cause for these laws: the stack trace is more useful, and a dialect's law already names the broken rule. */
 const OWN_ERRORS: ReadonlySet<string> = new Set([
   "submission",
   "endless-event",
@@ -172,7 +172,7 @@ export function withSource(words: Shown, source: Shown): Shown {
 function placeOf({ atUs, servers }: Violation, all: number): Shown {
   // A run that the watchdog killed reports zero servers. Its time is known only if the violation names a server.
   if (all === 0 && atUs === 0 && servers.length === 0) return line`at an unknown time`;
-  // Without a server count, we can't tell clerks from servers. A killed run's violation names only servers, so assume that.
+  // Without a server count, we can't tell clerks from servers. A killed run names no clerks, so treat every ID as a server.
   const names = [...new Set(servers)].map((id) => nameOf(id, all === 0 ? id + 1 : all));
   return names.length === 0 ? line`at ${secondsOf(atUs)}` : line`at ${secondsOf(atUs)}, ${listed(names)}`;
 }

@@ -1,7 +1,7 @@
-/** Chooses the failure that a student reads first. A lab part lists its tests in the order in which students build it. */
+/** Chooses the failure that a student reads first. Tests are listed in the order in which students implement the features. */
 import type { ExplainedResult } from "./explain";
 
-/** How many later tests to search for proof of an uncertain cause. A time limit would make the choice nondeterministic. */
+/** How many later tests to search for proof of a suspected cause. Unlike a time limit, a count is deterministic. */
 const LOOK_AHEAD = 10;
 
 /**

@@ -63,7 +63,7 @@ class StoryBuilder {
     this.marks.set(n, Math.min(weight, this.marks.get(n) ?? weight));
   }
 
-  /** Marks the chain of messages that caused an event, back to the first one that no other message caused. */
+  /** Marks the chain of messages that caused an event, going back at most `STEPS_MAX` steps. */
   walk(from: number, weight: number): void {
     let n: number | undefined = from;
     for (let step = 0; n !== undefined && step < STEPS_MAX; step++) {

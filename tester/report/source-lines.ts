@@ -13,7 +13,7 @@ const CODE_MAX = 240;
 /** Matches a source location as the tester prints it: `raft.ts:88:39` or `util/log.ts:3`. */
 const PLACE = /(?<![\p{L}\w./\\-])([\p{L}\w-][\p{L}\w./-]{0,99}\.m?ts):(\d+)/gu;
 
-/** Whether `file` is relative to the submission. A path with folders may be in other code, or already start with `impl`. */
+/** Whether `file` is relative to the submission's folder, rather than outside it or already prefixed with `impl`. */
 function isOwn(impl: string, file: string): boolean {
   return !file.includes("/") || (!file.includes("..") && existsSync(join(impl, file)));
 }
@@ -51,7 +51,7 @@ export function sourceLine(impl: string, file: string, number: number): Shown[] 
 
 /** Wraps a line of code to `width` columns. Later rows start at `column`. */
 export function codeRows(code: Shown, width: number, column: number): Shown[] {
-  // A new row may start like a CI command, and escaping that makes it wider.
+  // A wrapped row may start with text that CI reads as a command. Escaping that widens the row, so cut it again.
   return wrapped(cutShown(code, CODE_MAX), width, column).map((row) => cutTo(shownLine(row), width));
 }
 

@@ -83,7 +83,7 @@ async function whenAsked(cluster: Cluster, { first, second, voter }: Duel): Prom
   unheard.drop();
 }
 
-/** A follower gets a message that repeats a committed entry and adds a new one. The committed entry must never leave its disk. */
+/** A follower gets a message that repeats a committed entry and adds a new one. Every save must include the committed entry. */
 async function whileAppending({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const [holder, absent] = cluster.dice.shuffle(cluster.except(leader));

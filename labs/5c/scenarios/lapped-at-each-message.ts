@@ -3,7 +3,7 @@ import { keyIn } from "../../shared/sharded/config";
 import { withGroups } from "../../shared/sharded/deployment";
 import { pausedAtEachMessage } from "../../shared/sharded/stories";
 
-/** Holds a controller's messages until a rival has finished its change and moved the same shard once or twice more. */
+/** Holds a controller's messages until a rival has finished the same change and moved the shard once or twice more. */
 export default scenario(
   "a controller stalls at each message while more changes happen",
   { points: 14, shows: ["service"], quick: 2, grade: 12, ...withGroups(2), network: reliable, promises: ["hold"] },

@@ -211,7 +211,7 @@ export async function crashAfterMessage(
   return !cluster.isUp(client.id);
 }
 
-/** The limit for tests that inject a fault at each message of a change in turn. Moving two shards takes about 16 messages. */
+/** Some tests inject a fault at each message of a change, up to this many messages. Moving two shards takes about 16. */
 export const MESSAGES_MAX = 40;
 
 /**

@@ -1,7 +1,7 @@
 /**
  * Checks the operations on one key as they return. Versions order the writes, so checking linearizability needs no search. The
- * check never rejects a linearizable history. It rejects all others on two conditions: each put has a unique value, and each
- * put's version argument is either one that a clerk has seen or one that the key never reaches.
+ * check never rejects a linearizable history. It rejects every other history, provided that each put has a unique value, and that
+ * each put's version argument is either one that a clerk has seen or one that the key never reaches.
  */
 import { fieldsOf, show, showResult, type Operation } from "./history";
 
@@ -106,7 +106,7 @@ export class Register {
     if (put.result === "ErrNoKey" && floor > 0) return this.behind(put, returned);
     if (put.result === "ErrNoKey" && version === 0)
       return { what: `${returned}, but a put with version 0 creates the key.`, expected: "OK", witnesses: [] };
-    // ErrVersion proves that the key exists. If its version was at least the put's when the put started, it must now be higher.
+    // ErrVersion proves that the key exists. If the key had reached `version` before the put started, it must now be past it.
     const reached = put.result === "ErrNoKey" ? 0 : version <= floor ? version + 1 : 1;
     const needed = version < this.proofs.length ? version + 1 : reached;
     if (this.canReach(needed)) return void this.prove(reached, put);

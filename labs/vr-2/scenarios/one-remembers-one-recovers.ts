@@ -46,7 +46,7 @@ export default scenario(
       if (hearsBoth) cluster.disconnect(primary);
       await back;
       await demands.tryAt(absent, cluster.command("set c"));
-      // Require that there is no primary only if the restarted replica is still recovering.
+      // If the restarted replica is still recovering, neither replica may become primary. Otherwise, just wait.
       if (cluster.remembers(holder)) await cluster.sleep(ELECTION_GRACE_MS);
       else await demands.noLeader([holder, absent], ELECTION_GRACE_MS);
 

@@ -8,7 +8,7 @@ import { sumBy } from "../../../tester/base/sum";
 /** The maximum number of undeserved points that a fake may earn, out of a lab part's 100. */
 export const BEYOND_MAX = 5;
 
-/** The settings for running a fake. Audits and walks are skipped, because a test keeps its points if only they fail. */
+/** The settings for running a fake. Audits and walks are skipped, because failing them doesn't cost a test its points. */
 export const FOR_POINTS = { until: "cell", ownRunsOnly: true } as const satisfies Partial<RunSettings>;
 
 /** A fake's score in one lab part. */

@@ -8,7 +8,7 @@ import { WarmChild } from "./warm-child";
 const child = new WarmChild(frozenKit());
 afterAll(() => child.stop());
 
-/** Each program runs one in this many tests. Adjacent programs in the list break the same rule, and they run the other tests. */
+/** Each program runs one in this many tests. Its neighbors in the list break the same rule, and cover the remaining tests. */
 const ONE_IN = 10;
 
 describe.each(allProtocols)("%s", (protocol) => {

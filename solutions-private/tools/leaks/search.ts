@@ -29,7 +29,7 @@ export interface Leak {
 
 /** The number of identical consecutive tokens that counts as a leak. A limit of 20 would flag the interface's signatures. */
 const SAME_TOKENS = 24;
-/** Like `SAME_TOKENS`, but for a comparison that ignores names and strings. 28 gave false matches, and 30 gave none. */
+/** Like `SAME_TOKENS`, but for a comparison that ignores names and strings. A limit of 28 would give false matches. */
 export const SAME_SHAPE = 30;
 /** The minimum length of a matching line, not counting spaces. */
 const LINE_CHARS = 30;

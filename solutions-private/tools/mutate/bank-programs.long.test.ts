@@ -12,8 +12,8 @@ const folder = mkdtempSync(join(tmpdir(), "diagnose-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /**
- * Genuine findings in programs that still pass. role-objects creates a new follower, with a new timer, for every higher term,
- * although Figure 2 doesn't reset the timer there. With pre-votes, the delay is too short to fail a test.
+ * Real rule violations in programs that still pass. The role-objects variant starts a new timer for every higher term, although
+ * Figure 2 doesn't reset the timer there. With pre-votes, the resulting delay is too short to fail a test.
  */
 const DEPARTURES: Readonly<Record<string, RegExp | undefined>> = {
   "role-objects": /^S\d refuses to vote for S\d in term \d+, but clears a timer and sets a new one$/,

@@ -80,7 +80,7 @@ export function stylesJson(
   };
 }
 
-/** Totals the results. A firm finding counts as right if the program breaks that rule. A hint must name the planted rule. */
+/** Totals the results. A proven finding is right if it names any rule that the bug breaks. A hint must name the planted rule. */
 function sumsOf(cells: readonly Row[], { runs, alarms }: FalseFindings): object {
   const caught = cells.filter(({ law }) => law !== undefined);
   const hinted = caught.filter(({ isHint }) => isHint === true);

@@ -81,7 +81,7 @@ export class Study {
     this.triedWith = hashOf([kitIdentity().hash, plan.runs, plan.effort]);
   }
 
-  /** Returns the entries up to failure number `plan.failing`. Later ones are dropped, since they depend on the number of jobs. */
+  /** Returns the entries up to failure number `plan.failing`. It drops later ones, which vary with the number of jobs. */
   entries(): Entry[] {
     const all = this.mutants.flatMap(({ mutation }) => this.journal.get(mutation.id) ?? []);
     const last = all.filter(({ fate }) => fate === "failed")[this.plan.failing - 1];

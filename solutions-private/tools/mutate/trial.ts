@@ -12,7 +12,7 @@ import { Tally } from "../../../tester/run/order/tally";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
 import type { Subject } from "./subject";
 
-/** If the first failure has no proven cause, later tests get this much CPU time to find one. Only message floods use it up. */
+/** The CPU time that later tests get to prove the first failure's cause. Only programs that flood the network use all of it. */
 const LOOKAHEAD_MS = 3_000;
 
 export function runsOf(tests: readonly Scenario[], seeds: SeedChoice, base: number, followsUp: boolean): RunRequest[] {

@@ -42,7 +42,7 @@ export class Causality {
     return this.latest.get(node) ?? this.begin(node);
   }
 
-  /** Returns the nodes on any causal path from `origin` to `end`, inclusive: the nodes known at `end` to know of `origin`. */
+  /** Returns the nodes on any causal path from `origin` to `end`, including both ends. */
   between(origin: Step, end: Step): Set<NodeId> {
     const after = new Set([origin]);
     for (let step = origin + 1; step <= end; step++)

@@ -10,7 +10,7 @@ import { Causality, type Step } from "./causality";
 export const PROPERTIES = {
   /** Each term has at most one leader. */
   "election-safety": ["one-leader-a-term"],
-  /** A leader has communicated with a majority both since it entered its term and since it booted. */
+  /** A leader has communicated with a majority since it entered its term or last booted, whichever is later. */
   "elected-by-many": ["elected-by-a-majority", "begins-as-follower"],
   /** All servers apply the same command at an index. */
   "state-machine-safety": ["same-command-same-index"],

@@ -35,8 +35,8 @@ done
 
 if [ ! -f "$home/ready" ]; then
   "$wine" winecfg -v win10 >/dev/null 2>&1
-  # esbuild takes its random numbers from ProcessPrng. Wine 8 has only an older function that does the same, so a library
-  # without code forwards to that.
+  # esbuild takes its random numbers from ProcessPrng. Wine 8 has only an older function that does the same, so build a stub
+  # library that forwards to it.
   library=$WINEPREFIX/drive_c/windows/system32/bcryptprimitives.dll
   if [ ! -f "$library" ]; then
     printf 'EXPORTS\nProcessPrng = advapi32.SystemFunction036\n' >"$home/forward.def"

@@ -7,7 +7,7 @@ interface Moment {
   n: number;
 }
 
-/** A command that a server accepted. We know that a leader accepted its own proposal only if the majority needed the leader. */
+/** A command that a server accepted. A leader's own proposal counts only if there would be no majority without the leader. */
 export interface Acceptance extends Moment {
   ballot: number;
   command: JsonText;

@@ -25,7 +25,7 @@ export class Candidacy {
     return this.promises.length;
   }
 
-  /** Returns the commands that the leader may propose for a slot, whichever majority of promises it uses. Empty means any. */
+  /** Returns the commands that some majority of promises lets the leader propose for a slot. An empty list allows any command. */
   owedAt(slot: number): JsonText[] {
     const told = this.promises.map(({ told: { decided, accepted } }) => {
       const known = decided.find((each) => each.slot === slot);

@@ -89,7 +89,7 @@ function isSteady(events: readonly TraceEvent[], { atUs }: Violation): boolean {
   return !isChanging && leadersAtEnd(events).length > 0;
 }
 
-/** Whether a finding had an effect. Failing to save has one only if the server then crashes. */
+/** Whether a mistake had any effect. A missing save matters only if the server then crashes. */
 function hadEffect({ rule, servers, n, isMissed: isKnown }: Finding, events: readonly TraceEvent[]): boolean {
   return rule !== "saved-before-answered" || isKnown === true || isMissed(events, servers[0], n);
 }

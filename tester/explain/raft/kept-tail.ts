@@ -3,8 +3,8 @@ import { lastIndex } from "./saved-state";
 import type { World } from "./world";
 
 /**
- * Whether the program deliberately keeps log entries that its snapshot covers. A bug may do that once, so we require it for every
- * snapshot from the service, and ignore snapshots from a leader. Returns undefined if no snapshot settles the question.
+ * Whether the program deliberately keeps log entries that its snapshot covers. To rule out a bug, it must do so for every
+ * snapshot from the service. Snapshots from a leader are ignored. Returns undefined if no snapshot settles the question.
  */
 export function keepsTail(world: World): boolean | undefined {
   let isSeen: true | undefined;

@@ -103,7 +103,7 @@ export class Seen extends Volatile implements ServerSummary {
   }
 }
 
-/** Whether a server's saved log matches its log in memory, because no command or request awaits a save. Ignores call `but`. */
+/** Whether a server's saved log matches its log in memory: no command or request, except call number `but`, awaits a save. */
 export function isSettled({ pending, taken, savesNothing }: Seen, but?: number): boolean {
   return (
     !savesNothing &&

@@ -109,7 +109,7 @@ function serversAsked(run: ServiceRun, { invoke, attempts }: Operation): string 
   return `${got}. It applied ${entries} after the first of them, and ${lastAnswer(own)}.${replaced}`;
 }
 
-/** Some tests direct a client to one follower on purpose, so say that it reached no leader only if it tried several servers. */
+/** Names the followers that a client tried. With just one, omits "None reached a leader": the test may have forced that. */
 function followersAsked(run: ServiceRun, attempts: readonly Attempt[]): string {
   const asked = [...new Set(attempts.map(({ send }) => send.to))].sort((a, b) => a - b);
   if (asked.length > 1) return `${asked.map(run.name).join(", ")}. None reached a leader.`;

@@ -15,7 +15,7 @@ function isLong(row: Row, width: number): boolean {
   return MARGIN + textOf(row).length > width;
 }
 
-/** Whether `line` may be appended to `row`. Short adjacent lines may if they are one statement, or simple ones in one block. */
+/** Whether `line` can join `row`. Short adjacent lines can share a row if they form one statement or a run of simple ones. */
 function mayJoin(row: Row, line: RanLine, width: number): boolean {
   const last = row.at(-1)!;
   const isPlain = [...row, line].every(

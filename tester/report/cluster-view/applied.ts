@@ -56,7 +56,7 @@ export class AppliedLogs {
     return this.logs[server].at(place);
   }
 
-  /** Returns an entry's term. A service's `start` calls aren't traced, so its entries get the term at their first apply. */
+  /** Returns an entry's term. A service's `start` calls aren't traced, so use the leader's term when it was first applied. */
   private termOf(index: number, command: JsonText): number | undefined {
     if (!this.firstTerms.has(index)) this.firstTerms.set(index, this.leaderTerm);
     return this.terms.get(`${index} ${command}`) ?? this.firstTerms.get(index);

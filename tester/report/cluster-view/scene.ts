@@ -122,7 +122,7 @@ function messageMeant(film: Film, place: number, kind: Step["kind"] = "event"): 
   return kind === "event" ? place : arrivingLike(film, place);
 }
 
-/** If a request is lost, prefers an identical request of the same turn that does arrive, because its arrow says more. */
+/** If the request is lost, returns a matching one from the same turn that arrives, if any. Its arrow is more informative. */
 function arrivingLike(film: Film, place: number): number {
   const { label } = film.wordsOf(film.flightAt(place)!);
   for (let at = place; film.events[at]?.kind === "send"; at++) {

@@ -74,7 +74,7 @@ export class Traffic {
   private wayOf({ message }: Flight, bendPx = 0): Way | undefined {
     const [from, to] = [this.spots.get(message.from), this.spots.get(message.to)];
     if (from === undefined || to === undefined || from === to) return undefined;
-    // A bent path is steeper at its ends, so it leaves its nodes sooner.
+    // A curved path is longer than a straight one, so the gap at each end is a smaller fraction of it.
     const length = Math.hypot(to.x - from.x, to.y - from.y, 3 * bendPx);
     const [start, end] = [Math.min(0.45, from.clearPx / length), Math.min(0.45, to.clearPx / length)];
     return (part, asidePx = 0) => {

@@ -169,7 +169,7 @@ export class TerminalReport {
     const { impl, paint, gapIn } = this.options;
     this.first = first;
     const isGap = first.verdict === "not-started";
-    // Mention a `todo` that no run reached only if the failing test is the lab part's first and most basic one.
+    // If the lab part's first and most basic test fails, also mention a remaining `todo`, even though no run reached it.
     const gap = isGap ? first.shown?.violation : first === this.part[0] ? gapIn?.(first.lab) : undefined;
     const warnings = isGap || this.heldWarnings.length === 0 ? [] : [warningsText(this.heldWarnings, impl, this.width)];
     const gapText = gap === undefined ? [] : [notStartedText(gap, impl, paintFor(false), this.width)];

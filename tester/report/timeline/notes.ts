@@ -18,7 +18,7 @@ function range(indices: readonly number[]): string {
   return first === last ? `${first}` : `${first} to ${last}`;
 }
 
-/** The note style for each kind of event. Unlisted kinds get no note, but a turn's `apply` events share one. */
+/** The note style for each kind of event. Unlisted kinds get no note, except `apply`, which gets one note per turn. */
 const LOOKS: { readonly [K in TraceEvent["kind"]]?: Note["kind"] } = {
   ...perMethod(() => "call"),
   crash: "trouble",

@@ -8,7 +8,7 @@ const LEAST = 2;
 /** The maximum number of seeds per test. The cap is needed because the costs omit some overhead, such as booting a Go program. */
 const MOST = 6;
 
-/** To allow for unknown bugs, assume that each test is the only one to catch `programs` more programs, with `chance` per seed. */
+/** A model of unknown bugs: each test catches `programs` bugs that no other test does, with probability `chance` per seed. */
 const UNKNOWN = { programs: 0.25, chance: 0.3 };
 
 /** The number of cross-validation folds for {@link heldOut}. */

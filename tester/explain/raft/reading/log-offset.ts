@@ -171,7 +171,7 @@ export class IndexMapper {
     return Object.keys(told[0].item).find((name) => told.every(({ index, item }) => item[name] === index));
   }
 
-  /** Tests whether the number at `path` tracks the log's start. We need two different starts, since any constant fits one. */
+  /** Tests whether the number at `path` tracks the log's start. It must match two different starts, to rule out a constant. */
   private fitOf(path: string, proven: typeof this.known): { path: string; add: number; share: number } | undefined {
     const differences = proven.map(({ sample, list, shift }) => shift! - (numberAt(sample.root, list, path) ?? NaN));
     const best = commonest(differences);

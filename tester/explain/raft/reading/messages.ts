@@ -71,7 +71,7 @@ export class Messages {
     // Prefer the evidence from empty logs, which end at index 0 even if a buggy program misnumbers its entries.
     const ofEmptyLogs = (leading.length > 0 ? leading : known).map(({ end }) => end!);
     const told = ofEmptyLogs.length > 0 ? 0 - Math.min(...ofEmptyLogs) : (proven[0] ?? 0);
-    // Counting from 0 is common. Accept a count that starts above 1 only if all messages agree on it.
+    // Indices often start at 0. Accept a first index above 1 only if all messages agree on it.
     const shift = told < 0 && known.some(({ end }) => end! + told !== 0) ? 0 : told;
     // If candidates count differently from leaders, we can't tell whether that is a bug, so we don't read their log positions.
     for (const { shape, end } of known) if (shape.kind === "vote" && end! + shift !== 0) shape.index = undefined;

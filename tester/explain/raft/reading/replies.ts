@@ -189,8 +189,8 @@ function upToIn(all: readonly ReadReply[], shape: Shape): Shape["upTo"] {
 }
 
 /**
- * Stops treating numeric values as a yes. The field may be a backtracking hint, which has its default value on success, but also
- * when a server in a later term rejects the request.
+ * Returns a shape in which no number counts as a yes. A numeric field may be a backtracking hint, which keeps its default value
+ * both on success and when a server in a later term rejects the request.
  */
 function certain(shape: Shape): Shape {
   if (shape.verdict === undefined) return shape;
@@ -274,7 +274,7 @@ function verdictAt(path: string, all: readonly ReadReply[]): Verdict | undefined
   if (!isOfFlags && [...counts.keys()].some((value) => /^-?\d/.test(value))) return undefined;
   // If the value is 0 only in replies to requests that end at index 0, the field may be an index rather than a flag.
   const mayBeIndex = counts.has("0") && all.every(({ scalars, end }) => scalars.get(path) !== 0 || end === 0);
-  // If a flag has two values, one means yes and the other no. That isn't safe for words, since a third may not have appeared yet.
+  // If a flag has two values, one means yes and the other no. A string field may have a third value that we haven't seen yet.
   const isBinary = counts.size === 2 && isOfFlags && !mayBeIndex;
   const noes = [...counts.keys()].filter((value) => !values.has(value) && (isBinary || NO_WORD.test(value)));
   for (const value of noes) values.set(value, false);

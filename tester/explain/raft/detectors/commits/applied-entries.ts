@@ -11,7 +11,7 @@ export class AppliedEntries extends Detector {
   private readonly knowledge = new Map<NodeId, CommitKnowledge>();
   /** The event in which each server last applied an entry or a snapshot. */
   private readonly appliedAt = new Map<NodeId, number>();
-  /** The last snapshot that each server received. We track arrivals because some languages' traces omit stale deliveries. */
+  /** The last snapshot that each server received. In some languages, delivering a stale one to the service isn't traced. */
   private readonly installs = new Map<NodeId, { n: number; index: number }>();
 
   constructor(

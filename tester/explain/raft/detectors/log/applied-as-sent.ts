@@ -1,4 +1,4 @@
-/** Checks that a follower applies the same command that its leader sends for that index. A leader has every committed entry. */
+/** Checks that a follower applies the command that its leader sends for that index, since a leader has all committed entries. */
 import { brief } from "../../../../engine/trace/brief";
 import { canonical } from "../../../../engine/trace/canonical";
 import type { EventOf } from "../../../../engine/trace/event";

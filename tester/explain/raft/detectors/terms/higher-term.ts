@@ -79,7 +79,7 @@ export class HigherTerm extends Detector {
   }
 }
 
-/** Whether a server that votes for itself may be starting an election. It isn't if the turn's message gave it the term. */
+/** Whether a server that votes for itself may be starting an election, rather than just adopting a message's term. */
 function mayBeCandidate(scene: Scene, term: number): boolean {
   const { turn, call, now } = scene;
   const isOwnRequest = turn.trigger.kind === "return" && call?.request?.term === term;

@@ -42,7 +42,7 @@ export class Leadership extends Detector {
       const what = `${leader}, learns of term ${now.term}, but remains leader in that term`;
       this.report("leader-steps-down", turn.trigger, [now.id], what, { term: now.term });
     } else if (turn.trigger.kind === "fire" && asksForVotes(scene) && now.term === before.term + 1) {
-      // We require a rise of exactly one term, because a larger rise came from a request that was waiting for a lock.
+      // An election raises the term by exactly one. A larger jump comes from a request that was waiting for a lock.
       const what = `${leader}, starts an election for term ${now.term} when one of its timers fires`;
       this.report("leader-leads-on", turn.trigger, [now.id], what, {
         term: now.term,
