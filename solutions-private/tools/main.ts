@@ -94,7 +94,7 @@ function addMeasurements(tools: Command): void {
     .action(exitWith((name: TrialName, { count }: { count: number }) => tryCommand(name, count)));
 
   tools.commandsGroup("Choose points and seeds:");
-  tools.command("weights").description("measure each test's share of the catches").action(exitWith(measureWeights));
+  tools.command("weights").description("measure each test's share of bugs caught").action(exitWith(measureWeights));
   tools
     .command("seeds")
     .description("choose each test's number of grading seeds")
@@ -102,7 +102,7 @@ function addMeasurements(tools: Command): void {
     .option("--choose", "only recompute from the stored evidence")
     .addOption(jobsOption("programs"))
     .action(exitWith(chooseSeedCounts));
-  tools.command("margins").description("check that no catch depends on luck").action(exitWith(checkMargins));
+  tools.command("margins").description("check that no bug is caught by luck").action(exitWith(checkMargins));
 }
 
 function addMutate(tools: Command): void {
@@ -110,7 +110,7 @@ function addMutate(tools: Command): void {
   tools.commandsGroup("Measure the diagnosis:");
   tools
     .command("mutate")
-    .description("plant mechanical bugs and score the diagnosis")
+    .description("plant generated bugs and score the diagnosis")
     .argument("<dir>", "a correct program in TypeScript")
     .option("--labs <names>", "labs, lab parts or tests, separated by commas", words, DEFAULTS.labs)
     .option("--protocol <name>", "the program's protocol (default: that of the labs)")

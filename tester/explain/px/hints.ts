@@ -79,7 +79,7 @@ function followsOldBallots(
   const [misled] = [...heard].filter(([server, ballot]) => ballot < (promised.get(server) ?? 0));
   if (misled === undefined) return undefined;
   const [server, ballot] = misled;
-  const hears = `no longer receives any ballot above ${ballot}, but doesn't run for leader`;
+  const hears = `now receives only requests with ballot ${ballot} or lower, but doesn't run for leader`;
   return {
     server,
     what: `${watch.findings.name(server)}, which has promised ballot ${promised.get(server)}, ${hears}`,

@@ -42,6 +42,6 @@ test("the summary counts the passed tests that never reached a step, if the prog
     { lab: "2a", verdict: "pass", runs: runs(held(0)) },
   ] as const;
   expect(missedLines(results, { mayRename: (lab) => lab === "5a" })).toEqual([
-    "1 test passed but missed a step, and so checked less. See --marks.",
+    "1 test passed, but missed a step and checked less than usual. See --marks.",
   ]);
 });

@@ -92,7 +92,7 @@ export function missedLines(
   const { length } = passed.filter(({ runs }) => marksOfRuns(runs).some(({ reached }) => reached === 0));
   return length === 0
     ? []
-    : [line`${counted(length, "test")} passed but missed a step, and so checked less. See --marks.`];
+    : [line`${counted(length, "test")} passed, but missed a step and checked less than usual. See --marks.`];
 }
 
 function isWhole({ lab, points }: LabScore, { hiddenPoints }: SummaryOptions): boolean {
