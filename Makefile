@@ -18,7 +18,7 @@
 MAKEFLAGS += --no-print-directory --no-builtin-rules
 
 export SEED SEEDS TEST IMPL PROTOCOL FIRST ALL BEYOND SHRINK VERBOSE
-# Other tools set this name in the environment, so only the command line counts.
+# Other tools also set GO_ENV in the environment, so accept it only on the command line.
 GO_ENV :=
 
 BIN := node_modules

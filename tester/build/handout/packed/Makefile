@@ -17,7 +17,7 @@
 MAKEFLAGS += --no-print-directory
 
 export SEED SEEDS TEST IMPL PROTOCOL FIRST ALL BEYOND SHRINK VERBOSE
-# Other tools set this name in the environment, so only the command line counts.
+# Other tools also set GO_ENV in the environment, so accept it only on the command line.
 GO_ENV :=
 
 RAFTLAB := node --require=./node_modules/raftlab/.raftlab/cached-start.js node_modules/raftlab/.raftlab/cli.js
