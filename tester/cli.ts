@@ -19,7 +19,7 @@ import type { TestOptions } from "./cli/student/test";
 import { end, explain, watchOutput } from "./cli/ending";
 import { collect, exitsWith, jobsOf, MEMORY, SANDBOX } from "./cli/shared-options";
 import { printAside } from "./cli/say";
-import { nearest, UsageError } from "./base/usage-error";
+import { UsageError } from "./base/usage-error";
 import { optionsIn } from "./cli/make-variables";
 import { shownLines } from "./base/text/shown";
 import { LANGUAGE_NAMES } from "./submission/languages";
@@ -166,11 +166,11 @@ function addTestCommand(raftlab: Command): void {
   raftlab
     .command("test")
     .description("run tests on many seeds")
-    .argument("[what...]", "lab parts (2a), tests (2a/initial-election), or mine for your own tests; all by default")
+    .argument("[what...]", 'lab parts (2a), tests (2a/initial-election), or "mine" for your own tests; all by default')
     .option("--impl <path>", IMPL, DEFAULT_IMPL)
     .option(
       "--protocol <name>",
-      "the submission's protocol, if it differs from the lab's; plain works for any protocol",
+      "the submission's protocol, if it differs from the lab's; use \"plain\" to check only the laws that all protocols share",
     )
     .option("--name <text>", "only tests whose name contains this text")
     .option("--beyond", "only the ungraded tests that go beyond your course")
@@ -224,7 +224,7 @@ function addReplayCommand(raftlab: Command): void {
     .option("--json <file>", `write the result to a file${see("docs/reference/json.md")}`)
     .option(
       "--expect <what>",
-      "report differences from kit:HASH, submission:HASH, trace:HASH, node:MAJOR or an earlier --json file; repeatable",
+      "compare the replay with an earlier --json file or an expected value (kit:HASH, submission:HASH, trace:HASH or node:MAJOR); repeatable",
       collect,
     )
     .option("--verbose", "show the servers' output even if the run passes")
@@ -376,8 +376,7 @@ function addLiveCommand(raftlab: Command): void {
 function rejectUnknownSubcommand(parent: Command, chosen: Command): void {
   const [word] = parent.args;
   if (chosen !== parent || word === undefined) return;
-  const names = parent.commands.map((each) => each.name());
-  throw new UsageError(`There is no command "live ${word}". Did you mean "live ${nearest(word, names)}"?`);
+  throw new UsageError(`There is no command "live ${word}". See raftlab live --help.`);
 }
 
 /** Returns the options of a live command. If the default lab part hasn't been released yet, a released one replaces it. */

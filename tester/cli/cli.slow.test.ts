@@ -39,7 +39,7 @@ test.each([
     ["test", "--impl", "LICENSE"],
     "raftlab: LICENSE is not a submission. The file isn't a zip. Submit a zip of the .ts files.\n",
   ],
-  [["live", "kil", "S1"], 'raftlab: There is no command "live kil". Did you mean "live kill"?\n'],
+  [["live", "kil", "S1"], 'raftlab: There is no command "live kil". See raftlab live --help.\n'],
   [["test", "2a", "--in-process"], "raftlab: --in-process runs only one test. Name it, such as 2a/initial-election.\n"],
   [
     ["replay", "7"],

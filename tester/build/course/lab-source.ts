@@ -73,9 +73,9 @@ export class LabSource {
     return /\.test\.\w+$/.test(this.path) && /^\s*(test|it|describe)\b|^lab\(""\)/m.test(this.code);
   }
 
-  /** Whether the file exports nothing and calls `run`, which accepts a scenario that isn't part of any lab. */
+  /** Whether the file exports nothing and imports `run`, which accepts a scenario that isn't part of any lab. */
   isScript(): boolean {
-    return /\brun\(/.test(this.code) && !/\bexports?\b/.test(this.code);
+    return /\bimport\s*\{[^}]*\brun\b/.test(this.code) && !/\bexports?\b/.test(this.code);
   }
 
   usesKit(): boolean {

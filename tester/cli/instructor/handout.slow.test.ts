@@ -196,7 +196,7 @@ test("the packed tester is one file that runs from node_modules, and writes its 
     status: 0,
   });
   expectOwnTests(packed, command[0]);
-}, 300_000);
+});
 
 /** Uses the kit's packages instead of running `npm ci`. They include all of the handout's packages, at the same versions. */
 test("in another folder, the handout builds, passes its own check, and tests Lab 2A", async () => {
@@ -221,4 +221,4 @@ test("in another folder, the handout builds, passes its own check, and tests Lab
   });
   expect(listed.stdout).toContain("2a.test.ts");
   expectOwnTests(out, builtPath("cli.js"));
-}, 300_000);
+});

@@ -36,29 +36,25 @@ const WAYS: Record<string, (text: string) => void | Promise<void>> = {
   },
 };
 
-test.each(Object.entries(WAYS))(
-  "each of 10 saves %s is noticed once",
-  async (_, save) => {
-    writeFileSync(file, "0");
-    let count = 0;
-    let noticed = (): void => undefined;
-    const watcher = onSave(folder, () => {
-      count++;
-      noticed();
-    });
-    watchers.push(watcher);
-    await new Promise<void>((resolve) => watcher.once("ready", () => resolve()));
-    for (let i = 1; i <= 10; i++) {
-      const isNoticed = new Promise<void>((resolve) => (noticed = resolve));
-      await save(`${i}`);
-      await isNoticed;
-      expect(count).toBe(i);
-    }
-    await sleep(300);
-    expect(count).toBe(10);
-  },
-  60_000,
-);
+test.each(Object.entries(WAYS))("each of 10 saves %s is noticed once", async (_, save) => {
+  writeFileSync(file, "0");
+  let count = 0;
+  let noticed = (): void => undefined;
+  const watcher = onSave(folder, () => {
+    count++;
+    noticed();
+  });
+  watchers.push(watcher);
+  await new Promise<void>((resolve) => watcher.once("ready", () => resolve()));
+  for (let i = 1; i <= 10; i++) {
+    const isNoticed = new Promise<void>((resolve) => (noticed = resolve));
+    await save(`${i}`);
+    await isNoticed;
+    expect(count).toBe(i);
+  }
+  await sleep(300);
+  expect(count).toBe(10);
+});
 
 test("a save that is half written at the recheck is noticed once, when it is complete", () => {
   jest.useFakeTimers();

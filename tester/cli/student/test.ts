@@ -124,9 +124,9 @@ async function inProcess(
   { seed, base, sandbox }: TestOptions,
   protocol: string,
 ): Promise<SuiteResult> {
-  if (sandbox !== "none") sayAside(line`Warning: --in-process ignores --sandbox, so this run has no sandbox.`);
   if (scenarios.length !== 1)
     throw new UsageError("--in-process runs only one test. Name it, such as 2a/initial-election.");
+  if (sandbox !== "none") sayAside(line`Warning: --in-process ignores --sandbox, so this run has no sandbox.`);
   const [scenario] = scenarios;
   const run = { lab: scenario.lab, scenario: scenario.name, seed: chooseSeed(seed ?? base), edits: "", protocol };
   return runHere({ run, scenario }, impl);
