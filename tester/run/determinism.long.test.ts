@@ -1,4 +1,4 @@
-/** Repeats the runs under other Node versions in the other sandboxes. determinism.slow.test.ts covers the best sandbox. */
+/** Compares traces across Node versions with `--sandbox none` and `process`. determinism.slow.test.ts covers `auto`. */
 import { existsSync } from "node:fs";
 import { hashesOf, otherNode, type Circumstances, type Hashes, type RunSet } from "./rerun.fixture";
 

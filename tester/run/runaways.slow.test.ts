@@ -11,8 +11,6 @@ import { Folders, toyRaft } from "./toy.fixture";
 import { longTest } from "../dev/sample.fixture";
 import { badSubmission } from "./bad-submissions.fixture";
 
-const TIMEOUT_MS = 120_000;
-
 test("heap-bomb: too many objects", async () => {
   const { expected, got } = await transcriptOf("heap-bomb");
   expect(got).toBe(expected);
@@ -38,22 +36,17 @@ longTest(
       pool.close();
     }
   },
-  TIMEOUT_MS,
 );
 
-longTest(
-  "a run that times out over many short events isn't reported as stuck in one",
-  async () => {
-    const folders = new Folders();
-    const slow = toyRaft("setInterval(() => { JSON.stringify(new Array(400_000).fill(0)); }, 5);");
-    const compiled = await compile(folders.add(slow), "raft");
-    folders.remove();
-    if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
-    const runner = new ChildRunner(compiled.program, "watched");
-    const request = { lab: "2a", scenario: "initial-election", seed: 1, edits: "", trace: "never" as const };
-    const ending = await runner.run(request);
-    expect(ending).toMatchObject({ kind: "cpu", location: { goesOn: true } });
-    expect(ending).not.toHaveProperty("location.frames");
-  },
-  TIMEOUT_MS,
-);
+longTest("a run that times out over many short events isn't reported as stuck in one", async () => {
+  const folders = new Folders();
+  const slow = toyRaft("setInterval(() => { JSON.stringify(new Array(400_000).fill(0)); }, 5);");
+  const compiled = await compile(folders.add(slow), "raft");
+  folders.remove();
+  if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
+  const runner = new ChildRunner(compiled.program, "watched");
+  const request = { lab: "2a", scenario: "initial-election", seed: 1, edits: "", trace: "never" as const };
+  const ending = await runner.run(request);
+  expect(ending).toMatchObject({ kind: "cpu", location: { goesOn: true } });
+  expect(ending).not.toHaveProperty("location.frames");
+});

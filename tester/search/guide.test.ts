@@ -9,7 +9,7 @@ const SCENARIOS = [{ lab: "2c", scenario: "maze" }];
 const search = (draw: number, known?: ConstructorParameters<typeof Guide>[2]): Guide =>
   new Guide([SCENARIOS], new Randomness(draw).stream("search"), known);
 
-/** Returns the source of randomness for each fault: the seed, or the last branch before that fault. */
+/** Returns a number from 0 to 3 for each fault, derived from the seed or from the latest `redraw` edit up to that fault. */
 function drawsOf({ seed, edits }: RunName): number[] {
   const branches = new Map(
     [...edits.matchAll(/r(\d+)\.(\d+)/g)].map(([, fault, draw]) => [Number(fault), Number(draw)]),

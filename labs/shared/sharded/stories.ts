@@ -121,7 +121,7 @@ export async function restartFromSnapshots(store: Deployment, key: string): Prom
   await store.restart(store.ownerOf(key));
 }
 
-/** Returns a copy of each distinct request for every server of its group, because any of them may be the leader now. */
+/** Copies each distinct request to all servers in the recipient's group, because the leader may have changed. */
 export function toAllServers(store: Deployment, requests: readonly Message[]): Message[] {
   const groupOf = ({ to }: Message) => store.stage.groups.all.find(({ servers }) => servers.includes(to))!;
   const different = new Map(requests.map((each) => [`${each.method} ${each.text} ${groupOf(each).name}`, each]));

@@ -90,7 +90,7 @@ function addMutantsCommand(raftlab: Command): void {
     .option(...jobsOf("programs"))
     .option(
       "--until <what>",
-      "when to stop testing a mutant: after one failing run (first) or three (third) in total, or after one (cell) or three (cell-third) in each test",
+      "when to stop testing a mutant: first (after one failing run), third (after three), cell (after one per test) or cell-third (after three per test)",
       "cell",
     )
     .option("--start-with <file>", "start with the tests that caught each mutant in an earlier --json file")
@@ -237,7 +237,10 @@ function addBundleCommand(raftlab: Command): void {
     .option("--show-hidden-runs", SHOW_HIDDEN_RUNS)
     .option("--timeout <seconds>", "time limit for grading; the platform allows ten minutes in total", "540");
   for (const { id, name } of LANGUAGES)
-    bundle.option(`--${id} <folder>`, `also accept ${name} submissions, using this unpacked ${name} for Linux x86-64`);
+    bundle.option(
+      `--${id} <folder>`,
+      `also accept ${name} submissions, using the Linux x86-64 toolchain in this folder`,
+    );
   bundle
     .option(...SANDBOX, "auto")
     .option(MEMORY[0], "memory limit per child process (default: 512 on Gradescope, otherwise as for grade)")

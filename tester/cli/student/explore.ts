@@ -86,7 +86,7 @@ function summaryOf(
   const { lab, servers, deviations, within } = bounds;
   const rate = Math.round((runs * 1_000) / wallMs);
   const kinds = labPart(lab).search?.mayCrash ? ", or a crash in the middle of an event" : "";
-  const extent = `every schedule of ${counted(servers, "server")} with at most ${counted(deviations, "deviation")} from the fault-free run in the first ${counted(within, "event")}`;
+  const extent = `every schedule of ${counted(servers, "server")} that has at most ${counted(deviations, "deviation")} in its first ${counted(within, "event")}`;
   const lines = [
     `${counted(runs, "run")} in ${(wallMs / 1_000).toFixed(1)} s, ${rate} per second. The search skipped ${counted(alike, "redundant schedule")}.`,
     `A deviation is a message that is lost, late or delivered twice, or a timer that fires early${kinds}.`,

@@ -73,5 +73,6 @@ function summaryOf({ runs, situations, once, unseen, unknown, failed, branches }
     `The runs covered ${branches.ran} of the program's ${branches.all} branches and functions.`,
     `They reached ${counted(situations, "distinct situation")}, ${once} of them only once.`,
     `About ${unseenText(unseen)} of the situations in the next run would be new.`,
+    "A situation is a summary of the servers' roles, terms and progress.",
   ].join("\n");
 }

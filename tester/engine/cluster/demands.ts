@@ -73,7 +73,7 @@ export class Demands {
     const { cluster } = this;
     // An edited scenario may require progress while it still holds messages that the original would have released.
     if (cluster.edits.changesScenario && cluster.hasPlans)
-      throw new Error("this scenario demands progress while a hold or a planned crash is pending");
+      throw new Error("this scenario demands progress while messages are held back or a planned crash is pending");
     const members = cluster.healthy(this.servers);
     if (members === undefined) throw new Error("this scenario demands progress while no majority is healthy");
     if (cluster.isLossy && members.length <= this.majority && this.servers.length > 1) {

@@ -3,7 +3,7 @@
  * votes or replies), and those that suggest that it may not honor that commitment.
  *
  * This module knows nothing about a program's fields. It searches for a command's text in saves and messages, and for `true` in
- * replies. That only selects where to audit, so a wrong guess costs time but never affects the score.
+ * replies. That only selects where to audit, so a wrong guess may miss a bug but never fails a correct program.
  */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import { majorityIn } from "../../protocols/protocols";

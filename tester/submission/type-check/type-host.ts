@@ -58,7 +58,7 @@ export function hostFor(
     return path.startsWith(languages) ? text?.replace(DOC_COMMENT, "") : text;
   };
   host.readFile = (path) => ownText(path) ?? shownText(path);
-  // These folders must exist, or the compiler wouldn't search them. A sandbox can read only their files, so don't check on disk.
+  // Tell the compiler that these folders exist, so that it searches them. A sandbox may allow access only to their files.
   const known = [`${real(join(kit, "tester"))}/`, ...shown];
   host.directoryExists = (path) =>
     known.includes(`${real(path)}/`) || (isShown(path) && directoryExists!.call(host, path));

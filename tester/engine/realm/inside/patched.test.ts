@@ -19,8 +19,8 @@ function kitWords(): string[] {
 }
 
 /**
- * Helpers with which a submission spies on the kit. `own` is 0 while the kit's code runs. After `patch`, every replaceable
- * function and accessor reports when the kit calls it, unless the call involves only the submission's own values.
+ * Helpers with which a submission spies on the kit. `patch` wraps every replaceable function and accessor to record the kit's
+ * calls, except those that involve only the submission's values. The flag `state.own` is 0 while the kit's code runs.
  */
 const TOOLS = `
   static tools = (() => {

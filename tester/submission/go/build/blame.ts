@@ -72,7 +72,7 @@ function lackingName({ file, line, text }: Problem, { files, isOnLinux }: Failed
   // The build used the student's own persister, so the name is missing on their laptop too.
   if (name.startsWith("Persister.") && files.some((each) => hasCourseFields(each.text))) return undefined;
   const missing = `lacks ${pkg}.${name}, which ${file}:${line} uses`;
-  if (pkg === "uuid") return `${missing} and the real module may provide`;
+  if (pkg === "uuid") return `${missing}, although the real module may have it`;
   if (isCourseName(pkg, name)) return `${missing} and the course provides`;
   return pkg === "syscall" && isOnLinux(name) ? `${missing} and Linux provides` : undefined;
 }
