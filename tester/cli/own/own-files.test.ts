@@ -107,7 +107,7 @@ test("an error in a helper or a law is reported at its own line", async () => {
   expect(helped.reason).toBe("my-tests/shared/help.ts:3: no.");
   const top = `const odd = law("Odd", {}, () => ({ save: (event) => event.no.such }));`;
   const judged = await outcomeOf(fileWith("await demands.leader();", "laws: [odd]", top));
-  expect(judged.reason).toMatch(/^my-tests\/2b\/x\.ts:2: In the law "Odd", save threw/);
+  expect(judged.reason).toMatch(/^my-tests\/2b\/x\.ts:2: In the law "Odd", the save handler threw/);
 });
 
 test.each([
