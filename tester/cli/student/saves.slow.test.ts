@@ -1,4 +1,4 @@
-import { appendFileSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -78,4 +78,17 @@ test("a save before the watcher is ready is noticed", async () => {
   const seen = new Promise((resolve) => watchers.push(onSave(folder, () => resolve(readFileSync(file, "utf8")))));
   writeFileSync(file, "early");
   expect(await seen).toBe("early");
+});
+
+test("saves are still noticed after the folder is replaced", async () => {
+  let noticed = (): void => undefined;
+  const watcher = onSave(folder, () => noticed());
+  watchers.push(watcher);
+  await new Promise<void>((resolve) => watcher.once("ready", () => resolve()));
+  rmSync(folder, { recursive: true });
+  await sleep(300);
+  mkdirSync(folder);
+  const seen = new Promise((resolve) => (noticed = () => resolve(readFileSync(file, "utf8"))));
+  writeFileSync(file, "in the new folder");
+  expect(await seen).toBe("in the new folder");
 });

@@ -1,5 +1,5 @@
 /** Detects when a submission's sources are saved, regardless of how the editor writes them. */
-import { readdirSync, statSync } from "node:fs";
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { watch, type FSWatcher } from "chokidar";
 import { IMPORTABLE } from "../../submission/imports";
@@ -11,6 +11,8 @@ import { serviceFiles } from "../../course/roles";
 const SETTLE_MS = 50;
 /** chokidar drops a change that follows another within 50 ms, so the files are checked again after this delay. */
 const RECHECK_MS = 150;
+/** chokidar sends no more events after the folder itself is replaced, so the files are also polled. */
+const POLL_MS = 2_000;
 
 /** Folders with thousands of files and no sources. */
 const UNWATCHED = /(^|[/\\])(node_modules|\.git|\.raftlab)([/\\]|$)/;
@@ -31,8 +33,9 @@ function signatureOf(folder: string, names: readonly string[]): string {
 export function onSave(folder: string, saved: () => void, namesIn = sourcesIn): FSWatcher {
   let signature = signatureOf(folder, namesIn(folder));
   let timer: NodeJS.Timeout | undefined;
-  // A timer can fire after the watcher is closed, when the folder may be gone.
-  const current = (): string => (watcher.closed ? signature : signatureOf(folder, namesIn(folder)));
+  // The folder is missing for a moment while it is being replaced.
+  const current = (): string =>
+    watcher.closed || !existsSync(folder) ? signature : signatureOf(folder, namesIn(folder));
   const changed = (): void => {
     clearTimeout(timer);
     timer = setTimeout(settled, SETTLE_MS);
@@ -51,6 +54,7 @@ export function onSave(folder: string, saved: () => void, namesIn = sourcesIn): 
   const ignored = (path: string): boolean => UNWATCHED.test(relative(folder, path));
   // A save during the watcher's initial scan causes no event.
   const watcher = watch(folder, { ignoreInitial: true, ignored }).on("ready", recheck);
+  const poll: NodeJS.Timeout = setInterval(() => (watcher.closed ? clearInterval(poll) : recheck()), POLL_MS).unref();
   return watcher.on("all", (_, file) => {
     if (IMPORTABLE.test(file) || languageOfFile(file) !== undefined) changed();
   });
