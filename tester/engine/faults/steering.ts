@@ -81,10 +81,11 @@ export async function untilItAsks(cluster: Cluster, id: NodeId): Promise<void> {
 }
 
 /**
- * Waits until a leader has applied a command that it accepted, which proves that the command is committed.
+ * Waits until a leader has applied the index at which it accepted a command. If the leader was replaced in the meantime, that index
+ * may hold another command.
  * @param taken the result of `demands.tryAt`
  * @param mark a distinct name for the mark, for a scenario that calls this in several places
- * @returns `taken`, or undefined if the leader didn't accept the command or didn't apply it in time
+ * @returns `taken`, or undefined if the leader didn't accept the command or didn't apply that index in time
  */
 export async function committed<T extends Pick<Started, "index">>(
   cluster: Cluster,
