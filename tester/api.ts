@@ -18,7 +18,7 @@ export type Json = null | boolean | number | string | Json[] | { [key: string]: 
  *       }
  *     }
  */
-// eslint-disable-next-line @typescript-eslint/no-empty-object-type -- submissions add to it
+// oxlint-disable-next-line typescript/no-empty-object-type -- submissions add to it
 export interface Callable {}
 
 /** The labs' class names that the submission hasn't declared in `Callable`. */
@@ -44,7 +44,7 @@ type Handler<Method> = Method extends `${infer Class}.${infer Name}`
 type ArgsOf<Method> =
   Handler<Method> extends (args: infer Args) => unknown ? (unknown extends Args ? object | Json : Args) : object | Json;
 
-// eslint-disable-next-line @typescript-eslint/no-explicit-any -- the reply of an undeclared method
+// oxlint-disable-next-line typescript/no-explicit-any -- the reply of an undeclared method
 type ReplyOf<Method> = Handler<Method> extends (...args: never) => infer Reply ? Awaited<Reply> : any;
 
 /** The default type argument of `call`, which makes it infer the reply's type. */

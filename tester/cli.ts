@@ -24,7 +24,7 @@ import { optionsIn } from "./cli/make-variables";
 import { shownLines } from "./base/text/shown";
 import { LANGUAGE_NAMES } from "./submission/languages";
 
-/* eslint-disable @typescript-eslint/no-require-imports -- lazily, see above; import() would be asynchronous ESM */
+/* oxlint-disable typescript/no-require-imports -- lazily, see above; import() would be asynchronous ESM */
 const load = {
   test: () => require("./cli/student/test") as typeof import("./cli/student/test"),
   watch: () => require("./cli/student/watch") as typeof import("./cli/student/watch"),
@@ -49,7 +49,7 @@ const load = {
   liveTest: () => require("./cli/live/compare") as typeof import("./cli/live/compare"),
   liveTorture: () => require("./cli/live/torture") as typeof import("./cli/live/torture"),
 };
-/* eslint-enable @typescript-eslint/no-require-imports */
+/* oxlint-enable typescript/no-require-imports */
 
 const EXIT_CODES = `
 Exit codes: 0 passed; 1 failed, not started or bad usage; 2 unknown or
@@ -134,7 +134,7 @@ function addInstructorsOptions(raftlab: Command, load: () => Instructors): void 
 function addInstructors(raftlab: Command): void {
   const bundle = join(kitRoot(), builtPath("instructors.js"));
   const isThere = existsSync(bundle);
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- it may not be there
+  // oxlint-disable-next-line typescript/no-require-imports -- it may not be there
   const load = (): Instructors => require(bundle) as Instructors;
   if (isThere) addInstructorsOptions(raftlab, load);
   // Don't load the instructors' bundle for a student's command, because that would take a third of the startup time.

@@ -5,9 +5,9 @@ import gradeSeeds from "./course/grade-seeds.json";
 import type { Grading } from "./settings";
 
 useCourse(() => {
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- the labs load only when a command needs them
+  // oxlint-disable-next-line typescript/no-require-imports -- the labs load only when a command needs them
   const parts = require("../labs/labs") as typeof import("../labs/labs");
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- as above
+  // oxlint-disable-next-line typescript/no-require-imports -- as above
   const kit = (): object => require("./kit") as object;
   // A settings file from an earlier version may have no scope, continuations or safety cap.
   const { continuations, grading, playground, raft, scope, tests } = { ...settings };

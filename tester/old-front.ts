@@ -4,5 +4,5 @@ import { kitRoot } from "./base/kit-root";
 import { builtPath } from "./base/outputs";
 
 process.argv.splice(2, 1, "test", process.argv[2], "--variables");
-// eslint-disable-next-line @typescript-eslint/no-require-imports -- an import would bundle a second copy of the command
+// oxlint-disable-next-line typescript/no-require-imports -- an import would bundle a second copy of the command
 (require(join(kitRoot(), builtPath("cli.js"))) as { main(): void }).main();

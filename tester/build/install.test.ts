@@ -20,7 +20,7 @@ test("the first install step has the packages needed to build the kit and tools 
 });
 
 test("the first install step omits the editor, the linter and the browser driver", () => {
-  expect(["codemirror", "esbuild-wasm", "eslint", "prettier", "playwright-core", "bullmq"].filter(has)).toEqual([]);
+  expect(["codemirror", "esbuild-wasm", "oxlint", "prettier", "playwright-core", "bullmq"].filter(has)).toEqual([]);
 });
 
 test("the first install step takes its packages from the lock file, as a handout does", () => {

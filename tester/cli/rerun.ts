@@ -38,7 +38,7 @@ export function runAgain(
 
 /** Executes a run in this process, for a debugger. `choose` picks the event at which to pause. */
 export function runHere({ run, scenario }: ChosenRun, impl: string, choose?: ChooseDelivery): Promise<SuiteResult> {
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- load the simulator only when it is needed
+  // oxlint-disable-next-line typescript/no-require-imports -- load the simulator only when it is needed
   const { runInProcess } = require("../run/debugger/in-process") as typeof import("../run/debugger/in-process");
   return runInProcess(impl, scenario, run.seed, run.edits, { choose, protocol: run.protocol });
 }

@@ -161,7 +161,7 @@ function builtKit(): Library {
       cause,
     });
   }
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- loaded only when a script needs it
+  // oxlint-disable-next-line typescript/no-require-imports -- loaded only when a script needs it
   return require(built) as Library;
 }
 

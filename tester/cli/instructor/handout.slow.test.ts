@@ -143,7 +143,7 @@ test("the handout installs under half of the original 443 packages, and no devel
   const names = Object.keys(packages).filter((path) => path !== "" && !packages[path].optional);
   expect(names.length).toBeLessThan(443 / 2);
   expect(
-    names.filter((name) => /\/(eslint|prettier|fast-check|csv-\w+|xmllint-wasm|playwright-core)$/.test(name)),
+    names.filter((name) => /\/(oxlint|prettier|fast-check|csv-\w+|xmllint-wasm|playwright-core)$/.test(name)),
   ).toEqual([]);
   // The lock file must include the binaries for other platforms.
   for (const machine of ["darwin-arm64", "linux-x64", "win32-x64"])
@@ -168,7 +168,7 @@ test("the packed tester is one file that runs from node_modules, and writes its 
   };
   const isAtHand = (path: string) => existsSync(join(kitRoot(), path));
   const names = Object.keys(lock.packages).filter((path) => path !== "" && path !== "node_modules/raftlab");
-  expect(names.filter((path) => /\/(ts-node|ts-jest|@babel\/core|eslint)$/.test(path))).toEqual([]);
+  expect(names.filter((path) => /\/(ts-node|ts-jest|@babel\/core|oxlint)$/.test(path))).toEqual([]);
   expect(names).toEqual(
     expect.arrayContaining(["node_modules/@esbuild/darwin-arm64", "node_modules/@esbuild/win32-x64"]),
   );

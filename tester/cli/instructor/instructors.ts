@@ -14,7 +14,7 @@ import { newSalt } from "../../grade/salt";
 import { shown } from "../../base/text/shown";
 import { say } from "../say";
 
-/* eslint-disable @typescript-eslint/no-require-imports -- lazily, see above; import() would be asynchronous ESM */
+/* oxlint-disable typescript/no-require-imports -- lazily, see above; import() would be asynchronous ESM */
 const load = {
   mutants: () => require("./mutants") as typeof import("./mutants"),
   bundle: () => require("./bundle") as typeof import("./bundle"),
@@ -30,7 +30,7 @@ const load = {
   studentName: () => require("./student-name") as typeof import("./student-name"),
   secondEngine: () => require("./second-engine") as typeof import("./second-engine"),
 };
-/* eslint-enable @typescript-eslint/no-require-imports */
+/* oxlint-enable typescript/no-require-imports */
 
 const MUTANTS_EXIT_CODES = `
 Exit codes: 0 every mutant that must be caught is caught, and no correct program

@@ -32,7 +32,7 @@ export async function replayInQuickJS(token: string, options: SubmissionAsked): 
   say(paragraph([line``, ...answerTo(difference, compared.events.length)]));
   if (difference === undefined) return EXIT.pass;
   const { engineLint } =
-    // eslint-disable-next-line @typescript-eslint/no-require-imports -- TypeScript is slow to load
+    // oxlint-disable-next-line typescript/no-require-imports -- TypeScript is slow to load
     require("../../submission/compiler/engine-lint") as typeof import("../../submission/compiler/engine-lint");
   const warnings = collectSubmission(impl).files.flatMap(({ name, text }) => engineLint(name, text));
   if (warnings.length > 0) say(warningsText(warnings, impl));

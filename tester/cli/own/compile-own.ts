@@ -36,7 +36,7 @@ function instrumented(code: string): string {
  * @throws UsageError with the file and line, if it doesn't compile
  */
 export function compileOwn(root: string, file: string): OwnScript {
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- only a student's own tests need esbuild
+  // oxlint-disable-next-line typescript/no-require-imports -- only a student's own tests need esbuild
   const { buildSync } = require("esbuild") as typeof import("esbuild");
   try {
     const { outputFiles } = buildSync({

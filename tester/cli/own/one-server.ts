@@ -8,7 +8,7 @@ import { Randomness } from "../../engine/sim/random";
 import { errorOfServer } from "./server-error";
 import { turnInJest } from "./turn-in-jest";
 
-/* eslint-disable @typescript-eslint/no-explicit-any -- only the student knows the types of the messages */
+/* oxlint-disable typescript/no-explicit-any -- only the student knows the types of the messages */
 
 /** An RPC that the server has sent to a peer. */
 export interface SentCall {
@@ -29,7 +29,7 @@ export interface Received {
   reply: any;
 }
 
-/* eslint-enable @typescript-eslint/no-explicit-any */
+/* oxlint-enable typescript/no-explicit-any */
 
 /** The contents of the server's disk. */
 export interface Saved {

@@ -12,7 +12,7 @@ export function loadEsm<Exports>(name: string): Exports {
     const outfile = join(folder, "bundle.js");
     const stdin = { contents: `export * from "${name}";`, resolveDir: kitRoot() };
     buildSync({ stdin, bundle: true, format: "cjs", platform: "node", outfile });
-    // eslint-disable-next-line @typescript-eslint/no-require-imports -- the file is generated at run time
+    // oxlint-disable-next-line typescript/no-require-imports -- the file is generated at run time
     return require(outfile) as Exports;
   } finally {
     rmSync(folder, { recursive: true });

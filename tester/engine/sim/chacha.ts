@@ -5,7 +5,7 @@
  * math/rand/v2; no attack on 8 rounds is known. We don't use a library, because libraries call methods of typed arrays, which a
  * submission can patch. This code only reads and writes elements. A test compares it with `@noble/ciphers`.
  */
-/* eslint-disable @typescript-eslint/no-unused-expressions -- a line of a quarter round is one step of the cipher */
+/* oxlint-disable no-unused-expressions -- a line of a quarter round is one step of the cipher */
 
 const ROUNDS = 8;
 export const KEY_WORDS = 8;

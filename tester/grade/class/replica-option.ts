@@ -29,7 +29,7 @@ function inTypeScript(path: string, lab: string): Loan {
     throw new UsageError(`--replica takes a file like ${file}, but ${path} exports no class ${className}.`);
   const [imported] = specifiersIn(text);
   if (imported !== undefined) throw new UsageError(`--replica takes a single file, but ${path} imports "${imported}".`);
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- slow to load, and needed only here
+  // oxlint-disable-next-line typescript/no-require-imports -- slow to load, and needed only here
   const { publicMembers } = require("./public-members") as typeof import("./public-members");
   const lent = { name: file, text, members: publicMembers(text, className) };
   return {

@@ -61,7 +61,7 @@ export class FolderLock {
 /** Returns whether we got the lock, or a warning if the machine or the file system doesn't support locks. */
 function tryLock(descriptor: number): boolean | string {
   try {
-    // eslint-disable-next-line @typescript-eslint/no-require-imports -- native code, loaded where it is needed
+    // oxlint-disable-next-line typescript/no-require-imports -- native code, loaded where it is needed
     const { tryLock } = require("fs-native-extensions") as {
       tryLock(fd: number, offset: number, length: number): boolean;
     };

@@ -64,7 +64,7 @@ export function tellAccount(heading: Shown, account: readonly string[], listener
 /** Reads the roster, if a file is given. @throws UsageError if the file isn't a valid roster */
 export function rosterFrom(file: string | undefined, options: TimeOptions, listener: Listener): Roster | undefined {
   if (file === undefined) return undefined;
-  // eslint-disable-next-line no-restricted-syntax -- the clock is used only to warn about submission times in the future
+  // oxlint-disable-next-line raftlab/deterministic -- the clock is used only to warn about submission times in the future
   const nowMs = Date.now();
   const { table: roster, account } = readTable(file, "roster", (source) => new Roster(source, { nowMs, ...options }));
   tellAccount(line`Roster ${shownLine(file)}: ${counted(roster.students.length, "student")}.`, account, listener);

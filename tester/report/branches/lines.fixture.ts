@@ -4,7 +4,7 @@ import { programOf, raftWith } from "../../engine/realm/lone-server.fixture";
 import { LoadedProgram } from "../../engine/realm/realm";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
-// eslint-disable-next-line @typescript-eslint/no-restricted-imports -- this helper runs the diagnosis, as a command would
+// oxlint-disable-next-line no-restricted-imports -- this helper runs the diagnosis, as a command would
 import { withAccount, type ExplainedResult } from "../../explain/explain";
 import { runOnce } from "../../run/run";
 

@@ -42,7 +42,7 @@ class Bar implements Progress {
 
   private show(done: number, total: number): void {
     // Load the library lazily, because short commands never show a bar.
-    // eslint-disable-next-line @typescript-eslint/no-require-imports
+    // oxlint-disable-next-line typescript/no-require-imports
     const { SingleBar } = require("cli-progress") as typeof import("cli-progress");
     this.bar = new SingleBar({
       format: `{bar} {value} of {total} ${this.what}{eta_formatted}`,

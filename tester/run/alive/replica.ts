@@ -1,4 +1,4 @@
-/* eslint-disable no-restricted-syntax -- a submission, so its clock is simulated */
+/* oxlint-disable raftlab/deterministic -- a submission, so its clock is simulated */
 import type { Json, Peer, RaftState, StartResult } from "raftlab";
 
 /** The heartbeat interval, and how long a server counts as alive after a heartbeat. */

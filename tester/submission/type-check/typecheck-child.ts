@@ -35,7 +35,7 @@ function check(store: string, { role, protocol: { replica }, folder }: CheckRequ
 }
 
 function selfTest(): TypeErrors {
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- slow to load, and needed here alone
+  // oxlint-disable-next-line typescript/no-require-imports -- slow to load, and needed here alone
   const ts = require("typescript") as typeof import("typescript");
   ts.transpileModule("let x: number = 1;", {});
   return { diagnostics: [], contract: [], warnings: [] };

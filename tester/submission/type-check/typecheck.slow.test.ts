@@ -201,7 +201,7 @@ test("an unchanged submission is not checked again, a changed one is", async () 
       jest.doMock("./type-errors", () => {
         throw new Error("the compiler was loaded");
       });
-      // eslint-disable-next-line @typescript-eslint/no-require-imports
+      // oxlint-disable-next-line typescript/no-require-imports
       const again = require("./typecheck") as typeof import("./typecheck");
       expect(again.typecheck(dir, "raft", DEMANDING.replica)).toEqual({ diagnostics: [], contract: [], warnings: [] });
       expect(() => again.typecheck(dir, KEY_VALUE, DEMANDING.replica)).toThrow("the compiler was loaded");

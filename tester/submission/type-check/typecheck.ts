@@ -53,7 +53,7 @@ export function typecheck(dir: string, role: RoleInterface, replica: ReplicaClas
 /** Like {@link typecheck}, but neither reads nor writes the cache. */
 export function checkUncached(submission: string | Sources, role: RoleInterface, replica: ReplicaClass): TypeErrors {
   // Loaded lazily, because loading the compiler takes longer than checking a submission.
-  // eslint-disable-next-line @typescript-eslint/no-require-imports
+  // oxlint-disable-next-line typescript/no-require-imports
   const { findTypeErrors } = require("./type-errors") as typeof import("./type-errors");
   return findTypeErrors(submission, role, replica, kitRoot());
 }

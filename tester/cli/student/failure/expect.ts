@@ -38,7 +38,7 @@ function readOne(text: string, token: string): Partial<Identity> {
 
 function readSaved(file: string, token: string): Partial<Identity> {
   const { resultsSchema } =
-    // eslint-disable-next-line @typescript-eslint/no-require-imports -- slow to load, and needed only here
+    // oxlint-disable-next-line typescript/no-require-imports -- slow to load, and needed only here
     require("../../../report/results-schema") as typeof import("../../../report/results-schema");
   const read = parseStored(resultsSchema, parsedJson(typedText(file, SAVED_BYTES_MOST)));
   if (!read.success) throw new UsageError(`${file} is not a file that --json wrote ("format": "raftlab/results/1").`);

@@ -15,7 +15,7 @@ export type Tell = (sentence: string) => void;
 /** @throws UsageError if the packages aren't installed */
 export function packages(): { bull: typeof import("bullmq"); redis: typeof import("ioredis") } {
   try {
-    // eslint-disable-next-line @typescript-eslint/no-require-imports -- optional: loaded where a queue is asked for
+    // oxlint-disable-next-line typescript/no-require-imports -- optional: loaded where a queue is asked for
     return { bull: require("bullmq") as never, redis: require("ioredis") as never };
   } catch {
     throw new UsageError("The packages bullmq and ioredis aren't installed. Run npm install bullmq ioredis.");

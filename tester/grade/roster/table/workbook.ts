@@ -19,7 +19,7 @@ interface Value {
 }
 
 export function workbookSheets(bytes: Uint8Array): Sheet[] {
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- it is large, and only a workbook needs it
+  // oxlint-disable-next-line typescript/no-require-imports -- it is large, and only a workbook needs it
   const { parse } = require("node-xlsx") as typeof import("node-xlsx");
   const sheets: SheetJSWorkSheet[] = [];
   // Capture each sheet and read its cells ourselves. The library would visit the whole range, which may have billions of cells.

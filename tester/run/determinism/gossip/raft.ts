@@ -1,4 +1,4 @@
-/* eslint-disable no-restricted-syntax -- a submission, so its clock and random numbers are simulated */
+/* oxlint-disable raftlab/deterministic -- a submission, so its clock and random numbers are simulated */
 import type { Peer, Persister } from "raftlab";
 import { sleep } from "raftlab";
 
