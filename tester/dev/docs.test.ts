@@ -1,4 +1,4 @@
-/** Checks the docs against the kit: the make targets they mention, the dependencies, the decision records and the version. */
+/** Checks the docs against the kit: the make targets they mention, the dependencies, the design pages and the version. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pagesOf } from "../build/doc-page";
@@ -28,9 +28,11 @@ describe.each(pagesOf(root))("%s", (page) => {
   });
 });
 
-test("docs/internals/decisions lists each dependency with its kind", () => {
-  const page = readFileSync(join(root, "docs", "internals", "decisions", "README.md"), "utf8");
-  const table = page.slice(page.indexOf("## Dependencies"), page.indexOf("## Records"));
+const design = join(root, "docs", "internals", "design");
+const designIndex = readFileSync(join(design, "README.md"), "utf8");
+
+test("docs/internals/design lists each dependency with its kind", () => {
+  const table = designIndex.slice(designIndex.indexOf("## Dependencies"));
   const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as Record<string, object | undefined>;
   const kinds = {
     dependencies: "runtime",
@@ -46,32 +48,14 @@ test("docs/internals/decisions lists each dependency with its kind", () => {
   expect(missing).toEqual([]);
 });
 
-test("decisions are numbered, dated and listed, and say what would change them", () => {
-  const folder = join(root, "docs", "internals", "decisions");
-  const list = readFileSync(join(folder, "README.md"), "utf8");
-  const records = readdirSync(folder).filter((name) => name !== "README.md");
-  expect(records.length).toBeGreaterThan(20);
-  for (const [i, name] of records.sort().entries()) {
-    const number = String(i + 1).padStart(4, "0");
-    expect(name.startsWith(`${number}-`)).toBe(true);
-    expect(list).toContain(`[${number}](${name})`);
-    const parts = `^# ${number}\\. .+\n\nDate: \\d{4}-\\d\\d-\\d\\d\n\nStatus: .+\n\n## Context\n[^]+\n## Decision\n[^]+\n## What would change it\n\n.`;
-    expect(readFileSync(join(folder, name), "utf8")).toMatch(new RegExp(parts));
-  }
-});
+describe.each(readdirSync(design).filter((name) => name !== "README.md"))("the design page %s", (name) => {
+  test("is in the index", () => expect(designIndex).toContain(`](${name}) `));
 
-test("each decision has a status that links only to later records, and the list shows the same status", () => {
-  const folder = join(root, "docs", "internals", "decisions");
-  const rows = readFileSync(join(folder, "README.md"), "utf8").split("\n");
-  const records = readdirSync(folder).filter((name) => name !== "README.md");
-  for (const name of records) {
-    const status = /^Status: (.+)$/m.exec(readFileSync(join(folder, name), "utf8"))?.[1] ?? "";
-    expect(`${name}: ${status}`).toMatch(/: (accepted$|(amended|superseded) by \[\d{4}\]\()/);
-    for (const [, later] of status.matchAll(/\]\((.+?)\)/g))
-      expect(records.filter((other) => other > name)).toContain(later);
-    const row = rows.find((each) => each.startsWith(`| [${name.slice(0, 4)}]`));
-    expect([name, row?.split("|").at(-2)?.trim()]).toEqual([name, status.replace(/\[(\d+)\]\(.+?\)/g, "$1")]);
-  }
+  test("says what would change its choices, and has no date or status", () => {
+    const text = readFileSync(join(design, name), "utf8");
+    expect(text).toContain("**Reconsider**");
+    expect(text).not.toMatch(/^(Date|Status):/m);
+  });
 });
 
 test("package.json, CITATION.cff and the changelog name the same version", () => {

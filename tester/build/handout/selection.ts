@@ -1,4 +1,4 @@
-/** Lists what a handout gets from the kit. See docs/internals/decisions/0013-what-a-handout-contains.md. */
+/** Lists what a handout gets from the kit. See docs/internals/design/build.md#what-a-handout-contains. */
 
 /** Files and folders that are copied unchanged. The labs and the starter aren't listed, because they depend on the release. */
 export const TAKEN = [

@@ -1,6 +1,6 @@
 /**
  * Scores the lines of a turn by how likely each is to matter for the finding. The score only decides what fits on the screen. The
- * weights were fitted on generated mutants (see decision record 0082).
+ * weights were fitted on generated mutants (docs/internals/design/failures.md#the-lines-that-ran).
  */
 import type { RanEvent, RanLine } from "./lines-that-ran";
 import { isSameFunction } from "./ran-line";

@@ -1,5 +1,5 @@
 /**
- * Derives a test's points from the mutants that it catches (docs/internals/decisions/0022-points-follow-what-a-test-catches.md).
+ * Derives a test's points from the mutants that it catches (docs/internals/design/grading.md#points-and-the-safety-cap).
  */
 import { labNames } from "../../../../tester/course/registry";
 import * as z from "zod";
