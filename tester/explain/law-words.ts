@@ -7,6 +7,8 @@ import { fieldsFromPart } from "../course/lab-part";
 /** The part of a law's text that doesn't depend on the run. */
 export type LawWords = Pick<Law, "title" | "source" | "often">;
 
+type Described = LawWords & Pick<Law, "isSafety">;
+
 /** Requirements on the program itself, which no law can check in a trace. */
 const PROGRAM_LAWS: { readonly [name: string]: LawWords } = {
   "same-run-same-events": {
@@ -19,16 +21,27 @@ const PROGRAM_LAWS: { readonly [name: string]: LawWords } = {
 /** The laws of all protocols. If two have the same name, the first protocol's law wins. */
 const everyLaw: readonly Law[] = protocols.flatMap((protocol) => lawsOf(protocol));
 
-const WORDS = new Map<string, LawWords>([...Object.entries(PROGRAM_LAWS), ...Object.entries(DEMANDS)]);
+const WORDS = new Map<string, Described>([...Object.entries(PROGRAM_LAWS), ...Object.entries(DEMANDS)]);
 
 const UNNAMED: LawWords = { title: "A law was broken", source: "" };
 
 /** Finds a law defined by a lab part. If two parts have a law with this name, the title in `said` picks one. */
-function lawOfLab(name: string, said?: LawWords): Law | undefined {
+function lawOfLab(name: string, said?: Partial<LawWords>): Law | undefined {
   const named = labNames()
     .flatMap((lab) => fieldsFromPart(labPart(lab)).laws ?? [])
     .filter((law) => law.name === name);
   return named.find(({ title }) => title === said?.title) ?? named[0];
+}
+
+function lawNamed(name: string, said?: Partial<LawWords>): Described {
+  const ofKit = WORDS.get(name) ?? everyLaw.find((law) => law.name === name);
+  const ofLab = lawOfLab(name, said);
+  return (ofLab?.title === said?.title ? ofLab : undefined) ?? ofKit ?? ofLab ?? UNNAMED;
+}
+
+/** Returns the `isSafety` of the law or demand with this name. See {@link wordsOfLaw} for `said`. */
+export function isSafetyLaw(name: string, said?: Partial<LawWords>): boolean {
+  return lawNamed(name, said).isSafety !== false;
 }
 
 /**
@@ -36,9 +49,7 @@ function lawOfLab(name: string, said?: LawWords): Law | undefined {
  * @param said the text that the run reported, used only to choose among laws with the same name
  */
 export function wordsOfLaw(name: string, said?: LawWords): LawWords & { often: string } {
-  const ofKit = WORDS.get(name) ?? everyLaw.find((law) => law.name === name);
-  const ofLab = lawOfLab(name, said);
-  const { title, source, often = "" } = (ofLab?.title === said?.title ? ofLab : undefined) ?? ofKit ?? ofLab ?? UNNAMED;
+  const { title, source, often = "" } = lawNamed(name, said);
   const general = { title, source, often };
   const own = protocols.flatMap(({ lawWords }) => {
     return lawWords !== undefined && Object.hasOwn(lawWords, name) ? { ...general, ...lawWords[name] } : [];

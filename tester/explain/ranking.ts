@@ -1,6 +1,9 @@
 /** Decides which findings a diagnosis shows, and in what order. */
 import type { Violation } from "../laws/violation";
-import { DEMANDS } from "../laws/demands";
+import { budgets } from "../laws/budgets";
+import { endlessEvent } from "../laws/endless-event";
+import { showsItsPoint } from "../laws/shows-its-point";
+import { isSafetyLaw } from "./law-words";
 import type { Finding } from "./finding";
 import type { RunView } from "./run-view";
 import type { NodeId } from "../engine/trace/event";
@@ -10,9 +13,18 @@ const BROKEN_MAX = 6;
 /** The demands that require a command or an operation to complete. */
 export const COMMAND_DEMANDS: readonly string[] = ["agreement", "operation", "longest-wait"];
 
-/** Whether the violation is a liveness failure (expected progress didn't happen) rather than a safety failure. */
-export function isAboutProgress({ law }: Pick<Violation, "law">): boolean {
-  return law in DEMANDS && law !== "own" && !law.startsWith("no-");
+/** These aren't about safety, but a cluster that makes good progress breaks them as easily as one that has stalled. */
+const UNRELATED_TO_STALLS: readonly string[] = [
+  endlessEvent.name,
+  budgets.name,
+  showsItsPoint.name,
+  "no-snapshot",
+  "own",
+];
+
+/** Whether a lack of progress can explain the violation. It never explains the violation of a safety law. */
+export function isAboutProgress(violation: Pick<Violation, "law"> & Partial<Pick<Violation, "title">>): boolean {
+  return !isSafetyLaw(violation.law, violation) && !UNRELATED_TO_STALLS.includes(violation.law);
 }
 
 /**

@@ -47,6 +47,8 @@ const plainTestSchema = z.strictObject({
   failure: failureSchema.optional(),
   /** An additional remark in one sentence, such as that the result depends on the machine. */
   note: z.string().optional(),
+  /** Set if a run gave a different result when it was repeated. Read it with `dependsOnMachine`, because older grades lack it. */
+  isUnrepeatable: z.literal(true).optional(),
   /** The SHA-256 of the runs' trace hashes, in hex. Two gradings have the same hash if and only if their runs were identical. */
   hash: z.string(),
 });

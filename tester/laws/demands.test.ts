@@ -14,7 +14,8 @@ test.each(DEMAND_NAMES)("an unmet demand is reported with its own message: %s", 
     atUs: 100_000,
     frames: [],
   });
-  expect(violation).toMatchObject(DEMANDS[demand]);
+  const { title, source, what } = DEMANDS[demand];
+  expect(violation).toMatchObject({ title, source, what });
   expect(violation?.what).toMatch(/^[A-Z].*\.$/);
 });
 
@@ -41,15 +42,17 @@ test("reports an exceeded budget", () => {
   expect(breach([overrun])?.often).toBe("a retry.");
 });
 
-const thrown = (how: Thrown["how"], text: string): TimedHappening => ({
+const thrown = (how: Thrown["how"], text: string, code?: Thrown["code"]): TimedHappening => ({
   kind: "throw",
   server: 1,
-  error: { how, text, frames: ["at Raft.x (raft.ts:1:2)"] },
+  error: { how, text, code, frames: ["at Raft.x (raft.ts:1:2)"] },
 });
 
 test.each<[Thrown["how"], string, string]>([
   ["throw", "TypeError: x is not a function", "S1 threw TypeError: x is not a function"],
   ["rejection", "Error: lost", "S1 has an unhandled rejection: Error: lost"],
+  ["throw", "called off", "S1 threw called off"],
+  ["misuse", "calls must have a name", "S1: calls must have a name"],
   ["contract", "class Raft has no method kill", "S1: class Raft has no method kill"],
 ])("reports an error in the submission: %s", (how, text, what) => {
   expect(breach([thrown(how, text)])).toMatchObject({
@@ -65,7 +68,7 @@ test.each<[Thrown["how"], string, string]>([
 test("a call to a missing method is reported as the caller's error", () => {
   const send: TimedHappening = { kind: "send", server: 2, to: 1, call: 7, method: "Raft.x", args: "1" };
   const deliver: TimedHappening = { kind: "deliver", server: 1, from: 2, call: 7, copy: 0 };
-  const misuse = thrown("misuse", 'called "Raft.x", but class Raft has no public method x');
+  const misuse = thrown("misuse", 'called "Raft.x", but class Raft has no public method x', "no-handler");
   expect(breach([send, deliver, misuse])?.what).toBe('S2 called "Raft.x", but class Raft has no public method x');
 });
 

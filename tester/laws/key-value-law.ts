@@ -17,7 +17,8 @@ export const keyValueLaw: Law = linearizabilityLaw({
   outputOf: ({ value = "" }) => value,
   anomalyOf(onKey, instantOf) {
     const anomaly = anomalyOf(onKey, instantOf);
-    return anomaly && { ...anomaly, n: anomaly.get.returnedAt };
+    const write = anomaly?.operations.find(({ input }) => input.op !== "get");
+    return anomaly && { ...anomaly, n: anomaly.get.returnedAt, writeAt: write?.invokedAt };
   },
   toldOf: ({ smallest }) => smallest,
   earlier: "earlier operations on the same key",

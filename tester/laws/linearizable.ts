@@ -12,7 +12,8 @@ type NotLinearizable<Input> = Extract<Verdict<Input, string>, { kind: "not" }>;
 type Words = Pick<Finding, "what" | "expected" | "got">;
 
 /** A known kind of wrong result, such as a stale read. `n` is the number of the event that returned it. */
-type Anomaly<Input> = Words & { operations: readonly ClerkOperation<Input>[]; n: number | undefined };
+type Anomaly<Input> = Words &
+  Pick<Finding, "writeAt"> & { operations: readonly ClerkOperation<Input>[]; n: number | undefined };
 
 /** Defines how one service's operations are read from a trace, checked and described. */
 interface Judging<Input> {
@@ -116,7 +117,16 @@ class OperationLog<Input> {
     const { what, expected, got } =
       anomaly ?? judging.wordsOf(verdict, (each) => `${each.client}'s ${this.tell(each)}`);
     const servers = [...new Set(told.map((each) => this.nodes.get(each)!))].sort((a, b) => a - b);
-    return { servers, what, expected, got, evidence: this.evidenceOf(told), n, atUs: this.instantsUs.get(n)! };
+    return {
+      servers,
+      what,
+      expected,
+      got,
+      evidence: this.evidenceOf(told),
+      writeAt: anomaly?.writeAt,
+      n,
+      atUs: this.instantsUs.get(n)!,
+    };
   }
 
   private tell({ input, output }: ClerkOperation<Input>): string {

@@ -50,8 +50,15 @@ test("a service run must also show that the servers agree on an entry", () => {
 
 test("the verdict is unknown if the scenario ends early without showing the required behavior", () => {
   const judged = judge([showsItsPoint], { ...RUN, shows: ["election"] });
-  judged({ n: 1, atUs: 1, kind: "step", text: "the test ends early: no server" });
+  judged({ n: 1, atUs: 1, kind: "step", text: "the test ends early: no server", endsEarly: true });
   expect(judged({ n: 2, atUs: 1, kind: "end" })?.unknown).toBe(
     "No leader was elected in this run. That may be because the test ends early: no server",
   );
+});
+
+test("the words of a step don't change the verdict", () => {
+  const judged = judge([showsItsPoint], { ...RUN, shows: ["election"] });
+  judged({ n: 1, atUs: 1, kind: "step", text: "the test ends early if S0 is down" });
+  const breach = judged({ n: 2, atUs: 1, kind: "end" })!;
+  expect([breach.point, breach.unknown]).toEqual(["election", undefined]);
 });

@@ -1,9 +1,6 @@
 import type { Law } from "./law";
 import { POINTS, type Point, type PointWords } from "./points";
 
-/** If the program's behavior keeps a scenario from continuing, the scenario records a `step` that starts with this text. */
-export const ENDS_EARLY = "the test ends early";
-
 /** Returns {@link showsItsPoint} for a protocol that describes or detects some behaviors differently. */
 export function showsPoints(points: Readonly<Record<Point, PointWords>>): Law {
   return { ...showsItsPoint, fold: foldOf(points) };
@@ -33,13 +30,13 @@ function foldOf(points: Readonly<Record<Point, PointWords>>): Law["fold"] {
     const folds = new Map(owed.map((point) => [point as Point, points[point as Point].fold(majority)]));
     let earlyEnd: string | undefined;
     return (event) => {
-      if (event.kind === "step" && event.text.startsWith(ENDS_EARLY)) earlyEnd = event.text;
+      if (event.kind === "step" && event.endsEarly) earlyEnd = event.text;
       for (const [point, shows] of folds) if (shows(event)) folds.delete(point);
       if (event.kind !== "end" || folds.size === 0) return undefined;
       const [missing] = folds.keys();
       const { source, what, expected } = points[missing];
       const doubt = earlyEnd === undefined ? {} : { unknown: `${what} That may be because ${earlyEnd}` };
-      return { servers: [], source, what, expected, got: "none", ...doubt };
+      return { servers: [], source, what, expected, got: "none", point: missing, ...doubt };
     };
   };
 }

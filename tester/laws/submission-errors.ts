@@ -17,12 +17,12 @@ export const submissionErrors: Law = {
       if (event.kind === "deliver") current.set(event.server, event.call);
       if (event.kind === "noreply") unanswered.set(event.server, event.atUs);
       if (event.kind !== "throw") return undefined;
-      const { text, frames, how, todo } = event.error;
+      const { text, frames, how, code, todo } = event.error;
       const caller = sends.get(current.get(event.server) ?? -1);
       const name = nameOf(event.server, servers);
-      const speaker = text.startsWith("called ") && caller ? nameOf(caller.server, servers) : name;
+      const speaker = code === "no-handler" && caller ? nameOf(caller.server, servers) : name;
       const verb = how === "throw" ? "threw " : how === "rejection" ? "has an unhandled rejection: " : "";
-      const colon = verb === "" && speaker === name && !text.startsWith("calls ") ? ": " : " ";
+      const colon = verb === "" && speaker === name && code !== "no-such-method" ? ": " : " ";
       const what = todo === undefined ? `${speaker}${colon}${verb}${text}` : text.replace(/^Todo: /, "");
       const often = usualCauseOf(text, unanswered.get(event.server) === event.atUs);
       return { servers: [event.server], what, expected: "", got: "", often, frames: shortened(frames), todo };

@@ -14,6 +14,7 @@ export const problemSchema = z.strictObject({
   line: count.optional(),
   column: count.optional(),
   text: z.string(),
+  isOutOfTime: z.literal(true).optional(),
 });
 
 export const violationSchema = violation.strict();

@@ -1,7 +1,6 @@
 /** Decides whether a scenario threw because of the program's behavior, or because of its own bug. */
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import { NotOwed } from "../engine/cluster/demands";
-import { ENDS_EARLY } from "../laws/shows-its-point";
 
 /** The mark that is recorded as missed if the scenario throws. */
 export const COMES_TO_ITS_END = "the test runs to completion";
@@ -19,7 +18,7 @@ export function excuses(cluster: ClusterEngine, error: unknown): boolean {
   if (missed === undefined && !cluster.hasJustMissed && !(error instanceof NotOwed)) return false;
   const message = (error instanceof Error ? error.message : String(error)).slice(0, MESSAGE_CHARS_MAX);
   const after = missed === undefined ? "" : ` after it missed "${missed.name}"`;
-  cluster.step(`${ENDS_EARLY}${after}: ${message}`);
+  cluster.endEarly(`the test ends early${after}: ${message}`);
   cluster.mark(COMES_TO_ITS_END, false);
   return true;
 }

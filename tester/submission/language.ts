@@ -4,7 +4,7 @@ import type { Bootable } from "../engine/realm/mailbox";
 import type { Branch, Program } from "../engine/realm/program";
 import type { TraceEvent } from "../engine/trace/event";
 import type { Scope } from "../settings";
-import type { Compiled } from "./compiler/problem";
+import type { Compiled, Problem } from "./compiler/problem";
 import type { Loan } from "./lent";
 import type { Place, SubmittedFile, Taken } from "./taken";
 import type { Path, Tree } from "./tree";
@@ -41,7 +41,7 @@ export interface Tool {
   scratch: string;
 }
 
-export type ToolEnd = { kind: "done" } | { kind: "refused"; printed: string } | { kind: "excess"; problem: string };
+export type ToolEnd = { kind: "done" } | { kind: "refused"; printed: string } | { kind: "excess"; problem: Problem };
 
 /** Runs the tools of one build. Every program that reads a submission runs through it, sandboxed and with resource limits. */
 export interface Workshop {

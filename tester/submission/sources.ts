@@ -12,6 +12,7 @@ export type Origin = string | Tree;
 export class Sources {
   readonly files: readonly SubmittedFile[];
   readonly notes: readonly string[];
+  readonly refusals: readonly string[];
   /** Why the submission has no usable files. */
   readonly problem: string | undefined;
   private readonly lookup: Lookup;
@@ -21,6 +22,7 @@ export class Sources {
     const taken = takeFiles(typeof origin === "string" ? new FolderTree(origin) : origin, [], main, entries);
     this.files = taken.files;
     this.notes = taken.notes;
+    this.refusals = taken.refusals ?? [];
     this.problem = taken.problem;
     this.lookup = lookupAmong(taken.files);
   }

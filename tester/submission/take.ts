@@ -23,13 +23,6 @@ export function isEntryFile(name: string): boolean {
   return ENTRY_FILES.includes(folded(name));
 }
 
-const CANT_BE_USED = "can't be used";
-
-/** Whether a note explains why an imported file can't be used. */
-export function isRefusal(note: string): boolean {
-  return note.includes(` ${CANT_BE_USED}: `);
-}
-
 const NOT_TYPESCRIPT = "not a .ts file";
 
 /** Returns why a submission can't have a file with this name, or undefined if it can. */
@@ -62,6 +55,7 @@ class FileSelector {
   /** The files that the labs load, directly or through imports. */
   private readonly loaded = new Set<Listed>();
   private readonly notes = new Set<string>();
+  private readonly refusals = new Set<string>();
   private bytes = 0;
 
   constructor(
@@ -85,7 +79,12 @@ class FileSelector {
     for (const item of this.loaded) this.takeImportsOf(item);
     const files = [...this.texts].map(([{ name }, text]) => ({ name, text })).sort(byName);
     checkCollisions(files);
-    return { files, ignored: this.ignored(), notes: [...this.notes] };
+    return {
+      files,
+      ignored: this.ignored(),
+      notes: [...this.notes],
+      ...(this.refusals.size > 0 && { refusals: [...this.refusals] }),
+    };
   }
 
   private inOtherLanguage(): Taken | undefined {
@@ -124,7 +123,9 @@ class FileSelector {
   private takeImported(item: Listed, imports: string, isInOtherCase: boolean): void {
     const name = showName(item.name);
     if (!this.take(item)) {
-      this.notes.add(`${imports}, but ${name} ${CANT_BE_USED}: ${this.refused.get(item)}.`);
+      const refusal = `${imports}, but ${name} can't be used: ${this.refused.get(item)}.`;
+      this.notes.add(refusal);
+      this.refusals.add(refusal);
       return;
     }
     this.loaded.add(item);
@@ -157,10 +158,12 @@ class FileSelector {
     }
   }
 
-  private ignored(): string[] {
+  /** Lists the ignored files with their reasons, apart from those whose reason is `except`. */
+  private ignored(except?: string): string[] {
     const left = this.listing.leaves.filter((item) => !this.texts.has(item)).sort(byName);
-    return left.map((item) => {
+    return left.flatMap((item) => {
       const why = this.refused.get(item) ?? whyNot(item) ?? whyUnused(item.name);
+      if (why === except) return [];
       return `${showName(item.name)}${item.kind === "folder" ? "/" : ""} (${why})`;
     });
   }
@@ -168,7 +171,7 @@ class FileSelector {
   /** Returns the result for a folder without an entry file. The message lists the files that the student may have meant. */
   private nothing(): Taken {
     const ignored = this.ignored();
-    const meant = ignored.filter((each) => !each.endsWith(`(${NOT_TYPESCRIPT})`));
+    const meant = this.ignored(NOT_TYPESCRIPT);
     const more = meant.length > NAMED_MAX ? `, and ${meant.length - NAMED_MAX} more` : "";
     const hint = meant.length === 0 ? "" : ` Ignored: ${meant.slice(0, NAMED_MAX).join(", ")}${more}.`;
     return {

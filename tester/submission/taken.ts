@@ -25,6 +25,8 @@ export interface Taken {
   ignored: string[];
   /** Other notes for the student, as full sentences. */
   notes: string[];
+  /** Those of the notes that explain why an imported file can't be used. */
+  refusals?: string[];
   /** Why the submission can't be graded at all. If set, `files` is empty. */
   problem?: string | undefined;
 }

@@ -2,12 +2,12 @@
 import { join } from "node:path";
 import type { Thrown } from "../../engine/trace/event";
 
-function sentenceOf({ how, text, todo }: Thrown): string {
+function sentenceOf({ how, code, text, todo }: Thrown): string {
   if (todo !== undefined) return `Not started: ${text.replace(/^Todo: /, "")}.`;
   if (how === "throw") return `The server threw ${text}`;
   if (how === "rejection") return `The server has an unhandled rejection: ${text}`;
-  if (text.startsWith("called ")) return `The test ${text}`;
-  return `The server${text.startsWith("calls ") ? "" : ":"} ${text}`;
+  if (code === "no-handler") return `The test ${text}`;
+  return `The server${code === "no-such-method" ? "" : ":"} ${text}`;
 }
 
 /** @param folder the absolute path of the submission */

@@ -7,7 +7,7 @@ import { endOfEvent } from "../../base/platform/end-of-event";
 import type { Mailbox } from "../realm/mailbox";
 import { randomnessOf, type Randomness, type Stream } from "../sim/random";
 import { Simulator, type RunClock } from "../sim/simulator";
-import type { DemandName, Fault, Group, NodeId, Role } from "../trace/event";
+import type { DemandName, EventOf, Fault, Group, NodeId, Role } from "../trace/event";
 import { nameOf } from "../trace/event";
 import { Majority, type Voting } from "../trace/majority";
 import type { Recorder } from "../trace/trace";
@@ -304,9 +304,20 @@ export class ClusterEngine implements Cluster {
     this.options.record({ kind: "step", text, ...(owns && { owns }) });
   }
 
+  /** Records that the program's behavior keeps the scenario from continuing. */
+  endEarly(text: string): void {
+    this.options.record({ kind: "step", text, endsEarly: true });
+  }
+
   /** Records that a requirement wasn't met, which fails the run. The messages are in laws/demands.ts. */
-  unmet(demand: DemandName, servers: readonly NodeId[], expected: string, got: string, law?: string): void {
-    this.options.record({ kind: "unmet", demand, servers: [...servers], expected, got, law });
+  unmet(
+    demand: DemandName,
+    servers: readonly NodeId[],
+    expected: string,
+    got: string,
+    more?: Pick<EventOf<"unmet">, "law" | "isTie">,
+  ): void {
+    this.options.record({ kind: "unmet", demand, servers: [...servers], expected, got, ...more });
   }
 
   name(...servers: readonly NodeId[]): string {

@@ -15,9 +15,6 @@ import {
 import type { ClusterEngine } from "./cluster";
 import type { Started } from "./host";
 
-/** How a failure message names a majority that has exactly half the servers. The tie-breaker dialect looks for this text. */
-export const HALF = "half of the cluster";
-
 /** The servers that must apply a command before it counts as agreed. */
 type Quorum =
   /** Every server that is currently healthy. */
@@ -99,7 +96,9 @@ export class Demands {
     const found = await cluster.until(() => cluster.claimant(members) !== undefined, withinMs);
     const whose = members.length < this.majority ? ` of ${this.nameOfFew(members)}` : "";
     if (!found)
-      cluster.unmet("leader", members, `a leader${whose} within ${withinMs} ms`, `none: ${this.terms(members)}`);
+      cluster.unmet("leader", members, `a leader${whose} within ${withinMs} ms`, `none: ${this.terms(members)}`, {
+        isTie: this.isHalf(members) || undefined,
+      });
     return cluster.claimant(members)!;
   }
 
@@ -142,8 +141,12 @@ export class Demands {
     return members.length < this.cluster.majority ? members : [];
   }
 
+  private isHalf(members: readonly NodeId[]): boolean {
+    return 2 * members.length === this.servers.length;
+  }
+
   private nameOfFew(members: readonly NodeId[]): string {
-    return 2 * members.length === this.servers.length ? HALF : this.cluster.name(...members);
+    return this.isHalf(members) ? "half of the cluster" : this.cluster.name(...members);
   }
 
   /**
@@ -266,7 +269,7 @@ export class Demands {
    */
   that(isMet: boolean, expected: string, got = "something else", law?: { name: string }): void {
     if (isMet || this.isWaived("fault", "command", "wait")) return;
-    this.cluster.unmet("own", [], `${expected}`, `${got}`, law?.name);
+    this.cluster.unmet("own", [], `${expected}`, `${got}`, { law: law?.name });
   }
 
   /**
@@ -275,7 +278,7 @@ export class Demands {
    */
   atMost(limit: number, count: number, what: string, why: string, law?: { name: string }): void {
     if (count <= limit || this.isWaived("fault", "command", "wait")) return;
-    this.cluster.unmet("traffic", [], `at most ${limit} ${what}: ${why}`, `${count} ${what}`, law?.name);
+    this.cluster.unmet("traffic", [], `at most ${limit} ${what}: ${why}`, `${count} ${what}`, { law: law?.name });
   }
 
   /** Requires `count` to be at least `limit`. The message says `what` was counted, and `why` the limit applies. */
@@ -379,7 +382,8 @@ export class Demands {
     const start = taken === "" ? "no leader accepted the command" : `start accepted it at ${taken}`;
     const wanted = canonicalOf(command);
     const behind = members.filter((id) => !attempts.some((a) => this.holders([id], a.index, wanted).length > 0));
-    cluster.unmet("agreement", behind, expected, `${start}; ${this.progress(members)}`);
+    const isTie = (this.isHalf(members) && behind.length === members.length) || undefined;
+    cluster.unmet("agreement", behind, expected, `${start}; ${this.progress(members)}`, { isTie });
     return 0;
   }
 

@@ -54,7 +54,18 @@ function oneOf<T extends string>(field: unknown, allowed: readonly T[], what: st
 }
 
 const LEVELS = ["log", "info", "warn", "error", "debug"] as const;
-const HOWS: readonly ThrownHow[] = ["throw", "rejection", "misuse", "contract", "todo", "endless", "busy-wait"];
+const HOWS: readonly ThrownHow[] = [
+  "throw",
+  "rejection",
+  "misuse",
+  "contract",
+  "todo",
+  "endless",
+  "busy-wait",
+  "no-such-method",
+  "no-handler",
+  "start-index",
+];
 
 function thrown(raw: readonly unknown[]): Effect {
   const how = oneOf(raw[1], HOWS, "kind of error");

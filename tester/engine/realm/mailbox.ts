@@ -39,8 +39,8 @@ export interface Boot {
 /**
  * The events that a host delivers to a realm.
  *
- * A request for a method that the submission lacks causes a `throw` effect of type "misuse". Its text omits the caller, which
- * only the host knows: `called "Raft.x", but class Raft has no public method x`.
+ * A request for a method that the submission lacks causes a `throw` effect of type "no-handler". Its text omits the caller,
+ * which only the host knows: `called "Raft.x", but class Raft has no public method x`.
  */
 export type EventIn =
   | [kind: "boot", boot: JsonText]
@@ -57,8 +57,8 @@ export type EventIn =
   | [kind: "operation", id: number, op: string, key: string, value: string | undefined]
   | [kind: "ask", id: number, op: string, args: JsonText, isWrite: boolean];
 
-/** The kind of a submission's error. */
-export type ThrownHow = Thrown["how"];
+/** The kind of a submission's error, or its code if it has one. */
+export type ThrownHow = Thrown["how"] | NonNullable<Thrown["code"]>;
 
 /** The effects that a realm reports, in the order in which they happened. */
 export type Effect =

@@ -62,6 +62,12 @@ export type LossReason =
   /** The RPC had already settled: the message is a second reply, or a reply after the timeout. */
   | "late";
 
+/**
+ * The errors that the kit tells apart from others of their kind. With `no-such-method`, the caller notices that an RPC names no
+ * method. With `no-handler`, the receiver notices. With `start-index`, `start` returns an invalid index.
+ */
+export const ERROR_CODES = { "no-such-method": "misuse", "no-handler": "misuse", "start-index": "contract" } as const;
+
 /** An error caused by the submission: an exception, an unhandled rejection, a misuse of the API, or an unimplemented stub. */
 export interface Thrown {
   /** `contract` means that an export or member is missing, or that a result has the wrong shape. */
@@ -70,6 +76,8 @@ export interface Thrown {
   text: string;
   /** The stack frames in the student's code, innermost first: `at Raft.start (raft.ts:12:3)`. */
   frames: string[];
+  /** Identifies the error more exactly than `how`. Most errors have no code. */
+  code?: keyof typeof ERROR_CODES | undefined;
   /** Set only if `how` is `todo`. */
   todo?: { lab: string; what: string };
 }
@@ -150,8 +158,16 @@ export type Happening =
       role: Role;
       facts: RunFacts;
     }
-  /** The scenario's description of its next step. `owns` lists what each group owns from now on, such as its shards. */
-  | { kind: "step"; text: string; owns?: Readonly<Record<string, readonly string[]>> | undefined }
+  /**
+   * The scenario's description of its next step. `owns` lists what each group owns from now on, such as its shards. `endsEarly`
+   * is set if the program's behavior keeps the scenario from continuing.
+   */
+  | {
+      kind: "step";
+      text: string;
+      owns?: Readonly<Record<string, readonly string[]>> | undefined;
+      endsEarly?: true | undefined;
+    }
   /** A node boots. If `runs` is set, it says which of the service's `otherClients` the node runs. */
   | { kind: "boot"; server: NodeId; incarnation: number; runs?: string | undefined }
   /** For a mid-turn crash, `kept` is the number of effects performed, and `cut` the number dropped. Both are 0 between turns. */
@@ -212,9 +228,18 @@ export type Happening =
   | { kind: "overrun"; server: NodeId; budget: string; limit: number; unit: string; hint: string }
   /**
    * A requirement of the scenario wasn't met. `law` names the law that should report it, if the scenario chose one. A stored
-   * trace omits `law`, because the verdict records it.
+   * trace omits `law`, because the verdict records it. `isTie` is set if exactly half of the servers had to elect a leader or
+   * commit an entry, and didn't.
    */
-  | { kind: "unmet"; demand: DemandName; servers: NodeId[]; expected: string; got: string; law?: string | undefined }
+  | {
+      kind: "unmet";
+      demand: DemandName;
+      servers: NodeId[];
+      expected: string;
+      got: string;
+      law?: string | undefined;
+      isTie?: true | undefined;
+    }
   /** The last event of a scenario that ran to completion. */
   | { kind: "end" };
 

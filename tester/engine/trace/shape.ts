@@ -1,5 +1,5 @@
 /** Validates the shape of an event, so that readers can rely on it even if the trace is untrusted. */
-import { DEMAND_NAMES, FAULT_VERBS, TRACE_FORMAT, type Happening } from "./event";
+import { DEMAND_NAMES, ERROR_CODES, FAULT_VERBS, TRACE_FORMAT, type Happening } from "./event";
 import { parametersOf, perMethod } from "./method-calls";
 import type { ArgumentForms } from "./replica-methods";
 
@@ -42,6 +42,7 @@ const thrown: Fits = (value) =>
     how: oneOf("throw", "rejection", "misuse", "contract", "todo", "endless", "busy-wait"),
     text,
     frames: listOf(text),
+    code: optional(oneOf(...Object.keys(ERROR_CODES))),
     todo: optional((todo) => fieldsFit(todo, { lab: text, what: text })),
   });
 const group: Fits = (value) =>
@@ -72,7 +73,7 @@ const FIELDS: { readonly [K in Happening["kind"]]: Readonly<Record<string, Fits>
         hasOwnMessages: optional(flag),
       }),
   },
-  step: { text, owns: optional(owns) },
+  step: { text, owns: optional(owns), endsEarly: optional(flag) },
   boot: { server: node, incarnation: serial, runs: optional(text) },
   crash: { server: node, incarnation: count, kept: count, cut: count },
   pause: { server: node },
@@ -110,7 +111,7 @@ const FIELDS: { readonly [K in Happening["kind"]]: Readonly<Record<string, Fits>
   },
   ok: { server: node, operation: serial, value: optional(text), reply: optional(text) },
   overrun: { server: node, budget: text, limit: count, unit: text, hint: text },
-  unmet: { demand: oneOf(...DEMAND_NAMES), servers: listOf(node), expected: text, got: text },
+  unmet: { demand: oneOf(...DEMAND_NAMES), servers: listOf(node), expected: text, got: text, isTie: optional(flag) },
   end: {},
 };
 

@@ -13,10 +13,7 @@ import { isVoteCall } from "./detectors/elections/vote-calls";
  * state before the semicolon began; the rest of the line is background.
  */
 export function waitingAt(world: World, violation: Violation): Waiting[] {
-  if (
-    !isAboutProgress(violation) ||
-    ["traffic", "state-size", "snapshot-size", "index-of-start"].includes(violation.law)
-  ) {
+  if (!isAboutProgress(violation) || ["traffic", "state-size", "snapshot-size"].includes(violation.law)) {
     return [];
   }
   const servers = [...world.seen.values()].filter(({ id }) => id < world.servers).sort((a, b) => a.id - b.id);

@@ -49,10 +49,8 @@ function lineAt({ n, atUs }: TraceEvent, text: string): StoryLine {
 }
 
 /** Describes an operation's last attempts. For a wrong get, adds the write that it missed or saw twice, and any restore. */
-function clientsPart(run: ServiceRun, subject: Operation, { what, n }: Violation): StoryLine[] {
-  const isNamed = ({ invoke }: Operation): boolean =>
-    invoke.key === subject.invoke.key && !!invoke.value && what.includes(JSON.stringify(invoke.value));
-  const write = run.operations.find(isNamed) ?? run.missedBy(subject) ?? subject;
+function clientsPart(run: ServiceRun, subject: Operation, { writeAt, n }: Violation): StoryLine[] {
+  const write = run.operations.find(({ invoke }) => invoke.n === writeAt) ?? run.missedBy(subject) ?? subject;
   const { index: word } = new EventDescriber([], run.view.servers, protocolIn(run.events).words).numbers;
   const entries = write.entries.filter((each) => each.n <= n).filter((_, i, all) => i === 0 || i === all.length - 1);
   const applies = entries.map((at) =>

@@ -60,14 +60,14 @@ class Guesses {
   ) {}
 
   first(): Hint | undefined {
-    const { law, what } = this.violation;
+    const { law, writeAt } = this.violation;
     const subject = this.run.subjectOf(this.violation);
     if (subject === undefined) return undefined;
     if (law === "operation" || law === "longest-wait") return this.unanswered(subject) ?? this.oneServer(subject);
     if (!HISTORY.includes(law)) return undefined;
     if (subject.invoke.op !== "get") return this.misread(subject) ?? this.notApplied(subject);
     const writes = this.run.operations.filter(({ invoke }) => invoke.key === subject.invoke.key && invoke.value);
-    const named = writes.filter(({ invoke }) => what.includes(JSON.stringify(invoke.value)));
+    const named = writes.filter(({ invoke }) => invoke.n === writeAt);
     const ofWrite = (write: Operation): Hint | undefined =>
       this.twice(write, subject) ?? this.notApplied(write) ?? this.putBehind(write, subject);
     return this.misread(subject) ?? firstOf([...named, ...writes], ofWrite) ?? this.stale(subject);

@@ -36,7 +36,8 @@ export function suspicions(run: RunView, violation: Violation): Finding<RuleName
   return hint === undefined ? [] : [{ n, atUs, servers: who, ...hint, isHint: true }];
 
   function ofLaw({ law }: Violation): Hint | undefined {
-    const isIndex = law === "submission" && /start's index/.test(what);
+    const last = events.at(n);
+    const isIndex = last?.kind === "throw" && last.error.code === "start-index";
     const rule = isIndex ? "start-keeps-its-word" : LAWS[law];
     return rule && { rule, what: what.replace(/\.$/, "") };
   }

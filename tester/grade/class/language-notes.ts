@@ -8,7 +8,6 @@ import { currentScope } from "../../course/registry";
 import { languageOfFiles } from "../../submission/languages";
 import { filesIn, languageIn } from "../../submission/sources";
 import type { Candidate } from "../intake/candidate";
-import { keepsOwnReplica } from "../intake/candidates";
 import type { Listener } from "../listener";
 
 function listOf(labs: readonly string[]): string {
@@ -33,7 +32,7 @@ export function noteEditions(candidates: readonly Candidate[], labs: readonly st
 
 /** Reports the submissions that can't use the Raft from `--replica`. */
 export function noteOwnReplicas(candidates: readonly Candidate[], listener: Listener): void {
-  const names = candidates.filter(keepsOwnReplica).map(({ name }) => name);
+  const names = candidates.filter(({ keepsOwnReplica }) => keepsOwnReplica).map(({ name }) => name);
   if (names.length === 0) return;
   const listed = someNames(names);
   listener.note(

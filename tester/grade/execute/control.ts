@@ -6,7 +6,6 @@ import { CONTROL_REQUEST } from "../../run/control/scenario";
 import { KitFault } from "../../base/fault";
 import { freshRuns } from "../../run/fresh-runs";
 import { GATE_CPU_LIMIT_MS } from "../../run/gate/gate-child";
-import { isOutOfTime } from "../../run/gate/gate-step";
 import { makeFolder } from "../../base/make-folder";
 import type { Confinement } from "../../run/sandbox/sandbox";
 import { gate } from "../../run/suite";
@@ -80,7 +79,7 @@ async function compiled({ impl, hash }: Staged, conditions: ControlConditions): 
   const options = { protocol: CONTROL_PROTOCOL, seal: hash, signal, cpuLimitMs };
   const gated = await gate(impl, "raft", confinement, options);
   if ("program" in gated) return gated.program;
-  if (!gated.problems.some(isOutOfTime))
+  if (!gated.problems.some(({ isOutOfTime }) => isOutOfTime))
     throw new ControlFailure(`doesn't compile here (${causeIn(gated.problems[0].text)})`);
   throw new ControlFailure("compiles too slowly here (the machine may be too busy for this many --jobs)");
 }

@@ -4,7 +4,7 @@ import { outcomeWith, resultWith, VIOLATION } from "../../run/result.fixture";
 import type { ScenarioResult } from "../../run/result";
 import type { LabPlan } from "../plan";
 import type { FreshRuns } from "../../run/fresh-runs";
-import { afterRepetition, asUnrepeatable, NOTE, REPEATED_RUNS, repeatSome } from "./repetition";
+import { afterRepetition, asUnrepeatable, dependsOnMachine, NOTE, REPEATED_RUNS, repeatSome } from "./repetition";
 import { FAILED_TEST, testWith } from "../grade.fixture";
 
 const SEEDS = Array.from({ length: 30 }, (_, i) => i + 1);
@@ -111,7 +111,8 @@ test("a nondeterministic test that passed earns nothing and says why; one that f
   Often: code that measures how deep it can recurse, or that continues after a stack overflow.
 
   Replay:    npx raftlab replay 2a/a/7`);
-  expect(asUnrepeatable(FAILED_TEST, run)).toEqual({ ...FAILED_TEST, note: NOTE });
+  expect(asUnrepeatable(FAILED_TEST, run)).toEqual({ ...FAILED_TEST, note: NOTE, isUnrepeatable: true });
+  expect(dependsOnMachine({ ...asUnrepeatable(FAILED_TEST, run), note: "Reworded." })).toBe(true);
   const partly = { ...FAILED_TEST, earned: 12 };
   expect(asUnrepeatable(partly, run)).toMatchObject({ verdict: "fail", earned: 0, failure: passed.failure });
   expect(FAILED_TEST.failure!.violation).toBe(VIOLATION);

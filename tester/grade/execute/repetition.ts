@@ -26,9 +26,9 @@ const WHAT =
 export const NOTE =
   "The program depends on the machine: a run of this test gave a different result when it was repeated in a fresh process.";
 
-/** Whether a test's note is {@link NOTE}. It looks for just one phrase, because older grades word the rest differently. */
-export function dependsOnMachine({ note = "" }: TestGrade): boolean {
-  return note.includes("depends on the machine");
+/** Whether a test isn't repeatable. Grades of versions up to 0.4 say so only in their note. */
+export function dependsOnMachine({ isUnrepeatable, note = "" }: TestGrade): boolean {
+  return isUnrepeatable ?? note.includes("depends on the machine");
 }
 
 export interface Repetition {
@@ -102,7 +102,7 @@ export function afterRepetition(test: TestGrade, { otherwise, unfinished }: Repe
 
 /** Gives zero points to a test that isn't repeatable. A test that had already failed keeps its own failure. */
 export function asUnrepeatable(test: TestGrade, run: RunOutcome): TestGrade {
-  const noted = { ...test, earned: 0, note: NOTE };
+  const noted: TestGrade = { ...test, earned: 0, note: NOTE, isUnrepeatable: true };
   return test.verdict === "pass" || test.earned > 0 ? { ...noted, verdict: "fail", failure: failureOf(run) } : noted;
 }
 

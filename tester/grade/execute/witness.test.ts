@@ -21,7 +21,7 @@ test("exceeded limits and crashes need a control run, but law violations don't",
 
 test("every rejection needs a control run", () => {
   const text = "The type check took too long: more than 20 s of CPU time.";
-  expect(doubtAboutProblems([{ text }])).toBe("time");
+  expect(doubtAboutProblems([{ text, isOutOfTime: true }])).toBe("time");
   expect(doubtAboutProblems([{ file: "raft.ts", line: 1, text }])).toBe("other");
 });
 

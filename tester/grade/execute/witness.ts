@@ -1,6 +1,5 @@
 /** Finds the failures that the machine may have caused, and confirms with control runs that the machine works. */
 import pLimit from "p-limit";
-import { isOutOfTime } from "../../run/gate/gate-step";
 import type { Problem, ScenarioResult } from "../../run/result";
 import { isEndedFromOutside, isTimedOut } from "../../run/child/runaway";
 import { runControl, type ControlConditions } from "./control";
@@ -11,7 +10,7 @@ export type Doubt = "time" | "other" | "none";
 
 /** Every compile error needs a control run, because a broken compiler would also report errors in the student's code. */
 export function doubtAboutProblems(problems: readonly Problem[]): Doubt {
-  return problems.some(isOutOfTime) ? "time" : "other";
+  return problems.some(({ isOutOfTime }) => isOutOfTime) ? "time" : "other";
 }
 
 /** Returns why these results need a control run, if they do. The machine can be to blame only if a run was killed. */

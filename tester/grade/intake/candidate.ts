@@ -11,6 +11,8 @@ export interface Candidate extends ByLanguage<string> {
   dialect?: string | undefined;
   /** Remarks about the files, such as which were ignored. */
   notes: string[];
+  /** Whether the submission keeps its own replica because it can't use the course's (--replica). */
+  keepsOwnReplica?: boolean | undefined;
   /** Why the whole submission is rejected, as a sentence. */
   problem?: string | undefined;
   /** Set if a machine error prevents grading. The sentence says what to do. */

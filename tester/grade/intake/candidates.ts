@@ -35,27 +35,31 @@ export function candidateOf(
   lent?: Loan,
 ): Candidate {
   const { files: own, ignored, notes, problem, fault } = collectSubmission(path, protocol);
-  const { files, lending } = onLoan(own, lent);
+  const { files, lending, keepsOwnReplica } = onLoan(own, lent);
   const unstaged = stagingFault(files, impl);
   const left = ignored.length === 0 ? [] : [`Ignored: ${few(ignored, IGNORED_MAX).join(", ")}.`];
-  return { name, hash: hashOf(files), impl, notes: [...notes, ...lending, ...left], problem, fault: fault ?? unstaged };
+  return {
+    name,
+    hash: hashOf(files),
+    impl,
+    notes: [...notes, ...lending, ...left],
+    keepsOwnReplica,
+    problem,
+    fault: fault ?? unstaged,
+  };
 }
 
-const KEEPS_OWN = "The tests ran on the submission's own Raft.";
-
-function onLoan(own: SubmittedFile[], lent: Loan | undefined): { files: SubmittedFile[]; lending: string[] } {
+function onLoan(
+  own: SubmittedFile[],
+  lent: Loan | undefined,
+): { files: SubmittedFile[]; lending: string[]; keepsOwnReplica?: boolean } {
   if (lent === undefined || own.length === 0) return { files: own, lending: [] };
   const files = lent.into(own);
   const note =
     files === undefined
-      ? `${KEEPS_OWN} The course's ${lent.title} doesn't match its language or edition.`
+      ? `The tests ran on the submission's own Raft. The course's ${lent.title} doesn't match its language or edition.`
       : `The tests ran on the course's ${lent.title}. A replay with your own code may behave differently.`;
-  return { files: files ?? own, lending: [note] };
-}
-
-/** Returns whether this submission keeps its own replica because it can't use the course's (--replica). */
-export function keepsOwnReplica({ notes }: Candidate): boolean {
-  return notes.some((note) => note.startsWith(KEEPS_OWN));
+  return { files: files ?? own, lending: [note], keepsOwnReplica: files === undefined };
 }
 
 /** Stages the files. @returns the error message, if any; an error affects only this submission, and the next command retries */

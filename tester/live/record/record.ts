@@ -9,6 +9,7 @@ import { withFile } from "../../base/machine-error";
 import type { Happening, NodeId } from "../../engine/trace/event";
 import { withFault } from "../../engine/trace/fault-text";
 import { withGaps } from "../frame";
+import { upgradedAction, upgradedEffect } from "./older-records";
 import { TextChanges } from "./text-changes";
 
 /** One event that a server or clerk handled, with all its effects. */
@@ -203,9 +204,9 @@ export class RecordReader {
     if (line.kind === "head") this.servers = line.facts.servers;
     // Earlier versions recorded only a fault's description, so parse its fields from that text.
     if (line.kind === "deed" && this.servers !== undefined)
-      return { ...line, happening: withFault(line.happening, this.servers) ?? line.happening };
+      return { ...line, happening: upgradedAction(withFault(line.happening, this.servers) ?? line.happening) };
     if (line.kind !== "turn") return line;
-    const effects = this.texts.of(line).unpacked(line.effects).map(withGaps);
+    const effects = this.texts.of(line).unpacked(line.effects).map(withGaps).map(upgradedEffect);
     return { ...line, event: withGaps(line.event), effects };
   }
 }

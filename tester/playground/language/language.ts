@@ -113,11 +113,12 @@ export class Language {
   }
 
   /** Returns the type errors and warnings that the command line would report for a file. */
-  problems(file: string): Problem[] {
+  problems(file: string): (Problem & { isWarning?: true })[] {
     const role =
       this.declarations.services.find((service) => entriesOf(service, this.replica).includes(file)) ?? "raft";
     const { diagnostics, contract, warnings } = findTypeErrors(this.sources, role, this.replica, "/");
-    return [...diagnostics, ...contract, ...warnings, ...engineLint(file, readFileSync(pathOf(file), "utf8"))].filter(
+    const advice = [...warnings, ...engineLint(file, readFileSync(pathOf(file), "utf8"))];
+    return [...diagnostics, ...contract, ...advice.map((each) => ({ ...each, isWarning: true as const }))].filter(
       (problem) => problem.file === file,
     );
   }

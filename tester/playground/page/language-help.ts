@@ -69,9 +69,12 @@ function shown({ signature, comment }: SymbolInfo): HTMLElement {
 }
 
 /** A problem has a position but no range, so this underlines the word at that position. */
-function marked(state: EditorState, { line = 1, column = 1, text }: Problem): Diagnostic {
+function marked(
+  state: EditorState,
+  { line = 1, column = 1, text, isWarning }: Problem & { isWarning?: true },
+): Diagnostic {
   const { doc } = state;
   const at = Math.min(doc.line(Math.min(line, doc.lines)).from + column - 1, doc.length);
   const { from, to } = state.wordAt(at) ?? { from: at, to: at };
-  return { from, to, severity: text.startsWith("warning: ") ? "warning" : "error", message: text };
+  return { from, to, severity: isWarning ? "warning" : "error", message: text };
 }

@@ -54,7 +54,7 @@ export async function buildInOtherLanguage(
 
 function compiledOf(said: StepResult<Compiled>): Compiled {
   if ("answer" in said) return said.answer;
-  return { ok: false, problems: [{ text: "excess" in said ? said.excess : breakdownOf(said.breakdown) }] };
+  return { ok: false, problems: ["excess" in said ? said.excess : { text: breakdownOf(said.breakdown) }] };
 }
 
 function breakdownOf(how: string): string {

@@ -22,22 +22,15 @@ export interface StepOptions {
 }
 
 /** A step's result, or the limit or crash that prevented a result. */
-export type StepResult<T> = { answer: T } | { excess: string } | { breakdown: string };
+export type StepResult<T> = { answer: T } | { excess: Problem } | { breakdown: string };
 
 /** The argument that makes a step's tool run only a self-test, in the same sandbox and folder. */
 const SELF_TEST = "self-test";
 
-const TOO_LONG = `took too long: more than ${GATE_CPU_LIMIT_MS / 1_000} s of CPU time.`;
-
-/** Whether the problem is a timeout of the compiler or type check, rather than an error in the code. */
-export function isOutOfTime({ file, text }: Problem): boolean {
-  return file === undefined && text.endsWith(TOO_LONG);
-}
-
-export function excessOf(what: string, kind: "cpu" | "memory" | "output"): string {
-  if (kind === "cpu") return `${what} ${TOO_LONG}`;
-  if (kind === "output") return `${what} printed too much output.`;
-  return `${what} took too much memory: more than ${GATE_MEMORY_MB} MB.`;
+export function excessOf(what: string, kind: "cpu" | "memory" | "output"): Problem {
+  if (kind === "output") return { text: `${what} printed too much output.` };
+  if (kind === "memory") return { text: `${what} took too much memory: more than ${GATE_MEMORY_MB} MB.` };
+  return { text: `${what} took too long: more than ${GATE_CPU_LIMIT_MS / 1_000} s of CPU time.`, isOutOfTime: true };
 }
 
 /** Resolves symlinks. A missing folder is only made absolute, so that its reader reports the error. */

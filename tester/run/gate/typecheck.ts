@@ -68,7 +68,7 @@ export class Typecheck {
 }
 
 function problemsOf(said: StepResult<Checked>): Problem[] {
-  if ("excess" in said) return [{ text: said.excess }];
+  if ("excess" in said) return [said.excess];
   if ("breakdown" in said) return [{ text: "The TypeScript compiler crashed on this code." }];
   const checked = said.answer;
   if ("broken" in checked) return [{ text: `The TypeScript compiler failed on this code: ${checked.broken}.` }];

@@ -14,12 +14,12 @@ test("a tool that rejects the code returns both stdout and stderr", async () => 
 });
 
 test("a tool that never finishes is a submission error, unless the build was canceled", async () => {
-  const problem = expect.stringContaining("The build took too long") as string;
+  const problem = { text: expect.stringContaining("The build took too long") as string, isOutOfTime: true };
   expect(await run("for (;;);", { cpuLimitMs: 100 })).toEqual({ kind: "excess", problem });
   await expect(run("for (;;);", { signal: AbortSignal.abort() })).rejects.toThrow("The build was canceled.");
 });
 
 test("a tool that prints too much isn't said to have run out of memory", async () => {
   const end = await run("process.stdout.write(Buffer.alloc(80 * 1_048_576))");
-  expect(end).toEqual({ kind: "excess", problem: "The build printed too much output." });
+  expect(end).toEqual({ kind: "excess", problem: { text: "The build printed too much output." } });
 });

@@ -7,7 +7,6 @@ import { isGivenFile } from "../given";
 import { languageOfFiles } from "../languages";
 import { facadeOf, isLent } from "../lent";
 import { Sources, type Origin } from "../sources";
-import { isRefusal } from "../take";
 import {
   clientsOf,
   entriesOf,
@@ -230,7 +229,7 @@ export async function compile(
     const { errors } = error as BuildFailure;
     if (!Array.isArray(errors)) throw error;
     // Include the notes that explain why an imported file can't be used.
-    const refusals = sources.notes.filter(isRefusal).map((text) => ({ text }));
+    const refusals = sources.refusals.map((text) => ({ text }));
     return { ok: false, problems: [...errors.map(problemOf), ...refusals] };
   }
 }

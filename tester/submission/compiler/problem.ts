@@ -11,6 +11,8 @@ export interface Problem {
   line?: number | undefined;
   column?: number | undefined;
   text: string;
+  /** Set if the compiler or the type check ran out of time, so the machine may be at fault. */
+  isOutOfTime?: true | undefined;
 }
 
 /** Formats a problem for the user: `raft.ts:3:20 imports "fs"; …` or `raft.ts:3:20: Unexpected "}"`. */

@@ -124,6 +124,7 @@ export const EFFECTS: readonly ((...raw: RawEffect) => Field[])[] = [
   (operation, _b, _c, value) => ["done", operation, value],
   (_a, _b, _c, text) => ["log", "warn", text],
   (_a, _b, _c, text) => ["throw", "misuse", text, "", undefined, undefined],
+  (_a, _b, _c, text) => ["throw", "no-handler", text, "", undefined, undefined],
   (_a, _b, _c, text) => ["throw", "contract", text, "", undefined, undefined],
   (address, stringType, intType, shape) => ["layout", address, stringType, intType, shape],
   (_a, _b, _c, stacks) => ["goroutines", stacks],

@@ -67,7 +67,12 @@ test.each(["reqVote", "kill", "constructor", "toString", "hasOwnProperty", "__pr
   async (name) => {
     const server = await serverWith("");
     expect(throwsIn(await server.request(`Raft.${name}`))).toEqual([
-      { how: "misuse", text: `called "Raft.${name}", but class Raft has no public method ${name}`, frames: [] },
+      {
+        how: "misuse",
+        code: "no-handler",
+        text: `called "Raft.${name}", but class Raft has no public method ${name}`,
+        frames: [],
+      },
     ]);
   },
 );

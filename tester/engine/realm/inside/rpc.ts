@@ -17,7 +17,7 @@ import { isMethod, USUAL_SERVER } from "../wire";
 import { toJson } from "./json";
 import { sampleBusyStack } from "./busy-line";
 import { emit } from "./outbox";
-import { misuse, show, reportError, reportMisuse } from "./thrown";
+import { misuse, show, reportError, reportNoHandler } from "./thrown";
 
 type Settle = (reply: unknown) => void;
 
@@ -51,7 +51,8 @@ function checkMethod(method: unknown): void {
   const target = targets[owner];
   if (target === undefined) return; // a clerk or a half-built server can't check the name, so the receiver will
   const name = slice(method, dot + 1);
-  if (handlerOf(target, name) === undefined) throw misuse(`calls "${method}", but ${noMethod(target, owner, name)}`);
+  if (handlerOf(target, name) === undefined)
+    throw misuse(`calls "${method}", but ${noMethod(target, owner, name)}`, "no-such-method");
   setAdd(known, method);
 }
 
@@ -142,10 +143,10 @@ export function serve(id: number, method: string, args: string): void {
   const className = slice(method, 0, dot);
   const name = slice(method, dot + 1);
   const target = targets[className];
-  if (target === undefined) return reportMisuse(`called "${method}", but this server has no ${className}`);
+  if (target === undefined) return reportNoHandler(`called "${method}", but this server has no ${className}`);
   const handler = handlerOf(target, name);
   if (handler === undefined) {
-    return reportMisuse(`called "${method}", but ${noMethod(target, className, name)}`);
+    return reportNoHandler(`called "${method}", but ${noMethod(target, className, name)}`);
   }
   const reply = (target as Record<string, (args: unknown) => unknown>)[name]!(parse(args));
   if (!isPromiseLike(reply)) return answer(id, method, reply);

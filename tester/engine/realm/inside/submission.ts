@@ -194,18 +194,6 @@ function isPromise(method: string, answer: unknown): boolean {
   return true;
 }
 
-function problemWithStart(index: unknown, term: unknown, isLeader: unknown): string | undefined {
-  if (typeof isLeader !== "boolean") return `start's isLeader must be true or false, but is ${show(isLeader)}`;
-  if (!isLeader) return undefined;
-  if (!isSafeInteger(index) || (index as number) < 1) {
-    return `start's index must be an integer from 1 to 2^53 - 1, but is ${show(index)}`;
-  }
-  if (!isSafeInteger(term) || (term as number) < 0) {
-    return `start's term must be an integer from 0 to 2^53 - 1, but is ${show(term)}`;
-  }
-  return undefined;
-}
-
 /** Calls `start`, and emits its result. A non-leader's index and term become −1 if they aren't valid. */
 export function start(command: string): void {
   if (replica === undefined) return;
@@ -214,9 +202,13 @@ export function start(command: string): void {
   if (!isObject(answer))
     return reportViolation(`start must return {index, term, isLeader}, but returned ${show(answer)}`);
   const { index, term, isLeader } = answer; // read once, because a getter could return different values
-  const fault = problemWithStart(index, term, isLeader);
-  if (fault !== undefined) return reportViolation(fault);
-  emit("started", countOr(index), countOr(term), isLeader as boolean);
+  if (typeof isLeader !== "boolean")
+    return reportViolation(`start's isLeader must be true or false, but is ${show(isLeader)}`);
+  if (isLeader && countOr(index) < 1)
+    return reportViolation(`start's index must be an integer from 1 to 2^53 - 1, but is ${show(index)}`, "start-index");
+  if (isLeader && countOr(term) < 0)
+    return reportViolation(`start's term must be an integer from 0 to 2^53 - 1, but is ${show(term)}`);
+  emit("started", countOr(index), countOr(term), isLeader);
 }
 
 /** Returns an index or a term, or −1 if it is invalid. Only a server that isn't the leader may return an invalid one. */

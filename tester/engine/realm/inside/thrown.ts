@@ -98,15 +98,15 @@ export function reportError(how: "throw" | "rejection", error: unknown): void {
 }
 
 /** Reports a contract violation, which has no stack because no single line causes it. */
-export function reportViolation(text: string): void {
-  emitThrow("contract", text, "");
+export function reportViolation(text: string, how: ThrownHow = "contract"): void {
+  emitThrow(how, text, "");
 }
 
 /** Reports a misuse of the interface, and returns an error to throw. The run fails even if the submission catches the error. */
-export function misuse(text: string): TypeError {
+export function misuse(text: string, how: ThrownHow = "misuse"): TypeError {
   const error = new TypeErrorBuiltin(text);
   weakAdd(reported, error);
-  emitThrow("misuse", text, framesOf(error));
+  emitThrow(how, text, framesOf(error));
   return error;
 }
 
@@ -114,7 +114,7 @@ export function reportEndless(how: "endless" | "busy-wait", loop: string, frames
   emitThrow(how, loop, frames);
 }
 
-/** Like {@link misuse}, for cases in which there is no caller to throw to. */
-export function reportMisuse(text: string): void {
-  emitThrow("misuse", text, "");
+/** Reports a request for a method that this server lacks. */
+export function reportNoHandler(text: string): void {
+  emitThrow("no-handler", text, "");
 }

@@ -1,7 +1,6 @@
 /** Chooses which facts to collect for each law. */
 import { brief } from "../../../engine/trace/brief";
 import { secondsOf } from "../../../engine/trace/event";
-import { POINTS } from "../../../laws/points";
 import type { Violation } from "../../../laws/violation";
 import type { Fact } from "../../diagnosis";
 import { sentForeignSnapshot } from "../../foreign-snapshot";
@@ -27,7 +26,7 @@ const COUNTERS: Readonly<Partial<Record<string, readonly Counter[]>>> = {
   traffic: [trafficFacts],
   budget: [overrunFacts],
   "state-size": [compactionFacts],
-  "shows-its-point": [(end) => (end.violation.what === POINTS.compaction.what ? compactionFacts(end) : [])],
+  "shows-its-point": [(end) => (end.violation.point === "compaction" ? compactionFacts(end) : [])],
   "one-leader-a-term": [votesOfTerm],
   "elected-by-a-majority": [
     (end) => (end.calls.length === 0 ? fact("no-candidate", "No server ever asked for a vote") : []),

@@ -10,6 +10,8 @@ export interface Match<T> {
   readonly candidates: readonly T[];
   /** Why the match is a guess or why the candidates get no grade, as clauses that follow "because". */
   readonly reasons: readonly string[];
+  /** Set if nothing but the name points to the owner. */
+  readonly isByNameAlone?: true;
 }
 
 export const NOBODY: Match<never> = { owners: [], candidates: [], reasons: [] };
@@ -28,6 +30,12 @@ export function doubt<T>(candidates: readonly T[], reason: string): Match<T> | u
 export function guess<T>(found: readonly T[], reason: string): Match<T> | undefined {
   if (found.length !== 1) return doubt(found, `${found.length} students match it equally well`);
   return { owners: found, candidates: [], reasons: [reason] };
+}
+
+/** Returns a {@link guess} among students who have the right name. */
+export function guessByName<T>(namesakes: readonly T[]): Match<T> | undefined {
+  const match = guess(namesakes, "the name is the same");
+  return match?.owners.length === 1 ? { ...match, isByNameAlone: true } : match;
 }
 
 export function together<T>(matches: readonly Match<T>[]): Match<T> {

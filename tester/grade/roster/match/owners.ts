@@ -2,8 +2,8 @@
 import { TOGETHER } from "../../intake/gradescope-export";
 import type { Clues } from "../../intake/clues";
 import { participantNumberOf, type Directory, type Known } from "./directory";
-import { doubt, exact, fullLabelOf, guess, isExact, labelOf, NOBODY, together, type Match } from "./match";
-import { SAME_NAME, sameStudent } from "./same-student";
+import { doubt, exact, fullLabelOf, guess, guessByName, isExact, labelOf, NOBODY, together, type Match } from "./match";
+import { sameStudent } from "./same-student";
 import { handleOf, isSameName, mayBeOne, wordsOf } from "./spellings";
 
 /** Matches the end of an assignment's name, such as `raft-labs`, `lab2` or `lab-2b`. */
@@ -22,7 +22,7 @@ function throughGradebook<T extends Known>(directory: Directory<T>, student: Kno
   const linked = sameStudent(directory, student);
   if (isExact(linked)) return linked;
   // A match by name alone doesn't count if the number in the submission's name has already ruled that student out.
-  if (linked === NOBODY || (linked.reasons.includes(SAME_NAME) && own.candidates.length === 1)) return own;
+  if (linked === NOBODY || (linked.isByNameAlone && own.candidates.length === 1)) return own;
   return { ...linked, reasons: [`the gradebook lists it under ${fullLabelOf(student)}`, ...linked.reasons] };
 }
 
@@ -100,8 +100,8 @@ class OwnerFinder<T extends Known> {
 
   private named(name: string): Match<T> | undefined {
     const mailed = this.directory.byMailbox(name);
-    const reason = mailed.length > 0 ? "it is the start of this student's email address" : SAME_NAME;
-    return guess(this.directory.called(name), reason);
+    const called = this.directory.called(name);
+    return mailed.length > 0 ? guess(called, "it is the start of this student's email address") : guessByName(called);
   }
 
   /** Matches a name in the platforms' format, a student or a team followed by a number: `Ada Lovelace_40213`. */
@@ -122,7 +122,7 @@ class OwnerFinder<T extends Known> {
     const fitting = namesakes.filter((person) => !isOther(person));
     if (namesakes.length > 0 && fitting.length === 0)
       return doubt(namesakes, `${labelOf(namesakes[0])} has the same name but a different id`);
-    return guess(fitting, SAME_NAME) ?? this.byNumberAlone(name, numbered);
+    return guessByName(fitting) ?? this.byNumberAlone(name, numbered);
   }
 
   /** Whether the submission comes from Canvas. If the platform is unknown, as for merged grades, guesses from the name. */

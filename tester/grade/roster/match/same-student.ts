@@ -1,10 +1,8 @@
 /** Finds a student from one table in another: from a roster in a gradebook, or from Gradescope's metadata in a roster. */
 import { isParticipant } from "../table/person";
 import type { Directory, Known } from "./directory";
-import { doubt, exact, guess, labelOf, NOBODY, type Match } from "./match";
+import { doubt, exact, guess, guessByName, labelOf, NOBODY, type Match } from "./match";
 import { handleOf, isSameName, mailboxOf, mayBeOne } from "./spellings";
-
-export const SAME_NAME = "the name is the same";
 
 /** Returns the fields in which two records conflict: `id`, `login`, both or neither. */
 function differences({ id, login }: Known, { ids = [], logins = [] }: Known): string[] {
@@ -53,7 +51,7 @@ function byLikeness<T extends Known>(directory: Directory<T>, student: Known): M
       fitting(mailed).filter((person) => mayBeOne(name, person.name)),
       "the login is the start of the email address",
     ) ??
-    guess(fitting(namesakes), SAME_NAME) ??
+    guessByName(fitting(namesakes)) ??
     (namesakes.length > 0 ? doubt(namesakes, refused(namesakes[0])) : undefined) ??
     doubt(mailed, "only the start of the email address is the same")
   );

@@ -102,15 +102,16 @@ describe("a leader begins its term with a no-op", () => {
 });
 
 test("the tie-breaker law reports only unmet demands on the half of the cluster with S0", () => {
-  const unmet = (expected: string): TimedHappening => ({
+  const unmet = (isTie?: true): TimedHappening => ({
     kind: "unmet",
     demand: "leader",
     servers: [0, 1],
-    expected,
+    expected: "a leader of half of the cluster",
+    isTie,
     got: "none",
   });
-  expect(breach(tieBreaker, unmet("a leader within 5000 ms"))).toBeUndefined();
-  expect(breach(tieBreaker, unmet("a leader of half of the cluster within 5000 ms"))).toMatchObject({
+  expect(breach(tieBreaker, unmet())).toBeUndefined();
+  expect(breach(tieBreaker, unmet(true))).toMatchObject({
     law: "server-0-breaks-ties",
     servers: [0, 1],
     what: "The half of the cluster that includes S0 elects no leader, but in this course it is a majority.",

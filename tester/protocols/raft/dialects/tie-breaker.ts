@@ -1,6 +1,5 @@
 /** A dialect in which half of an even-sized cluster counts as a majority if that half includes S0. */
 import type { Law } from "../../../laws/law";
-import { HALF } from "../../../engine/cluster/demands";
 import { dialect } from "./dialect";
 
 /** Reports an unmet demand as a violation of this law if the half of the cluster that includes S0 failed to elect or commit. */
@@ -9,9 +8,10 @@ const server0BreaksTies: Law = {
   title: "Server 0 breaks ties",
   source: "specific to this course",
   often: "your code still requires a strict majority, as in the paper.",
+  isSafety: false,
   kinds: ["unmet"],
   fold: () => (event) => {
-    if (event.kind !== "unmet" || !event.expected.includes(HALF)) return undefined;
+    if (event.kind !== "unmet" || !event.isTie) return undefined;
     const { servers, expected, got } = event;
     const what =
       event.demand === "leader"

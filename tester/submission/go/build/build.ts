@@ -119,7 +119,7 @@ function identityOf(plan: GoPlan): { files: string[]; hash: string } {
 async function built(plan: GoPlan, plain: () => GoPlan, packages: string, site: Site): Promise<Buffer | Problem[]> {
   const end = await compileAll(plan, packages, site);
   if (end.kind === "done") return linked(plan, site);
-  if (end.kind === "excess") return [{ text: end.problem }];
+  if (end.kind === "excess") return [end.problem];
   const errors = errorsIn(end.printed);
   blameOthers(errors, plan, site.go);
   const problems = problemsAmong(errors);
@@ -183,7 +183,7 @@ async function linked({ language = Infinity, packages }: GoPlan, site: Site): Pr
   const options = ["-buildmode=c-shared", "-w", "-checklinkname=0", defaults, "-importcfg", list, "-o", module];
   const end = await runTool(site, "link", [...options, archiveOf(site, packages.length - 1)]);
   if (end.kind === "done") return readFileSync(module);
-  if (end.kind === "excess") return [{ text: end.problem }];
+  if (end.kind === "excess") return [end.problem];
   // The cause may be a full disk, so another attempt may help.
   const [reason] = end.printed.trim().split("\n");
   throw new MachineFault(

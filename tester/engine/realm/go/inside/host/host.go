@@ -23,6 +23,7 @@ const (
 	DoneWithValue
 	Warning
 	Misuse
+	NoHandler
 	Breach
 	Layout
 	Goroutines

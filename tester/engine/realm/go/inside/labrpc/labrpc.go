@@ -120,7 +120,7 @@ func Serve(request int, method, json string) {
 	method, isListed := fromLab(method)
 	handler, is := handlerOf(method)
 	if !is {
-		host.Tell(host.Misuse, `called "`+method+`", but there is no such handler. `+
+		host.Tell(host.NoHandler, `called "`+method+`", but there is no such handler. `+
 			"A handler's name must start with a capital letter. It must take the arguments and a pointer to the reply, and return nothing")
 		return
 	}

@@ -1,0 +1,15 @@
+import { DEMAND_NAMES } from "../engine/trace/event";
+import { breaksSafety } from "../laws/safety";
+import { lawsOf, protocols } from "../protocols/protocols";
+import { isAboutProgress } from "./ranking";
+
+const laws = protocols.flatMap((protocol) => lawsOf(protocol));
+
+test("no violation both caps the score and is explained as a lack of progress", () => {
+  const names = [...DEMAND_NAMES, ...laws.map(({ name }) => name)];
+  expect(names.filter((law) => breaksSafety({ law }, laws) && isAboutProgress({ law }))).toEqual([]);
+});
+
+test.each(["leader", "server-0-breaks-ties", "every-operation-ends-in-time"])("%s is about progress", (law) => {
+  expect([isAboutProgress({ law }), breaksSafety({ law }, laws)]).toEqual([true, false]);
+});

@@ -1,0 +1,24 @@
+/** Records of versions up to 0.4 state some facts only in words. These functions add the fields that hold those facts now. */
+import type { Effect, ThrownHow } from "../../engine/realm/mailbox";
+import type { Happening } from "../../engine/trace/event";
+
+const CODES: readonly { how: ThrownHow; start: string; code: ThrownHow }[] = [
+  { how: "misuse", start: 'called "', code: "no-handler" },
+  { how: "misuse", start: 'calls "', code: "no-such-method" },
+  { how: "contract", start: "start's index ", code: "start-index" },
+];
+
+export function upgradedEffect(effect: Effect): Effect {
+  if (effect[0] !== "throw") return effect;
+  const [kind, how, text, ...rest] = effect;
+  const found = CODES.find((each) => each.how === how && text.startsWith(each.start));
+  return [kind, found?.code ?? how, text, ...rest];
+}
+
+export function upgradedAction(action: Happening): Happening {
+  if (action.kind === "step" && /^the test ends early(:| after it missed)/.test(action.text))
+    return { ...action, endsEarly: true };
+  if (action.kind === "unmet" && /(^a leader of|"by) half of the cluster/.test(action.expected))
+    return { ...action, isTie: true };
+  return action;
+}
