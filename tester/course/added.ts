@@ -1,8 +1,9 @@
 /** Adds the tests and laws that the build found in a lab part's folders, and divides the part's points among all its tests. */
 import { UsageError } from "../base/usage-error";
+import { keyValueLaw } from "../laws/key-value-law";
 import type { Law } from "../laws/law";
 import { checkNames } from "./definition";
-import { isLaw } from "./lab-law";
+import { guarded, isLaw } from "./lab-law";
 import type { LabPart } from "./lab-part";
 import { isScenario, type ScenarioDefinition } from "./scenario";
 
@@ -43,7 +44,7 @@ export function withAdded(part: LabPart, found: Found): LabPart {
   const open = testsIn("scenarios", Object.keys(part.scenarios).length > 0 ? { isAdded: true } : {});
   const hidden = testsIn("hidden", { isAdded: true, isHidden: true });
   const laws = Object.entries(found.laws ?? {}).map(([name, law]) => {
-    if (isLaw(law)) return { ...law, name };
+    if (isLaw(law)) return guarded({ ...law, name }, `labs/${found.lab}/laws/${name}.ts`);
     throw new UsageError(`The default export of labs/${found.lab}/laws/${name}.ts must be a law().`);
   });
   // `walks` may name only public tests, because students can read lab.ts.
@@ -56,10 +57,13 @@ export function withAdded(part: LabPart, found: Found): LabPart {
       part[field],
       openNames,
     );
+  // An error in the kit's own law isn't the course's.
+  const listed = (law: Law): Law => (law === keyValueLaw ? law : guarded(law, `labs/${found.lab}/lab.ts`));
   return {
     ...part,
+    ...(part.service && { service: { ...part.service, law: listed(part.service.law) } }),
     scenarios: { ...part.scenarios, ...Object.fromEntries([...open, ...hidden]) },
-    laws: [...(part.laws ?? []), ...laws],
+    laws: [...(part.laws ?? []).map(listed), ...laws],
   };
 }
 

@@ -5,6 +5,7 @@ import { LoadedProgram } from "../engine/realm/realm";
 import type { Law } from "../laws/law";
 import type { RunOutcome } from "../run/outcome";
 import { runOnce } from "../run/run";
+import { withAdded } from "./added";
 import { fieldsFromPart } from "./lab-part";
 
 const DATA = { points: 1, shows: [], servers: 1, network: reliable };
@@ -13,7 +14,7 @@ const idle = scenario("idle", DATA, ({ cluster }) => cluster.sleep(10));
 async function outcomeWith(own: Law, term: number): Promise<RunOutcome> {
   const raft = raftWith(`getState() { return { term: ${term}, isLeader: true }; }`);
   const program = new LoadedProgram(await programOf({ "raft.ts": raft }, "raft"));
-  const part = lab({ title: "mine", scenarios: { idle }, laws: [own] });
+  const part = withAdded(lab({ title: "mine", scenarios: { idle }, laws: [own] }), { lab: "mine" });
   return (await runOnce(program, { ...idle, ...fieldsFromPart(part), lab: "mine", name: "idle" }, 1, "")).outcome;
 }
 
@@ -38,12 +39,43 @@ test("a law's id replaces the name that its title would give it", async () => {
 });
 
 test.each([
-  [() => JSON.parse("{") as never, /^In the law "x", the state handler threw at event \d+: SyntaxError/],
+  [() => JSON.parse("{") as never, /In the law "x", the state handler threw at event \d+: SyntaxError/],
   [() => true as never, /the state handler's return value must be a sentence, a finding or undefined, but is true\.$/],
-  [() => ({ servers: [0] }) as never, /^In a finding of the law "x", what must be a string, but is missing\.$/],
+  [() => ({ servers: [0] }) as never, /In a finding of the law "x", what must be a string, but is missing\.$/],
 ])("a buggy law gives no verdict (%#)", async (state, sentence) => {
   const wrong = law("x", {}, () => ({ state }));
-  await expect(outcomeWith(wrong, 1)).rejects.toThrow(sentence);
+  const { verdict, reason } = await outcomeWith(wrong, 1);
+  expect(verdict).toBe("unknown");
+  expect(reason).toMatch(sentence);
+  expect(reason).toContain("labs/mine/lab.ts");
+});
+
+function oops(): never {
+  throw new Error("oops");
+}
+
+test.each<[string, Parameters<typeof law>[2], string]>([
+  ["when it is created", oops, 'The law "x" threw Error: oops'],
+  ["at a server's event", () => ({ boot: oops }), "the boot handler threw"],
+  ["at a step of a scenario that has missed a mark", () => ({ fault: oops }), "the fault handler threw"],
+  ["at the end", () => ({ end: oops }), "the end handler threw"],
+  ["in an async handler", () => ({ end: (async () => oops()) as never }), "the end handler must not be async"],
+])("a law that throws %s gives no verdict, and its file is named", async (_, watch, words) => {
+  const missing = scenario("missing", DATA, async ({ cluster }) => {
+    cluster.mark("never", false);
+    cluster.heal();
+  });
+  const part = withAdded(lab({ title: "mine" }), { lab: "mine", laws: { own: law("x", {}, watch) } });
+  const program = new LoadedProgram(await programOf({ "raft.ts": raftWith("") }, "raft"));
+  const { outcome } = await runOnce(
+    program,
+    { ...missing, ...fieldsFromPart(part), lab: "mine", name: "missing" },
+    1,
+    "",
+  );
+  expect(outcome.verdict).toBe("unknown");
+  expect(outcome.reason).toContain("a law of the course (labs/mine/laws/own.ts)");
+  expect(outcome.reason).toContain(words);
 });
 
 test.each([

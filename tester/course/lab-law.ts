@@ -1,5 +1,5 @@
 /** Builds a law from a lab's event handlers. */
-import { UsageError } from "../base/usage-error";
+import { isUsageError, UsageError } from "../base/usage-error";
 import { nameOf, type EventOf, type Group, type NodeId, type TraceEvent } from "../engine/trace/event";
 import { groupsIn } from "../engine/trace/groups";
 import { EVENT_KINDS } from "../engine/trace/shape";
@@ -98,17 +98,65 @@ export function law(title: string, data: LawData, watch: (run: LawContext) => La
   const owner = `the law "${title}"`;
   checkDefinition(owner, data, DATA);
   checkValue(owner, "the third argument", watch, FUNCTION);
-  const handlersFor = (run: LawContext): LawHandlers => checked(owner, watch(run));
-  // Validate the handlers now, so that a misspelled event kind fails when the course loads, not in a student's run.
-  handlersFor(contextOf(3, []));
+  checkEarly(owner, watch);
   const { id = nameFrom(title), source = "", often = "", isSafety } = data;
   const fold: Law["fold"] = (run) => {
     if (!contexts.has(run))
       contexts.set(run, { ...contextOf(run.servers, groupsIn(run)), hasOwnMessages: run.facts.hasOwnMessages });
-    const handlers = handlersFor(contexts.get(run)!);
+    const handlers = checked(owner, watch(contexts.get(run)!));
     return (event) => callHandler(owner, handlers, event);
   };
   return { name: id, title, source, often, isSafety, fold };
+}
+
+/** Validates the handlers, so that a misspelled event kind fails when the course loads, not in a student's run. */
+function checkEarly(owner: string, watch: (run: LawContext) => LawHandlers): void {
+  let handlers: LawHandlers;
+  try {
+    handlers = watch(contextOf(3, []));
+  } catch {
+    // The law's file isn't known yet. A run in which the callback throws reports the error with the file.
+    return;
+  }
+  checked(owner, handlers);
+}
+
+/**
+ * Returns the law with its errors caught. An error ends the run without a verdict. If it escaped, it could reach the scenario
+ * that caused the event, and be mistaken for an error of that scenario, of the submission or of the kit.
+ * @param file the course's file that defines or lists the law
+ */
+export function guarded(law: Law, file: string): Law {
+  const undecided = (error: unknown): Finding => {
+    const detail = isUsageError(error) ? error.message : `The law "${law.title}" threw ${String(error)}`;
+    const unknown = `The error is in a law of the course (${file}), not in the submission. ${detail.slice(0, ERROR_CHARS_MAX)}`;
+    return { servers: [], what: unknown, expected: "", got: "", unknown };
+  };
+  const fold: Law["fold"] = (...given) => {
+    let check: ReturnType<Law["fold"]>;
+    try {
+      check = law.fold(...given);
+    } catch (error) {
+      return () => undecided(error);
+    }
+    return (event) => {
+      try {
+        return check(event);
+      } catch (error) {
+        return undecided(error);
+      }
+    };
+  };
+  return { ...law, fold };
+}
+
+const ERROR_CHARS_MAX = 500;
+
+/** Rejects the result of an async function. Its exception would otherwise end the process, as if the submission had crashed. */
+function checkNotAsync(owner: string, which: string, result: unknown): void {
+  if (!(result instanceof Promise)) return;
+  result.catch(() => undefined);
+  throw new UsageError(`In ${owner}, ${which} must not be async.`);
 }
 
 const contexts = new WeakMap<EventOf<"run">, LawContext>();
@@ -126,6 +174,7 @@ function nameFrom(title: string): string {
 }
 
 function checked(owner: string, handlers: LawHandlers): LawHandlers {
+  checkNotAsync(owner, "the callback", handlers);
   checkValue(owner, "the callback's return value", handlers, { ...OBJECT, wanted: "an object of event handlers" });
   const kinds = EVENT_KINDS.filter((kind) => kind !== "run");
   checkNames(owner, "kind of event", handlers, kinds);
@@ -146,6 +195,7 @@ function callHandler(owner: string, handlers: LawHandlers, event: TraceEvent): F
     });
   }
   if (said === undefined) return undefined;
+  checkNotAsync(owner, `the ${event.kind} handler`, said);
   const found = typeof said === "string" ? { what: said } : said;
   checkValue(owner, `the ${event.kind} handler's return value`, found, {
     ...OBJECT,
