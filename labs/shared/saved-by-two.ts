@@ -37,7 +37,8 @@ export async function savedByTwo(
   const taken: (Started | undefined)[] = [];
   for (const command of commands) taken.push(await demands.tryAt(leader, command));
   await meanwhile?.(commands);
-  const isCommitted = (): boolean => taken.every((each) => cluster.server(leader).applied >= (each?.index ?? Infinity));
+  const isCommitted = (): boolean =>
+    taken.every((each, i) => each && cluster.server(leader).commands.get(each.index) === JSON.stringify(commands[i]));
   const committed = await cluster.reach("two of three commit the entries", isCommitted, HEARTBEAT_WITHIN_MS);
 
   const [back, gone] = comesBack === "holder" ? [holder, leader] : [leader, holder];

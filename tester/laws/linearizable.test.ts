@@ -24,6 +24,7 @@ const APPENDED = [invoke(0, 1, "append", "a"), ok(0, 1), invoke(1, 2, "append", 
 test("a lost append is reported at the get that reveals it, with what each clerk saw", () => {
   expect(judged(...APPENDED, invoke(2, 3, "get"), ok(2, 3, "a"), END)).toEqual({
     law: "linearizable",
+    writeAt: 6,
     title: "Every operation takes effect once, at one instant",
     source: "Raft §8",
     n: 9,

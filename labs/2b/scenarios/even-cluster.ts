@@ -7,12 +7,13 @@ export default scenario(
   "an even-sized cluster split in half",
   { points: 3, shows: ["succession"], servers: 4, network: reliable, promises: ["disconnect", "partition"] },
   async ({ cluster, demands }) => {
-    const before = await demands.agree("set a");
+    await demands.agree("set a");
     const leader = await demands.leader();
     const [mate, ...others] = cluster.dice.shuffle(cluster.except(leader));
     cluster.partition([leader, mate], others);
-    await demands.tryAt(leader, cluster.command("set b"));
-    await demands.notCommitted(before + 1, ELECTION_GRACE_MS);
+    const command = cluster.command("set b");
+    await demands.tryAt(leader, command);
+    await demands.notApplied([command], ELECTION_GRACE_MS);
     cluster.heal();
     await demands.agree("set c");
     cluster.disconnect(await demands.leader());

@@ -28,8 +28,9 @@ export default scenario(
     const remaining = await demands.leader();
     cluster.disconnect(...cluster.except(one));
     cluster.reconnect(remaining);
-    const started = await demands.tryAt(remaining, cluster.command("set d"));
-    if (started !== undefined) await demands.notCommitted(started.index, ELECTION_GRACE_MS);
+    const command = cluster.command("set d");
+    const started = await demands.tryAt(remaining, command);
+    if (started !== undefined) await demands.notApplied([command], ELECTION_GRACE_MS);
     // The followers are isolated, so they are candidates by now. A candidate must not claim to be leader.
     for (const server of cluster.servers) await demands.tryAt(server, cluster.command("set e"));
     cluster.heal();

@@ -20,12 +20,13 @@ export default scenario(
     cluster.disconnect(first);
     await demands.agree("set b");
     await cluster.sleep(SETTLE_MS);
-    const index = await demands.agree("set c");
+    await demands.agree("set c");
 
     const second = await demands.leader();
     cluster.disconnect(second);
-    for (const server of cluster.servers) await demands.tryAt(server, cluster.command("set d"));
-    await demands.notCommitted(index + 1, ELECTION_GRACE_MS);
+    const commands = cluster.servers.map(() => cluster.command("set d"));
+    for (const server of cluster.servers) await demands.tryAt(server, commands[server]);
+    await demands.notApplied(commands, ELECTION_GRACE_MS);
     // An isolated follower is a candidate by now. A candidate must not claim to be leader.
     for (const server of cluster.servers) await demands.tryAt(server, cluster.command("set e"));
   },

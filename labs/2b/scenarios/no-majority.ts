@@ -21,10 +21,11 @@ export default scenario(
     const leader = await demands.leader();
     const absent = cluster.dice.sample(cluster.except(leader), 3);
     cluster.disconnect(...absent);
-    const lonely = await demands.tryAt(leader, cluster.command("set b"));
+    const command = cluster.command("set b");
+    const lonely = await demands.tryAt(leader, command);
     if (lonely !== undefined) {
       demands.at(before + 1, lonely.index);
-      await demands.notCommitted(lonely.index, ELECTION_GRACE_MS);
+      await demands.notApplied([command], ELECTION_GRACE_MS);
     }
     cluster.reconnect(...absent);
     const after = await demands.agree("set c");

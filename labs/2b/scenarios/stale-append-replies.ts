@@ -57,14 +57,16 @@ export default scenario(
     if (!leadsAgain) return;
     await cluster.sleep(APART_MS);
     cluster.partition([leader, helper], [mate, ...others]);
-    const started = await demands.tryAt(leader, cluster.command("set e"));
-    await demands.tryAt(leader, cluster.command("set e"));
-    if (started !== undefined) await demands.notCommitted(Math.max(started.index, index + 1), COUNTED_MS);
+    const commands = [cluster.command("set e"), cluster.command("set e")];
+    const started = await demands.tryAt(leader, commands[0]);
+    await demands.tryAt(leader, commands[1]);
+    if (started !== undefined) await demands.notApplied(commands, COUNTED_MS);
     cluster.heal();
     for (const id of [mate, ...others]) cluster.cut(leader, id);
     for (const id of others) cluster.cut(id, leader);
     cluster.release(hold);
-    if (started !== undefined) await demands.notCommitted(Math.max(started.index, index + 1), COUNTED_MS);
+    // The helper could now be elected and commit the entries, so only the laws can tell whether a commit is too early.
+    if (started !== undefined) await cluster.sleep(COUNTED_MS);
     cluster.heal();
     await demands.agree("set f");
     await cutBeforeItsOwnEntries(stage);

@@ -29,14 +29,14 @@ export default scenario(
     cluster.crash(second);
     await demands.agree("set d");
     await cluster.restart(second);
-    const index = await demands.agree("set e");
+    await demands.agree("set e");
 
     const third = await demands.leader();
     const follower = cluster.dice.pick(cluster.except(third));
     cluster.crash(follower);
-    await demands.agree("set f");
+    const index = await demands.agree("set f");
     await cluster.restart(follower);
-    await demands.applied(index + 1);
+    await demands.applied(index);
     await demands.agree("set g");
   },
 );

@@ -20,8 +20,10 @@ export default scenario(
       const leader = await demands.leader();
       const victim = cluster.dice.pick(cluster.servers);
       cluster.crash(victim);
-      const lonely = victim === leader ? undefined : await demands.tryAt(leader, cluster.command("set b"));
-      if (lonely !== undefined) await demands.notCommitted(lonely.index, ELECTION_GRACE_MS);
+      if (victim !== leader) {
+        const lonely = cluster.command("set b");
+        if (await demands.tryAt(leader, lonely)) await demands.notApplied([lonely], ELECTION_GRACE_MS);
+      }
       await cluster.restart(victim);
       await demands.agree("set c");
       demands.holds(index, command);

@@ -29,14 +29,15 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    const before = await demands.agree("set a");
+    await demands.agree("set a");
     const leader = await demands.leader();
     cluster.disconnect(leader);
-    for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("set b"));
+    const tail = Array.from({ length: 3 }, () => cluster.command("set b"));
+    for (const command of tail) await demands.tryAt(leader, command);
     await cluster.sleep(cluster.dice.int(0, 200));
     cluster.crash(leader);
     await cluster.restart(leader);
-    await demands.notCommitted(before + 1, ELECTION_GRACE_MS);
+    await demands.notApplied(tail, ELECTION_GRACE_MS);
     for (let i = cluster.dice.int(1, 4); i > 0; i--) await demands.agree("set c");
     cluster.reconnect(leader);
     await demands.agree("set d");

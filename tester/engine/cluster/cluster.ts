@@ -1,5 +1,6 @@
 import { wordsOf, type Message, type Selector } from "../net/message";
 import type { HeldMessages, Network } from "../net/network";
+import { canonical } from "../trace/canonical";
 import { recordedFault } from "../trace/fault-text";
 import type { Edits } from "../trace/edits";
 import type { NetworkProfile } from "../net/profile";
@@ -7,7 +8,7 @@ import { endOfEvent } from "../../base/platform/end-of-event";
 import type { Mailbox } from "../realm/mailbox";
 import { randomnessOf, type Randomness, type Stream } from "../sim/random";
 import { Simulator, type RunClock } from "../sim/simulator";
-import type { DemandName, EventOf, Fault, Group, NodeId, Role } from "../trace/event";
+import type { DemandName, EventOf, Fault, Group, JsonText, NodeId, Role } from "../trace/event";
 import { nameOf } from "../trace/event";
 import { Majority, type Voting } from "../trace/majority";
 import type { Recorder } from "../trace/trace";
@@ -101,6 +102,8 @@ export class ClusterEngine implements Cluster {
   private readonly snapshotter: Snapshotter | undefined;
   /** Caches the majority rule of the cluster and of each group, indexed by its first server and then by its size. */
   private readonly majorities: Majority[][] = [];
+  /** Each server's term just before the latest fault at which it could still reach a majority. */
+  private readonly electableTerms: number[] = [];
   private commandNumber = 0;
   /** The last time that the scenario timed out, found no leader or had a command rejected, unless it has succeeded since. */
   private refusedAtUs: number | undefined;
@@ -364,11 +367,9 @@ export class ClusterEngine implements Cluster {
   }
 
   /** Whether this node has two-way links to a majority of the servers. Only running servers count, including the node itself. */
-  reachesMajority(node: NodeId): boolean {
+  reachesMajority(node: NodeId, among = this.servers): boolean {
     const { links } = this.network;
-    const reached = this.servers.filter(
-      (id) => this.server(id).isRunning && links.isOpen(node, id) && links.isOpen(id, node),
-    );
+    const reached = among.filter((id) => this.server(id).isRunning && links.isOpen(node, id) && links.isOpen(id, node));
     return this.majorityOf().isMadeBy(reached);
   }
 
@@ -410,6 +411,12 @@ export class ClusterEngine implements Cluster {
     return commands.get(index) ?? (index <= restored ? this.snapshotter?.commandAt(index) : undefined);
   }
 
+  /** Whether a server has applied this command at this index. @param wanted the command as canonical JSON */
+  hasApplied(id: NodeId, index: number, wanted: JsonText): boolean {
+    const applied = this.commandAt(id, index);
+    return applied !== undefined && canonical(applied) === wanted;
+  }
+
   get differences(): Differences {
     return this.options.differences ?? {};
   }
@@ -434,6 +441,9 @@ export class ClusterEngine implements Cluster {
   /** The number of commands that leaders have accepted. It bounds the length of any log, and so the time needed to repair one. */
   accepted = 0;
 
+  /** The commands that leaders have accepted since the start of the run or the power cut, in order. */
+  readonly taken: (Started & { server: NodeId; command: unknown })[] = [];
+
   command(label: string, sizeBytes = 0): string {
     return `${label} ${++this.commandNumber}`.padEnd(sizeBytes, ".");
   }
@@ -448,7 +458,11 @@ export class ClusterEngine implements Cluster {
     if (!this.server(id).isRunning) return Promise.resolve(undefined);
     if (this.server(id).realm?.mayWait) return this.startAndWait(id, command);
     return this.asEvent(async () => {
-      return this.noted(this.server(id).isRunning ? await this.host.start(id, JSON.stringify(command)) : undefined);
+      return this.noted(
+        id,
+        command,
+        this.server(id).isRunning ? await this.host.start(id, JSON.stringify(command)) : undefined,
+      );
     });
   }
 
@@ -464,12 +478,15 @@ export class ClusterEngine implements Cluster {
       const own = await this.asEvent(begin);
       const open = own ?? server.starting;
       const isOver = await this.waiting.until(() => open === undefined || server.starting !== open, START_WAIT_US);
-      if (own !== undefined || !isOver) return this.noted(own?.answer);
+      if (own !== undefined || !isOver) return this.noted(id, command, own?.answer);
     }
   }
 
-  private noted(started: Started | undefined): Started | undefined {
-    if (started?.isLeader === true) this.accepted++;
+  private noted(server: NodeId, command: unknown, started: Started | undefined): Started | undefined {
+    if (started?.isLeader === true) {
+      this.accepted++;
+      this.taken.push({ ...started, server, command });
+    }
     this.answers(started?.isLeader === true);
     return started;
   }
@@ -543,7 +560,21 @@ export class ClusterEngine implements Cluster {
   /** Assigns the fault a number and injects it, unless an edit skips it. */
   private injectFault(act: (fault: number) => void): void {
     const fault = this.edits.next("fault");
-    if (fault !== undefined) act(fault);
+    if (fault === undefined) return;
+    if ((this.groups?.length ?? 1) === 1) this.noteElectableTerms();
+    act(fault);
+  }
+
+  private noteElectableTerms(): void {
+    const voters = this.servers.filter((id) => this.remembers(id));
+    for (const id of voters) if (this.reachesMajority(id, voters)) this.electableTerms[id] = this.server(id).term;
+  }
+
+  /** Whether a server may have a majority's votes: it was in its term before a fault cut it off, and no other leads that term. */
+  mayHaveVotes(id: NodeId): boolean {
+    const { term } = this.server(id);
+    const hasWon = (other: NodeId): boolean => this.server(other).isLeader && this.server(other).term === term;
+    return term === this.electableTerms[id] && !this.except(id).some(hasWon);
   }
 
   private fault(fault: Fault, number = 0): void {

@@ -1,4 +1,5 @@
 import { duplicating, unreliable } from "../net/profile";
+import { committed } from "../faults/steering";
 import type { ClusterEngine } from "./cluster";
 import { Demands } from "./demands";
 import {
@@ -313,8 +314,58 @@ test("notCommitted: nobody applies at or above an index", async () => {
   expect(await unmet({ 1: [[500, apply(1, "a"), apply(2, "b")]] }, story)).toMatchObject({
     demand: "no-commit-without-majority",
     servers: [1],
-    expected: "no server applies index 2, because no majority could have stored it",
+    expected: 'no server applies "b" (index 2), because no majority could have stored it',
   });
+});
+
+test("notApplied: only the named commands count, at any index", async () => {
+  const story = (demands: Demands): Promise<void> => demands.notApplied(["b"], 1_000);
+  expect(await unmet({ 1: [[500, apply(1, "a"), apply(2, "a")]] }, story)).toBeUndefined();
+  expect(await unmet({ 1: [[500, apply(1, "b")]] }, story)).toMatchObject({
+    demand: "no-commit-without-majority",
+    servers: [1],
+  });
+});
+
+test("a command that agree submitted twice may take two indexes, but not three", async () => {
+  const plan: Plan = [
+    [200, state(1, true)],
+    [400, state(2, true)],
+    [600, apply(1, "a"), apply(2, "a")],
+  ];
+  let index = 0;
+  const onStart = (): Effect[] => [["started", ++index, index, true]];
+  const story = async (demands: Demands): Promise<void> => {
+    const next = (await demands.agree("a", { command: "a" })) + 1;
+    await demands.notCommitted(next, 100);
+    for (const got of [2, 3, 4]) demands.at(next, got);
+  };
+  expect(await unmet({ 0: plan }, story, { onStart, servers: 1 })).toMatchObject({ got: "index 4" });
+});
+
+test.each([
+  ["mine", true],
+  ["another", false],
+])("committed: the leader applies %s at the index", async (command, isCommitted) => {
+  const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+    const taken = await demands.tryAt(0, "mine");
+    expect((await committed(cluster, 0, taken, 1_000)) !== undefined).toBe(isCommitted);
+  };
+  await unmet({ 0: [[500, apply(1, command)]] }, story, { onStart: () => [["started", 1, 1, true]] });
+});
+
+test("noLeader: a candidate may win only the election that it began before it was cut off", async () => {
+  const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+    await cluster.sleep(300);
+    cluster.disconnect(2);
+    await demands.noLeader([2], 1_000);
+  };
+  const wins = (term: number): Plan => [
+    [100, state(2, false)],
+    [600, state(term, true)],
+  ];
+  expect(await unmet({ 2: wins(2) }, story)).toBeUndefined();
+  expect(await unmet({ 2: wins(3) }, story)).toMatchObject({ demand: "no-leader-without-majority" });
 });
 
 test("holds: every healthy server has this command at this index, keys in any order", async () => {

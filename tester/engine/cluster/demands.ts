@@ -43,6 +43,9 @@ function ifTaken(started: Started | undefined): Started | undefined {
  * requirement fails the run. Require progress only while a majority is healthy.
  */
 export class Demands {
+  /** For each command that `agree` has submitted, as canonical JSON, the calls of `start` that accepted it. */
+  private readonly attempts = new Map<JsonText, readonly Started[]>();
+
   constructor(private readonly cluster: ClusterEngine) {}
 
   /** The servers that the requirements apply to. */
@@ -151,14 +154,15 @@ export class Demands {
 
   /**
    * Requires that none of these servers becomes leader for `forMs`, because no majority can elect them. An existing leader may
-   * remain leader.
+   * remain leader, and a candidate may win an election that it began before it was cut off.
    */
   async noLeader(among: readonly NodeId[], forMs: number): Promise<void> {
     const { cluster } = this;
     if (this.weightedMajority().some((id) => among.includes(id))) return void (await this.leader());
     const leads = (id: NodeId): string => `${id} ${cluster.server(id).isLeader} ${cluster.server(id).term}`;
     const before = new Set(among.map(leads));
-    const elected = (): NodeId | undefined => among.find((id) => cluster.server(id).isLeader && !before.has(leads(id)));
+    const elected = (): NodeId | undefined =>
+      among.find((id) => cluster.server(id).isLeader && !before.has(leads(id)) && !cluster.mayHaveVotes(id));
     const isFair = !cluster.edits.changesScenario || !among.some((id) => cluster.reachesMajority(id));
     if ((await cluster.untilOver(() => elected() !== undefined, forMs)) && isFair) {
       const id = elected()!;
@@ -183,6 +187,7 @@ export class Demands {
     const attempts: Started[] = [];
     // Computed once, because the condition below runs after every event.
     const wanted = canonicalOf(command);
+    this.attempts.set(wanted, attempts);
     const agreed = (): Started | undefined =>
       attempts.find(({ index }) => this.holders(members, index, wanted).length >= needed);
     while (leftUs() > 0) {
@@ -227,24 +232,47 @@ export class Demands {
     await this.applied(taken.index, () => !server.isLeader || server.term !== taken.term);
   }
 
-  /** Requires that no server applies `index` or a later entry for `forMs`, because no majority could have stored it. */
-  async notCommitted(index: number, forMs: number): Promise<void> {
+  /** Requires that no server applies any of these commands for `forMs`, because they went to servers without a majority. */
+  notApplied(commands: readonly unknown[], forMs: number): Promise<void> {
+    const forbidden = new Set(commands.map((command) => canonicalOf(command)));
+    return this.noneApplied((_, command) => forbidden.has(command), forMs);
+  }
+
+  /**
+   * Requires that no server applies `index` or a later entry for `forMs`, because no majority could have stored it. Commands that
+   * `agree` submitted are exempt, since it may submit one twice. Prefer `notApplied`, which assumes nothing about indexes.
+   */
+  notCommitted(index: number, forMs: number): Promise<void> {
+    const { cluster } = this;
+    const isNoOp = (command: JsonText): boolean =>
+      cluster.differences.noOps !== undefined && !cluster.taken.some((each) => canonicalOf(each.command) === command);
+    return this.noneApplied((at, command) => at >= index && !this.attempts.has(command) && !isNoOp(command), forMs);
+  }
+
+  /** @param isForbidden gets each applied command as canonical JSON */
+  private async noneApplied(isForbidden: (index: number, command: JsonText) => boolean, forMs: number): Promise<void> {
     const { cluster } = this;
     const few = this.weightedMajority();
     if (few.length > 0) return void (await this.agree(`by ${this.nameOfFew(few)}`));
-    const isApplied = await cluster.untilOver(() => cluster.appliedBy(index).length > 0, forMs);
-    // In a protocol with no-ops, a healthy majority may have elected another leader, which committed a no-op at this index.
-    const isOwed = cluster.differences.noOps === undefined || cluster.healthy() === undefined;
-    if (isApplied && isOwed && !this.isWaived("fault", "command", "wait")) {
-      const expected = `no server applies index ${index}, because no majority could have stored it`;
-      cluster.unmet("no-commit-without-majority", cluster.appliedBy(index), expected, this.progress(cluster.servers));
-    }
+    const entriesOf = (id: NodeId): [number, JsonText][] => [...cluster.server(id).commands];
+    const found = (): [number, JsonText] | undefined =>
+      cluster.servers.flatMap(entriesOf).find(([index, command]) => isForbidden(index, canonical(command)));
+    const isApplied = await cluster.untilOver(() => found() !== undefined, forMs);
+    if (!isApplied || this.isWaived("fault", "command", "wait")) return;
+    const [index, command] = found()!;
+    const expected = `no server applies ${brief(command)} (index ${index}), because no majority could have stored it`;
+    const servers = this.holders(cluster.servers, index, canonical(command));
+    cluster.unmet("no-commit-without-majority", servers, expected, this.progress(cluster.servers));
   }
 
-  /** Requires that a command got the expected index. */
+  /**
+   * Requires that a command got the expected index. The index may be higher by one for each time that `agree` had to submit a
+   * command again, because the log may hold every copy.
+   */
   at(expected: number, got: number): void {
     const isOwed = this.cluster.differences.noOps === undefined;
-    if (got !== expected && isOwed && !this.isWaived("fault", "command", "wait"))
+    const copies = [...this.attempts.values()].flatMap((attempts) => attempts.slice(1)).length;
+    if ((got < expected || got > expected + copies) && isOwed && !this.isWaived("fault", "command", "wait"))
       this.cluster.unmet("index-of-start", [], `index ${expected}`, `index ${got}`);
   }
 
@@ -362,10 +390,7 @@ export class Demands {
 
   /** Returns the members that have applied a command at this index. @param wanted the command as canonical JSON */
   private holders(members: readonly NodeId[], index: number, wanted: JsonText): NodeId[] {
-    return members.filter((id) => {
-      const applied = this.cluster.commandAt(id, index);
-      return applied !== undefined && canonical(applied) === wanted;
-    });
+    return members.filter((id) => this.cluster.hasApplied(id, index, wanted));
   }
 
   private disagreed(

@@ -3,9 +3,11 @@
  * records a missed mark, but never fails the test.
  */
 import { SETTLE_MS } from "../cluster/bounds";
+import { engineOf } from "../cluster/cluster";
 import type { Started } from "../cluster/host";
 import type { Cluster } from "../cluster/verbs";
 import type { Message } from "../net/message";
+import { canonicalOf } from "../trace/canonical";
 import type { NodeId } from "../trace/event";
 
 /** The number of attempts that `elect` makes before it gives up. */
@@ -81,11 +83,10 @@ export async function untilItAsks(cluster: Cluster, id: NodeId): Promise<void> {
 }
 
 /**
- * Waits until a leader has applied the index at which it accepted a command. If the leader was replaced in the meantime, that index
- * may hold another command.
+ * Waits until a leader has applied a command that it accepted. The wait also ends if another command takes its index.
  * @param taken the result of `demands.tryAt`
  * @param mark a distinct name for the mark, for a scenario that calls this in several places
- * @returns `taken`, or undefined if the leader didn't accept the command or didn't apply that index in time
+ * @returns `taken`, or undefined if the leader didn't accept the command or didn't apply it in time
  */
 export async function committed<T extends Pick<Started, "index">>(
   cluster: Cluster,
@@ -95,5 +96,10 @@ export async function committed<T extends Pick<Started, "index">>(
   mark = "the leader commits the command",
 ): Promise<T | undefined> {
   const isApplied = (): boolean => taken !== undefined && cluster.server(leader).applied >= taken.index;
-  return (await cluster.reach(mark, isApplied, withinMs)) ? taken : undefined;
+  const engine = engineOf(cluster);
+  const atIndex = engine.taken.filter(({ index }) => index === taken?.index);
+  const own = atIndex.findLast(({ server }) => server === leader) ?? atIndex.at(-1);
+  const isItsCommand = (): boolean =>
+    own === undefined || engine.hasApplied(leader, own.index, canonicalOf(own.command));
+  return cluster.mark(mark, (await engine.until(isApplied, withinMs)) && isItsCommand()) ? taken : undefined;
 }

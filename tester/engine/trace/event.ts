@@ -77,7 +77,7 @@ export interface Thrown {
   /** The stack frames in the student's code, innermost first: `at Raft.start (raft.ts:12:3)`. */
   frames: string[];
   /** Identifies the error more exactly than `how`. Most errors have no code. */
-  code?: keyof typeof ERROR_CODES | undefined;
+  code?: "no-such-method" | "no-handler" | "start-index" | undefined;
   /** Set only if `how` is `todo`. */
   todo?: { lab: string; what: string };
 }

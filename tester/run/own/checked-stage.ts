@@ -25,6 +25,7 @@ const DURATIONS: Readonly<Record<string, number>> = {
   calm: 0,
   keeps: 1,
   noLeader: 1,
+  notApplied: 1,
   notCommitted: 1,
   reach: 2,
 };
@@ -47,6 +48,7 @@ function argumentError(verb: string, args: readonly unknown[], { size }: Cluster
     ...nodes.filter((id) => !Number.isInteger(id) || !isBelow(id, Infinity)),
   ];
   if (invalid.length > 0) return `got ${show(invalid[0])}, but the servers are numbered 0 to ${size - 1}`;
+  if (verb === "notApplied" && !Array.isArray(args[0])) return "needs a list of commands";
   if (verb === "that" && typeof args[0] === "function") return "needs true or false, but got a function";
   if (verb === "that" && typeof args[1] !== "string") return "needs a string that describes what you expect";
   if (Object.hasOwn(DURATIONS, verb) && !isBelow(args[DURATIONS[verb]], Infinity))

@@ -1,0 +1,45 @@
+/** A correct leader that resigns at random moments gets no safety verdict in any test, audit or walk. */
+import { electiveLabs, everyTestOf, labPart, labsAbout } from "../../../tester/course/registry";
+import { sampleOf, shareOf } from "../../../tester/dev/sample.fixture";
+import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { perform } from "../../../tester/run/perform";
+import { buildProgram } from "../../programs/build";
+import type { Changed } from "../../programs/change";
+import { resigning } from "../../programs/variants/resigning";
+
+const SEEDS = 20;
+
+async function accusations(changed: Changed, lab: string, scenario: string, seeds: number): Promise<string[]> {
+  const program = new LoadedProgram(await buildProgram(changed, labPart(lab).role));
+  const found: string[] = [];
+  for (let seed = 1; seed <= seeds; seed++) {
+    // The demand for calm would end many runs at the first resignation, before their later steps.
+    const { outcome } = await perform(program, {
+      lab,
+      scenario,
+      seed,
+      edits: "",
+      trace: "never",
+      without: "calm",
+      followsUp: true,
+    });
+    if (outcome.breaksSafety) found.push(`${outcome.token}: ${outcome.violation!.what}`);
+  }
+  return found;
+}
+
+describe.each(resigning)("$name", (changed) => {
+  const labs = changed.isElective ? electiveLabs() : labsAbout(changed.protocol ?? "raft");
+  const tests = labs.flatMap(everyTestOf).map(({ lab, name }) => [lab, name]);
+
+  test.each(sampleOf(tests, 25))("%s/%s", async (lab, name) => {
+    expect(await accusations(changed, lab, name, shareOf(SEEDS, SEEDS))).toEqual([]);
+  });
+});
+
+test.each(["basic-agreement", "leader-failure", "no-majority"])(
+  "2b/%s allows for a command that is submitted twice",
+  async (name) => {
+    expect(await accusations(resigning[0], "2b", name, 8)).toEqual([]);
+  },
+);
