@@ -1,11 +1,13 @@
 /** A single server in its realm, with a clock, peers and a disk that a test controls. */
 import type { ApplyMsg, Json, Peer, RaftState, StartResult } from "../../api";
 import { Disk } from "../../engine/cluster/disk";
+import { EventLoop } from "../../engine/realm/event-loop";
 import type { Boot, Bootable, Effect, EventIn, Mailbox } from "../../engine/realm/mailbox";
 import { thrownOf } from "../../engine/realm/thrown";
 import { EFFECT_COUNT_MAX } from "../../engine/realm/wire";
 import { Randomness } from "../../engine/sim/random";
 import { errorOfServer } from "./server-error";
+import { SteppedClock } from "./stepped-clock";
 import { turnInJest } from "./turn-in-jest";
 
 /* oxlint-disable typescript/no-explicit-any -- only the student knows the types of the messages */
@@ -59,11 +61,6 @@ export interface Surroundings {
 const NO_REPLY_US = 7_000_000;
 const LATENCY_US = 1_000;
 
-interface Due {
-  atUs: number;
-  act: () => Promise<void>;
-}
-
 function jsonOf(value: unknown, what: string): string {
   const text = JSON.stringify(value) as string | undefined;
   if (text === undefined) throw new Error(`${what} must be serializable as JSON, but is ${String(value)}.`);
@@ -84,12 +81,10 @@ export class OneServer {
   private readonly saved = new Disk();
   private realm!: Mailbox;
   private incarnation = 0;
-  private nowUs = 0;
   private lastState: RaftState = { term: 0, isLeader: false };
   private lastStart!: StartResult;
-  /** Scheduled actions, sorted by time. Ties keep the order in which they were scheduled. */
-  private due: Due[] = [];
-  private readonly timers = new Set<number>();
+  private readonly clock = new SteppedClock();
+  private readonly loop = new EventLoop(this.clock, () => this.fireDue());
   /** The reply callback of each request, indexed by request number minus 1. */
   private readonly askers: ((reply: string) => void)[] = [];
   private isBusy = false;
@@ -106,7 +101,7 @@ export class OneServer {
 
   /** The virtual time since the first boot. */
   get nowMs(): number {
-    return this.nowUs / 1_000;
+    return this.clock.nowUs / 1_000;
   }
 
   /** The current result of `getState`. */
@@ -125,7 +120,7 @@ export class OneServer {
    */
   readonly call = (async (method: string, args: unknown) => {
     const request = await this.receive(method, args);
-    await this.runUntil(this.nowUs + NO_REPLY_US, () => request.isAnswered);
+    await this.clock.runUntil(this.clock.nowUs + NO_REPLY_US, () => request.isAnswered);
     return request.reply as unknown;
   }) as Peer["call"];
 
@@ -141,7 +136,7 @@ export class OneServer {
   /** Advances virtual time by `ms`, or until `until` returns true. Timers fire when they are due. */
   async advance(ms: number, until = (): boolean => false): Promise<void> {
     if (!Number.isFinite(ms) || ms < 0) throw new Error(`advance needs a number of milliseconds, but got ${ms}.`);
-    await this.runUntil(this.nowUs + Math.round(ms * 1_000), until);
+    await this.clock.runUntil(this.clock.nowUs + Math.round(ms * 1_000), until);
   }
 
   /** Calls `start` and returns its result. */
@@ -165,8 +160,8 @@ export class OneServer {
   /** Crashes the server, and boots it again from its disk. Replies to its earlier calls no longer reach it. */
   async restart(): Promise<void> {
     const { servers, me, seed, maxRaftState } = this.around;
-    this.due = [];
-    this.timers.clear();
+    this.loop.clearAll();
+    this.clock.cancelAll();
     this.lastState = { term: 0, isLeader: false };
     this.realm = this.loaded.realm();
     const dice = new Randomness(seed).dice(me, ++this.incarnation);
@@ -184,28 +179,28 @@ export class OneServer {
     return this.turn(["request", this.askers.push(answered), method, args]);
   }
 
-  private plan(delayUs: number, act: Due["act"]): void {
-    const atUs = this.nowUs + delayUs;
-    let place = this.due.length;
-    while (place > 0 && this.due[place - 1].atUs > atUs) place--;
-    this.due.splice(place, 0, { atUs, act });
+  private plan(delayUs: number, action: () => Promise<void>): void {
+    this.clock.at(this.clock.nowUs + delayUs, action);
   }
 
-  private async runUntil(endUs: number, isOver: () => boolean): Promise<void> {
-    while (!isOver() && this.due.length > 0 && this.due[0].atUs <= endUs) {
-      if (this.due.length > EFFECT_COUNT_MAX)
-        throw new Error("The server keeps setting timers or sending RPCs in an endless loop.");
-      const { atUs, act } = this.due.shift()!;
-      this.nowUs = atUs;
-      await act();
-    }
-    if (!isOver()) this.nowUs = endUs;
+  private async fireDue(): Promise<void> {
+    for (let timer = this.loop.next(); timer !== undefined; timer = this.loop.next())
+      await this.deliver(["fire", timer]);
   }
 
+  /** Delivers an input, and runs the immediates that follow it. */
   private async turn(event: EventIn): Promise<void> {
+    this.loop.beforeInput();
+    await this.deliver(event);
+    while (this.loop.isAmidRound) await this.deliver(["fire", this.loop.next()!]);
+  }
+
+  private async deliver(event: EventIn): Promise<void> {
+    if (Math.max(this.clock.size, this.loop.size) > EFFECT_COUNT_MAX)
+      throw new Error("The server keeps setting timers or sending RPCs in an endless loop.");
     if (this.isBusy) throw new Error("The server is still busy with the previous step. Add await before that step.");
     this.isBusy = true;
-    await turnInJest(() => this.realm.deliver(this.nowUs, event));
+    await turnInJest(() => this.realm.deliver(this.clock.nowUs, event));
     this.isBusy = false;
     for (const effect of this.realm.collect()) this.perform(effect);
   }
@@ -217,9 +212,9 @@ export class OneServer {
       case "answer":
         return this.askers[effect[1] - 1](effect[2]);
       case "arm":
-        return this.arm(effect[1], effect[2]);
+        return this.loop.set(effect[1], effect[2]);
       case "disarm":
-        return this.timers.delete(effect[1]);
+        return this.loop.clear(effect[1]);
       case "save":
         return this.saved.save(effect[1], effect[2]);
       case "apply":
@@ -237,13 +232,6 @@ export class OneServer {
       default:
         return undefined;
     }
-  }
-
-  private arm(timer: number, delayUs: number): void {
-    this.timers.add(timer);
-    this.plan(delayUs, async () => {
-      if (this.timers.delete(timer)) await this.turn(["fire", timer]);
-    });
   }
 
   private send([, number, to, method, args]: Extract<Effect, ["send", ...unknown[]]>): void {

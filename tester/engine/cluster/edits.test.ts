@@ -55,8 +55,8 @@ test("an edit crashes a server before a given effect, and the server restarts au
   expect((await play("x0.1,x0.1")).events("crash", 0)).toHaveLength(2);
 });
 
-test("a timer expires at once", async () => {
+test("a timer expires at once, after those that are due before it", async () => {
   const [boot, fires] = [(lone: LoneCluster) => lone.events("boot", 0)[0].atUs, await play("e0.3")];
-  expect(fires.events("fire").map(({ timer }) => timer)).toEqual([3, 1, 2]);
-  expect(fires.events("fire")[0].atUs - boot(fires)).toBeLessThanOrEqual(2_000);
+  expect(fires.events("fire").map(({ timer }) => timer)).toEqual([1, 2, 3]);
+  expect(fires.events("fire")[2].atUs - boot(fires)).toBeLessThanOrEqual(2_000);
 });

@@ -32,11 +32,11 @@ test("timers fire a random 0–1 ms late, never early, and not after being cance
     ({ kind }) =>
       kind !== "boot"
         ? []
-        : [...Array.from({ length: 200 }, (_, i) => ["arm", i + 1, 1_000]), ["disarm", 7], ["disarm", 999]];
+        : [...Array.from({ length: 200 }, (_, i) => ["arm", i + 1, (i + 1) * 1_000]), ["disarm", 7], ["disarm", 999]];
   const lone = new LoneCluster(behaviour, { servers: 1 });
-  await lone.play((cluster) => cluster.sleep(10));
+  await lone.play((cluster) => cluster.sleep(210));
   const [{ atUs }] = lone.events("boot");
-  const afterUs = lone.events("fire").map((fire) => fire.atUs - atUs);
+  const afterUs = lone.events("fire").map((fire) => fire.atUs - atUs - (fire.timer - 1) * 1_000);
   expect(afterUs).toHaveLength(199);
   expect(Math.min(...afterUs)).toBeGreaterThanOrEqual(1_000);
   expect(Math.max(...afterUs)).toBeLessThanOrEqual(2_000);

@@ -1,9 +1,11 @@
 import { Calls, type Nodes } from "../net/calls";
 import type { Edits } from "../trace/edits";
 import type { NetworkProfile } from "../net/profile";
-import { endEventNow, endOfEvent } from "../../base/platform/end-of-event";
+import { endEventNow, endOfEvent, outsideMicrotasks } from "../../base/platform/end-of-event";
 import { utf8Bytes } from "../../base/platform/utf8";
 import { isVisibleEffect, misuse, type Boot, type Effect, type EventIn, type Mailbox } from "../realm/mailbox";
+import { EventLoop } from "../realm/event-loop";
+import { TIMER_MIN_US } from "../realm/wire";
 import { thrownOf } from "../realm/thrown";
 import type { Randomness, Stream } from "../sim/random";
 import type { RunClock } from "../sim/simulator";
@@ -24,8 +26,6 @@ import { stormIn, type Storm } from "./busy-server";
 
 /** The maximum random delay that is added to a timer (docs/students/interface.md#time). */
 const TIMER_LATENESS_MAX_US = 1_000;
-
-const TIMER_MIN_US = 1_000;
 
 /** How long a server stays down after an edit crashes it. */
 const EDITED_DOWN_US = 50_000;
@@ -162,9 +162,10 @@ export class Host implements Nodes {
   }
 
   private async bootProcess(process: Process, setup: Omit<Boot, "servers" | "dice">, among?: Group): Promise<void> {
-    const { randomness, servers, groups, realm, record } = this.options;
+    const { randomness, servers, groups, realm, record, sim } = this.options;
     const incarnation = ++process.incarnation;
     process.realm = realm();
+    process.loop = new EventLoop(sim, () => this.fireDue(process));
     record({
       kind: "boot",
       server: process.id,
@@ -185,7 +186,6 @@ export class Host implements Nodes {
   crash(id: NodeId, kept = 0, cut = 0): void {
     const server = this.process(id);
     const { incarnation } = server;
-    for (const timer of server.timers.values()) this.options.sim.cancel(timer);
     server.clear();
     this.calls.forget(id);
     this.options.record({ kind: "crash", server: id, incarnation, kept, cut });
@@ -197,15 +197,16 @@ export class Host implements Nodes {
   }
 
   /**
-   * Delivers the waiting messages in order of arrival, and then the overdue timers by due time
-   * (docs/students/interface.md#crash-restart-pause-kill).
+   * Finishes the round of the event loop that the pause interrupted. Then delivers the waiting messages in order of arrival, and
+   * then the overdue timers by due time (docs/students/interface.md#crash-restart-pause-kill).
    */
   resume(id: NodeId): void {
     const server = this.servers[id];
     server.paused = false;
     this.options.record({ kind: "resume", server: id });
+    this.soon(server, () => this.fireDue(server, (loop) => loop.isAmidRound));
     for (const event of server.inbox.splice(0)) this.soon(server, () => this.turn(server, event));
-    for (const timer of server.overdue.splice(0)) this.soon(server, () => this.fire(server, timer));
+    this.soon(server, () => this.fireDue(server));
   }
 
   /** Calls a method of a server's replica, in a separate event. */
@@ -267,15 +268,15 @@ export class Host implements Nodes {
     });
   }
 
-  private fire(server: Process, timer: number): void | Promise<void> {
-    if (!server.timers.has(timer)) return;
-    if (server.paused) {
-      server.overdue.push(timer);
-      return;
+  /** Fires the timers and immediates that are due, each in its own turn. No other event comes between them. */
+  private fireDue(server: Process, isWanted?: (loop: EventLoop) => boolean): void | Promise<void> {
+    while (server.isRunning && !this.stopped && (isWanted?.(server.loop!) ?? true)) {
+      const timer = server.loop!.next();
+      if (timer === undefined) return;
+      this.options.record({ kind: "fire", server: server.id, timer });
+      const pending = this.turn(server, ["fire", timer]);
+      if (pending !== undefined) return pending.then(() => outsideMicrotasks(() => this.fireDue(server, isWanted)));
     }
-    server.timers.delete(timer);
-    this.options.record({ kind: "fire", server: server.id, timer });
-    return this.turn(server, ["fire", timer]);
   }
 
   /** Delivers one event to a server, runs its code, and applies its effects. Most turns finish without a promise. */
@@ -293,6 +294,7 @@ export class Host implements Nodes {
     }
     this.budgets[server.id].events.spend(1, sim.nowUs);
     if (this.stopped) return;
+    if (event[0] !== "fire") server.loop!.beforeInput();
     if (server.slowUntilUs > sim.nowUs)
       realm.deliver(sim.nowUs + server.aheadUs, ["slow", server.slowUntilUs - sim.nowUs]);
     realm.deliver(sim.nowUs + server.aheadUs, event);
@@ -447,20 +449,23 @@ export class Host implements Nodes {
     const late = this.lateness
       .restart(server.id, server.incarnation, timer)
       .int(0, this.options.isPunctual ? 0 : TIMER_LATENESS_MAX_US);
-    const isEarly = this.options.edits.isEarly(server.id, ++server.timersSet);
-    const dueUs = isEarly ? TIMER_MIN_US : delayUs + late;
-    server.timers.set(
-      timer,
-      sim.after(dueUs, () => this.fire(server, timer)),
-    );
+    if (server.realm!.hasOwnTimers) server.loop!.setExact(timer, delayUs + late);
+    else server.loop!.set(timer, delayUs, late);
+    if (this.options.edits.isEarly(server.id, ++server.timersSet)) this.expireEarly(server, timer);
+  }
+
+  /** Runs a server's clock ahead to a timer. Firing that timer alone would let it overtake others, which Node never does. */
+  private expireEarly(server: Process, timer: number): void {
+    const loop = server.loop!;
+    this.options.sim.after(TIMER_MIN_US, () => {
+      const leftUs = loop.leftUs(timer);
+      // A service may rely on leases (Raft §8), so its servers' clocks jump together.
+      if (leftUs !== undefined) server.runAhead(leftUs, this.options.role === "raft" ? [] : this.servers);
+    });
   }
 
   private disarm(server: Process, timer: number): void {
-    const scheduled = server.timers.get(timer);
-    if (scheduled === undefined) return;
-    server.timers.delete(timer);
-    this.options.sim.cancel(scheduled);
-    this.options.record({ kind: "disarm", server: server.id, timer });
+    if (server.loop!.clear(timer)) this.options.record({ kind: "disarm", server: server.id, timer });
   }
 
   private save(server: Server, state: string, snapshot: string | undefined): void {

@@ -1,6 +1,6 @@
 /** One process of a cluster: a server or a clerk, with its realm. */
 import type { Effect, EventIn, Mailbox } from "../realm/mailbox";
-import type { Scheduled } from "../sim/simulator";
+import type { EventLoop } from "../realm/event-loop";
 import type { NodeId } from "../trace/event";
 
 export type { Effect } from "../realm/mailbox";
@@ -28,11 +28,10 @@ export class Process {
   /** The service above the replica runs slowly until this time. */
   slowUntilUs = 0;
 
-  /** The pending timers, keyed by the realm's timer numbers. */
-  readonly timers = new Map<number, Scheduled>();
-  /** The events that arrived during a pause (in arrival order), and the timers that expired during it (by due time). */
+  /** The realm's timers and immediates, or undefined while the process is down. */
+  loop: EventLoop | undefined;
+  /** The events that arrived during a pause, in arrival order. */
   readonly inbox: EventIn[] = [];
-  readonly overdue: number[] = [];
   /** Maps the run's call numbers to the realm's call numbers. */
   readonly calls = new Map<number, number>();
   /** The highest timer number and call number that the realm has used. It may use each number only once. */
@@ -55,6 +54,15 @@ export class Process {
     return this.isUp && !this.paused;
   }
 
+  /**
+   * Advances the process's clock, and its timers with it.
+   * @param alongside processes whose clocks jump too. Their timers aren't moved, so to them they just seem to fire late.
+   */
+  runAhead(us: number, alongside: readonly Process[]): void {
+    for (const process of new Set([this, ...alongside])) process.aheadUs += us;
+    this.loop?.skip(us);
+  }
+
   /** Discards the state that a crash destroys. */
   clear(): void {
     this.realm?.ended?.();
@@ -63,9 +71,9 @@ export class Process {
     this.slowUntilUs = 0;
     this.starting = undefined;
     this.crashPlan = undefined;
-    this.timers.clear();
+    this.loop?.clearAll();
+    this.loop = undefined;
     this.inbox.length = 0;
-    this.overdue.length = 0;
     this.calls.clear();
     this.lastTimer = 0;
     this.lastCall = 0;

@@ -1,5 +1,5 @@
 /** Steps that act on one timer or one message. They work with any implementation, and do nothing if there is no target. */
-import { engineOf, type ClusterEngine } from "../cluster/cluster";
+import { engineOf } from "../cluster/cluster";
 import type { Server } from "../cluster/server";
 import type { Cluster, Hold } from "../cluster/verbs";
 import type { NodeId } from "../trace/event";
@@ -25,26 +25,11 @@ export async function timeOut(cluster: Cluster, id: NodeId): Promise<void> {
   const endUs = server.aheadUs + AHEAD_MAX_US;
   if (server.isRunning) cluster.step(`${cluster.name(id)}'s clock runs ahead until it times out`);
   for (let fired = 0; fired < TIMERS_MAX && server.isRunning && activity() === before; fired++) {
-    const leftUs = Math.min(...[...server.timers.values()].map(({ atUs }) => atUs)) - cluster.nowUs;
+    const leftUs = server.loop?.idleUs ?? Infinity;
     if (server.aheadUs + leftUs > endUs) return;
-    runAhead(engine, server, Math.max(0, leftUs));
+    // A service may rely on leases (Raft §8), so its servers' clocks jump together.
+    server.runAhead(leftUs, engine.hasService ? engine.servers.map((each) => engine.server(each) as Server) : []);
     await cluster.waitUpTo(0, () => false);
-  }
-}
-
-/**
- * Advances a server's clock. A service may rely on leases (Raft §8), so if there is a service, all clocks jump together. The
- * other servers' timers aren't moved, so to those servers they just seem to fire late.
- */
-function runAhead(engine: ClusterEngine, server: Server, us: number): void {
-  const { sim } = engine;
-  for (const id of engine.hasService ? engine.servers : [server.id]) (engine.server(id) as Server).aheadUs += us;
-  for (const [timer, scheduled] of server.timers) {
-    const { action, atUs } = scheduled;
-    // This timer expired during a pause, and is about to fire.
-    if (action === undefined) continue;
-    sim.cancel(scheduled);
-    server.timers.set(timer, sim.at(atUs - us, action));
   }
 }
 

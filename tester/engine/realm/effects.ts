@@ -7,13 +7,17 @@
 import { JSON_DEPTH_MAX } from "../trace/json-depth";
 import { isJson } from "../trace/json-text";
 import { misuse, type Effect, type ThrownHow } from "./mailbox";
-import { EFFECTS_MAX, isMethod, THROWN_TEXT_MAX, TIMER_MAX_MS, USUAL_SERVER } from "./wire";
+import { EFFECTS_MAX, isMethod, THROWN_TEXT_MAX, IMMEDIATE_US, TIMER_MAX_MS, TIMER_MIN_US, USUAL_SERVER } from "./wire";
 
 const FRAMES_MAX = 50;
 
 /** Describes a malformed effect. The text completes a sentence that starts with "its requests to the tester". */
 class Malformed {
   constructor(readonly text: string) {}
+}
+
+function delay(field: unknown): number {
+  return field === IMMEDIATE_US ? IMMEDIATE_US : integer(field, TIMER_MIN_US, TIMER_MAX_MS * 1_000);
 }
 
 function integer(field: unknown, low: number, high = Number.MAX_SAFE_INTEGER): number {
@@ -109,7 +113,7 @@ export class EffectChecker {
     const raw: readonly unknown[] = list;
     switch (raw[0]) {
       case "arm":
-        return ["arm", integer(raw[1], 1), integer(raw[2], 1_000, TIMER_MAX_MS * 1_000)];
+        return ["arm", integer(raw[1], 1), delay(raw[2])];
       case "send":
         return ["send", integer(raw[1], 1), integer(raw[2], 0), this.method(raw[3]), json(raw[4])];
       case "answer":

@@ -65,6 +65,7 @@ export type Effect =
   /** `call` and `timer` count from 1 within a realm. */
   | [kind: "send", call: number, to: number, method: string, args: JsonText]
   | [kind: "answer", request: number, reply: JsonText]
+  /** An immediate has a delay of 0. */
   | [kind: "arm", timer: number, delayUs: number]
   | [kind: "disarm", timer: number]
   /** If `snapshot` is undefined, the previous snapshot is kept. */
@@ -108,6 +109,8 @@ export interface Mailbox {
   ended?: (() => void) | undefined;
   /** True if `start` may block and return in a later event. */
   readonly mayWait?: true;
+  /** True if the realm orders its timers itself, and arms one only to be woken. Node's rules then don't apply. */
+  readonly hasOwnTimers?: true;
   /** True if the realm drops excess output itself, so prints don't count against a budget. */
   readonly limitsPrints?: true;
   /** Called when the run is over, so that another realm can reuse this one's resources. */

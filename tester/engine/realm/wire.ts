@@ -26,6 +26,10 @@ export const THROWN_TEXT_MAX = 10_000;
 /** The longest timer, as in Node: 2^31 − 1 ms. */
 export const TIMER_MAX_MS = 2_147_483_647;
 
+/** The delay that marks an `arm` effect as an immediate. Every other timer has at least {@link TIMER_MIN_US}. */
+export const IMMEDIATE_US = 0;
+export const TIMER_MIN_US = 1_000;
+
 const METHOD_MAX = 200;
 const METHOD = /^[^\s.\p{C}]+$/u;
 /** The server class that api.ts declares. RPCs may name it even without a service, so the error can say that it is missing. */

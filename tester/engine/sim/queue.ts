@@ -23,6 +23,10 @@ export class DueQueue<T extends Due> {
     this.siftUp(item, this.heap.push(item) - 1);
   }
 
+  peek(): T | undefined {
+    return this.heap.at(0);
+  }
+
   pop(): T | undefined {
     if (this.heap.length === 0) return undefined;
     const first = this.heap[0];

@@ -57,7 +57,7 @@ class NodeProcess {
     const { clock } = this;
     const record = (this.record ??= new RecordWriter(join(this.folder, "record.jsonl")));
     const tell = (told: FromNode): void => sendJson(this.socket, told);
-    const later = (event: EventIn): void => this.soon(node, event);
+    const later = (work: () => Promise<void>): void => this.queue(work);
     this.nodes.set(node, new LiveNode(node, new Realm(this.program), { clock, record, disk, tell, later }));
     const boot = { ...told, state: disk?.state, snapshot: disk?.snapshot };
     this.soon(node, ["boot", JSON.stringify(boot)], { incarnation });

@@ -1,7 +1,7 @@
 /** One server or clerk inside a live cluster's process: its sandbox (realm), its timers and its disk. */
 import { endOfEvent } from "../../base/platform/end-of-event";
 import type { Effect, EventIn, Mailbox } from "../../engine/realm/mailbox";
-import type { Scheduled } from "../../engine/sim/simulator";
+import { EventLoop, type LoopClock } from "../../engine/realm/event-loop";
 import type { NodeId } from "../../engine/trace/event";
 import type { FromNode, Trap } from "../frame";
 import type { RecordedTurn, RecordWriter } from "../record/record";
@@ -18,13 +18,14 @@ export interface NodeServices {
   disk: SavedFile | undefined;
   /** Sends effects to the switchboard immediately, without queuing them. */
   tell: (told: FromNode) => void;
-  /** Queues the event for a timer that has fired. */
-  later: (event: EventIn) => void;
+  /** Queues work behind the events that are waiting. */
+  later: (work: () => Promise<void>) => void;
 }
 
 export class LiveNode {
-  private readonly timers = new Map<number, Scheduled>();
-
+  /** The time from which new timers count. It stands still between saves, so that timers that are set together expire together. */
+  private readonly timerClock: LoopClock;
+  private readonly loop: EventLoop;
   private readonly delaysUs = new Map<number, number>();
   private trapped: Trap | undefined;
 
@@ -32,7 +33,11 @@ export class LiveNode {
     private readonly id: NodeId,
     private readonly realm: Mailbox,
     private readonly around: NodeServices,
-  ) {}
+  ) {
+    const { clock, later } = around;
+    this.timerClock = { nowUs: clock.nowUs, at: clock.at.bind(clock), cancel: clock.cancel.bind(clock) };
+    this.loop = new EventLoop(this.timerClock, () => later(() => this.runRound()));
+  }
 
   trap(trap: Trap): void {
     this.trapped = trap;
@@ -44,9 +49,8 @@ export class LiveNode {
    */
   async turn(event: EventIn, more: Pick<RecordedTurn, "call" | "incarnation"> = {}): Promise<void> {
     const { clock, record, disk } = this.around;
-    // Skip a timer that was canceled while its event was queued.
-    if (event[0] === "fire" && !this.timers.delete(event[1])) return;
     if (event[0] === "fire") this.delaysUs.delete(event[1]);
+    else this.loop.beforeInput();
     const atUs = clock.nowUs;
     this.realm.deliver(atUs, event);
     await endOfEvent();
@@ -55,6 +59,16 @@ export class LiveNode {
     const saves = count === 0 || disk === undefined ? undefined : disk.number + count;
     record.append({ kind: "turn", atUs, node: this.id, event, effects, saves, ...more });
     this.perform(atUs, effects);
+  }
+
+  /** Runs one round of the event loop. Waiting messages come before the next one, so that timers can't starve them. */
+  private async runRound(): Promise<void> {
+    do {
+      const timer = this.loop.next();
+      if (timer === undefined) return;
+      await this.turn(["fire", timer]);
+    } while (this.loop.isAmidRound);
+    this.around.later(() => this.runRound());
   }
 
   /** Performs effects in order. A message that comes after a save isn't sent until the state is on disk. */
@@ -67,31 +81,27 @@ export class LiveNode {
       if (isCaught && seen.some(([kind]) => kind === "answer")) process.kill(process.pid, "SIGKILL");
       seen = [];
     };
+    this.timerClock.nowUs = this.around.clock.nowUs;
     for (const effect of effects) {
       if (effect[0] === "arm") this.arm(effect[1], effect[2]);
       else if (effect[0] === "disarm") this.disarm(effect[1]);
       else if (effect[0] === "save") {
         tell();
         this.around.disk?.save(effect[1], effect[2]);
+        this.timerClock.nowUs = this.around.clock.nowUs;
       } else seen.push(effect);
     }
     tell();
   }
 
   private arm(timer: number, delayUs: number): void {
-    const { clock, later } = this.around;
     this.delaysUs.set(timer, delayUs);
     if (this.delaysUs.size > TIMERS_REPORTED) this.delaysUs.delete(this.delaysUs.keys().next().value!);
-    this.timers.set(
-      timer,
-      clock.after(delayUs, () => later(["fire", timer])),
-    );
+    this.loop.set(timer, delayUs);
   }
 
   private disarm(timer: number): void {
-    const scheduled = this.timers.get(timer);
-    if (scheduled !== undefined) this.around.clock.cancel(scheduled);
-    this.timers.delete(timer);
+    this.loop.clear(timer);
     this.delaysUs.delete(timer);
   }
 }

@@ -3,6 +3,7 @@ import { endOfEvent } from "../../base/platform/end-of-event";
 import type { Program } from "../../engine/realm/program";
 import type { Effect } from "../../engine/realm/mailbox";
 import { LoadedProgram, Realm } from "../../engine/realm/realm";
+import { IMMEDIATE_US, TIMER_MIN_US } from "../../engine/realm/wire";
 import type { NodeId } from "../../engine/trace/event";
 import { DamagedRecord, readRecord, type RecordedTurn } from "./record";
 import { roleInterface } from "../../course/roles";
@@ -67,7 +68,7 @@ async function replay(file: string, replayed: Replayed, debugged?: Debugged): Pr
 function difference({ node, atUs, event, effects }: RecordedTurn, again: readonly Effect[]): Difference | undefined {
   const length = Math.max(effects.length, again.length);
   for (let i = 0; i < length; i++) {
-    if (isSame(effects[i], again[i])) continue;
+    if (isSame(effects[i], again[i]) || isOlderImmediate(effects[i], again[i])) continue;
     const [real, now] = [effects[i], again[i]].map((effect) => JSON.stringify(effect) ?? "nothing");
     return { node, atUs, event: event[0], real, again: now };
   }
@@ -77,6 +78,11 @@ function difference({ node, atUs, event, effects }: RecordedTurn, again: readonl
 /** Compares two effects. Their fields are primitives, so `===` is enough. */
 function isSame(a: Effect | undefined, b: Effect | undefined): boolean {
   return a !== undefined && a.length === b?.length && a.every((field, i) => field === b[i]);
+}
+
+/** Older records have a timer of 1 ms in the place of an immediate. */
+function isOlderImmediate(real: Effect | undefined, again: Effect | undefined): boolean {
+  return again?.[0] === "arm" && again[2] === IMMEDIATE_US && isSame(real, ["arm", again[1], TIMER_MIN_US]);
 }
 
 /** Upgrades a program from a version 0.2 record, which has no `service`. Adds the service to the script's final call too. */

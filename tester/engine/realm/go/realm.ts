@@ -57,6 +57,7 @@ export class LoadedGo implements Bootable {
 class GoRealm implements Mailbox, World {
   readonly hasOwnMicrotasks = true;
   readonly mayWait = true;
+  readonly hasOwnTimers = true;
   readonly limitsPrints = true;
   readonly sizeOf = gobSize;
   ended = (): void => this.release();

@@ -10,7 +10,7 @@ test.each([
   ["setTimeout(f, Infinity)", 1_000],
   ["setTimeout(f, '20')", 20_000],
   ["setInterval(f, 30)", 30_000],
-  ["setImmediate(f)", 1_000],
+  ["setImmediate(f)", 0],
   ["raftlab.sleep(7)", 7_000],
 ])("%s arms a timer", async (code, delayUs) => {
   const server = await serverWith(`requestVote() { const f = () => {}; ${code}; }`);

@@ -11,7 +11,7 @@ import {
   trunc,
   TypeErrorBuiltin,
 } from "./builtins";
-import { TIMER_MAX_MS } from "../wire";
+import { IMMEDIATE_US, TIMER_MAX_MS } from "../wire";
 import { sampleBusyStack } from "./busy-line";
 import { emit, emitArm } from "./outbox";
 import { framesOf, reportError } from "./thrown";
@@ -53,9 +53,8 @@ function arm(timer: Timer): void {
   emitArm(timer.armed, timer.delayUs);
 }
 
-function newTimer(what: string, callback: unknown, delayMs: unknown, args: unknown[], repeats: boolean): Timer {
+function newTimer(what: string, callback: unknown, delayUs: number, args: unknown[], repeats: boolean): Timer {
   if (typeof callback !== "function") throw new TypeErrorBuiltin(what + " needs a function to call");
-  const delayUs = delayUsOf(delayMs);
   const frames = repeats && delayUs <= QUICK_US ? framesOf(new ErrorBuiltin()) : "";
   const timer: Timer = { handle: 0, armed: 0, callback: callback as Callback, args, delayUs, repeats, frames };
   arm(timer);
@@ -64,15 +63,15 @@ function newTimer(what: string, callback: unknown, delayMs: unknown, args: unkno
 }
 
 export function setTimeout(callback: Callback, delayMs?: number, ...args: unknown[]): number {
-  return newTimer("setTimeout", callback, delayMs, args, false).handle;
+  return newTimer("setTimeout", callback, delayUsOf(delayMs), args, false).handle;
 }
 
 export function setImmediate(callback: Callback, ...args: unknown[]): number {
-  return newTimer("setImmediate", callback, LEAST_DELAY_MS, args, false).handle;
+  return newTimer("setImmediate", callback, IMMEDIATE_US, args, false).handle;
 }
 
 export function setInterval(callback: Callback, delayMs?: number, ...args: unknown[]): number {
-  const timer = newTimer("setInterval", callback, delayMs, args, true);
+  const timer = newTimer("setInterval", callback, delayUsOf(delayMs), args, true);
   mapSet(intervals, timer.handle, timer);
   return timer.handle;
 }

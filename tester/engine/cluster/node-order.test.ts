@@ -1,0 +1,122 @@
+/** Node is the specification of a realm: the simulator may choose an order of callbacks only where Node's order varies. */
+import { execFileSync } from "node:child_process";
+import fc from "fast-check";
+import { reliable } from "../net/profile";
+import { programOf, raftWith } from "../realm/lone-server.fixture";
+import type { Bootable } from "../realm/mailbox";
+import { LoadedProgram } from "../realm/realm";
+import { parseEdits } from "../trace/edit";
+import { Edits } from "../trace/edits";
+import { anyProgram, INTERPRETER, type Step } from "./async-programs.fixture";
+import { ClusterEngine } from "./cluster";
+import { forbiddenIn, type Entry } from "./node-order.fixture";
+
+const IN_REALM = `handlers = [];
+  requestVote(number) { this.handlers[number - 1](); }
+  start(program) {
+    const call = (handler) => this.peers[0].call("Raft.requestVote", this.handlers.push(handler));
+    interpret(program, (entry) => console.log(JSON.stringify(entry)), call);
+    return { index: 1, term: 1, isLeader: true };
+  }`;
+
+/** Runs the programs one after another. The file system supplies the inputs, and every other program stalls now and then. */
+const IN_NODE = `${INTERPRETER}
+  const { readFileSync, stat } = require("node:fs");
+  const programs = JSON.parse(readFileSync(0, "utf8")), histories = [];
+  const call = (handler) => new Promise((resolve) => stat(".", () => { handler(); stat(".", resolve); }));
+  const stall = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2);
+  const note = (entry) => histories.at(-1).push(entry) % 13 === 0 && histories.length % 2 === 0 && stall();
+  (function next() {
+    if (programs.length === 0) return console.log(JSON.stringify(histories));
+    histories.push([]);
+    stat(".", () => interpret(programs.shift(), note, call));
+    process.once("beforeExit", next);
+  })();`;
+
+function inNode(programs: Step[][]): Entry[][] {
+  const options = { input: JSON.stringify(programs), encoding: "utf8", maxBuffer: Infinity } as const;
+  return JSON.parse(execFileSync(process.execPath, ["--no-warnings", "-e", IN_NODE], options)) as Entry[][];
+}
+
+interface Schedule {
+  seed: number;
+  edits: string;
+  /** The server pauses once its history has `after` entries. */
+  pause: { after: number; forMs: number } | null;
+}
+
+const anySchedule: fc.Arbitrary<Schedule> = fc.record({
+  seed: fc.nat(),
+  edits: fc.constantFrom("", "", "", "e0.2", "e0.3,e0.6"),
+  pause: fc.option(fc.record({ after: fc.nat(40), forMs: fc.nat(25) }), { freq: 2 }),
+});
+
+async function simulated(loaded: Bootable, program: Step[], { seed, edits, pause }: Schedule): Promise<Entry[]> {
+  const history: Entry[] = [];
+  const cluster = new ClusterEngine({
+    seed,
+    servers: 1,
+    network: reliable,
+    role: "raft",
+    unreachableMaxMs: 6_999,
+    edits: new Edits(parseEdits(edits)),
+    realm: () => loaded.realm(),
+    record: (happening) => {
+      if (happening.kind === "throw") throw new Error(happening.error.text);
+      if (happening.kind === "log") history.push(JSON.parse(happening.text) as Entry);
+    },
+  });
+  const story = async (): Promise<void> => {
+    await cluster.bootAll();
+    await cluster.start(0, program);
+    if (pause === null) return;
+    await cluster.until(() => history.length >= pause.after, 100);
+    cluster.pause(0);
+    await cluster.sleep(pause.forMs);
+    cluster.resume(0);
+  };
+  await Promise.all([story(), cluster.sim.run()]);
+  return history;
+}
+
+test("2,000 programs show no order that Node forbids, even with pauses and early timers", async () => {
+  const loaded = new LoadedProgram(await programOf({ "raft.ts": raftWith(IN_REALM, INTERPRETER) }));
+  let entries = 0;
+  const followsNode = fc.asyncProperty(anyProgram, anySchedule, async (program, schedule) => {
+    const history = await simulated(loaded, program, schedule);
+    entries += history.length;
+    expect(forbiddenIn(history)).toBeUndefined();
+  });
+  await fc.assert(followsNode, { numRuns: 2_000, seed: 1 });
+  expect(entries).toBeGreaterThan(50_000);
+}, 120_000);
+
+test("the rules allow what Node itself does", () => {
+  const histories = inNode(fc.sample(anyProgram, { numRuns: 40, seed: 2 }));
+  expect(histories.flat().length).toBeGreaterThan(1_000);
+  expect(histories.filter(forbiddenIn).map((history) => [forbiddenIn(history), history.join(" ")])).toEqual([]);
+});
+
+// A word sets a callback, a number runs one, and a minus sign clears one.
+test.each([
+  ["immediate immediate 1 0", "immediate 1 overtakes immediate 0"],
+  ["timer:1.9 timer:0 1 0", "timer 1 overtakes timer 0"],
+  ["timer:1 timer:2 1 0", "timer 1 overtakes timer 0"],
+  ["timer:0 immediate 0 1", "timer 0 overtakes immediate 1"],
+  ["input immediate 0 1", "input 0 overtakes immediate 1"],
+  ["timer:0 0 timer:0 immediate 1 2", "timer 1 overtakes immediate 2"],
+  ["input immediate immediate 1 0 2", "input 0 overtakes immediate 2"],
+  ["immediate microtask 0 1", "immediate 0 overtakes microtask 1"],
+  ["microtask microtask 1 0", "microtask 1 overtakes microtask 0"],
+  ["timer:1 -0 0", "0 runs although it isn't set"],
+  ["timer:1", "timer 0 never runs"],
+  ["immediate 0 immediate timer:0 2 1", undefined],
+  ["timer:2 timer:1 timer:2 0 2 1", undefined],
+])("the rules judge %s", (text, expected) => {
+  let count = 0;
+  const history = text.split(" ").map((word) => {
+    if (/^[a-z]/.test(word)) return ["set", count++, ...word.split(":")];
+    return [word.startsWith("-") ? "clear" : "run", Math.abs(Number(word))];
+  });
+  expect(forbiddenIn(history as Entry[])).toBe(expected);
+});

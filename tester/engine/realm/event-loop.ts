@@ -1,0 +1,183 @@
+/**
+ * Decides when a realm's timers and immediates run, in the order of Node's event loop (docs/students/interface.md#time). Every
+ * host uses it: the simulator, a live cluster and `raftlab/testing`.
+ */
+import { DueQueue, type Due } from "../sim/queue";
+import type { Clock, Scheduled } from "../sim/simulator";
+import { IMMEDIATE_US } from "./wire";
+
+/** How long an immediate waits if another immediate set it. Without a wait, a program that polls this way would stop the clock. */
+const IDLE_ROUND_US = 1_000;
+
+/** Timers that expire together. `atUs` is their place in the order, and `alarm` says when they may run. */
+interface Batch extends Due {
+  /** In the order in which they were set, including those that have been cleared. */
+  readonly timers: number[];
+  uncleared: number;
+  alarm: Scheduled;
+}
+
+export type LoopClock = Pick<Clock, "nowUs" | "at" | "cancel">;
+
+export class EventLoop {
+  /** Everything that has neither run nor been cleared. An immediate has no batch. */
+  private readonly pending = new Map<number, Batch | undefined>();
+  private readonly batches = new Map<number, Batch>();
+  private readonly queue = new DueQueue<Batch>();
+  private immediates: number[] = [];
+  private immediatesAlarm: Scheduled | undefined;
+  /** The rest of the current phase, last first. A phase runs either timers or immediates, and nothing joins it once it begins. */
+  private phase: number[] = [];
+  /** Whether the realm's latest event was an immediate. */
+  private isAfterImmediate = false;
+  private skippedUs = 0;
+
+  /** @param wake tells the host to fire whatever {@link next} returns, until it returns undefined */
+  constructor(
+    private readonly clock: LoopClock,
+    private readonly wake: () => void | Promise<void>,
+  ) {}
+
+  /** Sets a timer or an immediate. Lateness never changes the order, and as in Node, nor does a fraction of a millisecond. */
+  set(timer: number, delayUs: number, lateUs = 0): void {
+    if (delayUs !== IMMEDIATE_US) return this.enqueue(timer, delayUs - (delayUs % 1_000), delayUs, lateUs);
+    this.pending.set(timer, undefined);
+    this.immediates.push(timer);
+    this.immediatesAlarm ??= this.wakeAfter(this.isAfterImmediate ? IDLE_ROUND_US + lateUs : 0);
+  }
+
+  /** Sets a timer that is ordered by its exact time, for a realm that doesn't follow Node. */
+  setExact(timer: number, delayUs: number): void {
+    this.enqueue(timer, delayUs, delayUs, 0);
+  }
+
+  /** Returns false if the timer has already run or been cleared. */
+  clear(timer: number): boolean {
+    const batch = this.pending.get(timer);
+    if (batch !== undefined && --batch.uncleared === 0) {
+      this.dequeue(batch);
+      // A batch may have been waiting for this one.
+      const first = this.queue.peek();
+      if (first !== undefined && hasRung(first.alarm)) this.wakeAfter(0);
+    }
+    return this.pending.delete(timer);
+  }
+
+  clearAll(): void {
+    for (const batch of this.batches.values()) this.dequeue(batch);
+    this.takeImmediates();
+    this.pending.clear();
+    this.phase = [];
+  }
+
+  /** Call this before each event that doesn't come from {@link next}, such as a message. Waiting immediates follow it at once. */
+  beforeInput(): void {
+    this.isAfterImmediate = false;
+    this.immediatesAlarm &&= this.moved(this.immediatesAlarm, this.clock.nowUs);
+  }
+
+  /** Takes the timer or immediate that runs now, if there is one. */
+  next(): number | undefined {
+    while (this.phase.length > 0 || this.beginPhase()) {
+      const timer = this.phase.pop()!;
+      if (this.pending.delete(timer)) return timer;
+    }
+    return undefined;
+  }
+
+  /** Whether something must run before the realm reads new messages: the rest of a phase, or the immediates that follow it. */
+  get isAmidRound(): boolean {
+    const isPending = (timer: number): boolean => this.pending.has(timer);
+    return this.phase.some(isPending) || (!this.isAfterImmediate && this.immediates.some(isPending));
+  }
+
+  get size(): number {
+    return this.pending.size;
+  }
+
+  /** The time until something runs, or Infinity if nothing is set. */
+  get idleUs(): number {
+    if (this.phase.length > 0) return 0;
+    return Math.min(this.timeUntil(this.queue.peek()?.alarm), this.timeUntil(this.immediatesAlarm));
+  }
+
+  /** Returns the time until a timer expires, or undefined if it isn't a pending timer. */
+  leftUs(timer: number): number | undefined {
+    const batch = this.pending.get(timer);
+    return batch && this.timeUntil(batch.alarm);
+  }
+
+  /** Brings everything forward, as if `us` had passed. */
+  skip(us: number): void {
+    this.skippedUs += us;
+    for (const batch of this.batches.values()) batch.alarm = this.moved(batch.alarm, batch.alarm.atUs - us);
+    this.immediatesAlarm &&= this.moved(this.immediatesAlarm, this.immediatesAlarm.atUs - us);
+  }
+
+  private enqueue(timer: number, orderUs: number, delayUs: number, lateUs: number): void {
+    const { nowUs } = this.clock;
+    const atUs = nowUs + this.skippedUs + orderUs;
+    let batch = this.batches.get(atUs);
+    if (batch === undefined) {
+      const alarm = this.wakeAfter(delayUs + lateUs);
+      batch = { atUs, order: 0, place: undefined, timers: [timer], uncleared: 1, alarm };
+      this.batches.set(atUs, batch);
+      this.queue.push(batch);
+    } else {
+      batch.timers.push(timer);
+      batch.uncleared++;
+      if (batch.alarm.atUs < nowUs + delayUs) batch.alarm = this.moved(batch.alarm, nowUs + delayUs);
+    }
+    this.pending.set(timer, batch);
+  }
+
+  private dequeue(batch: Batch): void {
+    this.clock.cancel(batch.alarm);
+    this.batches.delete(batch.atUs);
+    this.queue.remove(batch);
+  }
+
+  /** Immediates follow every other kind of event. After them, expired timers have their turn. Returns false if nothing is due. */
+  private beginPhase(): boolean {
+    const alarm = this.immediatesAlarm;
+    if (alarm === undefined || this.isAfterImmediate) this.takeExpired();
+    if (this.phase.length > 0) this.isAfterImmediate = false;
+    else if (alarm !== undefined && (!this.isAfterImmediate || hasRung(alarm))) {
+      this.takeImmediates();
+      this.isAfterImmediate = true;
+    }
+    return this.phase.reverse().length > 0;
+  }
+
+  private takeExpired(): void {
+    for (let batch = this.queue.peek(); batch !== undefined && hasRung(batch.alarm); batch = this.queue.peek()) {
+      this.dequeue(batch);
+      for (const timer of batch.timers) this.phase.push(timer);
+    }
+  }
+
+  private takeImmediates(): void {
+    if (this.immediatesAlarm !== undefined) this.clock.cancel(this.immediatesAlarm);
+    this.immediatesAlarm = undefined;
+    this.phase = this.immediates;
+    this.immediates = [];
+  }
+
+  private wakeAfter(delayUs: number): Scheduled {
+    return this.clock.at(this.clock.nowUs + delayUs, this.wake);
+  }
+
+  private moved(alarm: Scheduled, atUs: number): Scheduled {
+    if (hasRung(alarm)) return alarm;
+    this.clock.cancel(alarm);
+    return this.wakeAfter(Math.max(0, atUs - this.clock.nowUs));
+  }
+
+  private timeUntil(alarm: Scheduled | undefined): number {
+    return alarm === undefined ? Infinity : Math.max(0, alarm.atUs - this.clock.nowUs);
+  }
+}
+
+function hasRung(alarm: Scheduled): boolean {
+  return alarm.action === undefined;
+}
