@@ -13,7 +13,7 @@ declare function clearTimeout(timer: number | undefined): void;
 /** Calls `callback` repeatedly, every `delayMs` of virtual time. */
 declare function setInterval<A extends unknown[]>(callback: (...args: A) => void, delayMs?: number, ...args: A): number;
 declare function clearInterval(timer: number | undefined): void;
-/** Calls `callback` once, like `setTimeout` with a delay of 1 ms. */
+/** Calls `callback` once, after the current event. Immediates run in the order in which they were set. */
 declare function setImmediate<A extends unknown[]>(callback: (...args: A) => void, ...args: A): number;
 declare function setImmediate(callback: (nothing: void) => void): number;
 declare function clearImmediate(timer: number | undefined): void;

@@ -86,3 +86,13 @@ test("misuse gives a one-line error", async () => {
   await expect(server.call("Raft.requestVot", {})).rejects.toThrow("Did you mean requestVote?");
   await expect(Promise.all([server.kill(), server.kill()])).rejects.toThrow("Add await before");
 });
+
+test("timers and immediates run in Node's order", async () => {
+  const code = `setTimeout(() => { console.log("b"); setImmediate(() => console.log("d")); }, 1.9);
+    setTimeout(() => console.log("c"), 0);
+    setImmediate(() => console.log("a"));`;
+  const server = await bootServer({ impl: folders.add(toyRaft(code)) });
+  expect(server.printed).toEqual(["a"]);
+  await server.advance(2);
+  expect(server.printed).toEqual(["a", "b", "c", "d"]);
+});

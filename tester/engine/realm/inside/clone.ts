@@ -1,6 +1,6 @@
 /** Implements `structuredClone`, which a bare realm lacks. It supports the language's built-in types and cyclic references. */
 import { ErrorBuiltin, hasOwn, hide, install, isArray, keys, kindOf, mapGet, mapSet, put, realm } from "./builtins";
-import { setAdd, StringBuiltin, timeOf, uncurry } from "./builtins";
+import { execOf, setAdd, StringBuiltin, timeOf, uncurry } from "./builtins";
 import { BytesBuiltin, elementsOf, isView, byteRangeOf, sizeOfBuffer, typedArrayName } from "./views";
 
 const ObjectBuiltin = Object;
@@ -58,6 +58,9 @@ const VIEWS: readonly (NewView | undefined)[] = [
   BigUint64Array,
   (globalThis as { Float16Array?: NewView }).Float16Array, // only in newer Node versions
 ];
+
+/** The tags of built-ins that can't be cloned. An object with a tag of the submission's own is cloned like any other. */
+const UNCLONEABLE = /^(Promise|WeakMap|WeakSet|Symbol|Arguments|(Async)?Generator|.+ Iterator|Iterator Helper)$/;
 
 function named<T>(name: unknown, names: readonly string[], things: readonly T[]): T | undefined {
   for (let i = 0; i < names.length; i++) if (names[i] === name) return things[i];
@@ -156,14 +159,13 @@ function cloneObject(from: object, copies: Copies): unknown {
       return remember(copies, from, new RegExpBuiltin(from as RegExp));
     case "ArrayBuffer":
       return cloneBuffer(from, copies);
-    case "Object": {
+    default: {
+      const unboxed = named(kind, BOX_NAMES, UNBOXED);
+      if (unboxed !== undefined) return remember(copies, from, ObjectBuiltin(unboxed(from)) as unknown);
+      if (kind !== "Object" && execOf(UNCLONEABLE, kind) !== null) refuse(`a ${kind}`);
       const to = remember(copies, from, {});
       cloneMembers(from, to, copies);
       return to;
-    }
-    default: {
-      const unboxed = named(kind, BOX_NAMES, UNBOXED) ?? refuse(`a ${kind}`);
-      return remember(copies, from, ObjectBuiltin(unboxed(from)) as unknown);
     }
   }
 }

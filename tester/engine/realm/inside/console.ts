@@ -117,6 +117,16 @@ function shown(value: unknown): string {
   return typeof value === "string" ? value : inspected(value, 4);
 }
 
+/** As in Node, a cycle is no error. Only the message tells it from other errors. */
+function jsonText(value: unknown): string {
+  try {
+    return (stringify(value) as string | undefined) ?? "undefined";
+  } catch (error) {
+    if (indexOf(StringBuiltin(error), "circular") < 0) throw error;
+    return "[Circular]";
+  }
+}
+
 const DIRECTIVES = "sdifjoOc%";
 
 function formatted(directive: string, value: unknown): string {
@@ -124,13 +134,13 @@ function formatted(directive: string, value: unknown): string {
     case "%s":
       return typeof value === "object" && value !== null ? inspected(value, 1) : StringBuiltin(value);
     case "%d":
-      return typeof value === "object" ? "NaN" : "" + NumberBuiltin(value);
+      return typeof value === "object" || typeof value === "symbol" ? "NaN" : "" + NumberBuiltin(value);
     case "%i":
       return typeof value === "object" ? "NaN" : "" + parseIntBuiltin(StringBuiltin(value), 10);
     case "%f":
       return "" + parseFloatBuiltin(StringBuiltin(value));
     case "%j":
-      return (stringify(value) as string | undefined) ?? "undefined";
+      return jsonText(value);
     case "%c":
       return "";
     default:

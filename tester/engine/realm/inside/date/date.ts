@@ -6,6 +6,7 @@ import {
   execOf,
   get,
   install,
+  isFinite,
   realm,
   StringBuiltin,
   timeOf,
@@ -27,9 +28,13 @@ function utcOf(parts: unknown[]): number {
   return apply(UTC, RealDate, parts) as number;
 }
 
+function isObject(value: unknown): value is object {
+  return typeof value === "function" || (typeof value === "object" && value !== null);
+}
+
 /** Converts the argument of `new Date(value)` to a primitive, as the built-in does. A resulting string must go to our parser. */
 function primitiveOf(value: unknown): unknown {
-  if (typeof value !== "object" || value === null) return value;
+  if (!isObject(value)) return value;
   try {
     return timeOf(value);
   } catch {
@@ -38,7 +43,7 @@ function primitiveOf(value: unknown): unknown {
       typeof own === "function"
         ? apply(own, value, ["default"])
         : apply(get(value, "valueOf") as () => unknown, value, []);
-    return typeof converted === "object" && converted !== null ? StringBuiltin(value) : converted;
+    return isObject(converted) ? StringBuiltin(value) : converted;
   }
 }
 
@@ -59,7 +64,9 @@ function installUtcParts(prototype: Record<string, unknown>): void {
     const set = prototype["setUTC" + part];
     if (set !== undefined) prototype["set" + part] = set;
   }
-  prototype["getTimezoneOffset"] = () => 0;
+  prototype["getTimezoneOffset"] = function getTimezoneOffset(this: Date): number {
+    return isFinite(timeOf(this)) ? 0 : NaN;
+  };
   prototype["getYear"] = function getYear(this: Date): number {
     return yearOf(this) - 1900;
   };
