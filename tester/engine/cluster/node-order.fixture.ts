@@ -28,12 +28,19 @@ class Referee {
   private phase: Phase = "input";
   /** How many callbacks had been set when the phase began. Only those can run in it. */
   private known = 0;
+  private isInMicrotask = false;
+  /**
+   * The last timer's microtasks run after Node has told libuv when to wake it. If one of them sets a timer, libuv reads the clock
+   * again, and after a stall it may repeat the timers phase.
+   */
+  private mayRepeatTimers = false;
 
   see(entry: Entry): string | undefined {
     if (entry[0] === "set") {
       const callback = { id: entry[1], kind: entry[2], list: listOf(entry[3]) };
       this.all.push(callback);
       this.pending.push(callback);
+      this.mayRepeatTimers ||= this.phase === "timer" && this.isInMicrotask && callback.kind === "timer";
       return undefined;
     }
     const callback = this.pending.find(({ id }) => id === entry[1]);
@@ -53,7 +60,10 @@ class Referee {
 
   /** Moves to a phase in which the callback can run. Returns an immediate that this would leave behind, if there is one. */
   private enterPhase({ id, kind }: Callback): Callback | undefined {
+    this.isInMicrotask = kind === "microtask";
     if (kind === "microtask") return undefined;
+    if (this.mayRepeatTimers) this.known = this.all.length;
+    this.mayRepeatTimers = false;
     const waiting = this.pending.find((other) => other.kind === "immediate");
     const endsRound = PHASES.indexOf(kind) <= PHASES.indexOf(this.phase);
     const isOwed = waiting !== undefined && (this.phase !== "immediate" || waiting.id < this.known);

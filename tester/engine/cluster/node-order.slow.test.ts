@@ -89,10 +89,10 @@ test("2,000 programs show no order that Node forbids, even with pauses and early
   });
   await fc.assert(followsNode, { numRuns: 2_000, seed: 1 });
   expect(entries).toBeGreaterThan(50_000);
-}, 120_000);
+});
 
 test("the rules allow what Node itself does", () => {
-  const histories = inNode(fc.sample(anyProgram, { numRuns: 40, seed: 2 }));
+  const histories = inNode(fc.sample(anyProgram, { numRuns: 200, seed: 2 }));
   expect(histories.flat().length).toBeGreaterThan(1_000);
   expect(histories.filter(forbiddenIn).map((history) => [forbiddenIn(history), history.join(" ")])).toEqual([]);
 });
@@ -111,6 +111,7 @@ test.each([
   ["timer:1 -0 0", "0 runs although it isn't set"],
   ["timer:1", "timer 0 never runs"],
   ["immediate 0 immediate timer:0 2 1", undefined],
+  ["timer:0 0 microtask 1 immediate timer:0 3 2", undefined],
   ["timer:2 timer:1 timer:2 0 2 1", undefined],
 ])("the rules judge %s", (text, expected) => {
   let count = 0;
