@@ -39,7 +39,7 @@ test("a law's id replaces the name that its title would give it", async () => {
 });
 
 test.each([
-  [() => JSON.parse("{") as never, /In the law "x", the state handler threw at event \d+: SyntaxError/],
+  [() => JSON.parse("{") as never, /In the law "x", the state handler threw SyntaxError/],
   [() => true as never, /the state handler's return value must be a sentence, a finding or undefined, but is true\.$/],
   [() => ({ servers: [0] }) as never, /In a finding of the law "x", what must be a string, but is missing\.$/],
 ])("a buggy law gives no verdict (%#)", async (state, sentence) => {

@@ -190,7 +190,7 @@ function callHandler(owner: string, handlers: LawHandlers, event: TraceEvent): F
   try {
     said = handler.call(handlers, event);
   } catch (cause) {
-    throw new UsageError(`In ${owner}, the ${event.kind} handler threw at event ${event.n}: ${String(cause)}`, {
+    throw new UsageError(`In ${owner}, the ${event.kind} handler threw ${String(cause)}`, {
       cause,
     });
   }

@@ -1,4 +1,4 @@
-import { FAULT_LAB, gradeOf } from "../grade.fixture";
+import { FAULT_LAB, gradeOf, labWith, testWith } from "../grade.fixture";
 import { noListener } from "../listener";
 import { tellGrades } from "./grades-file";
 
@@ -11,4 +11,11 @@ test("the command suggests a retry only where it can help", () => {
     "ada has no grade yet. Run the same command again to retry.",
     "bob has no grade: raftlab can't test Lab 2C in this submission. Grading again won't help. grades.csv has the reason.",
   ]);
+});
+
+test("the command says why a test has no verdict", () => {
+  const lines: string[] = [];
+  const grade = gradeOf("ada", [labWith([testWith({ verdict: "unknown", earned: 0, reason: "A law threw." })])]);
+  tellGrades([grade], "grades", { ...noListener, result: (each) => void lines.push(each) });
+  expect(lines[1]).toMatch(/^ada has no grade yet\..*A law threw\.$/);
 });

@@ -52,6 +52,9 @@ export function tellGrades(grades: readonly Grade[], out: string, listener: List
 function whyUngraded(grade: Grade): Shown {
   const name = shownLine(grade.submission);
   const labs = shownLine(unsupportedLabs(grade).join(", "));
+  const reason = grade.labs.flatMap(({ tests }) => tests).find(({ verdict }) => verdict === "unknown")?.reason;
+  if (labs === "" && reason !== undefined)
+    return line`${name} has no grade yet. Run the same command again once this is resolved: ${shownLine(reason)}`;
   if (labs === "") return line`${name} has no grade yet. Run the same command again to retry.`;
   return line`${name} has no grade: raftlab can't test Lab ${labs} in this submission. Grading again won't help. grades.csv has the reason.`;
 }
