@@ -20,7 +20,8 @@ export default scenario(
     const answers = await Promise.all(commands.map((command) => demands.tryAt(leader, command)));
     await demands.applied(Math.max(...answers.map((answer) => answer?.index ?? 0)));
     for (const [i, answer] of answers.entries()) {
-      if (answer !== undefined) demands.holds(answer.index, commands[i]);
+      // The next leader may drop the commands of a leader that stepped down.
+      if (answer?.term === cluster.server(leader).term) demands.holds(answer.index, commands[i]);
     }
     await anotherLeaderCommits(stage);
   },

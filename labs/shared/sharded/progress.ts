@@ -38,7 +38,7 @@ export const operationsEnd = lawOnHistory(
     return {
       crash: ({ server }) => void down.add(server),
       boot: ({ server }) => void down.delete(server),
-      unmet({ demand, servers, expected, got }: EventOf<"unmet">) {
+      unmet({ demand, servers, withinMs, expected, got }: EventOf<"unmet">) {
         const operation = demand === "operation" ? history.open.get(servers[0]) : undefined;
         if (operation === undefined) return undefined;
         const off = downGroupsCalled(history, operation, down).map(
@@ -47,7 +47,7 @@ export const operationsEnd = lawOnHistory(
         return {
           ...about(history, operation),
           servers: [operation.client],
-          expected: `a result ${expected.slice(expected.lastIndexOf("within"))}`,
+          expected: withinMs === undefined ? expected : `a result within ${withinMs} ms`,
           got: [got, ...off].join("; "),
         };
       },

@@ -30,7 +30,7 @@ function isRead(answer: Answer | undefined): boolean {
 export const operationsEnd = lawOnHistory(
   "Every operation finishes in time",
   (history) => ({
-    unmet({ demand, servers, expected }) {
+    unmet({ demand, servers, withinMs, expected }) {
       const operation = demand === "operation" ? history.open.get(servers[0]) : undefined;
       if (operation === undefined) return undefined;
       const { client, calls } = operation;
@@ -41,7 +41,7 @@ export const operationsEnd = lawOnHistory(
       return {
         what: `${history.tell(operation)} didn't return.`,
         servers: [client],
-        expected: `a result ${expected.slice(expected.lastIndexOf("within"))}`,
+        expected: withinMs === undefined ? expected : `a result within ${withinMs} ms`,
         got: `none, after ${calls.length} ${calls.length === 1 ? "request" : "requests"}`,
         ...history.evidence([history.lineOf(operation)], lines),
       };

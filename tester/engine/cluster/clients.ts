@@ -96,7 +96,9 @@ export class Clients {
     if (await cluster.until(() => waiting().length === 0, limitMs)) return;
     const late = waiting();
     const expected = `an answer to ${late.map((clerk) => clerk.tell(cluster)).join(", ")} within ${limitMs} ms`;
-    cluster.unmet("operation", [...late.map(({ id }) => id), ...members], expected, this.demands.standing(members));
+    cluster.unmet("operation", [...late.map(({ id }) => id), ...members], expected, this.demands.standing(members), {
+      withinMs: limitMs,
+    });
     // The run is over. Never resolve, or the scenario would give new operations to clerks that are still waiting.
     return new Promise(() => undefined);
   }

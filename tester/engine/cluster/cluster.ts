@@ -318,7 +318,7 @@ export class ClusterEngine implements Cluster {
     servers: readonly NodeId[],
     expected: string,
     got: string,
-    more?: Pick<EventOf<"unmet">, "law" | "isTie">,
+    more?: Pick<EventOf<"unmet">, "law" | "isTie" | "withinMs">,
   ): void {
     this.options.record({ kind: "unmet", demand, servers: [...servers], expected, got, ...more });
   }

@@ -57,6 +57,7 @@ export class Groups {
         [...late.map(({ id }) => id), ...this.serversOf(...by)],
         expected,
         this.leaders(by),
+        { withinMs: limitMs },
       );
       // The run is over. Never resolve, so that the scenario doesn't continue.
       return new Promise(() => undefined);

@@ -6,7 +6,7 @@ const RAW_FIELDS = ["args", "reply", "command"] as const;
 
 /** Encodes an event as one line of JSON, without the newline. `n`, `atUs` and `kind` come first, then the rest in order. */
 export function encode(event: TraceEvent): string {
-  if (event.kind === "unmet") return anyLine({ ...event, law: undefined });
+  if (event.kind === "unmet") return anyLine({ ...event, law: undefined, withinMs: undefined });
   if (event.kind !== "fault") return frequentLine(event) ?? anyLine(event);
   // Store only these fields. fault-text.ts recovers the others from `text`.
   const { n, atUs, kind, verb, fault, text } = event;

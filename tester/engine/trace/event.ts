@@ -239,6 +239,8 @@ export type Happening =
       got: string;
       law?: string | undefined;
       isTie?: true | undefined;
+      /** The time limit of an `operation`. A stored trace omits it. */
+      withinMs?: number | undefined;
     }
   /** The last event of a scenario that ran to completion. */
   | { kind: "end" };

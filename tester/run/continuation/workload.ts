@@ -181,7 +181,7 @@ class ClerkWorkload implements Workload {
       const [late] = open();
       const expected = `an answer to ${cluster.name(late.server)}'s ${formatCall(late)} within ${limitMs} ms`;
       const standing = new Demands(cluster).standing(this.servers);
-      return cluster.unmet("operation", [late.server, ...this.servers], expected, standing);
+      return cluster.unmet("operation", [late.server, ...this.servers], expected, standing, { withinMs: limitMs });
     }
   }
 
