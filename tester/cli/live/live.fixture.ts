@@ -3,6 +3,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { builtPath } from "../../base/outputs";
 import { kitRoot } from "../../base/kit-root";
 import { cachedStart } from "../../run/sandbox/launch";
@@ -28,16 +29,29 @@ export function processes(): string[] {
   });
 }
 
-/** Waits up to 30 s for the processes to exit, and returns those that remain. */
-export async function untilNone(): Promise<string[]> {
-  for (let tries = 0; tries < 600 && processes().length > 0; tries++) await new Promise((done) => setTimeout(done, 50));
-  return processes();
+/** Repeats `attempt` until it returns an accepted value. A busy machine only delays this, and jest's timeout detects a hang. */
+export async function eventually<T>(attempt: () => T | Promise<T>, accepts: (value: T) => boolean): Promise<T> {
+  for (;;) {
+    const value = await attempt();
+    if (accepts(value)) return value;
+    await sleep(20);
+  }
 }
+
+export async function untilNoProcess(): Promise<void> {
+  await eventually(processes, (left) => left.length === 0);
+}
+
+/** Matches the replies with which the service says that an operation hasn't finished yet. */
+export const PENDING = /^(The request timed out|No leader has committed)/;
 
 /** A running cluster, and the address of its service. */
 export class Running {
   readonly data: string;
   printed = "";
+  /** The number of HTTP requests so far, including retries. */
+  requests = 0;
+  private hasEnded = false;
   private readonly child;
   readonly ended: Promise<number | null>;
 
@@ -51,21 +65,44 @@ export class Running {
     });
     for (const pipe of [this.child.stdout, this.child.stderr])
       pipe.setEncoding("utf8").on("data", (text: string) => (this.printed += text));
+    this.child.on("close", () => (this.hasEnded = true));
     this.ended = new Promise((resolve) => this.child.on("close", resolve));
   }
 
+  /** Waits until the output matches. Fails if the cluster exits first. */
   async until(pattern: RegExp): Promise<RegExpExecArray> {
-    for (let tries = 0; tries < 2_400; tries++) {
-      const found = pattern.exec(this.printed);
-      if (found !== null) return found;
-      await new Promise((done) => setTimeout(done, 50));
-    }
+    const found = await eventually(
+      () => pattern.exec(this.printed),
+      (match) => match !== null || this.hasEnded,
+    );
+    if (found !== null) return found;
     throw new Error(`the cluster never printed ${String(pattern)}. Its output: ${this.printed}`);
   }
 
   async fetch(path: string, options?: RequestInit): Promise<string> {
     const [, port] = await this.until(/localhost:(\d+)/);
+    this.requests++;
     return (await fetch(`http://localhost:${port}${path}`, options)).text();
+  }
+
+  /** Repeats a request until the service has finished it. */
+  retry(path: string, options?: RequestInit): Promise<string> {
+    return eventually(
+      () => this.fetch(path, options),
+      (reply) => !PENDING.test(reply),
+    );
+  }
+
+  /** Writes once. If the request times out, its clerk keeps trying, so this waits until the value appears. */
+  async write(op: "put" | "append", key: string, body: string): Promise<void> {
+    const [method, path] = op === "put" ? ["PUT", `/kv/${key}`] : ["POST", `/kv/${key}/append`];
+    const reply = await this.fetch(path, { method, body });
+    if (PENDING.test(reply))
+      await eventually(
+        () => this.retry(`/kv/${key}`),
+        (value) => value.endsWith(body),
+      );
+    else expect(reply).toBe("ok\n");
   }
 
   signal(signal: NodeJS.Signals): void {

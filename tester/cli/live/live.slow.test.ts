@@ -1,15 +1,15 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { raftlab } from "../command.fixture";
-import { folder, live, REFERENCE, Running, untilNone } from "./live.fixture";
+import { eventually, folder, live, REFERENCE, Running, untilNoProcess } from "./live.fixture";
 import { longTests } from "../../dev/sample.fixture";
 
 live("a store survives killing one server and then all of them, and its recording replays", async () => {
   const first = new Running("store");
-  expect(await first.fetch("/kv/x", { method: "PUT", body: "hello" })).toBe("ok\n");
+  await first.write("put", "x", "hello");
   expect((await raftlab(["live", "kill", "S1", "--data", first.data])).stdout).toBe("S1 is killed.\n");
   await first.until(/S1 is down \(SIGKILL\)/);
-  expect(await first.fetch("/kv/x/append", { method: "POST", body: " world" })).toBe("ok\n");
+  await first.write("append", "x", " world");
   expect((await raftlab(["live", "restart", "S1", "--data", first.data])).stdout).toBe("S1 is up.\n");
   const again = await raftlab(["live", "--impl", REFERENCE, "--data", first.data]);
   expect(again).toMatchObject({
@@ -18,20 +18,21 @@ live("a store survives killing one server and then all of them, and its recordin
   });
   first.signal("SIGKILL");
   await first.ended;
-  expect(await untilNone()).toEqual([]);
+  await untilNoProcess();
 
   const second = new Running("store");
-  expect(await second.fetch("/kv/x")).toBe("hello world");
+  expect(await second.retry("/kv/x")).toBe("hello world");
   second.signal("SIGINT");
   expect(await second.ended).toBe(0);
-  expect(await untilNone()).toEqual([]);
+  await untilNoProcess();
 
   const record = join(folder, "record.jsonl");
   expect((await raftlab(["live", "record", record, "--data", second.data])).code).toBe(0);
   const replayed = await raftlab(["replay", record, "--impl", REFERENCE]);
   expect(replayed.stdout).toMatch(/The replay matches the real run exactly: \d+ events/);
   expect(replayed.stdout).toContain("stored in the recording, not your current code");
-  expect(replayed.stdout).toMatch(/No law was broken in \d+ events with 7 crashes\.\nThe 3 client operations/);
+  expect(replayed.stdout).toMatch(/No law was broken in \d+ events with 7 crashes\./);
+  expect(replayed.stdout).toContain(`The ${first.requests + second.requests} client operations`);
   expect(replayed.code).toBe(0);
   expect((await raftlab(["export", record, "--to", "log"])).stdout).toContain("CRASHES");
   const stopped = await raftlab(["replay", record, "--impl", REFERENCE, "--break", "violation"]);
@@ -44,8 +45,11 @@ live("a store survives killing one server and then all of them, and its recordin
 live("a Raft without a service exposes a log that users can append to", async () => {
   const cluster = new Running("log", ["--lab", "2c"]);
   await cluster.until(/is the leader in term/);
-  expect(await cluster.fetch("/log", { method: "POST", body: "one" })).toBe("index 1\n");
-  expect(await cluster.fetch("/log")).toBe('1  "one"\n');
+  const reply = await cluster.retry("/log", { method: "POST", body: "one" });
+  // An attempt whose leader was deposed may have committed too.
+  const index = Number(/^index (\d+)\n$/.exec(reply)?.[1]);
+  expect(index).toBeLessThanOrEqual(cluster.requests);
+  expect(await cluster.fetch("/log")).toBe(Array.from({ length: index }, (_, i) => `${i + 1}  "one"\n`).join(""));
   const [, secret] = await cluster.until(/secret=(\w+)/);
   expect(await cluster.fetch("/?secret=wrong")).toContain("Use the address that raftlab live printed.");
   expect(await cluster.fetch(`/?secret=${secret}`)).toContain("Your servers, live");
@@ -62,7 +66,7 @@ longTests(() => {
     expect(stdout).toContain("matches the real run exactly");
     expect(stdout).toMatch(/No law was broken in \d+ events with \d+ crashes/);
     expect(code).toBe(0);
-    expect(await untilNone()).toEqual([]);
+    await untilNoProcess();
   });
 });
 
@@ -86,14 +90,17 @@ live("invalid options get a one-line error, and nothing is left behind", async (
   const file = join(folder, "not-a-record");
   writeFileSync(file, "x\n");
   expect((await raftlab(["replay", file])).stderr).toContain("is not a replay token");
-  expect(await untilNone()).toEqual([]);
+  await untilNoProcess();
 });
 
 longTests(() => {
   live("tests also run on real processes, and a buggy program fails both live and simulated", async () => {
     const tested = async (impl: string): Promise<{ stdout: string; code: number | null }> =>
       raftlab(["live", "test", "2a/initial-election", "2a/stale-votes", "--impl", impl]);
-    const right = await tested(REFERENCE);
+    const right = await eventually(
+      () => tested(REFERENCE),
+      ({ stdout }) => !/machine\s+was\s+busy/.test(stdout),
+    );
     expect(right.stdout).toContain("Skipped 1 test");
     expect(right.stdout).toMatch(/initial election +1 of 1 +\d+\.\d s +1 of 1/);
     expect(right.stdout).toContain("The simulator and real processes agree on 1 test.");
@@ -108,7 +115,7 @@ longTests(() => {
     for (const said of [simulated, real]) expect(said).toContain("leads term 0, but no majority has elected it");
     expect(real).toMatch(/Replay: +npx raftlab replay \S+2a-initial-election-1\.jsonl/);
     expect(code).toBe(1);
-    expect(await untilNone()).toEqual([]);
+    await untilNoProcess();
   });
 });
 
@@ -123,16 +130,16 @@ live("with several machines, one disconnects and rejoins, and the recording is c
   const hosts = PLACES.map((place, i) => host(place, "0", `host${i}`));
   const addresses = await Promise.all(hosts.map(async (each) => (await each.until(/on (\S+:\d+)\./))[1]));
   const cluster = new Running("spread", ["--hosts", ["here", ...addresses].join()]);
-  expect(await cluster.fetch("/kv/x", { method: "PUT", body: "far" })).toBe("ok\n");
+  await cluster.write("put", "x", "far");
   hosts[0].signal("SIGKILL");
   await cluster.until(/S1 is down \(127\S+ can't be reached\)/);
   const restart = ["live", "restart", "S1", "--data", cluster.data];
   expect((await raftlab(restart)).stderr).toContain("doesn't respond. Run raftlab live host on that machine first.");
-  expect(await cluster.fetch("/kv/x/append", { method: "POST", body: "ther" })).toBe("ok\n");
+  await cluster.write("append", "x", "ther");
   const again = host(PLACES[0], addresses[0].split(":")[1], "host0");
   await again.until(/Waiting for/);
   expect((await raftlab(restart)).stdout).toBe("S1 is up.\n");
-  expect(await cluster.fetch("/kv/x")).toBe("farther");
+  expect(await cluster.retry("/kv/x")).toBe("farther");
   cluster.signal("SIGINT");
   expect(await cluster.ended).toBe(0);
   for (const each of [hosts[1], again]) {
@@ -144,5 +151,5 @@ live("with several machines, one disconnects and rejoins, and the recording is c
   await raftlab(["live", "record", record, "--data", cluster.data]);
   const { stdout } = await raftlab(["replay", record, "--impl", REFERENCE]);
   expect(stdout).toMatch(/matches the real run exactly[^]+No law was broken in \d+ events with 4 crashes/);
-  expect(await untilNone()).toEqual([]);
+  await untilNoProcess();
 });

@@ -12,9 +12,11 @@ if (!hasChromium) {
     try {
       const [address] = await cluster.until(/http:\S+secret=\w+/);
       const page = await browser.newPage({ viewport: { width: 1_400, height: 860 }, reducedMotion: "reduce" });
-      page.setDefaultTimeout(120_000);
+      page.setDefaultTimeout(0);
       const errors: string[] = [];
       page.on("pageerror", (error) => errors.push(error.message));
+      // The form gives up on a slow request, so wait until the service is ready.
+      await cluster.retry("/kv/x");
       await page.goto(address);
       await page.getByLabel("Value").fill("<b>ü/?");
       await page.getByRole("button", { name: "Put" }).click();
@@ -25,6 +27,7 @@ if (!hasChromium) {
       await page.locator(".server.leader").first().click();
       await page.getByRole("menuitem", { name: "Cut off" }).click();
       await page.locator(".server.apart").waitFor();
+      await page.locator(".link.cut").nth(1).waitFor({ state: "attached" });
       expect(await page.locator(".link.cut").count()).toBe(2);
       expect(await graveFaults(page)).toEqual([]);
       expect(errors).toEqual([]);
