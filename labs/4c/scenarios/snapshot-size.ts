@@ -1,7 +1,10 @@
 import { reliable, scenario } from "raftlab/kit";
 import { snapshotsServe } from "../../shared/replicated/stories";
-import { MAX_RAFT_STATE } from "../../shared/small-state";
-import { write } from "../../shared/versioned/traffic";
+import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+import { read } from "../../shared/versioned/traffic";
+
+/** One character for each put. */
+const VALUES = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
 
 /**
  * After many puts and gets, the log must be short, and the snapshot must hold no history. Corresponds to MIT's
@@ -23,8 +26,13 @@ export default scenario(
   async (stage) => {
     const { demands, clients } = stage;
     const clerk = await clients.clerk();
-    for (let round = 0; round < 60; round++) await write(stage, clerk, "k");
+    for (const [version, value] of [...VALUES].entries()) {
+      await read(stage, clerk, "k");
+      await clients.ask(clerk, "put", "k", value, version);
+    }
+    await smallStateAtRest(stage);
+    // The limit is MIT's, so the store must hold no more than in MIT's test. The last step adds a large value.
+    demands.smallSnapshot(500, "the store holds only one key, with a one-character value");
     await snapshotsServe(stage, clerk, ["k"]);
-    demands.smallSnapshot(500, "the store holds two keys, with values of 5 and 100 bytes");
   },
 );
