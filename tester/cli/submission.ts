@@ -60,9 +60,9 @@ export function checkImpl(impl: string, protocol = defaultProtocol()): string {
   const real = realpathSync(impl);
   const whole = LANGUAGES.flatMap((language) => language.folderAround(real) ?? []).at(0);
   if (whole !== undefined) return relative(process.cwd(), whole) || ".";
-  const { files, notes, folder, problem } = collectSubmission(real, protocol);
+  const { files, notes, routineNote, folder, problem } = collectSubmission(real, protocol);
   const language = languageOfFiles(files);
-  if (language !== undefined) warnOnce(notes.filter((note) => !language.isRoutine(note)));
+  if (language !== undefined) warnOnce(notes.filter((note) => note !== routineNote));
   // Ignore `problem` if the files are already in a folder. The compiler will find the same problem and report it.
   if (folder !== undefined) return folder === real ? impl : join(impl, relative(real, folder));
   if (problem === undefined) return unpacked(files);

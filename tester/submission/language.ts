@@ -20,8 +20,6 @@ interface Finding {
   take(tree: Tree, folder: Path): Taken | undefined;
   /** Returns the folder of the whole submission, if the given folder is only its main package. */
   folderAround(folder: string): string | undefined;
-  /** Whether a note about the selected files states only the obvious. */
-  isRoutine(note: string): boolean;
   /** Reads the file or folder of `--replica`. Returns undefined if it isn't in this language. @throws UsageError */
   loanAt(path: string): Loan | undefined;
 }

@@ -9,6 +9,8 @@ export interface Place {
   folder: Path;
   /** Notes for the student about how the folder was chosen. */
   notes: string[];
+  /** The one of these notes that states only the obvious, if any. */
+  routineNote?: string | undefined;
 }
 
 export interface SubmittedFile {

@@ -67,31 +67,68 @@ func (c *clerk) Put(key, value string, version rpc.Tversion) string {
   return { source };
 }
 
+const SCRATCH_STORE = `
+// scratchStore holds all values that each key has had.
+type scratchStore map[string][]string
+
+func (s scratchStore) Get(key string) (string, rpc.Tversion, rpc.Err) {
+	if count := len(s[key]); count > 0 {
+		return s[key][count-1], rpc.Tversion(count), rpc.OK
+	}
+	return "", 0, rpc.ErrNoKey
+}
+
+func (s scratchStore) Put(key, value string, _ rpc.Tversion) rpc.Err {
+	s[key] = append(s[key], value)
+	return rpc.OK
+}
+`;
+
 /** Returns the Go source of a client that has one lock per name. The table must also contain a {@link clerkClass}. */
 function lockUserClass(name: string): { source: string } {
   const source = `
 import (
+	"raftlab/realm"
 	"raftlab/service"
 	"course/kvsrv1/lock"
+	"course/kvsrv1/rpc"
+	kvtest "course/kvtest1"
 )
 
 type lockUser struct {
 	clerk *clerk
 	locks map[string]*lock.Lock
+	// The name of the newest lock.
+	last string
 }
 
-func new${name}() *lockUser { return &lockUser{newClerk(), map[string]*lock.Lock{}} }
+func new${name}() *lockUser { return &lockUser{clerk: newClerk(), locks: map[string]*lock.Lock{}} }
 
 func (u *lockUser) Acquire(name string) { u.lockOf(name).Acquire() }
 func (u *lockUser) Release(name string) { u.lockOf(name).Release() }
 
+// Locks are created in rounds, with one turn for each possible client, so that no two get the same id from a global. The number
+// is prime, because clerks may take their ids from the same global.
+const turnsInRound = 61
+
 func (u *lockUser) lockOf(name string) *lock.Lock {
 	if u.locks[name] == nil {
-		u.locks[name] = service.Call(lock.MakeLock, &u.clerk.inner, name).(*lock.Lock)
+		if len(u.locks) > 0 {
+			u.skipTurns(turnsInRound-1-service.Self.Client, u.last)
+		}
+		u.skipTurns(service.Self.Client, name)
+		u.locks[name], u.last = service.Call(lock.MakeLock, &u.clerk.inner, name).(*lock.Lock), name
 	}
 	return u.locks[name]
 }
-`;
+
+// skipTurns creates the locks of other clients. MakeLock may write its key, so each gets a store of its own.
+func (u *lockUser) skipTurns(count int, name string) {
+	realm.Predecessors(count, func() {
+		service.Call(lock.MakeLock, &kvtest.TestClerk{IKVClerk: scratchStore{}, Clnt: u.clerk.inner.Clnt}, name)
+	})
+}
+${SCRATCH_STORE}`;
   return { source };
 }
 

@@ -44,6 +44,8 @@ if [ -d go ]; then
   chmod +x go/bin/go go/pkg/tool/*/*
   export PATH="$kit/go/bin:$PATH" GOROOT="$kit/go" GOCACHE="$kit/go-cache"
   CGO_ENABLED=0 GOOS=wasip1 GOARCH=wasm go list -e -export -trimpath std > /dev/null
+  # The kit's program that reads Go runs on this machine itself.
+  CGO_ENABLED=0 go list -export -trimpath encoding/json go/importer regexp > /dev/null
 fi
 
 # An image that can't grade fails here, before any student submits.

@@ -174,7 +174,8 @@ export class Host implements Nodes {
     });
     const group = among && { name: among.name, first: among.servers[0], size: among.servers.length };
     const dice = randomness.dice(process.id, incarnation);
-    const boot: Boot = { ...setup, servers, group, groups, dice, isInspected: this.options.inspected && true };
+    const serial = this.servers.reduce((sum, each) => sum + each.incarnation, this.clerks.length);
+    const boot: Boot = { ...setup, serial, servers, group, groups, dice, isInspected: this.options.inspected && true };
     await this.turn(process, ["boot", JSON.stringify(boot)]);
   }
 

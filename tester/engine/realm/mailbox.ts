@@ -20,6 +20,8 @@ export interface Boot {
   group?: { name: string; first: number; size: number } | undefined;
   /** A clerk's number among the clerks. */
   client?: number | undefined;
+  /** This boot's number among all boots of the run's servers and clerks, from 1. */
+  serial?: number | undefined;
   groups?: readonly Group[] | undefined;
   /** Which of the service's `otherServers` or `otherClients` this node runs. */
   runs?: string | undefined;

@@ -31,6 +31,8 @@ export function shortHash(hash: string): string {
 }
 
 export interface Submission extends Taken {
+  /** The one of the notes that states only the obvious, if any. */
+  routineNote?: string | undefined;
   /** The folder that holds the files. Absent for a zip. */
   folder?: string | undefined;
   /** Set if the machine caused the problem, not the student. The sentence says what to do. */
@@ -70,6 +72,7 @@ function collectFrom({ tree, notes, folder }: Found, protocol: string): Submissi
       ...taken,
       ignored: [...few(tree.strays, STRAYS_MAX, "more such names"), ...taken.ignored],
       notes: [...notes, ...place.notes, ...taken.notes],
+      routineNote: place.routineNote,
       folder: folder !== undefined && place.folder.length > 0 ? join(folder, ...place.folder) : folder,
     };
   } finally {

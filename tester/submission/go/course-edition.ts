@@ -4,6 +4,7 @@ import type { CourseEdition } from "../language";
 import type { SubmittedFile } from "../taken";
 import { editionOf, OLDER_LABS, raftFolderIn, targetOf, YEARS } from "./edition";
 import { gapWithoutSnapshots, lacksSnapshots } from "./gaps";
+import { isCourseFile } from "./packages";
 
 /** Detects the 2024 edition. Its code is identical to that of 2023 except for comments such as "Your code here (3A)". */
 function callsRaftLab3(raft: readonly SubmittedFile[]): boolean {
@@ -13,7 +14,7 @@ function callsRaftLab3(raft: readonly SubmittedFile[]): boolean {
 
 export function courseEditionOf(files: readonly SubmittedFile[]): CourseEdition {
   const [edition, folder] = [editionOf(files), raftFolderIn(files)];
-  const raft = files.filter(({ name }) => posix.dirname(name) === folder);
+  const raft = files.filter((file) => posix.dirname(file.name) === folder && !isCourseFile(file));
   return {
     years: YEARS[edition],
     numbering: edition === 2021 && callsRaftLab3(raft) ? 2024 : edition,

@@ -3,7 +3,7 @@ import { posix } from "node:path";
 import type { RoleInterface } from "../../engine/realm/entries";
 import type { SubmittedFile } from "../taken";
 import { gapOfExtension } from "./gaps";
-import { KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
+import { isCourseFile, KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
 import type { GoService } from "./service-table";
 
 /** An edition of the course, named after the first year that used its packages. */
@@ -24,7 +24,8 @@ export function raftFolderIn(files: readonly SubmittedFile[]): string {
   return usual ?? rafts[0] ?? posix.join(posix.dirname(service ?? older ?? ""), RAFT_FOLDERS[older ? 1 : 0]);
 }
 
-export function editionOf(files: readonly SubmittedFile[]): Edition {
+export function editionOf(all: readonly SubmittedFile[]): Edition {
+  const files = all.filter((file) => !isCourseFile(file));
   const has = (pattern: RegExp, among = files): boolean => among.some(({ text }) => pattern.test(text));
   const folder = raftFolderIn(files);
   const raft = files.filter(({ name }) => posix.dirname(name) === folder);

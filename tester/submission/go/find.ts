@@ -1,21 +1,18 @@
 /** Finds the Go Raft package in a submission. A repository may contain drafts and backups next to the real package. */
 import { existsSync } from "node:fs";
 import { basename, join, resolve, sep } from "node:path";
-import { few } from "../../base/text/few";
-import { showName } from "../file-name";
 import { FolderTree } from "../folder-tree";
 import { FILE_BYTES_MAX, sourceText } from "../source-text";
-import type { Place } from "../taken";
 import { byName, Refusal, Unreadable, type Item, type Path, type Tree } from "../tree";
 import { isSourceName, mayBeIncluded } from "./constraints";
+import { headerOf } from "./header";
 import { GO_MOD } from "./module";
 import { KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
-import { packageOf, tokensOf } from "./tokens";
 
 export const RAFT_FILE = "raft.go";
 
-/** Limits on the search for raft.go: its depth, the folders searched, the packages compared, and the packages named in a note. */
-const [DEPTH_MAX, FOLDERS_MAX, COMPARED_MAX, NAMED_MAX] = [6, 1_000, 20, 3];
+/** Limits on the search for raft.go: its depth, the folders searched, and the packages compared. */
+const [DEPTH_MAX, FOLDERS_MAX, COMPARED_MAX] = [6, 1_000, 20];
 
 /** The maximum number of entries in a folder. It is high because a package may contain the logs of thousands of test runs. */
 const NAMES_MAX = 50_000;
@@ -104,7 +101,7 @@ function meritsOf(folders: Folders, top: Path, raft: Path): number[] {
   // Since 2025 the folder is called raft1. In earlier editions, a folder with this name is a student's copy.
   const isNewer = steps.at(-1) === "raft1" && texts.some((text) => /\/(tester1|raftapi)"/.test(text));
   return [
-    mayBeIncluded(main) && packageOf(tokensOf(main)) !== "main",
+    mayBeIncluded(main) && headerOf(main).package !== "main",
     !steps.some((step) => DRAFT.test(step)),
     isNewer || steps.at(-1) === "raft",
     raft.length === root.length + 1,
@@ -140,25 +137,6 @@ function bestOf(folders: Folders, top: Path, found: readonly Path[]): Path {
   const ranked = found.map((folder) => ({ folder, merits: meritsOf(folders, top, folder) }));
   ranked.sort((a, b) => b.merits.map((merit, i) => merit - a.merits[i]).find((lead) => lead !== 0) ?? 0);
   return ranked[0].folder;
-}
-
-const [TAKES, BUT_NOT] = ["The submission is written in Go. The grader uses ", " and ignores "];
-
-/** Returns a note that says which raft.go is used and which are ignored. */
-function choiceOf({ raft, others }: GoPlace): string {
-  const fileIn = (folder: Path): string => showName([...folder, RAFT_FILE].join("/"));
-  const rest = others.length === 0 ? "" : `${BUT_NOT}${few(others.map(fileIn), NAMED_MAX, "more").join(", ")}`;
-  return `${TAKES}${fileIn(raft)}${rest}.`;
-}
-
-/** Whether a note merely names the submission's only raft.go. */
-export function isOnlyChoice(note: string): boolean {
-  return note.startsWith(TAKES) && !note.includes(BUT_NOT);
-}
-
-export function placeOfGo(tree: Tree): Place | undefined {
-  const go = findGo(tree, []);
-  return go && { folder: go.root, notes: go.lacksRaft ? [] : [choiceOf(go)] };
 }
 
 /**

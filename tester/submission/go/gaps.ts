@@ -2,8 +2,8 @@
 import { posix } from "node:path";
 import type { GoProgram } from "../../engine/realm/go/program";
 import type { SubmittedFile } from "../taken";
+import { headerOf } from "./header";
 import type { GoService } from "./service-table";
-import { aliasOf, importsOf, packageOf, tokensOf } from "./tokens";
 
 /** The course's packages for which the kit has no stand-in, matched by path suffix. */
 const OTHER_PACKAGES = /(^|\/)(models1?|porcupine|tester1\/\w+)$/;
@@ -37,24 +37,17 @@ export function gapWithoutSnapshots(lab: string, tests: Tests): string | undefin
 }
 
 /** An optional exercise in the Go course: students change the shard tester to keep the configuration in a replicated store. */
-const EXTENDED = {
-  tester: "shardkv1/test.go",
-  line: /^.*\bMakeConfig\(.*\bkvraft.*$/m,
-  witness: "shardkv1/extended.txt",
-};
+const EXTENDED = { tester: "shardkv1/test.go", line: /\bMakeConfig\(.*\bkvraft/ };
 
-/** If `path` is a shard tester with that change, returns a marker file that records it, since the tester itself is dropped. */
-export function extensionIn(path: string, source: string): SubmittedFile | undefined {
-  if (!path.endsWith(EXTENDED.tester)) return undefined;
-  const line = EXTENDED.line.exec(source.replace(/\/\*[^]*?\*\/|\/\/.*/g, ""))?.[0];
-  return line === undefined ? undefined : { name: path.replace(EXTENDED.tester, EXTENDED.witness), text: line.trim() };
+function isExtended({ name, text }: SubmittedFile): boolean {
+  return name.endsWith(EXTENDED.tester) && EXTENDED.line.test(text.replace(/\/\*[^]*?\*\/|\/\/.*/g, ""));
 }
 
 /** Returns why a service can't be graded, if its packages were written for the extended tester. */
 export function gapOfExtension(files: readonly SubmittedFile[], { classes }: GoService): string | undefined {
   const folder = posix.dirname(EXTENDED.tester);
   const isAffected = Object.values(classes).some((each) => "package" in each && each.package.startsWith(folder));
-  if (!isAffected || !files.some(({ name }) => name.endsWith(EXTENDED.witness))) return undefined;
+  if (!isAffected || !files.some(isExtended)) return undefined;
   return `${EXTENDED.tester} was changed to start a replicated store for the configuration. raftlab runs only the course's single-server store, so there is no grade. Use the version from before that extension.`;
 }
 
@@ -71,10 +64,10 @@ const NO_FIELD = /^unknown field (\w+) in struct literal of type (?:"?[\w/]*?(\w
 
 /** Returns the name that a compiler error in this file reports as missing, if any. */
 export function missingIn(error: string, source: string): Missing | undefined {
-  const tokens = tokensOf(source.replace(/^\ufeff/, ""));
+  const header = headerOf(source);
   const named = (alias: string | undefined, name: string): Missing => {
-    const path = importsOf(tokens).find((each) => aliasOf(tokens, each) === alias);
-    return { pkg: path === undefined ? (alias ?? packageOf(tokens)) : posix.basename(path.text.slice(1, -1)), name };
+    const path = header.imports.find((each) => each.alias === alias)?.path;
+    return { pkg: path === undefined ? (alias ?? header.package) : posix.basename(path), name };
   };
   const [plain, member, field] = [UNDEFINED, NO_MEMBER, NO_FIELD].map((pattern) => pattern.exec(error));
   if (plain !== null) return named(plain[1], plain[2]);

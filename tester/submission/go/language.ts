@@ -7,9 +7,10 @@ import { buildGo } from "./build/build";
 import { toolchain } from "./build/toolchain";
 import { GO_CONTROL_FILES } from "./control";
 import { courseEditionOf } from "./course-edition";
-import { findGo, isOnlyChoice, moduleAround, placeOfGo, RAFT_FILE } from "./find";
+import { findGo, moduleAround, RAFT_FILE } from "./find";
 import { gapInLab } from "./gaps";
 import { loanAt } from "./loan";
+import { placeOfGo } from "./place";
 import { GO_PROGRAMS, releaseAt } from "./release";
 import { takeGo } from "./take";
 
@@ -27,7 +28,6 @@ export const go: Language<"go"> = {
     return place && takeGo(tree, place);
   },
   folderAround: moduleAround,
-  isRoutine: isOnlyChoice,
   loanAt,
 
   version: async () => (await toolchain()).version,

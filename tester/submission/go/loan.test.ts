@@ -10,7 +10,6 @@ import type { Plan } from "../../grade/plan";
 import { isLent } from "../lent";
 import { filesIn } from "../sources";
 import { gapAmong } from "./build/blame";
-import { planOf } from "./plan";
 
 // The real module would load the TypeScript compiler.
 jest.mock("../../grade/class/public-members", () => ({ publicMembers: () => [] }));
@@ -66,9 +65,8 @@ test("a submission in another language or edition keeps its own Raft, and the in
   ]);
 });
 
-test("loop and compiler errors don't quote the course's Raft, and incompatible code is left ungraded", () => {
+test("compiler errors don't quote the course's Raft, and incompatible code is left ungraded", () => {
   const files = filesIn(candidate(SERVICE).impl);
-  expect(planOf(files, "raft", { kitFile: () => "package tester", isStandard: () => false }).loops).toEqual({});
   const gapOf = (file: string, text: string) => gapAmong([{ file, line: 4, text }], { files, isOnLinux: () => false });
   expect(gapOf("raft1/raft.go", "cannot use secret() as bool")).toMatch(/code \(an error at raft1\/raft.go:4\), so/);
   expect(gapOf("kvraft1/server.go", "undefined: raft.Debug")).toMatch(/needs Debug, .* no grade/);

@@ -11,9 +11,9 @@ import type { SubmittedFile } from "../taken";
 import { byName, Refusal, type Tree } from "../tree";
 import { editionOf, raftFolderIn, YEARS, type Edition } from "./edition";
 import { Folders, RAFT_FILE } from "./find";
-import { API_FOLDER, importedBy } from "./packages";
+import { headerOf } from "./header";
+import { API_FOLDER, importedBy, isCourseFile } from "./packages";
 import { takeGo } from "./take";
-import { importsOf, tokensOf } from "./tokens";
 
 /** The package's name, and its folder in a bundle. */
 const [PACKAGE, BUNDLED] = ["raft", "replica"];
@@ -24,7 +24,7 @@ export function loanAt(path: string): Loan | undefined {
   if (!isFolder && !path.endsWith(".go")) return undefined;
   const tree = isFolder ? new FolderTree(path) : new MemoryTree({ [RAFT_FILE]: typedText(path, FILE_BYTES_MAX) });
   const raft = packageIn(tree, path);
-  for (const file of raft) checkImports(file, path);
+  for (const file of raft) if (!isCourseFile(file)) checkImports(file, path);
   const edition = editionOf(raft);
   return {
     title: `Raft in Go for ${YEARS[edition]}`,
@@ -33,7 +33,7 @@ export function loanAt(path: string): Loan | undefined {
   };
 }
 
-/** Reads the package with the same rules as a submission, which excludes the course's tests and tester. */
+/** Reads the package with the same rules as a submission, which excludes the course's tests. */
 function packageIn(tree: Tree, path: string): SubmittedFile[] {
   if (!new Folders(tree).has([], RAFT_FILE))
     throw new UsageError(
@@ -51,11 +51,11 @@ function packageIn(tree: Tree, path: string): SubmittedFile[] {
 
 /** Rejects imports of other local packages and embedded files, because only this package is copied into a submission. */
 function checkImports({ text }: SubmittedFile, path: string): void {
-  for (const token of importsOf(tokensOf(text))) {
-    const imported = importedBy(token.text.slice(1, -1), PACKAGE, undefined);
+  for (const each of headerOf(text).imports) {
+    const imported = importedBy(each.path, PACKAGE, undefined);
     const isOther = imported.kind === "outside" || (imported.kind === "own" && imported.folder !== API_FOLDER);
-    if (isOther || token.text === '"embed"')
-      throw new UsageError(`--replica accepts only a single package, but ${path} imports ${token.text}.`);
+    if (isOther || each.path === "embed")
+      throw new UsageError(`--replica accepts only a single package, but ${path} imports "${each.path}".`);
   }
 }
 

@@ -19,7 +19,7 @@ function pairsOf(names: Readonly<Record<string, string>>): string {
   return `labrpc.Pairs{${pairs.join(", ")}}`;
 }
 
-function classFile(name: string, each: GoClass, declares: Declares): SubmittedFile {
+function classFile(name: string, each: GoClass, { declares }: Submitted): SubmittedFile {
   const file = `${name}-${ADDED}`;
   if ("source" in each) return { name: file, text: HEAD + each.source };
   const constructor = each.constructors.find((one) => declares(each.package, one)) ?? each.constructors.at(-1);
@@ -29,20 +29,25 @@ function classFile(name: string, each: GoClass, declares: Declares): SubmittedFi
   };
 }
 
-/** Whether the submission's package in a folder declares a name. */
-type Declares = (folder: string, name: string) => boolean;
+interface Submitted {
+  /** Whether the submission's package in a folder declares a name. */
+  declares: (folder: string, name: string) => boolean;
+  /** Whether the submission's edition of the course runs all servers in one process. */
+  serversShareGlobals: boolean;
+}
 
 /** Returns the files of package main, which create the service's servers and clients with the submission's constructors. */
-export function serviceFiles({ classes, receiver, methods, fields }: GoService, declares: Declares): SubmittedFile[] {
+export function serviceFiles({ classes, receiver, methods, fields }: GoService, submitted: Submitted): SubmittedFile[] {
   const constructors = Object.keys(classes).map((name) => `{Class: "${name}", Function: new${name}}`);
   const init = `labrpc.Names.Receiver = ${JSON.stringify(receiver)}
 labrpc.Names.Methods, labrpc.Names.Fields = ${pairsOf(methods)}, ${pairsOf(fields)}
+service.ServersShareGlobals = ${submitted.serversShareGlobals}
 service.Run([]service.Constructor{${constructors.join(", ")}}, func(self service.Node) []any {
   tester.MaxRaftState = self.Limit
   return []any{service.Peers(), tester.Tgid(self.Group), tester.RaftlabPersister(), self.Me, self.Limit}
 })`;
   return [
-    ...Object.entries(classes).map(([name, each]) => classFile(name, each, declares)),
+    ...Object.entries(classes).map(([name, each]) => classFile(name, each, submitted)),
     mainFile(['"raftlab/labrpc"', '"raftlab/service"', `tester "${COURSE_PREFIX}tester1"`], init),
   ];
 }

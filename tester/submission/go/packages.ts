@@ -1,6 +1,8 @@
 /** Classifies an import in a Go submission as its own package, one of the kit's stand-ins, or a standard package. */
 import { posix } from "node:path";
-import { hasCourseFields, PERSISTER_FILE } from "./persister";
+import type { SubmittedFile } from "../taken";
+
+export const PERSISTER_FILE = "persister.go";
 
 /** The course's packages that the kit replaces. */
 const STAND_INS: readonly string[] = ["labrpc", "labgob"];
@@ -72,9 +74,9 @@ export function importedBy(path: string, from: string, module: string | undefine
   return [...RAFT_FOLDERS, API_FOLDER].includes(name) ? { kind: "own", folder: name } : { kind: "standard" };
 }
 
-/** Whether a file in a student's package is the course's tester, or a persister that can't be connected to the simulated disk. */
-export function isCourseFile(name: string, source: string): boolean {
-  if (name === PERSISTER_FILE) return /\btype Persister struct\b/.test(source) && !hasCourseFields(source);
+/** Whether a file in a student's package is the course's tester. The build keeps only what the student has added to it. */
+export function isCourseFile({ name: path, text: source }: SubmittedFile): boolean {
+  const name = posix.basename(path);
   if (name === "config.go" || name === "test.go") return /"testing"/.test(source);
   const isHarness = /\btype (rfsrv|Rfproxy|TesterProxy|rsmSrv|RSMproxy) struct\b/.test(source);
   return (name === "server.go" || name === "proxy.go") && isHarness;

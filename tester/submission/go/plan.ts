@@ -1,38 +1,35 @@
 /** Plans the build of a Go submission: its packages in dependency order, with the files that the kit adds. */
 import { posix } from "node:path";
 import type { Problem } from "../compiler/problem";
-import { isLent } from "../lent";
 import type { SubmittedFile } from "../taken";
-import { MINOR_MIN } from "./constraints";
-import { watchedChannels } from "./constructors";
-import { ADDED, CourseFiles, declaredIn, type CoursePackage } from "./course-files";
+import { ADDED, CourseFiles, type CoursePackage, type PlannedFile } from "./course-files";
 import { editionOf, raftFolderIn, type Edition, type GoTarget } from "./edition";
 import { embedPatternsIn, isEmbedded } from "./embeds";
 import { isCoursePackage, lacksSnapshots } from "./gaps";
-import { announcedCounters } from "./build/id-counters";
-import { pollingFunctions, loopsIn } from "./loops";
+import { glueOf } from "./glue";
+import { headerOf } from "./header";
 import { COURSE_PREFIX, mainFile, serviceFiles } from "./main-package";
 import { foldersFor, GO_MOD, languageIn } from "./module";
-import { API_FOLDER, GIVEN_FILES, importedBy, KV_FOLDER, moduleIn, NAMES_FOLDERS, TESTER_FOLDER } from "./packages";
-import { PERSISTER_GLUE, persisterChanges } from "./persister";
-import { expectedTypes } from "./registrations";
+import { declares, hasCourseFields, type Mention, type Outline } from "./outline";
 import {
-  changed,
-  goroutinesIn,
-  LIBRARY_STAND_INS,
-  libraryStandIns,
-  namedValues,
-  replaced,
-  startedNames,
-  type Change,
-} from "./rewrite";
+  API_FOLDER,
+  GIVEN_FILES,
+  importedBy,
+  KV_FOLDER,
+  moduleIn,
+  NAMES_FOLDERS,
+  PERSISTER_FILE,
+  TESTER_FOLDER,
+  type Imported,
+} from "./packages";
 import type { GoService } from "./service-table";
-import { importsOf, packageOf, tokensOf, type Token } from "./tokens";
 
 export interface GoPackage {
   /** The import path. */
   path: string;
-  files: SubmittedFile[];
+  files: PlannedFile[];
+  isRaft?: boolean;
+  hasPersister?: boolean;
   /** The files that each `//go:embed` pattern of the package matches. */
   embedded?: [pattern: string, files: SubmittedFile[]][];
 }
@@ -43,11 +40,14 @@ export interface GoPlan {
   standard: string[];
   /** The minor language version in go.mod, if there is one. It determines the semantics of loop variables and timers. */
   language: number | undefined;
-  /** The submission's files that are in the packages. */
-  used: SubmittedFile[];
-  /** The first line of each loop, keyed by `file:line`. */
-  loops: Record<string, string>;
+  isService: boolean;
+  /** The submission's Go files that are in the packages. */
+  sources: Outline[];
+  /** The submission's other files that the build uses: go.mod and the embedded files. */
+  data: SubmittedFile[];
   problems: Problem[];
+  /** An import that this Go's standard library lacks, but that a newer one may have. */
+  unknown?: { file: string; line: number; name: string };
   /** Why the kit can't build this submission. It completes the sentence "raftlab …". */
   gap?: string;
   lacksSnapshots?: boolean;
@@ -58,49 +58,49 @@ export interface GoWorld {
   /** Returns the text of a file in the kit's own module. */
   kitFile(path: string): string;
   isStandard(path: string): boolean;
-  /** If true, only imports are rewritten. If such a build compiles and the normal one doesn't, the kit is at fault. */
-  isPlain?: boolean;
+  mayBecomeStandard(path: string): boolean;
 }
 
 const RULE = "a submission may import only Go's standard library, the course's packages and its own packages";
 
 /** Forbidden directives, which could reach into the runtime or the host. */
-const REFUSED = /^\s*(\/\/go:(?:linkname|wasmimport|wasmexport|cgo_\w+))\b/;
+const REFUSED = /^\/\/go:(linkname|wasmimport|wasmexport|cgo_)/;
 
-const LOOP_MAX = 100;
-
-/** Pins the Go version of the course's Raft, so that a student's go.mod can't change its behavior. It keeps the line numbers. */
-const LENT_HEAD = `//go:build go1.${MINOR_MIN}\n//line :1:1\n`;
-
-const COUNTERS = { computes: "raftlabCompute", polls: "raftlabPoll" } as const;
+/** Whether a file is a persister that can't be connected to the simulated disk. The kit's persister replaces it. */
+function isReplaced(file: Outline): boolean {
+  const isPersister = declares([file], "Persister") || posix.basename(posix.dirname(file.name)) === TESTER_FOLDER;
+  return posix.basename(file.name) === PERSISTER_FILE && isPersister && !hasCourseFields(file);
+}
 
 class Planner {
   readonly plan: GoPlan;
   private readonly goMod: string | undefined;
   private readonly raft: string;
   private readonly edition: Edition;
-  /** The names of the functions that `go` statements start, in any package. */
-  private readonly started: ReadonlySet<string>;
-  /** The functions that read the clock or shared state. */
-  private readonly looking: ReadonlySet<string>;
   private readonly begun = new Set<string>();
   private readonly course: CourseFiles;
 
   constructor(
     private readonly files: readonly SubmittedFile[],
-    private readonly isService: boolean,
+    private readonly sources: readonly Outline[],
+    isService: boolean,
     private readonly world: GoWorld,
   ) {
     const goMod = files.find(({ name }) => name === GO_MOD);
-    this.course = new CourseFiles(files, (path) => world.kitFile(path));
+    this.course = new CourseFiles((path) => world.kitFile(path));
     this.raft = raftFolderIn(files);
     this.edition = editionOf(files);
-    const tokens = files.filter(({ name }) => name.endsWith(".go")).map(({ text }) => tokensOf(text));
-    this.started = new Set(tokens.flatMap(startedNames));
-    this.looking = pollingFunctions(tokens);
     this.goMod = goMod?.text;
     const language = languageIn(this.goMod);
-    this.plan = { packages: [], standard: [], language, used: goMod ? [goMod] : [], loops: {}, problems: [] };
+    this.plan = {
+      packages: [],
+      standard: [],
+      language,
+      isService,
+      sources: [],
+      data: goMod ? [goMod] : [],
+      problems: [],
+    };
   }
 
   /** Returns the folder of one of the course's other packages. */
@@ -113,24 +113,29 @@ class Planner {
     return posix.relative(`/${posix.dirname(this.raft)}`, `/${folder}`);
   }
 
+  /** Up to 2025, all servers share one process, so a Raft has a Kill method. */
+  private get hasKill(): boolean {
+    return this.filesIn(this.raft).some(({ declared }) => declared.some((name) => name.endsWith(".Kill")));
+  }
+
   /** The stand-in for package raftapi. In 2025, a service returns its Raft through an interface that has a Kill method. */
   private get apiStandIn(): string {
-    const hasKill = this.isService && [...declaredIn(this.filesIn(this.raft))].some((name) => name.endsWith(".Kill"));
-    return hasKill ? `${API_FOLDER}/killable` : API_FOLDER;
+    return this.plan.isService && this.hasKill ? `${API_FOLDER}/killable` : API_FOLDER;
   }
 
   private get persisterFolder(): string {
     return this.edition === 2025 ? this.besideRaft(TESTER_FOLDER) : this.raft;
   }
 
-  private filesIn(folder: string): SubmittedFile[] {
-    return this.files.filter(({ name }) => posix.dirname(name) === folder && name.endsWith(".go"));
+  private filesIn(folder: string): Outline[] {
+    return this.sources.filter((file) => posix.dirname(file.name) === folder && !isReplaced(file));
   }
 
   addRaft(): void {
     if (!this.addNeeded(this.raft)) return;
     this.plan.lacksSnapshots = lacksSnapshots(this.filesIn(this.raft));
-    const isVariadic = this.filesIn(this.raft).some(({ text }) => /^func\s+Make\s*\([^)]*\.\.\.[\w*]/m.test(text));
+    const functions = this.filesIn(this.raft).flatMap((file) => file.functions);
+    const isVariadic = functions.some((each) => each.name === "Make" && each.isVariadic);
     const make = isVariadic ? "realm.Variadic(raft.Make)" : "raft.Make";
     this.addMain([], `realm.Raft(${make}, disk.RaftlabPersister(), boot)`);
   }
@@ -144,10 +149,10 @@ class Planner {
   }
 
   addService(table: GoService): void {
-    const declares = (folder: string, name: string): boolean =>
-      declaredIn(this.filesIn(this.besideRaft(folder))).has(name);
-    const files = serviceFiles(table, declares);
-    this.course.noteWords(files);
+    const files = serviceFiles(table, {
+      declares: (folder, name) => declares(this.filesIn(this.besideRaft(folder)), name),
+      serversShareGlobals: this.hasKill,
+    });
     this.plan.packages.push({ path: "main", files: files.map((file) => this.withImports(file)) });
   }
 
@@ -164,20 +169,20 @@ class Planner {
     const raft = `"submission/${this.raft}"`;
     const all = ['"raftlab/realm"', `raft ${raft}`, `disk "submission/${this.persisterFolder}"`, ...imports];
     const init = `_ = raft.Make\nrealm.NewServer = func(boot realm.Boot) any { return ${server} }\n${more}`;
-    this.plan.packages.push({ path: "main", files: [mainFile(all, init)] });
+    this.plan.packages.push({ path: "main", files: [this.withImports(mainFile(all, init))] });
   }
 
-  /** Rewrites the imports of one of the kit's own files, and adds the imported packages to the plan. */
-  private withImports({ name, text }: SubmittedFile): SubmittedFile {
-    const changes = importsOf(tokensOf(text)).flatMap((token) => {
-      const path = token.text.slice(1, -1);
+  /** Redirects the imports of one of the kit's own files, and adds the imported packages to the plan. */
+  private withImports(file: SubmittedFile): PlannedFile {
+    const imports: Record<string, string> = {};
+    for (const { path } of headerOf(file.text).imports) {
       if (this.world.isStandard(path)) this.plan.standard.push(path);
-      if (!path.startsWith(COURSE_PREFIX)) return [];
+      if (!path.startsWith(COURSE_PREFIX)) continue;
       const folder = this.besideRaft(path.slice(COURSE_PREFIX.length));
       this.addNeeded(folder);
-      return [replaced(token, `"submission/${folder}"`)];
-    });
-    return { name, text: changed(text, changes) };
+      imports[path] = `submission/${folder}`;
+    }
+    return { ...file, origin: "kit", imports };
   }
 
   private addPackage(folder: string): void {
@@ -189,28 +194,24 @@ class Planner {
       const files = [this.withImports(this.course.standIn(folder, given, COURSE_PREFIX))];
       return void this.plan.packages.push({ path: `submission/${folder}`, files });
     }
-    const declared = declaredIn(own);
-    const loops = { count: 0 };
-    const files = own.map(({ name, text }) => ({
-      name,
-      text: (isLent(text) ? LENT_HEAD : "") + this.rewritten(name, text.replace(/^\ufeff/, ""), loops, declared),
-    }));
-    const name = own.length === 0 ? "tester" : packageOf(tokensOf(own[0].text.replace(/^\ufeff/, ""))) || "raft";
-    const glue = glueOf(name, this.world.isPlain ? undefined : loops.count);
-    files.push(
-      { name: `${folder}/${ADDED}`, text: glue + (folder === this.persisterFolder ? PERSISTER_GLUE : "") },
+    const name = own.length === 0 ? "tester" : own[0].package || "raft";
+    const [isRaft, hasPersister] = [folder === this.raft, folder === this.persisterFolder];
+    const files: PlannedFile[] = [
+      ...own.map((file) => this.submitted(file)),
+      { name: `${folder}/${ADDED}`, text: glueOf({ name, hasPersister }), origin: "kit" },
       ...this.timeZones(folder, name),
-      ...this.courseFiles({ folder, name, declared }),
-    );
-    this.plan.used.push(...own);
-    this.plan.packages.push({ path: `submission/${folder}`, files, embedded: this.embeddedIn(folder) });
+      ...this.courseFiles({ folder, name }),
+    ];
+    this.plan.sources.push(...own);
+    const embedded = this.embeddedIn(folder);
+    this.plan.packages.push({ path: `submission/${folder}`, files, isRaft, hasPersister, embedded });
   }
 
   /** Embeds the time zone database, which a laptop has but a module lacks. Only a package that loads a time zone gets it. */
-  private timeZones(folder: string, name: string): SubmittedFile[] {
+  private timeZones(folder: string, name: string): PlannedFile[] {
     if (!this.filesIn(folder).some(({ text }) => text.includes("LoadLocation"))) return [];
     this.plan.standard.push("time/tzdata");
-    return [{ name: `${folder}/zones-${ADDED}`, text: `package ${name}\nimport _ "time/tzdata"\n` }];
+    return [{ name: `${folder}/zones-${ADDED}`, text: `package ${name}\nimport _ "time/tzdata"\n`, origin: "kit" }];
   }
 
   private embeddedIn(folder: string): NonNullable<GoPackage["embedded"]> {
@@ -218,57 +219,41 @@ class Planner {
     const patterns = this.filesIn(folder).flatMap(({ text }) => embedPatternsIn(text));
     return patterns.flatMap((pattern) => {
       const found = inside.filter(({ name }) => isEmbedded(pattern, name.slice(folder.length + 1)));
-      this.plan.used.push(...found.filter((file) => !this.plan.used.includes(file)));
+      this.plan.data.push(...found.filter((file) => !this.plan.data.includes(file)));
       // The compiler reports a pattern that matches no file.
       return found.length === 0 ? [] : [[pattern, found]];
     });
   }
 
-  private courseFiles(into: CoursePackage): SubmittedFile[] {
+  private courseFiles(into: CoursePackage): PlannedFile[] {
     const { course } = this;
     const names = into.folder === this.raft ? "raft" : NAMES_FOLDERS.get(this.fromRaft(into.folder));
+    const lacksPersister = into.folder === this.persisterFolder && !declares(this.filesIn(into.folder), "Persister");
     return [
-      ...(into.folder === this.persisterFolder ? course.persister(into, this.edition === 2020) : []),
+      ...(lacksPersister ? [course.persister(into, this.edition === 2020)] : []),
       ...(into.folder === this.besideRaft(TESTER_FOLDER) ? course.tester(into) : []),
-      ...(names === undefined ? [] : course.names(into, names)),
+      ...(names === undefined ? [] : [course.names(into, names)]),
     ];
   }
 
-  private rewritten(file: string, source: string, loops: { count: number }, declared: ReadonlySet<string>): string {
-    const tokens = tokensOf(source);
-    const lines = source.split("\n");
-    for (const [i, line] of lines.entries()) {
-      const directive = REFUSED.exec(line)?.[1];
-      if (directive !== undefined)
-        this.plan.problems.push({ file, line: i + 1, text: `uses ${directive}, which isn't allowed in a submission` });
-    }
-    const imports = importsOf(tokens).flatMap((path) => this.importChanges(file, path));
-    if (this.world.isPlain) return changed(source, imports);
-    const counts = loopsIn(tokens, this.looking).map(({ start, kind }) => {
-      if (!isLent(source)) this.plan.loops[`${file}:${start.line}`] = lines[start.line - 1].trim().slice(0, LOOP_MAX);
-      const call = kind === "counted" ? "raftlabTurn();" : `${COUNTERS[kind]}(${loops.count++});`;
-      return replaced(start, start.text === "goto" ? `${call} goto ` : `{ ${call}`);
-    });
-    const begins = goroutinesIn(tokens, this.started).map((brace) => replaced(brace, "{ raftlabBegin();"));
-    const { changes, ending } = libraryStandIns(tokens);
-    const saves = posix.dirname(file) === this.persisterFolder ? persisterChanges(tokens) : [];
-    const watches = this.isService && posix.dirname(file) === this.raft ? watchedChannels(tokens) : [];
-    const all = [...imports, ...counts, ...begins, ...saves, ...watches, ...namedValues(tokens), ...changes];
-    const counters = this.edition === 2025 ? announcedCounters(tokens, declared) : "";
-    return changed(source, all) + ending + expectedTypes(tokens, declared) + counters;
+  private submitted({ name, text, directives, imports }: Outline): PlannedFile {
+    for (const { text: directive, line } of directives.filter((each) => REFUSED.test(each.text)))
+      this.plan.problems.push({ file: name, line, text: `uses ${directive}, which isn't allowed in a submission` });
+    const paths = imports.map((each): [string, string] => [each.text, this.resolved(name, each)]);
+    return { name, text, origin: "submission", imports: Object.fromEntries(paths) };
   }
 
-  private importChanges(file: string, token: Token): Change[] {
-    const path = token.text.slice(1, -1);
+  /** Adds an imported package to the plan, and returns its path in the build. */
+  private resolved(file: string, { text: path, line }: Mention): string {
     const imported = importedBy(path, posix.dirname(file), moduleIn(this.goMod));
     if (imported.kind === "stand-in" && imported.name === TESTER_FOLDER) {
       this.addPackage(this.besideRaft(TESTER_FOLDER));
-      return [replaced(token, `"submission/${this.besideRaft(TESTER_FOLDER)}"`)];
+      return `submission/${this.besideRaft(TESTER_FOLDER)}`;
     }
-    if (imported.kind === "stand-in") return [replaced(token, `"raftlab/${imported.name}"`)];
+    if (imported.kind === "stand-in") return `raftlab/${imported.name}`;
     if (imported.kind === "standard" && this.world.isStandard(path)) {
       this.plan.standard.push(path);
-      return [];
+      return path;
     }
     const folder = foldersFor(path, posix.dirname(file), this.goMod).find(
       (each) => this.filesIn(each).length > 0 || GIVEN_FILES.has(this.fromRaft(each)),
@@ -277,45 +262,33 @@ class Planner {
       this.addPackage(folder);
       // A package is still unfinished at this point only if it imports the current one, directly or indirectly.
       if (!this.plan.packages.some((each) => each.path === `submission/${folder}`))
-        this.plan.problems.push({ file, line: token.line, text: `imports "${path}", which creates an import cycle` });
-      return [replaced(token, `"submission/${folder}"`)];
+        this.plan.problems.push({ file, line, text: `imports "${path}", which creates an import cycle` });
+      return `submission/${folder}`;
     }
-    if (imported.kind === "own" && imported.folder === API_FOLDER)
-      return [replaced(token, `"raftlab/${this.apiStandIn}"`)];
+    if (imported.kind === "own" && imported.folder === API_FOLDER) return `raftlab/${this.apiStandIn}`;
+    this.noteMissing(file, { text: path, line }, imported);
+    return path;
+  }
+
+  /** Records an import that the build can't resolve, as the fault of the kit, the machine or the student. */
+  private noteMissing(file: string, { text: path, line }: Mention, imported: Imported): void {
     const why = imported.kind === "own" ? ", which doesn't exist" : `; ${RULE}`;
     if (imported.kind === "own" && isCoursePackage(imported.folder))
-      this.plan.gap ??= `lacks the course's package ${imported.folder}, which ${file}:${token.line} imports`;
-    else this.plan.problems.push({ file, line: token.line, text: `imports ${JSON.stringify(path)}${why}` });
-    return [];
+      this.plan.gap ??= `lacks the course's package ${imported.folder}, which ${file}:${line} imports`;
+    else if (imported.kind === "standard" && this.world.mayBecomeStandard(path))
+      this.plan.unknown ??= { file, line, name: `the package ${path}` };
+    else this.plan.problems.push({ file, line, text: `imports ${JSON.stringify(path)}${why}` });
   }
 }
 
-/**
- * Returns the Go helper functions that the rewritten files call. A plain build passes no `loops` and needs no helpers. The first
- * line lets the file use generics, regardless of the version in go.mod.
- */
-function glueOf(name: string, loops: number | undefined): string {
-  const head = `//go:build go1.21
-package ${name}
-import raftlabRealm "raftlab/realm"
-var _ raftlabRealm.Boot
-`;
-  if (loops === undefined) return head;
-  const standIns = [...new Set(LIBRARY_STAND_INS.values())].map((each) => `var raftlab${each} = raftlabRealm.${each}`);
-  return `${head}var raftlabLoops [${loops + 1}]raftlabRealm.Loop
-func raftlabExpect(values ...any) { raftlabRealm.Expect(values) }
-func raftlabWatch(channel any) { raftlabRealm.Watch(channel) }
-func raftlabCounter(pointer any) { raftlabRealm.Counter(pointer) }
-func raftlabBegin() { raftlabRealm.Begin() }
-func raftlabTurn() { raftlabRealm.Turn() }
-func raftlabCompute(loop int) { raftlabRealm.Compute(&raftlabLoops[loop]) }
-func raftlabPoll(loop int) { raftlabRealm.Poll(&raftlabLoops[loop]) }
-${standIns.join("\n")}
-`;
-}
-
-export function planOf(files: readonly SubmittedFile[], target: GoTarget, world: GoWorld): GoPlan {
-  const planner = new Planner(files, target !== "raft", world);
+/** @param sources the outlines of the Go files among `files` */
+export function planOf(
+  files: readonly SubmittedFile[],
+  sources: readonly Outline[],
+  target: GoTarget,
+  world: GoWorld,
+): GoPlan {
+  const planner = new Planner(files, sources, target !== "raft", world);
   if (target === "raft") planner.addRaft();
   else if (target === "kv") planner.addKeyValue();
   else planner.addService(target);

@@ -84,3 +84,13 @@ test("an oversized file is reported, and blocks all labs only if it is in the Ra
   const { files, notes } = handedIn({ "raft/raft.go": RAFT, "kvraft/table.go": large });
   expect([files.length, notes.at(-1)]).toEqual([1, "kvraft/table.go can't be used: larger than 256 KiB."]);
 });
+
+test("a raft.go that is built isn't reported as ignored, and only a note without a choice is routine", () => {
+  const files = { "src/raft/raft.go": RAFT, "src/kvraft/raft.go": "package kvraft" };
+  const note = "The submission is written in Go. The grader uses src/raft/raft.go.";
+  expect(placeOf(new MemoryTree(files), "raft")).toMatchObject({ notes: [note], routineNote: note });
+  expect(placeOf(new MemoryTree({ ...files, "src/old/raft.go": RAFT }), "raft")).toMatchObject({
+    notes: [expect.stringMatching(/ and ignores src\/old\/raft\.go\.$/)],
+    routineNote: undefined,
+  });
+});

@@ -4,20 +4,34 @@ import { isPortable, showName } from "../file-name";
 import { bytesIn, FILE_BYTES_MAX, sourceText } from "../source-text";
 import { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type Taken } from "../taken";
 import { byName, Refusal, Unreadable, type Item, type Path, type Tree } from "../tree";
-import { additionsIn } from "./additions";
 import { isSourceName, mayBeIncluded } from "./constraints";
 import { embedPatternsIn, isEmbedded } from "./embeds";
 import { Folders, RAFT_FILE, type GoPlace } from "./find";
-import { extensionIn } from "./gaps";
+import { isCoursePackage } from "./gaps";
+import { headerOf } from "./header";
 import { foldersFor, GO_MOD } from "./module";
-import { HELPERS_FOLDER, isCourseFile, KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS, TESTER_FOLDER } from "./packages";
-import { hasCourseFields, PERSISTER_FILE } from "./persister";
-import { importsOf, packageOf, tokensOf } from "./tokens";
+import {
+  HELPERS_FOLDER,
+  isCourseFile,
+  KV_FOLDER,
+  PERSISTER_FILE,
+  RAFT_FOLDERS,
+  SERVICE_FOLDERS,
+  TESTER_FOLDER,
+} from "./packages";
 
 /** The maximum depth below a package at which embedded files are found. */
 const EMBED_DEPTH_MAX = 4;
 
+/** This many files of the course's tester don't count toward the limit on files. */
+const TESTER_FILES_MAX = 12;
+
 const NO_MODULE = `The submission has no ${GO_MOD}, so the newest Go semantics apply: each loop iteration has its own variables.`;
+
+/** Whether a package comes with the course. An import in the course's tester is no reason to take such a package. */
+function belongsToCourse(folder: string): boolean {
+  return isCoursePackage(folder) || SERVICE_FOLDERS.some((name) => `/${folder}`.endsWith(`/${name}`));
+}
 
 class GoFileSelector {
   private readonly files: SubmittedFile[] = [];
@@ -82,24 +96,12 @@ class GoFileSelector {
     const steps = folder === "" ? [] : folder.split("/");
     if (this.seen.has(folder) || !this.isFolder(steps)) return;
     this.seen.add(folder);
-    const [own, courses]: SubmittedFile[][] = [[], []];
     for (const { name, kind } of this.items(steps)) {
       const text = kind !== "folder" && isSourceName(name) ? this.read([...steps, name], kind) : undefined;
       if (text === undefined) continue;
       const shown = showName(posix.join(folder, name));
       if (!mayBeIncluded(text)) this.ignored.push(`${shown} (excluded by its build constraint)`);
-      else (isCourseFile(name, text) ? courses : own).push({ name, text });
-    }
-    for (const { name, text } of own) this.takeFile(steps, name, text);
-    for (const { name, text } of courses) {
-      const extension = extensionIn(posix.join(folder, name), text);
-      if (extension !== undefined) this.add(extension.name, extension.text);
-      const samePackage = own
-        .map((file) => file.text)
-        .filter((each) => packageOf(tokensOf(each)) === packageOf(tokensOf(text)));
-      const additions = name === PERSISTER_FILE ? undefined : additionsIn(text, samePackage);
-      if (additions !== undefined) this.takeFile(steps, name, additions);
-      else this.ignored.push(`${showName(posix.join(folder, name))} (a course file, which raftlab replaces)`);
+      else this.takeFile(steps, name, text);
     }
   }
 
@@ -107,20 +109,20 @@ class GoFileSelector {
   private takePersister(steps: Path): void {
     const isUsed = this.files.some(({ text }) => text.includes(`/${TESTER_FOLDER}"`));
     if (!isUsed || !this.isFolder(steps) || !this.folders.has([...this.place.root, ...steps], PERSISTER_FILE)) return;
-    const text = this.read([...steps, PERSISTER_FILE], "file")!;
-    if (hasCourseFields(text)) this.takeFile(steps, PERSISTER_FILE, text);
+    this.takeFile(steps, PERSISTER_FILE, this.read([...steps, PERSISTER_FILE], "file")!);
   }
 
   /** Adds a file and its dependencies. A file that was submitted without a folder goes into one named after its package. */
   private takeFile(found: Path, file: string, text: string): void {
-    const tokens = tokensOf(text);
-    if (packageOf(tokens) === "main") return;
-    const folder = found.join("/") || packageOf(tokens) || "raft";
+    const header = headerOf(text);
+    if (header.package === "main") return;
+    const folder = found.join("/") || header.package || "raft";
     this.add(`${folder}/${file}`, text);
     const patterns = embedPatternsIn(text);
     if (patterns.length > 0) this.takeEmbedded(found, [], folder, patterns);
-    for (const path of importsOf(tokens))
-      for (const imported of foldersFor(path.text.slice(1, -1), folder, this.goMod)) this.takePackage(imported);
+    const imported = header.imports.flatMap(({ path }) => foldersFor(path, folder, this.goMod));
+    const isTester = isCourseFile({ name: file, text });
+    for (const each of imported) if (!isTester || !belongsToCourse(each)) this.takePackage(each);
   }
 
   /** Adds the embedded files in the subfolder `inner` of the package at `found`, and names them relative to `folder`. */
@@ -143,7 +145,9 @@ class GoFileSelector {
     if (this.files.some((each) => each.name.toLowerCase() === name.toLowerCase()))
       throw new Refusal(`The submission has two files named ${showName(name)}: remove one of them.`);
     this.files.push({ name, text });
-    if (this.files.length > FILES_MAX) throw new Refusal(`The submission exceeds the limit of ${FILES_MAX} .go files.`);
+    const testers = Math.min(this.files.filter(isCourseFile).length, TESTER_FILES_MAX);
+    if (this.files.length - testers > FILES_MAX)
+      throw new Refusal(`The submission exceeds the limit of ${FILES_MAX} .go files.`);
     if (this.files.reduce((sum, each) => sum + bytesIn(each.text), 0) > TOTAL_BYTES_MAX)
       throw new Refusal(`The submission's .go files exceed the limit of ${TOTAL_BYTES_MAX / 1_024} KiB in total.`);
   }

@@ -46,13 +46,15 @@ export function bootStep({
   role,
   servers,
   me,
+  client = 0,
+  serial = 0,
   maxRaftState,
   snapshotEvery = 0,
   state = "",
   snapshot = "",
 }: Boot): Step {
-  if (role === "clerk") return step("clerk", [servers]);
-  return step("server", [servers, me, role === "raft" ? snapshotEvery : maxRaftState], state, snapshot);
+  if (role === "clerk") return step("clerk", [servers, client, serial]);
+  return step("server", [servers, me, role === "raft" ? snapshotEvery : maxRaftState], state, snapshot, `${serial}`);
 }
 
 /** Returns the boot step for a program that designs its own messages. The last string is a `Node` (inside/service/service.go). */
@@ -67,7 +69,13 @@ export function nodeStep(boot: Boot, service: ServiceInterface): Step {
   const group = all.findIndex(({ servers }) => servers.includes(me));
   const { className } = me < 0 ? (service.otherClients?.[runs ?? ""] ?? service.clerk) : serverOf(runs);
   const node = { class: className, groups, group, me: all[group]?.servers.indexOf(me) ?? -1, limit: maxRaftState };
-  return step("node", [maxRaftState], state, snapshot, JSON.stringify({ ...node, client: boot.client }));
+  return step(
+    "node",
+    [maxRaftState],
+    state,
+    snapshot,
+    JSON.stringify({ ...node, client: boot.client, serial: boot.serial }),
+  );
 }
 
 export function stepOf(event: Exclude<EventIn, ["boot", ...unknown[]]>): Step {

@@ -38,9 +38,6 @@ test.each([
 
 test("the student is to blame for a method that their own persister lacks", () => {
   const error = "rf.persister.SaveRaftState undefined (type *Persister has no field or method SaveRaftState)";
-  const files = [
-    { name: "raft/raft.go", text: SOURCE },
-    { name: "raft/persister.go", text: "package raft\ntype Persister struct { raftstate, snapshot []byte }" },
-  ];
-  expect(gapAmong(errorsIn(`raft/raft.go:7:2: ${error}`), { files, isOnLinux: () => false })).toBeUndefined();
+  const build = { files: [{ name: "raft/raft.go", text: SOURCE }], hasOwnPersister: true, isOnLinux: () => false };
+  expect(gapAmong(errorsIn(`raft/raft.go:7:2: ${error}`), build)).toBeUndefined();
 });

@@ -3,13 +3,13 @@ import { ADDED } from "../course-files";
 import { isCourseName } from "../course-names";
 import { gapSentence, missingIn } from "../gaps";
 import { RAFT_FOLDERS } from "../packages";
-import { hasCourseFields } from "../persister";
 import type { Problem } from "../../compiler/problem";
 import { isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
 
 export interface FailedBuild {
   files: readonly SubmittedFile[];
+  hasOwnPersister?: boolean;
   /** Whether Go's package syscall has this name on Linux. */
   isOnLinux(name: string): boolean;
 }
@@ -65,12 +65,15 @@ function gapOf(error: Problem, build: FailedBuild): string | undefined {
   return lackingName(error, build);
 }
 
-function lackingName({ file, line, text }: Problem, { files, isOnLinux }: FailedBuild): string | undefined {
+function lackingName(
+  { file, line, text }: Problem,
+  { files, hasOwnPersister, isOnLinux }: FailedBuild,
+): string | undefined {
   const source = files.find(({ name }) => name === file)?.text;
   const { pkg, name } = (source === undefined ? undefined : missingIn(text, source)) ?? {};
   if (pkg === undefined || name === undefined) return undefined;
   // The build used the student's own persister, so the name is missing on their laptop too.
-  if (name.startsWith("Persister.") && files.some((each) => hasCourseFields(each.text))) return undefined;
+  if (name.startsWith("Persister.") && hasOwnPersister) return undefined;
   const missing = `lacks ${pkg}.${name}, which ${file}:${line} uses`;
   if (pkg === "uuid") return `${missing}, although the real module may have it`;
   if (isCourseName(pkg, name)) return `${missing} and the course provides`;

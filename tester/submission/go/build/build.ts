@@ -12,19 +12,30 @@ import type { Branch, Program } from "../../../engine/realm/program";
 import type { GoProgram } from "../../../engine/realm/go/program";
 import { showProblem, type Compiled, type Problem } from "../../compiler/problem";
 import { sealOf } from "../../compiler/seal";
-import { isIncluded } from "../constraints";
+import { isIncluded, MINOR_MIN } from "../constraints";
 import { editionOf, targetOf, type GoTarget } from "../edition";
 import { functionsIn, plainSymbol } from "../functions";
 import { gapSentence } from "../gaps";
+import { hasCourseFields, type Outline } from "../outline";
 import { planOf, type GoPackage, type GoPlan, type GoWorld } from "../plan";
 import { withoutOptional } from "../service-table";
-import type { BuildRequest, ToolEnd, Workshop } from "../../language";
+import type { BuildRequest, Workshop } from "../../language";
 import { isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
 import { byName } from "../../tree";
+import { outlinesOf, rewrite, type Rewritten } from "./adapter";
 import { errorsIn, gapAmong, problemsAmong } from "./blame";
 import { keepModule, keptModule } from "./kept-modules";
-import { compiledPackages, GO_INSIDE, isOnLinux, isStandard, TARGET, toolchain, type Toolchain } from "./toolchain";
+import { OverLimit, runTool, type Site } from "./site";
+import {
+  compiledPackages,
+  GO_INSIDE,
+  isOnLinux,
+  isStandard,
+  mayBecomeStandard,
+  toolchain,
+  type Toolchain,
+} from "./toolchain";
 
 /** A module needs no source map, because Go's runtime tracks line numbers itself. */
 const NO_MAP = '{"version":3,"sources":[],"names":[],"mappings":""}';
@@ -32,12 +43,11 @@ const NO_MAP = '{"version":3,"sources":[],"names":[],"mappings":""}';
 /** Since Go 1.23, a timer's channel never holds a stale value. Go 1.27 removes the setting that restores the old behavior. */
 const [FRESH_TIMERS, ONLY_FRESH_TIMERS] = [23, 27];
 
-interface Site {
-  go: Toolchain;
-  /** The only folder that the tools write to. */
-  scratch: string;
-  workshop: Workshop;
-}
+/** The maximum number of characters that a message quotes from a loop. */
+const LOOP_MAX = 100;
+
+/** Pins the Go version of the course's Raft, so that a student's go.mod can't change its behavior. It keeps the line numbers. */
+const LENT_HEAD = `//go:build go1.${MINOR_MIN}\n//line :1:1\n`;
 
 /**
  * @throws KitGap if the kit doesn't support something that the student's course allows
@@ -53,33 +63,59 @@ export async function buildGo(
   const files = taken.filter((file) => !file.name.endsWith(".go") || isIncluded(file.text, go.minor));
   const found = targetOf(order.role, editionOf(files), files);
   if ("gap" in found) throw new KitGap(found.gap);
-  const needed = typeof found.target === "string" ? undefined : withoutOptional(found.target);
-  if (needed === undefined) return buildTarget(files, found.target, order, workshop);
-  const whole = await buildTarget(files, found.target, order, workshop).catch((error: unknown) => {
-    if (!(error instanceof KitGap)) throw error;
-  });
-  return whole?.ok ? whole : buildTarget(files, needed, order, workshop);
+  try {
+    return await inScratchFolder((scratch) => buildTarget(files, found.target, order, { go, scratch, workshop }));
+  } catch (error) {
+    if (error instanceof OverLimit) return { ok: false, problems: [error.problem] };
+    throw error;
+  }
 }
 
+/** Builds the whole target if possible, and otherwise without its optional classes. */
 async function buildTarget(
   files: readonly SubmittedFile[],
   target: GoTarget,
-  { role: demanded, protocol: { name, replica }, environment }: BuildRequest,
-  workshop: Workshop,
+  order: BuildRequest,
+  site: Site,
 ): Promise<Compiled> {
-  const go = await toolchain();
-  const plan = planOf(files, target, worldOf(go));
+  const sources = await outlinesOf(files, site);
+  const build = (each: GoTarget): Promise<Compiled> =>
+    buildPlan(planOf(files, sources, each, worldOf(site.go)), each, order, site);
+  const needed = typeof target === "string" ? undefined : withoutOptional(target);
+  if (needed === undefined) return build(target);
+  const whole = await build(target).catch((error: unknown) => {
+    if (!(error instanceof KitGap)) throw error;
+  });
+  return whole?.ok ? whole : build(needed);
+}
+
+async function buildPlan(
+  plan: GoPlan,
+  target: GoTarget,
+  { role: demanded, protocol: { name, replica }, environment }: BuildRequest,
+  site: Site,
+): Promise<Compiled> {
+  const { go, workshop } = site;
   if (plan.gap !== undefined) throw new KitGap(gapSentence(plan.gap));
   if (plan.problems.length > 0) return { ok: false, problems: plan.problems };
+  if (plan.unknown !== undefined) throw notInLibrary(plan.unknown, go);
   const packages = await compiledPackages(go, plan.standard);
-  const key = sealOf([{ name: go.version, contents: JSON.stringify([packages, plan.packages, plan.language]) }]);
+  const rewritten = await rewrite(plan, packages, "full", site);
+  const key = sealOf([
+    { name: go.version, contents: JSON.stringify([packages, plan.packages, plan.language, rewritten]) },
+  ]);
   const kept = workshop.isOwn ? keptModule(key) : undefined;
-  const plain = (): GoPlan => planOf(files, target, { ...worldOf(go), isPlain: true });
-  const module = kept ?? (await inScratchFolder((scratch) => built(plan, plain, packages, { go, scratch, workshop })));
+  const module = kept ?? (await built(plan, rewritten, packages, site));
   if (Array.isArray(module)) return { ok: false, problems: module };
   if (workshop.isOwn && kept === undefined) keepModule(key, module);
-  const inGo = { version: go.version, loops: plan.loops, lacksSnapshots: plan.lacksSnapshots, environment };
-  const { script, functions, texts } = noting(module, plan);
+  const own = plan.sources.filter(({ text }) => !isLent(text));
+  const inGo = {
+    version: go.version,
+    loops: quotedLoops(rewritten, own),
+    lacksSnapshots: plan.lacksSnapshots,
+    environment,
+  };
+  const { script, functions, texts } = noting(module, own);
   const code = { script, map: NO_MAP, texts, go: { ...inGo, functions } };
   const service = demanded === "raft" ? undefined : demanded;
   const serving = { role: service?.name ?? "raft", service, hasOwnMessages: typeof target === "object" || undefined };
@@ -87,9 +123,20 @@ async function buildTarget(
   return { ok: true, program };
 }
 
+/** Returns the first line of each loop in these files, keyed by `file:line`. */
+function quotedLoops({ loops }: Rewritten, files: readonly Outline[]): Record<string, string> {
+  const lines = new Map(files.map(({ name, text }) => [name, text.split("\n")]));
+  const quoted: Record<string, string> = {};
+  for (const { file, line } of loops)
+    if (lines.has(file)) quoted[`${file}:${line}`] = lines.get(file)![line - 1].trim().slice(0, LOOP_MAX);
+  return quoted;
+}
+
 /** Instruments the module to record which of the submission's functions run. */
-function noting(module: Buffer, { used }: GoPlan): Pick<Program, "script" | "texts"> & { functions: Branch[] } {
-  const files = used.filter(({ name, text }) => name.endsWith(".go") && !isLent(text));
+function noting(
+  module: Buffer,
+  files: readonly Outline[],
+): Pick<Program, "script" | "texts"> & { functions: Branch[] } {
   const found = files.flatMap(functionsIn);
   const numbers = new Map(found.map(({ symbol }, number) => [symbol, number]));
   return {
@@ -101,52 +148,61 @@ function noting(module: Buffer, { used }: GoPlan): Pick<Program, "script" | "tex
 
 function worldOf(go: Toolchain): GoWorld {
   const kitFile = (path: string): string => readFileSync(join(kitRoot(), GO_INSIDE, path), "utf8");
-  return { kitFile, isStandard: (path) => isStandard(go, path) };
+  return {
+    kitFile,
+    isStandard: (path) => isStandard(go, path),
+    mayBecomeStandard: (path) => mayBecomeStandard(go, path),
+  };
 }
 
 function identityOf(plan: GoPlan): { files: string[]; hash: string } {
-  const used = plan.used.sort(byName);
+  const used = [...plan.sources, ...plan.data].sort(byName);
   return {
     files: used.map(({ name }) => name),
     hash: sealOf(used.map(({ name, text }) => ({ name, contents: text }))),
   };
 }
 
-/**
- * Returns the module, or the problems of the first package that fails to compile.
- * @param plain plans a build without the kit's rewrites, which shows whether they caused the errors
- */
-async function built(plan: GoPlan, plain: () => GoPlan, packages: string, site: Site): Promise<Buffer | Problem[]> {
-  const end = await compileAll(plan, packages, site);
-  if (end.kind === "done") return linked(plan, site);
-  if (end.kind === "excess") return [end.problem];
-  const errors = errorsIn(end.printed);
+/** Returns the module, or the problems of the first package that fails to compile. */
+async function built(plan: GoPlan, rewritten: Rewritten, packages: string, site: Site): Promise<Buffer | Problem[]> {
+  const errors = await compileAll(plan, rewritten, packages, site);
+  if (errors.length === 0) return linked(plan, site);
   blameOthers(errors, plan, site.go);
+  const unknown = rewritten.unknown.find((each) =>
+    errors.some(({ file, line }) => file === each.file && line === each.line),
+  );
+  if (unknown !== undefined) throw notInLibrary(unknown, site.go);
   const problems = problemsAmong(errors);
-  if ((await compileAll(plain(), packages, site)).kind !== "done") return problems;
+  const plain = await rewrite(plan, packages, "plain", site);
+  if ((await compileAll(plan, plain, packages, site)).length > 0) return problems;
   throw new KitGap(gapSentence(`broke this code while adapting it to the simulator (${showProblem(problems[0])})`));
 }
 
 /** @throws KitFault if the kit or the machine may have caused one of the errors */
-function blameOthers(errors: readonly Problem[], { used, language = 0 }: GoPlan, go: Toolchain): void {
-  const gap = gapAmong(errors, { files: used, isOnLinux: (name) => isOnLinux(go, name) });
+function blameOthers(errors: readonly Problem[], { sources, language = 0 }: GoPlan, go: Toolchain): void {
+  const gap = gapAmong(errors, {
+    files: sources,
+    hasOwnPersister: sources.some(hasCourseFields),
+    isOnLinux: (name) => isOnLinux(go, name),
+  });
   if (gap !== undefined) throw new KitGap(gap);
   if (language <= go.minor) return;
   const failure = `This code requires Go 1.${language} and doesn't compile with this machine's ${go.version}`;
   throw new MachineFault(`${failure} (${showProblem(problemsAmong(errors)[0])}): install a newer Go.`);
 }
 
-function runTool({ go, scratch, workshop }: Site, tool: "compile" | "link", args: readonly string[]): Promise<ToolEnd> {
-  const env = { ...TARGET, GOMAXPROCS: "2" };
-  return workshop.run({ line: [join(go.tools, tool), ...args], env, reads: [go.tools, go.cache], scratch });
+/** The version in go.mod doesn't limit the library, so such code may compile on the student's machine. */
+function notInLibrary({ file, line, name }: Rewritten["unknown"][number], go: Toolchain): MachineFault {
+  const failure = `${file}:${line} uses ${name}, which this machine's ${go.version} doesn't have, so there is no grade yet`;
+  return new MachineFault(`${failure}. If the name is spelled correctly, install a newer Go.`);
 }
 
 function archiveOf({ scratch }: Site, position: number): string {
   return join(scratch, `${position}.a`);
 }
 
-/** Compiles the packages in order, up to the first that fails. Paths in its output are relative to the submission's folder. */
-async function compileAll(plan: GoPlan, compiled: string, site: Site): Promise<ToolEnd> {
+/** Compiles the packages in order, and returns the errors of the first that fails. */
+async function compileAll(plan: GoPlan, { texts }: Rewritten, compiled: string, site: Site): Promise<Problem[]> {
   const { scratch, go } = site;
   const sources = join(scratch, "src");
   const own = plan.packages.map(({ path }, i) => `packagefile ${path}=${archiveOf(site, i)}\n`);
@@ -154,14 +210,15 @@ async function compileAll(plan: GoPlan, compiled: string, site: Site): Promise<T
   const language = `-lang=go1.${Math.min(plan.language ?? go.minor, go.minor)}`;
   const options = [language, "-complete", "-nolocalimports", "-pack", "-dwarf=false", "-trimpath", sources];
   for (const [i, each] of plan.packages.entries()) {
-    const paths = each.files.map(({ name, text }) => written(join(sources, name), text));
+    const paths = each.files
+      .filter(({ name }) => name in texts)
+      .map(({ name, text }) => written(join(sources, name), (isLent(text) ? LENT_HEAD : "") + texts[name]));
     const embeds = written(join(scratch, "embeds"), embedsOf(each, sources));
     const places = ["-importcfg", list, "-embedcfg", embeds, "-p", each.path, "-o", archiveOf(site, i)];
-    const end = await runTool(site, "compile", [...options, ...places, ...paths]);
-    if (end.kind === "refused") return { ...end, printed: end.printed.replaceAll(sources, "") };
-    if (end.kind !== "done") return end;
+    const failure = await runTool(site, join(go.tools, "compile"), [...options, ...places, ...paths]);
+    if (failure !== undefined) return errorsIn(failure.replaceAll(sources, ""));
   }
-  return { kind: "done" };
+  return [];
 }
 
 /** Writes the files that a package embeds, and returns the compiler's `-embedcfg` configuration for them. */
@@ -175,17 +232,16 @@ function embedsOf({ files, embedded = [] }: GoPackage, sources: string): string 
 }
 
 /** @throws MachineFault if the linker rejects code that compiled */
-async function linked({ language = Infinity, packages }: GoPlan, site: Site): Promise<Buffer | Problem[]> {
+async function linked({ language = Infinity, packages }: GoPlan, site: Site): Promise<Buffer> {
   const [list, module] = ["packages", "module.wasm"].map((name) => join(site.scratch, name));
   const hasOldTimers = language < FRESH_TIMERS && site.go.minor < ONLY_FRESH_TIMERS;
   // Make rand.Seed a no-op: servers that pass it the same number would get the same timeouts.
   const defaults = `-X=runtime.godebugDefault=adaptivestackstart=0,randseednop=1${hasOldTimers ? ",asynctimerchan=1" : ""}`;
   const options = ["-buildmode=c-shared", "-w", "-checklinkname=0", defaults, "-importcfg", list, "-o", module];
-  const end = await runTool(site, "link", [...options, archiveOf(site, packages.length - 1)]);
-  if (end.kind === "done") return readFileSync(module);
-  if (end.kind === "excess") return [end.problem];
+  const failure = await runTool(site, join(site.go.tools, "link"), [...options, archiveOf(site, packages.length - 1)]);
+  if (failure === undefined) return readFileSync(module);
   // The cause may be a full disk, so another attempt may help.
-  const [reason] = end.printed.trim().split("\n");
+  const [reason] = failure.trim().split("\n");
   throw new MachineFault(
     `The Go linker failed (${reason}), so there is no grade yet. If it fails again, tell your instructor.`,
   );

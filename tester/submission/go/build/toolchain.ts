@@ -1,11 +1,13 @@
 /** Finds the installed Go toolchain. The `go` command builds only the standard library and the kit's packages. */
 import { execFile } from "node:child_process";
-import { existsSync, readdirSync, readFileSync, realpathSync } from "node:fs";
+import { randomUUID } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { MachineFault } from "../../../base/fault";
 import { kitRoot, projectRoot } from "../../../base/kit-root";
 import { BUILT } from "../../../base/outputs";
+import { sealOf } from "../../compiler/seal";
 import { MINOR_MIN } from "../constraints";
 
 /** The kit's own Go module, relative to the kit. It replaces the course's packages, and runs a submission. */
@@ -66,12 +68,19 @@ export async function toolchain(): Promise<Toolchain> {
   return (found = { version, minor, root, tools: realpathSync(tools), cache: own });
 }
 
+function isPublicPath(path: string): boolean {
+  return /^[a-z][a-z0-9]*(\/[a-z0-9]+)*$/.test(path) && !/(^|\/)(cmd|internal|vendor|testdata|cgo)(\/|$)/.test(path);
+}
+
 /** Whether a path is a standard library package that a submission may import. A folder such as `container` is not a package. */
 export function isStandard({ root }: Pick<Toolchain, "root">, path: string): boolean {
-  const isHidden = /(^|\/)(cmd|internal|vendor|testdata|cgo)(\/|$)/.test(path);
   const folder = join(root, "src", path);
-  if (!/^[a-z][a-z0-9]*(\/[a-z0-9]+)*$/.test(path) || isHidden || !existsSync(folder)) return false;
-  return readdirSync(folder).some((name) => name.endsWith(".go"));
+  return isPublicPath(path) && existsSync(folder) && readdirSync(folder).some((name) => name.endsWith(".go"));
+}
+
+/** Whether a newer Go may have a package with this path: it would be a new folder in one that the library already has. */
+export function mayBecomeStandard({ root }: Toolchain, path: string): boolean {
+  return isPublicPath(path) && !existsSync(join(root, "src", path)) && existsSync(join(root, "src", path, ".."));
 }
 
 /** Whether Go's package syscall declares this name for Linux. It has far fewer names for WebAssembly. */
@@ -90,4 +99,29 @@ export function compiledPackages({ cache }: Toolchain, standard: readonly string
   const line = "{{if .Export}}packagefile {{.ImportPath}}={{.Export}}{{end}}";
   const options = ["-e", "-deps", "-export", "-trimpath", "-buildvcs=false", "-p=2", "-f", line];
   return go(["list", ...options, "./...", ...standard], { GOCACHE: cache });
+}
+
+/** The build in progress, which concurrent callers share. */
+let adapter: Promise<string> | undefined;
+
+/** Returns the path of the adapter. It is built once for each version of its sources and of Go, and kept in Go's cache. */
+export function builtAdapter(tools: Toolchain): Promise<string> {
+  return (adapter ??= buildAdapter(tools).finally(() => (adapter = undefined)));
+}
+
+async function buildAdapter({ version, tools, cache }: Toolchain): Promise<string> {
+  const folder = join(kitRoot(), GO_INSIDE, "adapter");
+  const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".go"));
+  const sources = names.sort().map((name) => ({ name, contents: readFileSync(join(folder, name), "utf8") }));
+  const key = sealOf([{ name: version, contents: tools }, ...sources]);
+  // Windows needs the extension, and other systems ignore it.
+  const program = join(cache, "raftlab", `adapter-${key.slice(0, 16)}.exe`);
+  if (existsSync(program)) return program;
+  const draft = `${program}.${randomUUID()}`;
+  const options = ["-trimpath", "-buildvcs=false", "-ldflags=-s", "-p=2", "-o", draft];
+  await go(["build", "-C", folder, ...options], { GOOS: "", GOARCH: "", GOCACHE: cache });
+  // Another process may have finished first, and Windows can't replace a running program.
+  if (existsSync(program)) rmSync(draft);
+  else renameSync(draft, program);
+  return program;
 }

@@ -21,6 +21,13 @@ var (
 	hasLimit bool
 )
 
+func makeClerk(servers, client, serial int) {
+	counters := FindCounters()
+	Predecessors(client, func() { NewClerk(labrpc.Ends(servers)) })
+	clerk = NewClerk(labrpc.Ends(servers))
+	counters.Spread(serial)
+}
+
 func operate(number int, op, key, value string) {
 	<-ready
 	switch op {

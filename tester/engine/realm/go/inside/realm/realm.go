@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"runtime/debug"
 	"slices"
+	"strconv"
 	_ "unsafe" // for go:linkname
 
 	"raftlab/codec"
@@ -99,9 +100,11 @@ func handle(kind int32, a, b, c int) {
 	switch kind {
 	case bootServer:
 		disk.bootState, disk.bootSnapshot, hasLimit = host.Text(0), host.Text(1), c > 0
+		serial, _ := strconv.Atoi(host.Text(2))
+		FindCounters().Spread(serial)
 		boot(func() { server = NewServer(Boot{labrpc.Ends(a), b, c}) })
 	case bootClerk:
-		boot(func() { clerk = NewClerk(labrpc.Ends(a)) })
+		boot(func() { makeClerk(a, b, c) })
 	case bootNode:
 		disk.bootState, disk.bootSnapshot, hasLimit = host.Text(0), host.Text(1), a > 0
 		nodeJSON := host.Text(2)

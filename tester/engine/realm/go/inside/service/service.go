@@ -21,8 +21,8 @@ type Node struct {
 	Groups []Group
 	// A server's group, its number within the group, and its maxraftstate. Me is -1 for a client.
 	Group, Me, Limit int
-	// A client's number among the clients.
-	Client int
+	// A client's number among the clients, and this boot's number among all boots of the run.
+	Client, Serial int
 }
 
 // Group is a set of consecutive servers of one class.
@@ -35,6 +35,9 @@ type Group struct {
 
 // Self describes the node that this instance runs.
 var Self Node
+
+// ServersShareGlobals is true if the submission's edition runs all servers in one process, which outlives their restarts.
+var ServersShareGlobals bool
 
 // Constructor pairs a class with the function that creates its nodes.
 type Constructor struct {
@@ -52,13 +55,27 @@ func Run(constructors []Constructor, serverArguments func(Node) []any) {
 		case at < 0:
 			host.Tell(host.Breach, "this test needs a package that is missing, or that doesn't compile")
 		case Self.Me >= 0:
+			if ServersShareGlobals && !Self.Groups[Self.Group].IsPlain {
+				realm.FindCounters().Spread(Self.Serial)
+			}
 			return offer(Call(constructors[at].Function, serverArguments(Self)...))
 		default:
-			realm.SpreadCounters(Self.Client)
-			client = reflect.ValueOf(Call(constructors[at].Function))
+			makeClient(constructors[at], constructors)
 		}
 		return nil
 	}
+}
+
+func makeClient(own Constructor, all []Constructor) {
+	counters := realm.FindCounters()
+	// An earlier client may be of any class. Only the constructors of clients have no parameters.
+	for _, each := range all {
+		if reflect.TypeOf(each.Function).NumIn() == 0 {
+			realm.Predecessors(Self.Client, func() { Call(each.Function) })
+		}
+	}
+	client = reflect.ValueOf(Call(own.Function))
+	counters.Spread(Self.Serial)
 }
 
 func learn(nodeJSON string) {

@@ -1,5 +1,5 @@
 // Package tester replaces the course's package tester1. The build compiles it with the submission, and connects this persister to
-// the disk just as it would a student's own copy (submission/go/persister.ts). Before 2025, this file was in package raft.
+// the disk just as it would a student's own copy (adapter/rewrite/persister.go). Before 2025, this file was in package raft.
 package tester
 
 import "sync"

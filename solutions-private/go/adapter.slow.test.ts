@@ -1,0 +1,220 @@
+/** Tests how the build reads and rewrites Go, without compiling it. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { kitRoot } from "../../tester/base/kit-root";
+import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
+import { interfaceOf } from "../../tester/run/gate/compile";
+import { GateWorkshop } from "../../tester/run/gate/workshop";
+import { outlinesOf, rewrite, type Rewritten } from "../../tester/submission/go/build/adapter";
+import { buildGo } from "../../tester/submission/go/build/build";
+import type { Site } from "../../tester/submission/go/build/site";
+import { compiledPackages, GO_INSIDE, isStandard, toolchain } from "../../tester/submission/go/build/toolchain";
+import { GO_CONTROL_FILES } from "../../tester/submission/go/control";
+import { functionsIn, plainSymbol } from "../../tester/submission/go/functions";
+import type { Outline } from "../../tester/submission/go/outline";
+import { planOf } from "../../tester/submission/go/plan";
+import { asLent } from "../../tester/submission/lent";
+import { HAS_GO } from "./forms.fixture";
+
+const withGo = HAS_GO ? test : test.skip;
+if (!HAS_GO) process.stdout.write("skipped: no Go\n");
+
+type Texts = Record<string, string>;
+
+const filesOf = (texts: Texts) => Object.entries(texts).map(([name, text]) => ({ name, text }));
+const newWorkshop = () => new GateWorkshop("The build", { kind: "none" }, {});
+const build = (texts: Texts) => buildGo(filesOf(texts), { role: "raft", protocol: interfaceOf("raft") }, newWorkshop());
+
+function onSite<T>(work: (site: Site) => Promise<T>): Promise<T> {
+  return inScratchFolder(async (scratch) => work({ go: await toolchain(), scratch, workshop: newWorkshop() }));
+}
+
+const outlined = (texts: Texts): Promise<Outline[]> => onSite((site) => outlinesOf(filesOf(texts), site));
+
+const HEAD =
+  'package raft; import ("encoding/json"; "sync"; "sync/atomic"; "time"; codec "6.824/labgob"; "6.824/labrpc")';
+
+let compiled: string | undefined;
+
+/** Rewrites a service's raft.go. `text` is the result without its line directives. */
+function rewritten(code: string): Promise<Rewritten & { text: string }> {
+  return onSite(async (site) => {
+    const files = filesOf({ "raft/raft.go": `${HEAD}\n${code}`, "kvraft/server.go": "package kvraft" });
+    const plan = planOf(files, await outlinesOf(files, site), "kv", {
+      kitFile: (path) => readFileSync(join(kitRoot(), GO_INSIDE, path), "utf8"),
+      isStandard: (path) => isStandard(site.go, path),
+      mayBecomeStandard: () => false,
+    });
+    compiled ??= await compiledPackages(site.go, plan.standard);
+    const answer = await rewrite(plan, compiled, "full", site);
+    return { ...answer, text: answer.texts["raft/raft.go"].replace(/\/\*line :\d+:\d+\*\//g, "") };
+  });
+}
+
+/** Expects the rewrite to insert exactly the code between each ‹ and ›. */
+async function expectInserted(marked: string): Promise<void> {
+  const { text } = await rewritten(marked.replace(/‹.*?›/g, ""));
+  const lines = marked.replace(/[‹›]/g, "").split("\n");
+  expect(
+    text
+      .replace(/&raftlabLoop\d+/g, "")
+      .split("\n")
+      .slice(1, lines.length + 1),
+  ).toEqual(lines);
+}
+
+const captures = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, found]) => found);
+
+withGo("an outline has the top-level names, and the functions as the linker names them", async () => {
+  const [outline] = await outlined({
+    "src/raft/raft.go": `package raft
+      var a, b = c(); const (d = 1; e); type Hook func() bool
+      func (rf *Raft) ticker(done func()) {
+        hooks := []func(){}
+        go func() { defer func() {}() }()
+        later := func() { done() }
+      }
+      func größe() int { return 1 }`,
+  });
+  expect(outline.declared).toEqual(["a", "b", "d", "e", "Hook", "Raft.ticker", "größe"]);
+  const found = functionsIn(outline);
+  expect(found.map(({ symbol, branch }) => `${branch.line} ${branch.name} ${symbol}`)).toEqual([
+    "3 ticker submission_src_raft.Raft.ticker",
+    "5 ticker submission_src_raft.Raft.ticker.func1",
+    "6 ticker submission_src_raft.Raft.ticker.func2",
+    "8 größe submission_src_raft.gr__e",
+  ]);
+  expect(plainSymbol("submission_src_raft.__Raft_.ticker.func1.1")).toBe(found[1].symbol);
+});
+
+withGo("config.go keeps only the additions that the student uses, on their lines and with their imports", async () => {
+  const config = `package raft
+    import ("testing"; "log"; quiet "io"; "time")
+    var logger = log.New(sink, "", 0)
+    var sink = quiet.Discard
+    var unused = time.Now()
+    func randstring(n int) string { return "" }
+    type config struct{ t *testing.T }
+    func dump(cfg *config) {}`;
+  const keptFor = async (code: string) =>
+    (await outlined({ "raft/raft.go": `package raft\n${code}`, "raft/config.go": config })).at(1)?.text;
+  expect(await keptFor("func f(dump int) { logger.Print(randstring(dump), x.unused) }")).toBe(
+    'package raft;import log "log";import quiet "io";\n\nvar logger = log.New(sink, "", 0);\nvar sink = quiet.Discard;\n',
+  );
+  expect(await keptFor("var logger = 1")).toBeUndefined();
+});
+
+withGo("each loop counts its iterations according to whether it may be waiting", () =>
+  expectInserted(`type Raft struct { mu sync.Mutex; dead int32; applied, commit int }
+    func (rf *Raft) killed() bool { return rf.flag() == 1 }
+    func (rf *Raft) flag() int32 { return atomic.LoadInt32(&rf.dead) }
+    func LoadNext(x int) int { return x + 1 }
+    func f(rf *Raft, n int, done bool, from time.Time, granted chan bool) {
+      for i := 0; i < n; i++ {‹raftlabTurn();›}
+      for x := []int{1}; len(x) > 0; x = x[1:] {‹raftlabTurn();›}
+      for range []struct{ a int }{{1}} {‹raftlabTurn();›}
+      for {‹raftlabCompute();›}
+      for i := 0; i < n; {‹raftlabCompute();› i = LoadNext(i) }
+      for i := 0; i < n; i++ {‹raftlabCompute();› rf.killed() }
+      for rf.applied < rf.commit {‹raftlabCompute();› rf.mu.Lock(); rf.applied++ }
+      for rf.applied < rf.commit {‹raftlabCompute();› rf.mu.Lock(); rf.applied = rf.applied + 1 }
+      for !rf.killed() {‹raftlabPoll();›}
+      for i := 0; time.Since(from) < 1; i++ {‹raftlabPoll();›}
+      for i := 0; !done; i++ {‹raftlabPoll();› rf.mu.Lock() }
+      for n < 2 {‹raftlabPoll();› select { case <-granted: n++; default: } }
+      again: if !done { ‹raftlabPoll();›goto again }
+    }`),
+);
+
+withGo("only the functions that run as goroutines yield at their start", () =>
+  expectInserted(`type Raft struct{}
+    func (rf *Raft) a() {‹raftlabBegin();› go func() {‹raftlabBegin();›}(); go rf.a(); go b() }
+    func b() (int, error) {‹raftlabBegin();›}
+    func a() {}`),
+);
+
+withGo("only labgob's encoder gets the names of values", () =>
+  expectInserted(`func a(e *codec.LabEncoder, rf struct{ log []int; term int }) {
+      e.Encode‹As›(‹"log", ›rf.log[1:]); e.Encode‹As›(‹"term", ›int64(rf.term)); e.Encode(len(rf.log))
+      { e := json.NewEncoder(nil); e.Encode(rf.log) }
+    }`),
+);
+
+withGo("a persister's methods report their saves, and a Raft's constructors their channel", () =>
+  expectInserted(`type Persister struct { raftstate, snapshot []byte; n int }
+    func (p *Persister) A(b []byte) {‹defer raftlabSaved(&p.raftstate, false);› p.raftstate = b }
+    func (p *Persister) B(b []byte) {‹defer raftlabSaved(&p.raftstate, true);› p.snapshot, p.n = b, 1 }
+    func (p *Persister) C(q *Persister) { q.snapshot = p.snapshot }
+    type (Raft struct{ snapshot []byte }; ApplyMsg struct{}; Channel chan ApplyMsg)
+    func Make(p []*labrpc.ClientEnd, me int, ps *Persister, up Channel) *Raft {‹raftlabWatch(&up);›}
+    func New(me int, up, aside chan<- ApplyMsg) (*Raft, error) {‹raftlabWatch(&up);›}
+    func Drain(up chan ApplyMsg) {}
+    func (rf *Raft) With(up chan ApplyMsg) *Raft { rf.snapshot = nil }`),
+);
+
+withGo("a registered type is announced if it is visible at the top level", async () => {
+  const values = ["Op{Key: key}", "new(Op)", "map[string]time.Time{}", "Local{}", "command"];
+  const { text } = await rewritten(`type Op struct{ Key string }; type Local int
+    func a(key string, command any) { type Local struct{}; ${values.map((each) => `codec.Register(${each})`).join(";")} }`);
+  expect(captures(text, /var value (\S+); raftlabExpect/g)).toEqual(["Op", "*Op", "map[string]time.Time"]);
+});
+
+withGo("a number isn't a counter if its size matters", async () => {
+  const { text } = await rewritten(`var id, leader, wraps, gauge, limited, index, flag, total int
+    func f(list []int) {
+      id++; leader = (leader + 1) % 3; gauge++; gauge--; flag = 1; total += len(list)
+      if wraps++; list == nil { wraps = 0 }
+      if limited++; limited > 1000 { panic(id) }
+      index++; at := index - 1; list[at] = id
+    }`);
+  expect(captures(text, /raftlabGlobal\(&(\w+), true/g)).toEqual(["id"]);
+});
+
+withGo("a constructor that only reads settings isn't repeated", async () => {
+  const code = `var level int; var start time.Time; func init() { level, start = 1, time.Now() }
+    func debug() { println(level, time.Since(start)) }; func MakeClerk() { debug() }`;
+  expect((await rewritten(code)).text).not.toContain("NeedPredecessors");
+  expect((await rewritten(`${code}; func raise() { level++ }`)).text).toContain("NeedPredecessors");
+});
+
+withGo("only a name that the standard library may gain is reported as unknown", async () => {
+  const { unknown } = await rewritten(`func f(group *sync.WaitGroup, own struct{ sync.Mutex }, end labrpc.ClientEnd) {
+    time.Later(); group.Later(); _ = sync.Pool{Later: 1, New: nil}
+    time.later(); time.NOW(); group.WAIT(); own.Later(); end.Later(); labrpc.Later(); nothing.Later(); group.Wait() }`);
+  expect(unknown.map(({ name }) => name)).toEqual(["time.Later", "sync.WaitGroup.Later", "sync.Pool.Later"]);
+});
+
+withGo.each([
+  ['import "strings"; var _ = strings.Later("")', "strings.Later"],
+  ['import _ "testing/later"', "the package testing/later"],
+])("%s gives no grade, although go.mod names an old version", async (code, name) => {
+  await expect(build({ "go.mod": "module m\ngo 1.15", "raft/raft.go": `package raft\n${code}` })).rejects.toThrow(
+    new RegExp(`^raft/raft.go:2 uses ${name}, which this machine's go1.* install a newer Go\\.$`),
+  );
+});
+
+withGo.each([
+  ['import "C"', 'imports "C"; a submission may import only'],
+  ['import "example.com/other"', "a submission may import only"],
+  ['import "raftlab/host"', "a submission may import only"],
+  ['import "6.824/raft"', "creates an import cycle"],
+  ["//go:linkname a runtime.b\nvar a int", "uses //go:linkname, which isn't allowed"],
+  ["func f() { for { ) } }", "syntax error"],
+])("%j is the student's error", async (code, words) => {
+  expect(await build({ "raft/raft.go": `package raft\n${code}` })).toMatchObject({
+    problems: [{ file: "raft/raft.go", line: 2, text: expect.stringContaining(words) as string }],
+  });
+});
+
+withGo("a file without a package clause is left to the compiler", async () => {
+  expect(await build({ "raft/raft.go": "```go\npackage raft\n```" })).toMatchObject({ ok: false });
+});
+
+withGo("a program quotes no loop of the course's Raft, and a persister with other fields is replaced", async () => {
+  const built = await build({
+    "raft/raft.go": asLent(GO_CONTROL_FILES["raft/raft.go"]),
+    "raft/own.go": "package raft\nfunc f() { for {} }",
+    "raft/persister.go": "package raft\ntype Persister struct{ state []byte }",
+  });
+  expect(built).toHaveProperty("program.go.loops", { "raft/own.go:2": "func f() { for {} }" });
+});

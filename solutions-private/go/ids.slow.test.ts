@@ -1,0 +1,85 @@
+/** Global state gives unique ids, as in the course's single process, but carries nothing from one node to another. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
+import { findScenario, labPart } from "../../tester/course/registry";
+import { compileIn } from "../../tester/run/gate/compile-in-child";
+import { runOnce } from "../../tester/run/run";
+import { loadProgram } from "../../tester/submission/load";
+import { HAS_GO, writeEdition } from "./forms.fixture";
+import { printsOf } from "./laptop.fixture";
+import { importing, lock, rsm } from "./versioned/form-files";
+import { writeRepository } from "./versioned/forms.fixture";
+import { outcomeOf } from "./versioned/runs.fixture";
+import type { GoChange } from "./wrong-forms";
+
+const withGo = HAS_GO ? test : test.skip;
+if (!HAS_GO) process.stdout.write("skipped: no Go\n");
+
+const IDS: GoChange = ["ids/ids.go", "", readFileSync(join(__dirname, "ids", "ids.go"), "utf8")];
+
+/** Expects a test to pass, and no source to print the same id twice. */
+function expectUniqueIds(write: (folder: string) => string, lab: string, name: string): Promise<void> {
+  return inScratchFolder(async (folder) => {
+    const compiled = await compileIn({ kind: "none" }, write(folder), labPart(lab).role);
+    if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
+    const { outcome, trace } = await runOnce(loadProgram(compiled.program), findScenario(lab, name)!, 1, "");
+    expect([outcome.verdict, outcome.violation]).toEqual(["pass", undefined]);
+    for (const kind of ["numbers", "exotic"]) {
+      const lines = printsOf(trace).filter((line) => line.startsWith(kind));
+      const ids = lines.flatMap((line) =>
+        line
+          .split(" ")
+          .map((id, source) => `source ${source}: ${id}`)
+          .slice(1),
+      );
+      expect(lines.length).toBeGreaterThan(2);
+      expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
+    }
+  });
+}
+
+withGo("clerks, their requests and restarted servers get unique ids", () => {
+  const changes: GoChange[] = [
+    IDS,
+    ["kvraft/client.go", '"math/rand"', '"6.5840/ids"'],
+    ["kvraft/client.go", "\tleader   int\n}", "leader int\nexotic string\n}\nvar clerks int64"],
+    ["kvraft/client.go", "return &Clerk{", "clerks = clerks + 1\nreturn &Clerk{"],
+    ["kvraft/client.go", "rand.Int63()", "clerks, exotic: ids.Exotic()"],
+    ["kvraft/client.go", "ck.sequence++", 'ck.sequence++; ids.PrintNumbers(); print(ck.exotic); ck.exotic = ""'],
+    ["kvraft/server.go", "import (", 'import (\n"6.5840/ids"'],
+    ["kvraft/server.go", ") *KVServer {", ") *KVServer { ids.PrintNumbers()"],
+  ];
+  return expectUniqueIds((folder) => writeEdition(2020, folder, changes), "3a", "persist-many-clients");
+});
+
+withGo("each lock of each client gets unique ids, although MakeLock writes to the store", () => {
+  const changes = [
+    IDS,
+    importing(lock, "6.5840/ids"),
+    lock("\tid   string\n", "id string\nisShown bool\n"),
+    lock("return &Lock{", "ck.Put(name, free, 0)\nreturn &Lock{"),
+    lock("kvtest.RandValue(16)", "ids.Exotic()"),
+    lock("Acquire() {", "Acquire() { ids.PrintNumbers(); if !lk.isShown { print(lk.id) }; lk.isShown = true"),
+  ];
+  return expectUniqueIds((folder) => writeRepository(2026, folder, changes), "1b", "nested");
+});
+
+withGo("a server's counter survives a restart only in the editions that have one process", async () => {
+  const changes: GoChange[] = [
+    ["kvraft1/rsm/ids.go", "", "package rsm\nvar last int64\nfunc next() int64 { last++; return last }"],
+    rsm('"math/rand"', ""),
+    rsm("rand.Int63()", "next()"),
+  ];
+  expect((await outcomeOf(2025, "4a/restart-replay/1", changes)).verdict).toBe("pass");
+  expect((await outcomeOf(2026, "4a/restart-replay/1", changes)).verdict).toBe("fail");
+});
+
+withGo("a ticket lock in global counters keeps nobody out", async () => {
+  const changes = [
+    lock("// MakeLock", "var drawn, served int\n\n// MakeLock"),
+    lock("Acquire() {", "Acquire() { ticket := drawn; drawn++; for served != ticket { time.Sleep(lookPause) }; return"),
+    lock("Release() {", "Release() { served++; return"),
+  ];
+  expect((await outcomeOf(2025, "1b/basic/1", changes)).verdict).toBe("fail");
+});

@@ -1,0 +1,130 @@
+// Package outline lists what the planner of a build needs to know about each file. submission/go/outline.ts has the same types.
+package outline
+
+import (
+	"go/ast"
+	"path"
+	"strings"
+
+	"adapter/syntax"
+)
+
+// Source is one file of a submission.
+type Source struct {
+	Name, Text string
+	// Set if the file is part of the course's tester.
+	Course *CourseNames
+}
+
+// Outline describes one file.
+type Outline struct {
+	Name       string     `json:"name"`
+	Text       string     `json:"text"`
+	Package    string     `json:"package"`
+	Imports    []Mention  `json:"imports"`
+	Directives []Mention  `json:"directives"`
+	Declared   []string   `json:"declared"`
+	Fields     []string   `json:"fields"`
+	Functions  []Function `json:"functions"`
+}
+
+// Mention is an import path or a directive, with its line.
+type Mention struct {
+	Text string `json:"text"`
+	Line int    `json:"line"`
+}
+
+// Function is a declared function or method.
+type Function struct {
+	Name       string `json:"name"`
+	Lines      []int  `json:"lines"`
+	IsVariadic bool   `json:"isVariadic"`
+}
+
+// Files outlines each file. It reduces a file of the course's tester to the student's additions, or omits it if there are none.
+func Files(sources []Source) []Outline {
+	trees, own := map[string]*ast.File{}, map[string][]*ast.File{}
+	for _, source := range sources {
+		trees[source.Name], _ = syntax.Parse(source.Name, source.Text)
+		if folder := path.Dir(source.Name); source.Course == nil {
+			own[folder] = append(own[folder], trees[source.Name])
+		}
+	}
+	outlines := []Outline{}
+	for _, source := range sources {
+		tree := trees[source.Name]
+		if source.Course != nil {
+			if source.Text = additions(source, tree, own[path.Dir(source.Name)]); source.Text == "" {
+				continue
+			}
+			tree, _ = syntax.Parse(source.Name, source.Text)
+		}
+		outlines = append(outlines, Outline{
+			source.Name, source.Text, tree.Name.Name, imports(tree), directives(tree), declared(tree), fields(tree), functions(tree),
+		})
+	}
+	return outlines
+}
+
+func imports(tree *ast.File) []Mention {
+	found := []Mention{}
+	for _, spec := range tree.Imports {
+		if path := syntax.Path(spec); path != "" {
+			found = append(found, Mention{path, syntax.At(spec.Path.Pos()).Line})
+		}
+	}
+	return found
+}
+
+func directives(tree *ast.File) []Mention {
+	found := []Mention{}
+	for _, group := range tree.Comments {
+		for _, comment := range group.List {
+			if strings.HasPrefix(comment.Text, "//go:") {
+				found = append(found, Mention{strings.Fields(comment.Text)[0], syntax.At(comment.Pos()).Line})
+			}
+		}
+	}
+	return found
+}
+
+func declared(tree *ast.File) []string {
+	found := []string{}
+	for name := range syntax.Declared(tree.Decls...) {
+		found = append(found, name)
+	}
+	return found
+}
+
+func fields(tree *ast.File) []string {
+	found := []string{}
+	for spec := range syntax.All[*ast.TypeSpec](tree) {
+		if structure, is := spec.Type.(*ast.StructType); is {
+			for _, field := range structure.Fields.List {
+				for _, name := range field.Names {
+					found = append(found, spec.Name.Name+"."+name.Name)
+				}
+			}
+		}
+	}
+	return found
+}
+
+func functions(tree *ast.File) []Function {
+	found := []Function{}
+	for decl := range syntax.All[*ast.FuncDecl](tree) {
+		function := Function{Name: syntax.FunctionName(decl), Lines: []int{syntax.At(decl.Pos()).Line}}
+		for _, parameter := range decl.Type.Params.List {
+			_, function.IsVariadic = parameter.Type.(*ast.Ellipsis)
+		}
+		ast.Inspect(decl, func(node ast.Node) bool {
+			_, isLiteral := node.(*ast.FuncLit)
+			if isLiteral {
+				function.Lines = append(function.Lines, syntax.At(node.Pos()).Line)
+			}
+			return !isLiteral
+		})
+		found = append(found, function)
+	}
+	return found
+}

@@ -1,0 +1,80 @@
+// Package rewrite adapts the build's copy of a submission to the simulator. The inserted code calls the functions whose names
+// start with raftlab, which submission/go/glue.ts adds to each package. submission/go/plan.ts documents the request.
+package rewrite
+
+import (
+	"go/ast"
+	"go/types"
+)
+
+// Request lists the packages of a build, each after those that it imports.
+type Request struct {
+	Packages []*Package
+	// The compiler's import configuration for the standard library and the kit's packages.
+	Compiled  string
+	IsService bool
+	// If true, the submission's files change only in their imports.
+	IsPlain bool
+}
+
+// Package is one package of a build.
+type Package struct {
+	Path                 string
+	Files                []*File
+	IsRaft, HasPersister bool
+
+	types *types.Package
+}
+
+// File is one file of a package.
+type File struct {
+	Name, Text, Origin string
+	Imports            map[string]string
+
+	pkg     *Package
+	tree    *ast.File
+	isValid bool
+	edits   []edit
+	ending  string
+}
+
+// Answer holds the rewritten files.
+type Answer struct {
+	// The new text of each file, by name. A file that the build doesn't need is absent.
+	Texts   map[string]string `json:"texts"`
+	Loops   []Place           `json:"loops"`
+	Unknown []Unknown         `json:"unknown"`
+}
+
+// Place is a line of a file.
+type Place struct {
+	File string `json:"file"`
+	Line int    `json:"line"`
+}
+
+// Program rewrites all files. It tolerates errors in them, which the compiler reports afterward.
+func Program(request Request) Answer {
+	answer := Answer{map[string]string{}, []Place{}, []Unknown{}}
+	parse(request.Packages)
+	if !request.IsPlain {
+		p := check(request)
+		answer.Loops = p.countLoops()
+		answer.Unknown = p.unknownNames()
+		p.shuffleGoroutines()
+		p.connectPersister()
+		p.nameEncodedValues()
+		p.announceRegisteredTypes()
+		p.replaceLibraryCalls()
+		if request.IsService {
+			p.watchApplyChannel()
+			p.announceStatefulConstructors()
+			p.announceCounters()
+		}
+	}
+	for _, pkg := range request.Packages {
+		for _, file := range pkg.Files {
+			answer.Texts[file.Name] = file.edited()
+		}
+	}
+	return answer
+}

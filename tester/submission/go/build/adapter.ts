@@ -1,0 +1,57 @@
+/** Runs the adapter, the kit's Go program that reads and rewrites a submission with go/parser and go/types (inside/adapter/). */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { MachineFault } from "../../../base/fault";
+import type { SubmittedFile } from "../../taken";
+import { courseNamesIn } from "../course-names";
+import { headerOf } from "../header";
+import type { Outline } from "../outline";
+import { isCourseFile } from "../packages";
+import type { GoPlan } from "../plan";
+import { runTool, type Site } from "./site";
+import { builtAdapter } from "./toolchain";
+
+interface Line {
+  file: string;
+  line: number;
+}
+
+export interface Rewritten {
+  /** The new text of each file, by name. A file that the build doesn't need is absent. */
+  texts: Record<string, string>;
+  loops: Line[];
+  /** The names that this Go's standard library lacks, but that a newer one may have. */
+  unknown: (Line & { name: string })[];
+}
+
+export function outlinesOf(files: readonly SubmittedFile[], site: Site): Promise<Outline[]> {
+  const sources = files
+    .filter(({ name }) => name.endsWith(".go"))
+    .map((file) => ({
+      name: file.name,
+      text: file.text.replace(/^\ufeff/, ""),
+      course: isCourseFile(file) ? courseNamesIn(headerOf(file.text).package) : undefined,
+    }));
+  return ask("outline", sources, site);
+}
+
+/**
+ * @param compiled the import configuration of the packages that are already compiled
+ * @param how a `plain` rewrite changes only the imports. If it compiles and the `full` one doesn't, the kit is at fault.
+ */
+export function rewrite(plan: GoPlan, compiled: string, how: "full" | "plain", site: Site): Promise<Rewritten> {
+  const { packages, isService } = plan;
+  return ask("rewrite", { packages, compiled, isService, isPlain: how === "plain" }, site);
+}
+
+/** @throws MachineFault if the adapter fails. It tolerates errors in the code, so the cause may be a full disk. */
+async function ask<Answer>(command: string, request: object, site: Site): Promise<Answer> {
+  const [from, to] = ["request.json", "answer.json"].map((name) => join(site.scratch, name));
+  writeFileSync(from, JSON.stringify(request));
+  const failure = await runTool(site, await builtAdapter(site.go), [command, from, to]);
+  if (failure === undefined) return JSON.parse(readFileSync(to, "utf8")) as Answer;
+  const [reason] = failure.trim().split("\n");
+  throw new MachineFault(
+    `raftlab couldn't read this Go code (${reason}), so there is no grade yet. If it fails again, tell your instructor.`,
+  );
+}

@@ -1,0 +1,32 @@
+/** Generates the declarations through which a package's rewritten files reach the realm (inside/adapter/rewrite/). */
+
+const HELPERS = `type raftlabLoop = raftlabRealm.Loop
+func raftlabExpect(values ...any) { raftlabRealm.Expect(values) }
+func raftlabWatch(channel any) { raftlabRealm.Watch(channel) }
+func raftlabNeedPredecessors() { raftlabRealm.NeedPredecessors() }
+func raftlabGlobal(pointer any, isCounter bool) { raftlabRealm.Global(pointer, isCounter) }
+func raftlabCounterField(names string, index int) { raftlabRealm.CounterField(names, index) }
+func raftlabBegin() { raftlabRealm.Begin() }
+func raftlabTurn() { raftlabRealm.Turn() }
+func raftlabCompute(loop *raftlabLoop) { raftlabRealm.Compute(loop) }
+func raftlabPoll(loop *raftlabLoop) { raftlabRealm.Poll(loop) }
+var raftlabNotify = raftlabRealm.Notify
+var raftlabNotifyContext = raftlabRealm.NotifyContext
+var raftlabStartProfile = raftlabRealm.StartProfile
+var raftlabNoFlag = raftlabRealm.NoFlag
+`;
+
+const PERSISTER_HELPERS = `func RaftlabPersister() *Persister {
+  ps := MakePersister()
+  raftlabRealm.Mount(&ps.raftstate, &ps.snapshot)
+  return ps
+}
+func raftlabSaved(state *[]byte, setsSnapshot bool) { raftlabRealm.Saved(state, setsSnapshot) }
+func raftlabSize(bytes []byte) int { return raftlabRealm.SizeOf(bytes) }
+`;
+
+/** Returns the file's text. Its first line lets it use generics, regardless of the version in go.mod. */
+export function glueOf({ name, hasPersister }: { name: string; hasPersister: boolean }): string {
+  const head = `//go:build go1.21\npackage ${name}\nimport raftlabRealm "raftlab/realm"\n`;
+  return head + HELPERS + (hasPersister ? PERSISTER_HELPERS : "");
+}

@@ -1,0 +1,29 @@
+/**
+ * Reads the package clause and the imports at the top of a Go file. Selecting a submission's files needs them, and must work on a
+ * machine without Go. The build reads those files with Go's own parser (outline.ts).
+ */
+import { posix } from "node:path";
+
+export interface Header {
+  /** The name in the package clause, or "" if there is none. */
+  package: string;
+  /** Each import's path, and the name by which the file probably refers to it. */
+  imports: { path: string; alias: string }[];
+}
+
+/** Matches a comment, a quoted path or a name. */
+const WORD = /\/\/.*|\/\*[^]*?(?:\*\/|$)|["`]([^"`\n]*)["`]|([\p{L}\p{N}_]+)/gu;
+
+export function headerOf(source: string): Header {
+  const header: Header = { package: "", imports: [] };
+  let previous: string | undefined;
+  for (const [, path, name] of source.matchAll(WORD)) {
+    if (path === undefined && name === undefined) continue;
+    if (previous === undefined ? name !== "package" : ["func", "type", "var", "const"].includes(name)) break;
+    if (previous === "package") header.package = name ?? "";
+    else if (path !== undefined)
+      header.imports.push({ path, alias: previous === "import" ? posix.basename(path) : previous! });
+    previous = name ?? "import";
+  }
+  return header;
+}
