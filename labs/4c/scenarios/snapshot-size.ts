@@ -3,8 +3,8 @@ import { snapshotsServe } from "../../shared/replicated/stories";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 import { read } from "../../shared/versioned/traffic";
 
-/** One character for each put. */
-const VALUES = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+/** Enough puts that a list of their values exceeds the limit. */
+const PUTS = 150;
 
 /**
  * After many puts and gets, the log must be short, and the snapshot must hold no history. Corresponds to MIT's
@@ -26,9 +26,9 @@ export default scenario(
   async (stage) => {
     const { demands, clients } = stage;
     const clerk = await clients.clerk();
-    for (const [version, value] of [...VALUES].entries()) {
+    for (let version = 0; version < PUTS; version++) {
       await read(stage, clerk, "k");
-      await clients.ask(clerk, "put", "k", value, version);
+      await clients.ask(clerk, "put", "k", `${version % 10}`, version);
     }
     await smallStateAtRest(stage);
     // The limit is MIT's, so the store must hold no more than in MIT's test. The last step adds a large value.
