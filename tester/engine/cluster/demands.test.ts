@@ -300,12 +300,23 @@ test("applied: every healthy server applies everything up to an index", async ()
 
 test("applied: a leader that is elected meanwhile gets a command", async () => {
   const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+    jest.spyOn(cluster, "hasService", "get").mockReturnValue(false);
     await cluster.sleep(500);
     await demands.applied(2);
   };
   expect(await unmet(LED, story)).toMatchObject({ expected: expect.stringContaining("everything up to index 2") });
   const deposed = { ...LED, 0: [...LED[0], [900, state(2, false)]], 1: [[900, state(2, true)]] } as typeof LED;
   expect(await unmet(deposed, story)).toMatchObject({ expected: expect.stringContaining("set post_election") });
+});
+
+test("applied: a service never gets a command from the tester", async () => {
+  const deposed = { ...LED, 0: [...LED[0], [900, state(2, false)]], 1: [[900, state(2, true)]] } as typeof LED;
+  const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+    jest.spyOn(cluster, "hasService", "get").mockReturnValue(true);
+    await demands.leader();
+    await demands.applied(2);
+  };
+  expect(await unmet(deposed, story)).toBeUndefined();
 });
 
 test("notCommitted: nobody applies at or above an index", async () => {

@@ -217,6 +217,8 @@ export class Demands {
       Math.max(-1, ...members.map((id) => cluster.server(id)).map(({ isLeader, term }) => (isLeader ? term : -1)));
     const before = ledTerm();
     if (await cluster.until(() => behind().length === 0 || isExcused(), limitMs)) return;
+    // A service can't execute the tester's commands, so there an election lifts the requirement.
+    if (cluster.hasService && ledTerm() > before) return;
     if (before >= 0 && ledTerm() > before) return void (await this.agree("set post_election"));
     const expected = `${cluster.name(...members)} apply everything up to index ${index} within ${limitMs} ms`;
     cluster.unmet("agreement", behind(), expected, this.progress(members));
