@@ -11,17 +11,8 @@ jest.setTimeout(300_000);
 const folder = mkdtempSync(join(tmpdir(), "diagnose-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/**
- * Real rule violations in programs that still pass. The role-objects variant starts a new timer for every higher term, although
- * Figure 2 doesn't reset the timer there. With pre-votes, the resulting delay is too short to fail a test.
- */
-const DEPARTURES: Readonly<Record<string, RegExp | undefined>> = {
-  "role-objects": /^S\d refuses to vote for S\d in term \d+, but clears a timer and sets a new one$/,
-};
-
 test.each([...allVariants, ...allStyles])("the detectors find nothing in runs of $name", async (variant) => {
-  const findings = await findingsIn(variant, 10);
-  expect(findings.filter(({ what }) => DEPARTURES[variant.name]?.test(what) !== true)).toEqual([]);
+  expect(await findingsIn(variant, 10)).toEqual([]);
 });
 
 test("the reference passes in every style", async () => {

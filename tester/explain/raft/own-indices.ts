@@ -78,12 +78,12 @@ function logsIn(world: World): Stretch[] {
   const sent: Stretch[] = [];
   const saves = new Map<NodeId, EventOf<"save">>();
   for (const event of world.events) {
-    const request = event.kind === "send" ? world.requestOf(event) : undefined;
+    const request = event.kind === "send" ? world.readings.messages.requestOf(event.call) : undefined;
     if (request?.kind === "append" && request.entries.length > 0) sent.push([request.prevLogIndex, request.entries]);
     if (event.kind === "save") saves.set(event.server, event);
   }
   if (sent.length > 0) return sent;
   return [...saves.values()]
-    .flatMap(({ state }) => world.read(state) ?? [])
+    .flatMap(({ state }) => world.savedStates.read(state) ?? [])
     .map(({ base, entries }) => [base, entries]);
 }

@@ -29,7 +29,7 @@ export function savedAt(events: readonly TraceEvent[], server: NodeId, n: number
   if (save?.kind !== "save") return undefined;
   const run = events[0] as EventOf<"run">;
   const group = groupsIn(run).find(({ servers }) => servers.includes(server));
-  return new World(group === undefined ? events : new GroupView(run, group).traceIn(events).events).read(save.state);
+  return new World(group === undefined ? events : new GroupView(run, group).traceIn(events).events).savedStates.read(save.state);
 }
 
 function logsOfGroups(events: readonly TraceEvent[]): Inspected[] {
@@ -47,7 +47,7 @@ function logsIn(events: readonly TraceEvent[]): Inspected[] {
   const disks = new Map<NodeId, Saved>();
   const found: Inspected[] = [];
   for (const event of events) {
-    const saved = event.kind === "save" ? world.read(event.state) : undefined;
+    const saved = event.kind === "save" ? world.savedStates.read(event.state) : undefined;
     if (saved === undefined || event.kind !== "save") continue;
     const savedLog = changeOf(disks.get(event.server), saved);
     disks.set(event.server, saved);

@@ -2,6 +2,12 @@ import type { World } from "./world";
 
 /** Returns a sentence for each part of the submission's messages or saved state that the tester can't read. */
 export function hiddenIn(world: World): string[] {
+  if (world.unconfirmed.size === 0) return unreadableIn(world);
+  const fields = new Intl.ListFormat("en").format(world.unconfirmed);
+  return [`The tester can't confirm how this program numbers ${fields}, so it doesn't look for mistakes there.`];
+}
+
+function unreadableIn(world: World): string[] {
   const sentences: string[] = [];
   const calls = [...world.calls.values()].filter(({ send }) => send.server < world.servers);
   if (calls.length > 0 && calls.every(({ request }) => request === undefined)) {

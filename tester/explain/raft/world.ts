@@ -1,6 +1,7 @@
 /** Replays a trace turn by turn, tracks the state of servers and RPCs, and passes each turn to the detectors. */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Majority } from "../../engine/trace/majority";
+import { ConfirmedReadings, type Field } from "./confirming/confirmed-readings";
 import { endOf, mayCarryMore, type RaftReply, type RaftRequest } from "./message";
 import { readingsOf, type Readings } from "./reading/readings";
 import { lastIndex, NOTHING, termOfEntry, type Saved } from "./saved-state";
@@ -46,7 +47,9 @@ export class World {
   readonly events: readonly TraceEvent[];
   readonly majority: Majority;
   readonly savedStates: Readings["savedStates"];
-  private readonly readings: Readings;
+  /** What we read before any confirmation. Detectors use `read` and `requestOf` instead. */
+  readonly readings: Readings;
+  private readonly confirmed: ConfirmedReadings;
   private readonly starts = new Map<JsonText, number>();
   /** Caches the last parsed state, because several detectors read the same save in a row. */
   private newest: { state: string; saved: Saved | undefined } | undefined;
@@ -55,6 +58,7 @@ export class World {
     this.run = trace[0] as EventOf<"run">;
     this.majority = majorityIn(trace);
     this.readings = readingsOf(trace, this.servers);
+    this.confirmed = new ConfirmedReadings(this.readings);
     this.events = this.readings.events;
     this.items = this.readings.items;
     this.savedStates = this.readings.savedStates;
@@ -65,13 +69,13 @@ export class World {
 
   /** Returns undefined if the state can't be read. */
   read(state: string): Saved | undefined {
-    if (this.newest?.state !== state) this.newest = { state, saved: this.savedStates.read(state) };
+    if (this.newest?.state !== state) this.newest = { state, saved: this.confirmed.read(state) };
     return this.newest.saved;
   }
 
   /** Returns a call's request, or undefined if it can't be read or isn't one of Raft's requests. */
   requestOf({ call }: Pick<EventOf<"send">, "call">): RaftRequest | undefined {
-    return this.readings.messages.requestOf(call);
+    return this.confirmed.requestOf(call);
   }
 
   /** The parts of the reply that can't be read are undefined. */
@@ -86,6 +90,10 @@ export class World {
   /** Whether replies are sent as separate messages. If so, a server may reject by not replying, and late replies still arrive. */
   get isOneWay(): boolean {
     return this.readings.isOneWay;
+  }
+
+  get unconfirmed(): ReadonlySet<Field> {
+    return this.confirmed.unconfirmed;
   }
 
   get servers(): number {
@@ -298,7 +306,7 @@ export class World {
       if (event.kind === "answer") read[kind][this.replyOf(event).yes === undefined ? "no" : "yes"]++;
     }
     this.hasVotes = read.vote.no <= read.vote.yes;
-    this.hasGaps = this.readings.messages.hasGaps;
+    this.hasGaps = this.readings.messages.hasGaps || this.unconfirmed.has("prevLogIndex");
     this.hasSuccesses = read.append.no <= read.append.yes && !this.hasGaps;
   }
 }

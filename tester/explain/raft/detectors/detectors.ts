@@ -63,7 +63,7 @@ export function detectorsFor(findings: Findings): Detector[] {
     snapshots,
     new UnsavedSnapshots(findings, snapshots),
     new SavedSnapshots(findings, snapshots),
-    new InstalledSnapshots(findings, snapshots),
+    new InstalledSnapshots(findings),
     new AppliedSnapshots(findings, snapshots),
     new SentSnapshots(findings, snapshots),
     new SilentHandlers(findings),

@@ -1,6 +1,7 @@
 import { canonical, canonicalOf } from "../../../engine/trace/canonical";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
+import type { SeenEntry } from "../message";
 
 /** The fraction of the evidence that an inferred layout must explain. It is below 1 because bugs can contradict the layout. */
 export const MOST = 0.8;
@@ -36,6 +37,7 @@ export class Evidence {
   readonly snapshotTexts = new Set<string>();
   /** The last index of each snapshot that a service made, keyed by the snapshot's content. */
   readonly snapshotEnds = new Map<string, number>();
+  private readonly labels = new Map<string, number[]>();
   /** The event in which the first command appears. Before it, all logs are empty. */
   readonly firstCommandAt: number;
   /** The first event in which each server made or had a snapshot. */
@@ -65,8 +67,15 @@ export class Evidence {
   private learnSnapshot(event: EventOf<"snapshot" | "applySnapshot" | "save">, text: string): void {
     if (text !== "" && !this.snapshotAt.has(event.server)) this.snapshotAt.set(event.server, event.n);
     if (event.kind === "snapshot") this.snapshotEnds.set(text, event.index);
-    if (event.kind !== "save") this.snapshots.add(event.index);
     this.snapshotTexts.add(text);
+    if (event.kind === "save") return;
+    this.snapshots.add(event.index);
+    this.labels.set(text, [...this.endsOf(text), event.index]);
+  }
+
+  /** Returns the indices with which a service has made or received this snapshot. */
+  endsOf(snapshot: string): readonly number[] {
+    return this.labels.get(snapshot) ?? [];
   }
 
   private learn(command: JsonText | undefined, { index, term }: { index: number; term?: number }): void {
@@ -125,6 +134,17 @@ export class Evidence {
   indexOf(value: unknown): number | undefined {
     const indices = this.indicesOf(value);
     return indices?.size === 1 ? [...indices][0] : undefined;
+  }
+
+  /** Whether the run shows any of these entries at its place after index `before`. Undefined if it shows none of them anywhere. */
+  isPlacedAfter(before: number, entries: readonly SeenEntry[]): boolean | undefined {
+    let isPlaced: false | undefined;
+    for (const [i, { command }] of entries.entries()) {
+      const indices = command === undefined ? undefined : this.indices.get(canonical(command));
+      if (indices?.has(before + 1 + i)) return true;
+      if (indices !== undefined) isPlaced = false;
+    }
+    return isPlaced;
   }
 
   /** Whether this value was passed to `start`. That proves little for a short value such as a number. */

@@ -68,6 +68,10 @@ function mayBeIndex(path: string): boolean {
   return !/term|commit/i.test(nameAt(path));
 }
 
+function mayBeId(path: string): boolean {
+  return !/term|last|log|commit/i.test(nameAt(path));
+}
+
 function mayBeTerm(path: string): boolean {
   return !/index|idx/i.test(nameAt(path));
 }
@@ -219,7 +223,7 @@ export class RequestReader {
   }
 
   private vote(term: string): Shape | undefined {
-    const candidate = pathBy(this.scalars, NAMES.candidate);
+    const candidate = pathBy(this.scalars.filter(mayBeId), NAMES.candidate);
     const isVote = IS_VOTE.test(this.name) || (!this.isByLeaders() && this.isByCandidates());
     if (candidate === undefined && !isVote) return undefined;
     const sender = (): string | undefined =>

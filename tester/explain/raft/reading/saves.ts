@@ -270,6 +270,14 @@ export class SavedStates {
     );
   }
 
+  /** Returns the numbers and flags of a state that `read` may ignore, although a restart can use them. */
+  unreadNumbers(state: string): number[] {
+    const { term, vote, log } = this.shape ?? {};
+    const known = [term, vote, log?.place.path, log?.hasSentinel ? undefined : log?.baseTerm];
+    const unread = [...scalarsIn(rootOf(state))].filter(([path]) => !known.includes(path));
+    return unread.flatMap(([, value]) => (isInteger(value) || typeof value === "boolean" ? Number(value) : []));
+  }
+
   /** Returns undefined if the state can't be read. */
   read(state: string): Saved | undefined {
     const { shape } = this;

@@ -5,8 +5,16 @@ import { Detector, firstIn } from "../detector";
 
 /** We treat a timer of at least this length as an election timeout. */
 const ELECTION_TIMEOUT_US = 100_000;
+const PRE_VOTE = /pre_?vote/i;
 
 export class TimerResets extends Detector {
+  private hasPreVotes = false;
+
+  override begin({ call }: Scene): void {
+    if (call === undefined || this.hasPreVotes) return;
+    this.hasPreVotes = call.isProbe || (call.request === undefined && PRE_VOTE.test(call.send.method + call.send.args));
+  }
+
   override end({ turn, now, before, call, world }: Scene): void {
     const { trigger } = turn;
     if (turn.isCut || trigger.kind !== "deliver" || call?.request === undefined || call.isProbe) return;
@@ -18,9 +26,10 @@ export class TimerResets extends Detector {
       this.report("timer-reset-by-the-right-things", trigger, [now.id], what, { term: before.term });
     }
     const answer = firstIn(turn, "answer");
-    // A candidate that sees a higher term becomes a follower, and may restart its timer.
-    const wasCandidate = now.stood.has(before.term) && term > before.term;
-    if (kind === "vote" && answer !== undefined && world.replyOf(answer).yes === false && !wasCandidate) {
+    // A candidate that sees a higher term becomes a follower, and may restart its timer. With pre-votes any server may, because
+    // only a candidate that can win raises the term.
+    const mayRestart = term > before.term && (now.stood.has(before.term) || this.hasPreVotes);
+    if (kind === "vote" && answer !== undefined && world.replyOf(answer).yes === false && !mayRestart) {
       const what = `${name} refuses to vote for ${from} in term ${term}, but clears a timer and sets a new one`;
       this.report("timer-reset-by-the-right-things", trigger, [now.id], what, { term });
     }

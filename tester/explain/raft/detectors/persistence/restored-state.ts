@@ -1,6 +1,5 @@
 /** Checks that a restarted server continues with the state that it saved, and reapplies the entries after its snapshot (§5.5). */
-import type { EventOf, NodeId, TraceEvent } from "../../../../engine/trace/event";
-import { keepsTail } from "../../kept-tail";
+import type { EventOf } from "../../../../engine/trace/event";
 import { lastIndex } from "../../saved-state";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
@@ -35,19 +34,12 @@ export class RestoredState extends Detector {
     }
   }
 
-  protected override onApply(apply: EventOf<"apply">, { now, world }: Scene): void {
+  protected override onApply(apply: EventOf<"apply">, { now }: Scene): void {
     const { booted } = now;
     const { index } = apply;
     if (now.applied !== 0 || now.incarnation === 1 || booted === undefined || index === booted.base + 1) return;
-    // A log may keep entries that its snapshot covers. The service then receives only the entries after the snapshot.
-    const hasSnapshots = world.events.slice(0, apply.n).some((each) => hasSnapshot(each, now.id));
-    if (index > booted.base && hasSnapshots && keepsTail(world) !== false) return;
     const over = booted.base === 0 ? "without a snapshot" : `with a snapshot up to index ${booted.base}`;
     const what = `${this.name(now.id)} restarted ${over}, but the first entry it applies is index ${index}`;
     this.report("restored-as-saved", apply, [now.id], what, { index, ranAt: [now.bootAt, apply.n] });
   }
-}
-
-function hasSnapshot(event: TraceEvent, server: NodeId): boolean {
-  return event.kind === "save" && event.server === server && (event.snapshot ?? "") !== "";
 }

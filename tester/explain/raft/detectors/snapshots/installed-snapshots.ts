@@ -6,16 +6,15 @@ import { listsIn } from "../../reading/json";
 import { lastIndex, termOfEntry, type Saved } from "../../saved-state";
 import { isSettled, type Seen } from "../../seen";
 import type { Scene } from "../../world";
-import { firstIn } from "../detector";
-import { SnapshotDetector } from "./known-snapshots";
+import { Detector, firstIn } from "../detector";
 import { discardedEntriesText } from "./log-cuts";
 
-export class InstalledSnapshots extends SnapshotDetector {
-  override end({ now, before, call, turn, world }: Scene): void {
+export class InstalledSnapshots extends Detector {
+  override end({ now, before, call, turn }: Scene): void {
     if (turn.isCut || turn.trigger.kind !== "deliver" || call?.request?.kind !== "install") return;
     const [had, has, save] = [before.disk, now.disk, firstIn(turn, "save")];
     if (had === undefined || has === undefined || save === undefined || before.term > call.request.term) return;
-    if (this.snapshots.keepsTail(world) || hasEntries(call.send)) return;
+    if (hasEntries(call.send)) return;
     this.check({ save, had, has }, call.request, now, isSettled(now, turn.trigger.call));
   }
 

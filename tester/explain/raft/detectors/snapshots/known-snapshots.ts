@@ -1,13 +1,11 @@
 import type { NodeId } from "../../../../engine/trace/event";
 import type { Findings } from "../../findings";
-import { keepsTail } from "../../kept-tail";
-import type { Scene, World } from "../../world";
+import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
 /** Records the snapshots of a run for the other snapshot detectors. It reports no findings. */
 export class KnownSnapshots extends Detector {
   private readonly indices = new Map<string, number>();
-  private isTailKept: boolean | undefined;
   /** The event in which each server last received a snapshot, from its service or from a leader. */
   readonly givenAt = new Map<NodeId, number>();
 
@@ -20,11 +18,6 @@ export class KnownSnapshots extends Detector {
   /** Returns the last index that a snapshot covers, if a service has passed this snapshot to its Raft. */
   indexOf(snapshot: string | undefined): number | undefined {
     return snapshot === undefined ? undefined : this.indices.get(snapshot);
-  }
-
-  /** Whether the program keeps entries that its snapshots cover. If so, a saved log doesn't show where the snapshot ends. */
-  keepsTail(world: World): boolean {
-    return (this.isTailKept ??= keepsTail(world) ?? false);
   }
 }
 

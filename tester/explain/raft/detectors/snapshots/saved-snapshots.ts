@@ -17,7 +17,6 @@ export class SavedSnapshots extends SnapshotDetector {
 
   protected override onSave(save: EventOf<"save">, scene: Scene): void {
     const { now, world } = scene;
-    if (this.snapshots.keepsTail(world)) return;
     const [had, has] = [now.disk, world.read(save.state)];
     if (had === undefined || has === undefined) return;
     const [name, index] = [this.name(now.id), has.base];

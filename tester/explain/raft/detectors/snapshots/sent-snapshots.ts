@@ -20,7 +20,7 @@ export class SentSnapshots extends SnapshotDetector {
 
   protected override onSend(send: EventOf<"send">, { now, world }: Scene): void {
     const request = world.requestOf(send);
-    if (this.snapshots.keepsTail(world) || !this.saved.has(now.id) || request?.kind !== "install") return;
+    if (!this.saved.has(now.id) || request?.kind !== "install") return;
     this.checkTerm(send, request, now);
     this.checkIndex(send, request);
   }

@@ -1,8 +1,8 @@
 /** Checks that a server adopts any higher term that it sees, and clears its vote when it does (Raft §5.1). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { Trigger } from "../../../../engine/trace/turns";
-import type { AppendRequest, RaftRequest } from "../../message";
-import { termOfTrigger, type Seen, type SeenCall } from "../../seen";
+import { isBehind, type AppendRequest, type RaftRequest } from "../../message";
+import { ownEnd, termOfTrigger, type Seen, type SeenCall } from "../../seen";
 import type { Scene, World } from "../../world";
 import { Detector, firstIn } from "../detector";
 import { PATIENCE_US, asksForVotes } from "./leadership";
@@ -23,11 +23,15 @@ export class HigherTerm extends Detector {
   private readonly asked = new Set<string>();
   /** Higher-term replies, by leader. We check them only after time advances, since a leader may batch simultaneous replies. */
   private readonly replies = new Map<NodeId, HigherTermReply>();
+  /** Each server's saved vote that nobody asked for. The program may not count it as a vote, so we wait for a refusal. */
+  private readonly unasked = new Map<NodeId, { at: EventOf<"save">; term: number; votedFor: NodeId; what: string }>();
 
   override begin({ turn, now, call }: Scene): void {
     this.judgeReply(now, turn.trigger.atUs);
     if (turn.trigger.kind !== "deliver" || call?.request === undefined) return;
     const { request, send } = call;
+    // Once a term has a leader, a refused vote does no harm.
+    if (request.kind !== "vote" && request.term === this.unasked.get(now.id)?.term) this.unasked.delete(now.id);
     this.asked.add(`${now.id} ${request.kind === "vote" ? request.candidate : send.server} ${request.term}`);
   }
 
@@ -39,7 +43,18 @@ export class HigherTerm extends Detector {
     if (typeof votedFor !== "number" || (votedFor !== had.votedFor && now.unreadCandidacy >= 0)) return;
     if ((votedFor === now.id && mayBeCandidate(scene, term)) || this.asked.has(`${now.id} ${votedFor} ${term}`)) return;
     const what = `${this.name(now.id)} enters term ${term} and saves a vote for ${this.name(votedFor)}, which hasn't asked for one in that term${votedFor === had.votedFor ? `. It had the same vote in term ${had.term}` : ""}`;
-    this.report("no-vote-unasked", save, [now.id], what, { term });
+    const isFromLeader = scene.turn.trigger.kind === "deliver" && scene.call?.isByLeader === true;
+    if (!isFromLeader) this.unasked.set(now.id, { at: save, term, votedFor, what });
+  }
+
+  protected override onAnswer(answer: EventOf<"answer">, { now, world }: Scene): void {
+    const [vote, request, own] = [this.unasked.get(now.id), world.requestOf(answer), ownEnd(now)];
+    if (vote === undefined || request?.kind !== "vote" || world.replyOf(answer).yes !== false) return;
+    const { at, term, votedFor, what } = vote;
+    if (request.term !== term || now.disk?.term !== term || now.disk.votedFor !== votedFor) return;
+    if (request.log !== undefined && own !== undefined && isBehind(request.log, own)) return;
+    this.unasked.delete(now.id);
+    this.report("no-vote-unasked", at, [now.id], what, { term });
   }
 
   override end(scene: Scene): void {

@@ -1,0 +1,45 @@
+/** Hides each field whose reading the run doesn't confirm, so that no finding or fact can rest on it. */
+import type { RaftRequest } from "../message";
+import type { Readings } from "../reading/readings";
+import type { Saved } from "../saved-state";
+import { isConfirmed, type Check } from "./check";
+import { commitChecks, lastIndexChecks, prevIndexChecks, snapshotIndexChecks } from "./message-checks";
+import { compactionChecks } from "./save-checks";
+
+/** The fields that programs number in different ways, as the report names them. */
+export type Field = "lastLogIndex" | "prevLogIndex" | "leaderCommit" | "lastIncludedIndex" | "a compacted log";
+
+export class ConfirmedReadings {
+  readonly unconfirmed = new Set<Field>();
+  private readonly compacted: ReadonlySet<string>;
+
+  constructor(private readonly readings: Readings) {
+    const { checks, states } = compactionChecks(readings);
+    this.compacted = states;
+    this.test("a compacted log", checks);
+    this.test("prevLogIndex", prevIndexChecks(readings));
+    this.test("leaderCommit", commitChecks(readings));
+    this.test("lastIncludedIndex", snapshotIndexChecks(readings));
+    this.test("lastLogIndex", lastIndexChecks(readings, (state) => this.read(state)));
+  }
+
+  private test(field: Field, checks: readonly Check[]): void {
+    if (!isConfirmed(checks)) this.unconfirmed.add(field);
+  }
+
+  read(state: string): Saved | undefined {
+    const isHidden = this.unconfirmed.has("a compacted log") && this.compacted.has(state);
+    return isHidden ? undefined : this.readings.savedStates.read(state);
+  }
+
+  requestOf(call: number): RaftRequest | undefined {
+    const { unconfirmed } = this;
+    const request = this.readings.messages.requestOf(call);
+    if (request === undefined) return undefined;
+    if (request.kind === "vote") return unconfirmed.has("lastLogIndex") ? { ...request, log: undefined } : request;
+    if (request.kind === "install") return unconfirmed.has("lastIncludedIndex") ? undefined : request;
+    if (request.kind === "append" && unconfirmed.has("prevLogIndex"))
+      return { kind: "heartbeat", term: request.term, isLoaded: true };
+    return unconfirmed.has("leaderCommit") ? { ...request, leaderCommit: undefined } : request;
+  }
+}

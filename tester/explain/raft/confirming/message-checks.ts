@@ -1,0 +1,87 @@
+/** Compares the indices that we read in requests with what their senders and receivers do. */
+import type { EventOf, NodeId } from "../../../engine/trace/event";
+import { endOf, type AppendRequest } from "../message";
+import type { Readings } from "../reading/readings";
+import { lastIndex, type Saved } from "../saved-state";
+import { check, type Check } from "./check";
+
+/** Accepted entries should be at the indices where they are applied, and a log with no entries should end at index 0. */
+export function prevIndexChecks(readings: Readings): Check[] {
+  const checks = new Map<string, Check>();
+  for (const event of readings.events) {
+    const request = event.kind === "answer" ? acceptedBy(event, readings) : undefined;
+    if (request === undefined) continue;
+    const { prevLogIndex: prev, prevLogTerm, entries, term } = request;
+    if (checks.size === 0 && prevLogTerm === 0) checks.set("", check("empty log", prev === 0));
+    const key = `${term} ${prev}`;
+    const isPlaced = checks.has(key) ? undefined : readings.evidence.isPlacedAfter(prev, entries);
+    if (isPlaced !== undefined) checks.set(key, check("entries", isPlaced));
+  }
+  return [...checks.values()];
+}
+
+function acceptedBy(answer: EventOf<"answer">, { messages, replies }: Readings): AppendRequest | undefined {
+  const request = messages.requestOf(answer.call);
+  return request?.kind === "append" && replies.read(answer).yes !== false ? request : undefined;
+}
+
+/** A commit index should be 0 until a leader sends entries, and later reach what both sender and receiver apply. */
+export function commitChecks({ events, messages, evidence }: Readings): Check[] {
+  const applies = new Set(events.flatMap((each) => (each.kind === "apply" ? `${each.server} ${each.index}` : [])));
+  const checks = new Map<string, Check>();
+  let isEmpty = evidence.hasCommands;
+  for (const send of events.filter((event) => event.kind === "send")) {
+    const request = messages.requestOf(send.call);
+    if (request?.kind !== "append" && request?.kind !== "heartbeat") continue;
+    const { term, leaderCommit } = request;
+    isEmpty &&= request.kind === "heartbeat" ? !request.isLoaded : request.entries.length + request.prevLogTerm === 0;
+    if (typeof leaderCommit !== "number") continue;
+    if (isEmpty && checks.size === 0) checks.set("", check("empty log", leaderCommit === 0));
+    const [, applied] = evidence.at(send.n).applied;
+    // One fit is enough, because a leader may tell a slow follower less.
+    const key = `${term} ${applied}`;
+    if (applies.has(`${send.to} ${applied}`) && leaderCommit >= applied - 1 && checks.get(key)?.result !== "fits")
+      checks.set(key, check("entries", leaderCommit >= applied));
+  }
+  return [...checks.values()];
+}
+
+/** A snapshot's index should be one that a service gave to that snapshot, or received with it. */
+export function snapshotIndexChecks({ events, messages, evidence }: Readings): Check[] {
+  const checks = new Map<number, Check>();
+  for (const event of evidence.snapshots.size === 0 ? [] : events) {
+    const request = event.kind === "send" ? messages.requestOf(event.call) : undefined;
+    if (request?.kind !== "install") continue;
+    const { lastIncludedIndex: index, texts } = request;
+    const own = texts.flatMap((text) => evidence.endsOf(text));
+    const ends = own.length > 0 ? own : [...evidence.snapshots];
+    if (ends.some((end) => isNear(index, end))) checks.set(index, check("snapshot", ends.includes(index)));
+  }
+  return [...checks.values()];
+}
+
+/** A candidate's last index should be the end of its saved log or, without one, of the entries that it has accepted. */
+export function lastIndexChecks(readings: Readings, read: (state: string) => Saved | undefined): Check[] {
+  const [states, accepted, checks] = [new Map<NodeId, string>(), new Map<NodeId, number>(), new Map<string, Check>()];
+  for (const event of readings.events) {
+    if (event.kind === "save") states.set(event.server, event.state);
+    if (event.kind === "started" && event.isLeader) accepted.set(event.server, event.index);
+    const upTo = event.kind === "answer" ? endOf(acceptedBy(event, readings)) : undefined;
+    if (event.kind === "answer" && upTo) accepted.set(event.server, upTo);
+    const request = event.kind === "send" ? readings.messages.requestOf(event.call) : undefined;
+    if (event.kind !== "send" || request?.kind !== "vote" || request.log === undefined) continue;
+    const { index, term } = request.log;
+    const key = `${event.server} ${index} ${term}`;
+    if (checks.has(key)) continue;
+    const disk = read(states.get(event.server) ?? "");
+    const end = disk === undefined ? (accepted.get(event.server) ?? 0) : lastIndex(disk);
+    if (end === 0 && term === 0) checks.set(key, check("empty log", index === 0));
+    else if (end > 0 && term > 0 && isNear(index, end)) checks.set(key, check("entries", index === end));
+  }
+  return [...checks.values()];
+}
+
+/** Whether two numbers can name the same position: as an index from 0 or from 1, as a length, or as the next index. */
+function isNear(one: number, other: number): boolean {
+  return Math.abs(one - other) <= 1;
+}

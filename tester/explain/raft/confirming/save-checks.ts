@@ -1,0 +1,84 @@
+/** Compares the start of each compacted log, as we read it, with the snapshot beside it and with what a restart recovers. */
+import { groupBy } from "../../../base/group-by";
+import type { EventOf, TraceEvent } from "../../../engine/trace/event";
+import type { Readings } from "../reading/readings";
+import { termOfEntry, type Saved } from "../saved-state";
+import type { Check } from "./check";
+
+/** Returns the checks, and the states that they speak for: those that a server saves from its first snapshot on. */
+export function compactionChecks(readings: Readings): { checks: Check[]; states: Set<string> } {
+  const events = readings.evidence.isBeforeSnapshots(readings.events.length) ? [] : readings.events;
+  const byServer = groupBy(events, (event) => ("server" in event ? event.server : undefined));
+  const disks = [...byServer.values()].map((own) => new DiskHistory(own, readings));
+  return { checks: disks.flatMap(({ checks }) => checks), states: new Set(disks.flatMap(({ states }) => states)) };
+}
+
+/** Follows one server, and checks each save that changes its snapshot or the start of its log. */
+class DiskHistory {
+  readonly checks: Check[] = [];
+  readonly states: string[] = [];
+  private disk: Saved | undefined;
+  private snapshot = "";
+  /** The indices at which the snapshot on disk may end. */
+  private ends: readonly number[] = [];
+  /** The index of the last snapshot that the service made, or that a leader sent. */
+  private given: number | undefined;
+  private applied = 0;
+  /** Which of the numbers that we don't read are in use: they are neither 0 nor the start of the log. */
+  private extras = "";
+
+  constructor(
+    events: readonly TraceEvent[],
+    private readonly readings: Readings,
+  ) {
+    for (const event of events) this.take(event);
+  }
+
+  private take(event: TraceEvent): void {
+    const request = event.kind === "deliver" ? this.readings.messages.requestOf(event.call) : undefined;
+    const { snapshots } = this.readings.evidence;
+    if (request?.kind === "install" && (snapshots.size === 0 || snapshots.has(request.lastIncludedIndex)))
+      this.given = request.lastIncludedIndex;
+    if (event.kind === "snapshot") this.given = event.index;
+    if (event.kind === "boot") this.applied = 0;
+    if (event.kind === "save") this.takeSave(event);
+    if (event.kind === "apply" && this.applied === 0) this.takeFirstApply(event.index);
+    if (event.kind === "apply" || event.kind === "applySnapshot") this.applied = event.index;
+  }
+
+  /** The first entry that a restarted server applies shows where the program itself thinks that its snapshot ends. */
+  private takeFirstApply(index: number): void {
+    const last = this.checks.at(-1);
+    if (last?.result !== "differs" || this.disk === undefined || this.ends.includes(this.disk.base)) return;
+    if (this.ends.includes(index - 1)) last.result = "recovered";
+    else if (this.disk.base === index - 1 && this.ends.every((end) => end >= index) && !this.extras.includes("true"))
+      last.result = "acted on";
+  }
+
+  private takeSave({ state, snapshot = this.snapshot }: EventOf<"save">): void {
+    const { savedStates, evidence } = this.readings;
+    const [had, has, isNew] = [this.disk, savedStates.read(state), snapshot !== this.snapshot && snapshot !== ""];
+    [this.disk, this.snapshot] = [has, snapshot];
+    // The tester doesn't see a student's service make a snapshot. Most services make one right after they apply an entry.
+    if (isNew) this.ends = evidence.endsOf(snapshot).length > 0 ? evidence.endsOf(snapshot) : [this.applied];
+    if (has === undefined || (has.base === 0 && snapshot === "")) return;
+    this.states.push(state);
+    const numbers = savedStates.unreadNumbers(state);
+    const extras = numbers.map((value) => value !== 0 && value !== has.base).join();
+    const moved = has.base - (had?.base ?? 0);
+    const isChanged = isNew || moved > 0 || (moved === 0 && extras !== this.extras);
+    this.extras = extras;
+    if (!isChanged) return;
+    const situation = [isNew, this.ends.some((end) => end <= this.applied), extras].join();
+    this.checks.push({ situation, result: this.resultOf(has, had, numbers) });
+  }
+
+  /** A wrong term for the snapshot speaks against our reading only if the right one is elsewhere in the save. */
+  private resultOf({ base, baseTerm, entries }: Saved, had: Saved | undefined, numbers: readonly number[]): Check["result"] {
+    const { evidence } = this.readings;
+    const isItsTerm = (term: number): boolean => evidence.hasTerm(base, term) ?? term === (had && termOfEntry(had, base));
+    if (!isItsTerm(baseTerm) && numbers.some(isItsTerm)) return "recovered";
+    const isAtSnapshot = this.ends.includes(base) || base === this.given;
+    return isAtSnapshot && evidence.isPlacedAfter(base, entries) !== false ? "fits" : "differs";
+  }
+}
