@@ -29,7 +29,9 @@ export function savedAt(events: readonly TraceEvent[], server: NodeId, n: number
   if (save?.kind !== "save") return undefined;
   const run = events[0] as EventOf<"run">;
   const group = groupsIn(run).find(({ servers }) => servers.includes(server));
-  return new World(group === undefined ? events : new GroupView(run, group).traceIn(events).events).savedStates.read(save.state);
+  return new World(group === undefined ? events : new GroupView(run, group).traceIn(events).events).savedStates.read(
+    save.state,
+  );
 }
 
 function logsOfGroups(events: readonly TraceEvent[]): Inspected[] {

@@ -4,7 +4,7 @@ import type { World } from "./world";
 export function hiddenIn(world: World): string[] {
   if (world.unconfirmed.size === 0) return unreadableIn(world);
   const fields = new Intl.ListFormat("en").format(world.unconfirmed);
-  return [`The tester can't confirm how this program numbers ${fields}, so it doesn't look for mistakes there.`];
+  return [`The tester can't confirm how this program encodes ${fields}, so it doesn't look for mistakes there.`];
 }
 
 function unreadableIn(world: World): string[] {

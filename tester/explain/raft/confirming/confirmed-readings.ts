@@ -5,9 +5,16 @@ import type { Saved } from "../saved-state";
 import { isConfirmed, type Check } from "./check";
 import { commitChecks, lastIndexChecks, prevIndexChecks, snapshotIndexChecks } from "./message-checks";
 import { compactionChecks } from "./save-checks";
+import { savedVoteChecks } from "./vote-checks";
 
-/** The fields that programs number in different ways, as the report names them. */
-export type Field = "lastLogIndex" | "prevLogIndex" | "leaderCommit" | "lastIncludedIndex" | "a compacted log";
+/** The fields that programs encode in different ways, as the report names them. */
+export type Field =
+  | "lastLogIndex"
+  | "prevLogIndex"
+  | "leaderCommit"
+  | "lastIncludedIndex"
+  | "votedFor"
+  | "a compacted log";
 
 export class ConfirmedReadings {
   readonly unconfirmed = new Set<Field>();
@@ -17,10 +24,14 @@ export class ConfirmedReadings {
     const { checks, states } = compactionChecks(readings);
     this.compacted = states;
     this.test("a compacted log", checks);
+    this.test("votedFor", savedVoteChecks(readings));
     this.test("prevLogIndex", prevIndexChecks(readings));
     this.test("leaderCommit", commitChecks(readings));
     this.test("lastIncludedIndex", snapshotIndexChecks(readings));
-    this.test("lastLogIndex", lastIndexChecks(readings, (state) => this.read(state)));
+    this.test(
+      "lastLogIndex",
+      lastIndexChecks(readings, (state) => this.read(state)),
+    );
   }
 
   private test(field: Field, checks: readonly Check[]): void {
@@ -29,7 +40,8 @@ export class ConfirmedReadings {
 
   read(state: string): Saved | undefined {
     const isHidden = this.unconfirmed.has("a compacted log") && this.compacted.has(state);
-    return isHidden ? undefined : this.readings.savedStates.read(state);
+    const saved = isHidden ? undefined : this.readings.savedStates.read(state);
+    return saved && this.unconfirmed.has("votedFor") ? { ...saved, votedFor: undefined } : saved;
   }
 
   requestOf(call: number): RaftRequest | undefined {

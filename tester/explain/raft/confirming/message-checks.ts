@@ -1,6 +1,6 @@
 /** Compares the indices that we read in requests with what their senders and receivers do. */
 import type { EventOf, NodeId } from "../../../engine/trace/event";
-import { endOf, type AppendRequest } from "../message";
+import { endOf, type AppendRequest, type LogEnd } from "../message";
 import type { Readings } from "../reading/readings";
 import { lastIndex, type Saved } from "../saved-state";
 import { check, type Check } from "./check";
@@ -62,23 +62,35 @@ export function snapshotIndexChecks({ events, messages, evidence }: Readings): C
 
 /** A candidate's last index should be the end of its saved log or, without one, of the entries that it has accepted. */
 export function lastIndexChecks(readings: Readings, read: (state: string) => Saved | undefined): Check[] {
-  const [states, accepted, checks] = [new Map<NodeId, string>(), new Map<NodeId, number>(), new Map<string, Check>()];
-  for (const event of readings.events) {
-    if (event.kind === "save") states.set(event.server, event.state);
-    if (event.kind === "started" && event.isLeader) accepted.set(event.server, event.index);
+  return candidaciesIn(readings).flatMap(({ index, term, state = "", accepted = 0 }) => {
+    const disk = read(state);
+    const end = disk === undefined ? accepted : lastIndex(disk);
+    if (end === 0 && term === 0) return check("empty log", index === 0);
+    return end > 0 && term > 0 && isNear(index, end) ? check("entries", index === end) : [];
+  });
+}
+
+/** The end of the log that a candidate reports, with its last save and the last index that it has accepted. */
+interface Candidacy extends LogEnd {
+  state: string | undefined;
+  accepted: number | undefined;
+}
+
+function candidaciesIn(readings: Readings): Candidacy[] {
+  const [states, accepted] = [new Map<NodeId, string>(), new Map<NodeId, number>()];
+  const found = new Map<string, Candidacy>();
+  for (const event of readings.events.filter((each) => "server" in each)) {
+    const { server } = event;
+    if (event.kind === "save") states.set(server, event.state);
+    if (event.kind === "started" && event.isLeader) accepted.set(server, event.index);
     const upTo = event.kind === "answer" ? endOf(acceptedBy(event, readings)) : undefined;
-    if (event.kind === "answer" && upTo) accepted.set(event.server, upTo);
+    if (upTo) accepted.set(server, upTo);
     const request = event.kind === "send" ? readings.messages.requestOf(event.call) : undefined;
-    if (event.kind !== "send" || request?.kind !== "vote" || request.log === undefined) continue;
-    const { index, term } = request.log;
-    const key = `${event.server} ${index} ${term}`;
-    if (checks.has(key)) continue;
-    const disk = read(states.get(event.server) ?? "");
-    const end = disk === undefined ? (accepted.get(event.server) ?? 0) : lastIndex(disk);
-    if (end === 0 && term === 0) checks.set(key, check("empty log", index === 0));
-    else if (end > 0 && term > 0 && isNear(index, end)) checks.set(key, check("entries", index === end));
+    if (request?.kind !== "vote" || request.log === undefined) continue;
+    const key = `${server} ${request.log.index} ${request.log.term}`;
+    if (!found.has(key)) found.set(key, { ...request.log, state: states.get(server), accepted: accepted.get(server) });
   }
-  return [...checks.values()];
+  return [...found.values()];
 }
 
 /** Whether two numbers can name the same position: as an index from 0 or from 1, as a length, or as the next index. */

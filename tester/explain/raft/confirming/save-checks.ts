@@ -74,9 +74,14 @@ class DiskHistory {
   }
 
   /** A wrong term for the snapshot speaks against our reading only if the right one is elsewhere in the save. */
-  private resultOf({ base, baseTerm, entries }: Saved, had: Saved | undefined, numbers: readonly number[]): Check["result"] {
+  private resultOf(
+    { base, baseTerm, entries }: Saved,
+    had: Saved | undefined,
+    numbers: readonly number[],
+  ): Check["result"] {
     const { evidence } = this.readings;
-    const isItsTerm = (term: number): boolean => evidence.hasTerm(base, term) ?? term === (had && termOfEntry(had, base));
+    const isItsTerm = (term: number): boolean =>
+      evidence.hasTerm(base, term) ?? term === (had && termOfEntry(had, base));
     if (!isItsTerm(baseTerm) && numbers.some(isItsTerm)) return "recovered";
     const isAtSnapshot = this.ends.includes(base) || base === this.given;
     return isAtSnapshot && evidence.isPlacedAfter(base, entries) !== false ? "fits" : "differs";

@@ -126,6 +126,7 @@ export class IndexMapper {
       const path = pathsOfNumbers(sample.root, list).find((each) => BASE.test(nameAt(each)));
       const base = path === undefined ? undefined : numberAt(sample.root, list, path);
       if (!base || shift === undefined || shift === add || shift === base + add) continue;
+      if (!this.evidence.snapshots.has(base)) continue;
       return { server: sample.server, first: shift + 1 - add, base };
     }
     return undefined;

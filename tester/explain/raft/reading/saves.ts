@@ -289,9 +289,14 @@ export class SavedStates {
   }
 
   private voteIn(root: unknown): NodeId | null | undefined {
-    const { vote } = this.shape!;
+    const { term, vote, log } = this.shape!;
     if (vote === UNKNOWN) return undefined;
-    return vote === undefined ? null : this.ids?.nodeOf(valueAt(root, vote));
+    if (vote === undefined) return null;
+    const value = valueAt(root, vote);
+    // Another function may save the vote under another name.
+    const known = [term, log?.place.path, log?.baseTerm];
+    const mayBeVote = (path: string): boolean => !known.includes(path) && !OTHER_TERM.test(path);
+    return value === undefined && [...scalarsIn(root).keys()].some(mayBeVote) ? undefined : this.ids?.nodeOf(value);
   }
 }
 

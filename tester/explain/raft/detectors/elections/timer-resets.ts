@@ -1,5 +1,6 @@
 /** Checks that only a message from the current leader or a granted vote resets the election timer (Raft §5.2). */
 import type { Turn } from "../../../../engine/trace/turns";
+import type { Seen } from "../../seen";
 import type { Scene } from "../../world";
 import { Detector, firstIn } from "../detector";
 
@@ -15,6 +16,14 @@ export class TimerResets extends Detector {
     this.hasPreVotes = call.isProbe || (call.request === undefined && PRE_VOTE.test(call.send.method + call.send.args));
   }
 
+  /**
+   * Whether a server may restart its timer when it leaves a term. A candidate may, since it becomes a follower. With pre-votes any
+   * server may, because only a candidate that can win raises the term.
+   */
+  private mayRestartAfter(term: number, { stood }: Seen): boolean {
+    return stood.has(term) || this.hasPreVotes;
+  }
+
   override end({ turn, now, before, call, world }: Scene): void {
     const { trigger } = turn;
     if (turn.isCut || trigger.kind !== "deliver" || call?.request === undefined || call.isProbe) return;
@@ -26,9 +35,7 @@ export class TimerResets extends Detector {
       this.report("timer-reset-by-the-right-things", trigger, [now.id], what, { term: before.term });
     }
     const answer = firstIn(turn, "answer");
-    // A candidate that sees a higher term becomes a follower, and may restart its timer. With pre-votes any server may, because
-    // only a candidate that can win raises the term.
-    const mayRestart = term > before.term && (now.stood.has(before.term) || this.hasPreVotes);
+    const mayRestart = term > before.term && this.mayRestartAfter(before.term, now);
     if (kind === "vote" && answer !== undefined && world.replyOf(answer).yes === false && !mayRestart) {
       const what = `${name} refuses to vote for ${from} in term ${term}, but clears a timer and sets a new one`;
       this.report("timer-reset-by-the-right-things", trigger, [now.id], what, { term });

@@ -102,7 +102,11 @@ export class VoteCount extends Detector {
     const { term } = state;
     const isStale = turn.trigger.kind === "return" && call?.request?.kind === "vote" && call.request.term !== term;
     const after = isStale ? `, right after a reply to its request from term ${call.request!.term}` : "";
-    const what = `${this.name(now.id)} becomes leader of term ${term} with ${votes} of ${world.servers} votes in that term, including its own${after}`;
+    const how =
+      turn.trigger.kind === "boot" && now.incarnation > 1
+        ? "right after its restart, without a new election"
+        : `with ${votes} of ${world.servers} votes in that term, including its own${after}`;
+    const what = `${this.name(now.id)} becomes leader of term ${term} ${how}`;
     this.report("majority-elects", state, [now.id], what, {
       term,
       ranAt: [state.n, this.stoodAt.get(now.id) ?? state.n],

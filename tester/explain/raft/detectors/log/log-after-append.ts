@@ -31,7 +31,9 @@ export class LogAfterAppend extends AppendDetector {
     const { prevLogIndex: prev, entries, term } = append.request;
     const isChanged = has.entries.some((entry, i) => {
       const index = has.base + 1 + i;
-      return index > had.base && termOfEntry(had, index) !== entry.term && entries.some((sent) => sent.term === entry.term);
+      return (
+        index > had.base && termOfEntry(had, index) !== entry.term && entries.some((sent) => sent.term === entry.term)
+      );
     });
     if (!isChanged) return;
     const did = `rejects the entries that ${this.name(append.call.send.server)} sends after index ${prev} in term ${term}, but stores them anyway`;
