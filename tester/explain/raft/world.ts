@@ -164,6 +164,9 @@ export class World {
     before: ServerSummary,
     isMerged: boolean,
   ): void {
+    // The reply to a request that we can't read may be a vote.
+    if (trigger.kind === "return" && call?.request === undefined && call?.isByLeader === false)
+      now.unreadCandidacy = now.term;
     if (trigger.kind !== "deliver" || call === undefined) return;
     call.delivery = {
       at: trigger,

@@ -11,6 +11,11 @@ const WORD = /^(?=.*\p{L})[^"{}[\]]{1,30}$/u;
 /** Matches the names of fields that give the message kind. There may be several: `{ callType: "request", procedure: "vote" }`. */
 export const KIND = /type|kind|method|procedure|action|rpc/i;
 
+/** Whether a number with this name may be a code for a message's kind, rather than a serial number such as `rpcId`. */
+function isCode(name: string): boolean {
+  return KIND.test(name) && !/(rpc|action)_?(id|seq|no|num|count|index)/i.test(name);
+}
+
 export class Forms {
   private readonly paths = new Map<string, readonly string[]>();
 
@@ -44,7 +49,7 @@ function kindPaths(
     let isChanged = false;
     for (const { send, root } of sends) {
       const value = valueAt(root, path);
-      if (typeof value === "string" ? !WORD.test(value) : !(isInteger(value) && KIND.test(nameAt(path)))) return false;
+      if (typeof value === "string" ? !WORD.test(value) : !(isInteger(value) && isCode(nameAt(path)))) return false;
       if (values.add(value).size > KINDS_MAX) return false;
       const link = `${send.server} ${send.to}`;
       isChanged ||= byLink.has(link) && byLink.get(link) !== value;
