@@ -26,6 +26,7 @@ const OWN_TERM = /^(current_?term|term)$/i;
 const OTHER_TERM = /last|snap|incl|base|prev|log/i;
 const VOTE = /vote|voting/i;
 const LOG = /^(log|logs|entries|log_?entries)$/i;
+const START = /(incl|snap|base|first|start).*(index|idx)$|(base|offset|start)$/i;
 const BASE_TERM = /(incl|snap|base|last|offset|start).*term/i;
 
 /** The layout of a program's saved states. */
@@ -285,7 +286,15 @@ export class SavedStates {
     const term = shape && valueAt(root, shape.term);
     if (shape === undefined || !isInteger(term)) return undefined;
     const log = shape.log === undefined ? NO_LOG : logIn(root, shape.log);
-    return log && { term, votedFor: this.voteIn(root), ...log };
+    if (log === undefined || (log.base === 0 && this.hasMovedStart(root))) return undefined;
+    return { term, votedFor: this.voteIn(root), ...log };
+  }
+
+  /** Whether a number that may say where the log starts has changed since the first save, the one known to start at index 1. */
+  private hasMovedStart(root: unknown): boolean {
+    return [...scalarsIn(this.samples[0].root)].some(
+      ([path, first]) => START.test(path) && isInteger(first) && (valueAt(root, path) ?? first) !== first,
+    );
   }
 
   private voteIn(root: unknown): NodeId | null | undefined {
