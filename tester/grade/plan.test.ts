@@ -1,4 +1,6 @@
-import { failedNeeds, planHash, planLabs, seedsOfGrade } from "./plan";
+import { createHash } from "node:crypto";
+import { labNames } from "../course/registry";
+import { failedNeeds, planFor, planHash, planLabs, seedsOfGrade } from "./plan";
 
 const SCENARIO = { lab: "2a", name: "initial-election", title: "initial election", points: 8, quick: 3, grade: 6 };
 
@@ -37,4 +39,61 @@ test("a lab requires half the points of its prerequisites, except those that are
   expect(failedNeeds("3b", plan, new Map([["2d", 0]]))).toEqual(["2d"]);
   expect(failedNeeds("3b", plan, new Map())).toEqual([]);
   expect(failedNeeds("2b", { ...plan, runsAll: true }, new Map([["2a", 0]]))).toEqual([]);
+});
+
+/** The table in docs/instructors/how-grades-work.md. */
+const DEPENDS_ON: Record<string, string> = {
+  "1b": "1a",
+  "2b": "2a",
+  "2c": "2b",
+  "2d": "2b",
+  "3a": "2b",
+  "3b": "2d 3a",
+  "4a": "2c",
+  "4b": "4a",
+  "4c": "2d 4b",
+  "5a": "1a 4c",
+  "5b": "5a",
+  "5c": "5b",
+  "vr-2": "vr-1",
+  "px-2": "px-1",
+};
+
+test("lab parts depend on each other as the manual says", () => {
+  const nothing = new Map(labNames().map((lab) => [lab, 0]));
+  for (const lab of labNames())
+    expect(failedNeeds(lab, { labs: [], runsAll: false }, nothing).sort().join(" ")).toBe(DEPENDS_ON[lab] ?? "");
+});
+
+test.each([
+  [1, 0],
+  [2, 1],
+  [5, 2],
+  [20, 3],
+])("with a salt and %d seeds, %d are public", (count, open) => {
+  const seeds = seedsOfGrade(SCENARIO, { key: Buffer.from("spring"), count });
+  expect([new Set(seeds).size, seeds.filter((seed) => seed <= count).length]).toEqual([count, open]);
+});
+
+test("a hidden seed is the first 53 bits of an HMAC-SHA256, or the first 32 for a salt of version 0.1", () => {
+  // Computed with Python's hmac module, from the key "spring" and the text "2a/initial-election/2".
+  expect(seedsOfGrade(SCENARIO, { key: Buffer.from("spring"), count: 2 })).toEqual([1, 7037647050666087]);
+  expect(seedsOfGrade(SCENARIO, { key: Buffer.from("other"), phrase: "spring", count: 2 })).toEqual([1, 3355811620]);
+});
+
+test("a student's dialect applies only to Raft's lab parts", () => {
+  const [raft, vr] = planLabs([SCENARIO, { ...SCENARIO, lab: "vr-1" }], {}, "all");
+  expect(planFor({ dialect: "no-ops" }, raft)).toEqual({ ...raft, protocol: "no-ops" });
+  expect(planFor({ dialect: "no-ops" }, vr)).toEqual(vr);
+  expect(planFor({}, { ...raft, protocol: "plain" }).protocol).toBe("plain");
+});
+
+test("a plan's hash keeps the form that stored gradings have", () => {
+  const hashOf = (text: string) => createHash("sha256").update(text).digest("hex");
+  const [plain] = planLabs([SCENARIO], { count: 2 }, "all");
+  expect(planHash(plain)).toBe(hashOf("all\n2a/initial-election 8 1,2\n"));
+  const [hidden] = planLabs([{ ...SCENARIO, isHidden: true }], { count: 2 }, "all", 80);
+  expect(planHash({ ...hidden, protocol: "plain" })).toBe(
+    hashOf("all plain\ncap 80\n2a/initial-election 8 1,2 hidden\n"),
+  );
 });

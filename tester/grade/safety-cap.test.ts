@@ -10,6 +10,7 @@ import { studentPage } from "./pages/student-page";
 import { planLabs, type Credit, type LabPlan } from "./plan";
 import { played, type Ending } from "./played.fixture";
 import { doneSchema, type LabGrade } from "./result";
+import { capInWords, keepsPoints } from "./safety-cap";
 
 /** The last test has no points. */
 const POINTS = [4, 6, 20, 70, 0];
@@ -109,3 +110,25 @@ test("a student's page explains each cause once and keeps each test's token", ()
   expect(page).toContain("5 tests break the same law");
   for (const i of POINTS.keys()) expect(page).toMatch(new RegExp(`id="2a-t${i}"[^]*2a/t${i}/1\\+a7`));
 });
+
+test("a cap is explained only if it costs points, and names the test that caused it", () => {
+  expect(capInWords(gradeOf({ 2: ["unsafe"] }))).toBeUndefined();
+  const lab = gradeOf({ 0: ["slow"], 1: ["unsafe"] });
+  const capped = "Lab 2A earned 90 points, but its score is capped at 80 because";
+  expect(capInWords(lab)).toBe(`${capped} a run broke a safety law in "test 1".`);
+  const tests = lab.tests.map((test) => ({ ...test, cappedBy: undefined }));
+  expect(capInWords({ ...lab, tests })).toBe(`${capped} a hidden test failed.`);
+});
+
+test.each([
+  ["fail", 4, 4, true],
+  ["fail", 2, 4, false],
+  ["fail", 0, 0, false],
+  ["pass", 4, 4, false],
+  ["unknown", 4, 4, false],
+] as const)(
+  "whether %s with %d of %d points is a failure that keeps its points: %s",
+  (verdict, earned, points, keeps) => {
+    expect(keepsPoints({ verdict, earned, points })).toBe(keeps);
+  },
+);

@@ -1,5 +1,5 @@
-import { FAILED_RESULT, PASSED_RESULT, suiteWith } from "./result.fixture";
-import { exitCodeOf, worstVerdict } from "./verdict";
+import { FAILED, FAILED_RESULT, outcomeWith, PASSED_RESULT, suiteWith, VIOLATION } from "./result.fixture";
+import { exitCodeOf, judged, verdictOfBreach, worstVerdict } from "./verdict";
 
 test("a scenario gets the worst verdict of its runs", () => {
   expect(worstVerdict(["pass", "unknown", "not-started", "fail"])).toBe("fail");
@@ -16,4 +16,19 @@ test("exit codes: 3 > 1 > 2 > 0", () => {
   expect(exitCodeOf(suiteWith([FAILED_RESULT], { fault: "oops" }))).toBe(3);
   expect(exitCodeOf(suiteWith([], { problems: [{ text: "no" }] }))).toBe(1);
   expect(exitCodeOf(suiteWith([PASSED_RESULT], { isInterrupted: true }))).toBe(2);
+});
+
+test("a run passes only without a violation, and an undecided law is no failure", () => {
+  expect(verdictOfBreach(undefined)).toBe("pass");
+  expect(verdictOfBreach(VIOLATION)).toBe("fail");
+  expect(verdictOfBreach({ ...VIOLATION, todo: { lab: "2A", what: "elections" } })).toBe("not-started");
+  expect(verdictOfBreach({ ...VIOLATION, unknown: "The search gave up." })).toBe("unknown");
+});
+
+test("a test passes only if every planned run was made", () => {
+  const runs = [outcomeWith(), outcomeWith({ seed: 2 })];
+  expect(judged(runs, 2)).toEqual({ verdict: "pass", runs });
+  expect(judged(runs, 3)).toEqual({ verdict: "unknown", runs });
+  expect(judged([FAILED], 3)).toEqual({ verdict: "fail", runs: [FAILED] });
+  expect(judged([], 0).verdict).toBe("unknown");
 });

@@ -1,6 +1,7 @@
 import { latenessOf } from "./deadline";
-import { latenessInWords, type LateRule } from "./lateness";
-import { momentFrom } from "./parse-date";
+import { latenessInWords, latenessSchema, type LateRule } from "./lateness";
+import { deadlineFrom, momentFrom } from "./parse-date";
+import { zoneNamed } from "./time/zone";
 
 const DUE = momentFrom("2026-12-07 23:59")!;
 const RULE: LateRule = { dueMs: DUE, percentADay: 10 };
@@ -13,7 +14,15 @@ test.each([
   ["2026-12-10 00:00", "", { days: 3, percent: 30 }],
   ["2026-12-10 00:00", "2 days", { days: 1, percent: 10 }],
   ["2026-12-08 12:00", "12 hours", { days: 1, percent: 10 }],
+  ["2026-12-08 11:59", "12 hours", undefined],
+  ["2026-12-08 01:29", "1.5 hours", undefined],
+  ["2026-12-08 01:29:01", "1.5 hours", { days: 1, percent: 10 }],
   ["2026-12-08 11:59", "0.5 days", undefined],
+  ["2026-12-08 11:59:01", "0.5 days", { days: 1, percent: 10 }],
+  ["2026-12-19 23:59", "12 days", undefined],
+  ["2026-12-19 23:59:01", "12 days", { days: 1, percent: 10 }],
+  ["2026-11-01 12:00", "", undefined],
+  ["2026-12-18 12:00", "", { days: 11, percent: 100 }],
   ["2026-12-07 12:00", "2026-12-01 12:00", undefined],
   ["2026-12-10 00:00", "2026-12-10 12:00", undefined],
   ["2027-12-10 00:00", "", { days: 368, percent: 100 }],
@@ -34,4 +43,34 @@ test("the student is told that the submission was late", () => {
   expect(latenessInWords({ days: 2, percent: 20 })).toBe(
     "The submission was 2 days late, which costs 20% of its points.",
   );
+});
+
+test("a known time overrules the platform's late flag", () => {
+  expect(latenessOf({ ...at("2026-12-08 12:00", "1 days"), isLate: true }, RULE)).toBeUndefined();
+});
+
+/** In New York, 1 November 2026 has 25 hours, and 8 March has 23. */
+test.each([
+  ["2026-12-07 23:59", "", "2026-12-08T04:59:59Z", undefined],
+  ["2026-12-07 23:59", "", "2026-12-08T05:00:00Z", 1],
+  ["2026-12-07 23:59:00", "", "2026-12-08T04:59:01Z", 1],
+  ["2026-12-07 23:59", "2026-12-10 12:00", "2026-12-10T17:00:00Z", undefined],
+  ["2026-10-31 23:59", "", "2026-11-01T23:59:00-05:00", 1],
+  ["2026-10-31 23:59", "1 days", "2026-11-01T23:59:00-05:00", undefined],
+  ["2026-10-31 23:59", "24 hours", "2026-11-01T23:00:00-05:00", 1],
+  ["2026-03-07 23:59", "", "2026-03-09T00:00:00-04:00", 2],
+])("due %s in New York with the extension %j, submitted at %s: %s days late", (due, extension, time, days) => {
+  const zone = zoneNamed("America/New_York");
+  const rule = { dueMs: deadlineFrom(due, { zone }), percentADay: 0, zone };
+  const submitted = { isLate: false, submittedAtMs: Date.parse(time), extension };
+  expect(latenessOf(submitted, rule)).toEqual(days && { days, percent: 0 });
+});
+
+test.each(["-2 days", "2 days or so"])("the invalid extension %j is never guessed at", (extension) => {
+  expect(() => latenessOf(at("2026-12-09 12:00", extension), RULE)).toThrow(`invalid extension "${extension}"`);
+});
+
+test("a stored penalty is a percentage", () => {
+  const isValid = (percent: number) => latenessSchema.safeParse({ days: 1, percent }).success;
+  expect([-1, 0, 100, 101].map(isValid)).toEqual([false, true, true, false]);
 });

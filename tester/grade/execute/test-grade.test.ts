@@ -1,0 +1,70 @@
+/** The expected values come from docs/instructors/how-grades-work.md. */
+import { outcomeWith, resultWith } from "../../run/result.fixture";
+import type { Credit, LabPlan } from "../plan";
+import { played, type Ending } from "../played.fixture";
+import { outOfTime, testGrade } from "./test-grade";
+
+/** The last seed is hidden. */
+const TEST = { lab: "2a", name: "initial-election", title: "initial election", points: 10, seeds: [1, 2, 7_654_321] };
+const OTHER = { ...TEST, name: "other", seeds: [1] };
+
+const planOf = (credit: Credit, safetyCap?: number): LabPlan => ({
+  lab: "2a",
+  tests: [OTHER, TEST],
+  credit,
+  safetyCap,
+});
+const gradeOf = (endings: Ending[], plan: LabPlan) => played(plan, (_, seed) => endings[seed]).tests[1];
+
+const LATE = "grading ran out of time";
+
+test.each<[Credit, Ending[], string, number, string | undefined]>([
+  ["all", ["pass", "pass", "pass"], "pass", 10, undefined],
+  ["all", ["pass", "pass", "slow"], "fail", 0, undefined],
+  ["all", ["not-started"], "not-started", 0, undefined],
+  ["all", ["audit fails", "pass", "pass"], "fail", 10, undefined],
+  ["all", ["pass", "pass", "missing"], "unknown", 0, LATE],
+  ["all", ["pass", "unknown", "pass"], "unknown", 0, "Nobody knows."],
+  ["all", ["audit fails", "pass", "missing"], "unknown", 0, LATE],
+  ["all", ["unknown", "missing", "slow"], "fail", 0, undefined],
+  ["fraction", ["slow", "pass", "pass"], "fail", 6.67, undefined],
+  ["fraction", ["slow", "unsafe", "pass"], "fail", 3.33, undefined],
+  ["fraction", ["slow", "unknown", "pass"], "unknown", 3.33, "Nobody knows."],
+  ["fraction", ["slow", "pass", "missing"], "unknown", 3.33, LATE],
+])("with credit %s, the runs %j give %s and %d points", (credit, endings, verdict, earned, reason) => {
+  const grade = gradeOf(endings, planOf(credit, 80));
+  expect(grade).toMatchObject({ verdict, earned, reason });
+  expect(grade.failure !== undefined).toBe(["fail", "not-started"].includes(verdict));
+});
+
+test("without a cap, a failed audit is a failed seed", () => {
+  const grade = gradeOf(["pass", "audit fails"], planOf("all"));
+  expect(grade).toMatchObject({ earned: 0, seedsPlanned: 3, seedsRun: 2, seedsPassed: 1, cappedBy: undefined });
+});
+
+test("public seeds are counted apart from hidden ones", () => {
+  const plan = planOf("fraction", 80);
+  expect(gradeOf(["pass", "audit fails", "pass"], plan).openSeeds).toEqual({ planned: 2, passed: 1 });
+  expect(gradeOf(["pass", "pass", "slow"], plan).openSeeds).toEqual({ planned: 2, passed: 2 });
+});
+
+const hashOf = (...traces: string[]) =>
+  testGrade(resultWith(traces.map((traceHash) => outcomeWith({ traceHash }))), planOf("all"), undefined).hash;
+
+test("two results have the same hash only if their runs were identical", () => {
+  expect(hashOf("a", "b")).toBe(hashOf("a", "b"));
+  expect(new Set([hashOf("a", "b"), hashOf("b", "a"), hashOf("ab"), hashOf("a")]).size).toBe(4);
+});
+
+test("a test that never started has no verdict", () => {
+  expect(outOfTime(TEST)).toMatchObject({
+    verdict: "unknown",
+    earned: 0,
+    reason: LATE,
+    seedsPlanned: 3,
+    seedsRun: 0,
+    seedsPassed: 0,
+    openSeeds: { planned: 2, passed: 0 },
+    hash: hashOf(),
+  });
+});

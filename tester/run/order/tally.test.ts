@@ -1,0 +1,116 @@
+import type { RunReply } from "../child/child-messages";
+import type { RunOutcome } from "../outcome";
+import { outcomeWith } from "../result.fixture";
+import { Tally } from "./tally";
+
+const TEST = { lab: "2a", name: "basic", title: "the basics", points: 5 };
+const SEEDS = [11, 12, 13];
+const ENDINGS = {
+  pass: {},
+  fail: { verdict: "fail" },
+  todo: { verdict: "not-started" },
+  unknown: { verdict: "unknown" },
+  audit: { verdict: "fail", followUps: 1 },
+} satisfies Record<string, Partial<RunOutcome>>;
+type Ending = keyof typeof ENDINGS;
+type Options = Partial<ConstructorParameters<typeof Tally>[2]>;
+
+const tallyWith = (options: Options = {}) => new Tally(TEST, SEEDS, { keepGoing: false, ...options });
+
+function reply(position: number, ending: Ending): RunReply {
+  const seed = SEEDS[position];
+  return { outcome: outcomeWith({ seed, ...ENDINGS[ending] }), trace: `trace ${seed}`, states: [] };
+}
+
+const ORDERS = ["012", "021", "102", "120", "201", "210"].map((order) => [...order].map(Number));
+
+test.each<[Ending[], Options, string, number, number, number]>([
+  [["pass", "pass", "pass"], {}, "pass", 5, 3, 11],
+  [["pass", "fail", "fail"], {}, "fail", 0, 2, 12],
+  [["pass", "todo", "fail"], {}, "not-started", 0, 2, 12],
+  [["pass", "todo", "fail"], { keepGoing: true }, "fail", 0, 3, 13],
+  [["pass", "unknown", "pass"], {}, "unknown", 0, 3, 12],
+  [["audit", "pass", "pass"], {}, "fail", 0, 1, 11],
+  [["pass", "audit", "pass"], { sparesTests: true }, "fail", 5, 3, 12],
+  [["audit", "fail", "pass"], { sparesTests: true }, "fail", 0, 2, 12],
+])("%j with %j gives one result, whichever run finishes first", (endings, options, verdict, earned, runs, seed) => {
+  for (const order of ORDERS) {
+    const tally = tallyWith(options);
+    SEEDS.forEach(() => tally.take());
+    for (const position of order) tally.put(position, reply(position, endings[position]));
+    const result = tally.result();
+    expect(result).toMatchObject({ verdict, earned, isComplete: true, shown: { seed }, trace: `trace ${seed}` });
+    expect(result.runs.map((run) => run.seed)).toEqual(SEEDS.slice(0, runs));
+    expect(tally.total).toBe(runs);
+  }
+});
+
+test("a canceled run, or a plan without seeds, earns nothing", () => {
+  const tally = tallyWith();
+  for (const position of SEEDS.keys()) tally.put(position, position === 1 ? undefined : reply(position, "pass"));
+  expect(tally.result()).toMatchObject({ verdict: "unknown", earned: 0, isComplete: false, seedsPlanned: 3 });
+  expect(new Tally(TEST, [], { keepGoing: false }).result()).toMatchObject({ verdict: "unknown", earned: 0 });
+});
+
+test("each seed is handed out once, even if it is taken early", () => {
+  const tally = tallyWith();
+  const taken = [
+    tally.take(tally.positionOf(12)),
+    tally.take(1),
+    tally.take(),
+    tally.take(0),
+    tally.take(),
+    tally.take(),
+  ];
+  expect(taken.map((each) => each?.seed)).toEqual([12, undefined, 11, undefined, 13, undefined]);
+});
+
+test("a test ends when no seed is left and no run is under way", async () => {
+  const tally = new Tally(TEST, [...SEEDS, 14], { keepGoing: false });
+  const hasEnded = () => Promise.race([tally.ended, "no"]).then((answer) => answer !== "no");
+  for (let i = 0; i < 3; i++) tally.put(tally.take()!.position, reply(0, "pass"));
+  expect(await hasEnded()).toBe(false);
+  tally.put(tally.take()!.position, reply(0, "pass"));
+  expect(await hasEnded()).toBe(true);
+});
+
+test("after a failure, a test waits for an earlier seed but starts no later one", () => {
+  const tally = tallyWith();
+  tally.end = jest.fn();
+  tally.take();
+  tally.put(tally.take()!.position, reply(1, "fail"));
+  expect(tally.take()).toBeUndefined();
+  expect(tally.end).not.toHaveBeenCalled();
+  tally.put(0, reply(0, "pass"));
+  expect(tally.end).toHaveBeenCalled();
+});
+
+test("only the runs that count contribute their situations", () => {
+  const tally = tallyWith({ notesSituations: true });
+  for (const id of [2, 1, 0])
+    tally.put(id, { ...reply(id, id === 1 ? "fail" : "pass"), situations: [{ id }] } as RunReply);
+  expect(tally.result().situations).toEqual([[0], [1]]);
+  expect(tallyWith().result().situations).toBeUndefined();
+});
+
+test("a provisional result earns nothing", () => {
+  const card = { lab: "2a", scenario: "basic", title: "the basics", points: 5 };
+  expect(tallyWith().resultOf(reply(1, "fail"))).toMatchObject({
+    ...card,
+    verdict: "fail",
+    earned: 0,
+    isComplete: false,
+  });
+});
+
+test("wall time counts overlapping runs once, and leaves out the gaps", () => {
+  const tally = tallyWith();
+  const now = jest.spyOn(performance, "now");
+  const steps = { 10: "begin", 12: "begin", 15: "stop", 20: "stop", 100: "begin", 103: "stop" } as const;
+  for (const [atMs, step] of Object.entries(steps)) {
+    now.mockReturnValue(Number(atMs));
+    tally[step]();
+  }
+  now.mockRestore();
+  expect(tally.result().wallMs).toBe(13);
+});
