@@ -13,6 +13,7 @@ import { mergeFolders } from "../grade/class/merge-folders";
 import { saltFrom } from "../grade/class/salt-option";
 import { takeHint } from "../cli/student/failure/taken-hints";
 import { GradeJournal } from "../grade/execute/journal";
+import { pointsOf } from "../grade/result";
 import { seedsOfGrade } from "../grade/plan";
 import { judgeRecord } from "../live/record/judged-record";
 import { historySchema } from "../history/report/json";
@@ -37,6 +38,7 @@ import { objectionToShape } from "../grade/settings";
 import { loadOwnTest } from "../run/own/own-test";
 import { runOnce } from "../run/run";
 import { toyRaft } from "../run/toy.fixture";
+import { parseToken } from "../course/token";
 
 const scratch = mkdtempSync(join(tmpdir(), "released-"));
 // Work on a copy, because some readers repair the files they read.
@@ -54,12 +56,15 @@ const at = (name: string): string => join(scratch, name);
 const textOf = (name: string): string => readFileSync(at(name), "utf8");
 /** Version 0.1 derived this seed for bob from the salt "a secret". */
 const HIDDEN_SEED = 1516325670;
+const CONTINUED = "2c/vote-outlives-crash/1+q4.7.second-reign.late-rival";
 
 test.each([
   ["0.1/trace-2a.jsonl", { role: "raft", facts: {} }],
   ["0.1/trace-2d.jsonl", { role: "raft", facts: { snapshotEvery: 10 } }],
   ["0.1/trace-3b.jsonl", { role: "kv", facts: { maxRaftState: 1_000 } }],
   ["0.2/trace-3b.jsonl", { role: "kv", facts: { maxRaftState: 1_000 } }],
+  ["0.4/trace-2c.jsonl", { role: "raft", edits: "g3.7" }],
+  ["0.4/trace-continued.jsonl", { role: "raft", edits: "q4.7.second-reign.late-rival" }],
 ])("%s", (name, run) => {
   const { events } = Trace.parse(textOf(name));
   expect(events[0]).toMatchObject({ format: 2, protocol: "raft", ...run });
@@ -91,6 +96,7 @@ test("a salt from version 0.1 still yields the same seed, with a warning", () =>
 test.each([
   ["0.1", "2a/duelling-candidates/1"],
   ["0.2", "2a/initial-election/1"],
+  ["0.4", "2a/initial-election/1"],
 ])("--expect reads the results of %s", (version, token) => {
   expect(readExpected([at(`${version}/results.json`)], token)).toMatchObject({ node: "20" });
 });
@@ -146,6 +152,74 @@ test("a course from version 0.3 has valid settings, and its custom and saved tes
   expect(saved.trace.events.filter(({ kind }) => kind === "crash")).toMatchObject([{ server: 1 }]);
   const walked = await play("2c", "my-tests/2c/by-hand.ts", "g7.1");
   expect(walked.outcome.stats.servers).toBe(7);
+});
+
+describe("version 0.4", () => {
+  const jsonOf = (name: string) => JSON.parse(textOf(`0.4/${name}`)) as Record<string, object>;
+  const toy = async () => new LoadedProgram(await programOf({ "raft.ts": toyRaft("") }));
+
+  test("a graded folder keeps every field, with its cap, matches and adjustments", () => {
+    const out = at("0.4/graded");
+    const [grades, { choices, salt }] = [jsonOf("graded/grades.json"), jsonOf("graded/grading.json")];
+    const units = textOf("0.4/graded/journal.jsonl")
+      .trimEnd()
+      .split("\n")
+      .map((line) => JSON.parse(line) as object);
+    const { memory, written, before } = pastOf(out, noListener);
+    expect(JSON.parse(memoryText(memory!, out))).toMatchObject({
+      salt,
+      choices: { ...choices, roster: expect.stringContaining("roster.csv") },
+    });
+    expect(written.get("grades.csv")).toEqual(expect.any(String));
+    expect(before).toMatchObject(grades);
+    expect(before!.grades[0].labs[0]).toMatchObject({
+      cap: 2,
+      tests: [{ cappedBy: { because: "safety" } }, { earned: 3 }],
+    });
+    expect(before!.grades.map((grade) => pointsOf(grade).earned)).toEqual([1.8, 2]);
+    expect(new GradeJournal(join(out, "journal.jsonl")).all()).toMatchObject(units);
+    expect([...adjustmentsIn(out, classListIn(out), noListener).keys()]).toEqual(["bob"]);
+  });
+
+  test("merged shards keep their grades", () => {
+    const [out, shards] = [at("0.4/merged"), ["shard-1", "shard-2"]];
+    expect(
+      mergeFolders(
+        shards.map((shard) => at(`0.4/${shard}`)),
+        { out },
+        noListener,
+      ),
+    ).toBe(0);
+    expect(gradesFileIn(out).grades).toMatchObject(shards.flatMap((shard) => jsonOf(`${shard}/grades.json`).grades));
+  });
+
+  test("a course keeps its scope and continuations, and its test still runs", async () => {
+    const course = folderWith(JSON.parse(textOf("0.4/course.json")) as Record<string, string>);
+    const settings = exportsOfSource(folderWith({ [SETTINGS_FILE]: wholeSettings(kitRoot(), course) }), SETTINGS_FILE);
+    expect(objectionToShape(settings)).toBeUndefined();
+    expect(settings).toMatchObject({ scope: "go-labs", continuations: true });
+    const own = loadOwnTest("2a", "my-old", compileOwn(course, "labs/2a/scenarios/leader-away-twice.ts"));
+    expect((await runOnce(await toy(), own, 3, "")).outcome.violation?.expected).toContain("leader");
+  });
+
+  test("a token with continuations still runs them, and finds its results and its saved failure", async () => {
+    const { lab, scenario, seed, edits } = parseToken(CONTINUED)!;
+    const { outcome } = await runOnce(await toy(), findScenario(lab, scenario)!, seed, edits);
+    expect(outcome).toMatchObject({ token: CONTINUED, verdict: "fail", auditedAtUs: expect.any(Number) });
+    expect(readExpected([at("0.4/replay.json")], CONTINUED)).toMatchObject({ node: "20" });
+    const kept = join(failuresFolder(), `${CONTINUED.replaceAll("/", "-")}.json.gz`);
+    cpSync(at("0.4/failure.json.gz"), kept);
+    expect(keptFailure(CONTINUED)?.program.role).toBe("raft");
+    rmSync(kept);
+  });
+
+  test("a trace's faults, a live record and the latest results are still readable", () => {
+    const faults = Trace.parse(textOf("0.4/trace-2c.jsonl")).events.filter(({ kind }) => kind === "fault");
+    expect(faults).toMatchObject([{ link: [1, 0] }, { profile: "reliable" }, { verb: "heal" }]);
+    expect(judgeRecord(at("0.4/live.jsonl")).breach?.law).toBe("elected-by-a-majority");
+    const project = folderWith({ [LATEST_FILE]: textOf("0.4/latest.json") });
+    expect(latestResults("/tmp/raft-class/class/ada", project)["2a/initial-election"].verdict).toBe("fail");
+  });
 });
 
 test("fields of a later version are skipped", () => {

@@ -9,10 +9,12 @@ import { program } from "../cli";
 import { addOldOptions } from "../cli/instructor/grade/old-options";
 import { kitRoot } from "../base/kit-root";
 import { labNames, scenariosOf } from "../course/registry";
+import { parseEdits } from "../engine/trace/edit";
 
 type Names = Record<"targets" | "scripts" | "exports" | "tests", string[]> & {
   commands: Record<string, string[]>;
   kit?: string[];
+  continuations?: string[];
 };
 
 /** Lists a command with its subcommands and options: `live load`, `live load --clients`, and so on. */
@@ -23,7 +25,7 @@ function usesOf(command: Command, words: string): string[] {
 
 const without = (names: readonly string[], known: readonly string[]) => names.filter((name) => !known.includes(name));
 
-describe.each(["0.1", "0.2", "0.3"])("version %s", (version) => {
+describe.each(["0.1", "0.2", "0.3", "0.4"])("version %s", (version) => {
   const names = JSON.parse(readFileSync(join(__dirname, "files", version, "names.json"), "utf8")) as Names;
 
   test("its commands and options still exist", () => {
@@ -33,6 +35,11 @@ describe.each(["0.1", "0.2", "0.3"])("version %s", (version) => {
     ]);
     expect(without(uses, usesOf(program(), ""))).toEqual([]);
   });
+
+  for (const name of names.continuations ?? [])
+    test(`a token can still name the continuation ${name}`, () => {
+      expect(parseEdits(`q412.7.${name}`)).toMatchObject([{ n: 412, draw: 7, names: [expect.any(String)] }]);
+    });
 
   test("make targets", () => {
     const rules = execFileSync("make", ["--print-data-base", "--dry-run", "help"], {
