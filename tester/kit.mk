@@ -11,7 +11,8 @@ FOR_GO := --wasm-tiering-budget=30000000
 # The tests only use loopback, and loading extra certificates would add 150 ms to every process that they start.
 # Some tests run make, which must not act as a sub-make of this one.
 KIT = env -u NODE_EXTRA_CA_CERTS -u MAKEFLAGS -u MAKELEVEL node $(OPTIMIZING_LATE) $(COLLECTING_LATE) $(FOR_GO) \
-  $(BIN)/jest/bin/jest.js --config tester/jest.config.json --watchman=false $(if $(CI),--reporters default --reporters jest-junit)
+  $(BIN)/jest/bin/jest.js --config $(CONFIG) --watchman=false $(if $(CI),--reporters default --reporters jest-junit)
+CONFIG = tester/jest.config.json
 TUNED = NODE_OPTIONS="$$NODE_OPTIONS --max-semi-space-size=64 --require=./tester/dev/tuned-v8.cjs"
 BUILDER := node $(BIN)/ts-node/dist/bin.js --transpile-only tester/build/build.ts
 # The same as `npm run build`, without npm's startup time.
@@ -23,7 +24,7 @@ MUTANTS = $(RAFTLAB) mutants --base $(or $(BASE),1)
 
 PARTS_HELP = printf '  %-20s%s\n' 'make test-2a' 'test a lab part, or with test-2 a whole lab'
 
-.PHONY: demo handout site site-serve check test fast-suites suites sources types lint format-check test-long format docs messages trust mutate tools
+.PHONY: demo handout site site-serve check check-judge golden mutate-judge test test-all fast-suites everyday-suites other-suites suites sources types lint format-check test-long format docs messages trust mutate tools
 
 # In a new clone, the labs and the demo install only what they need. Every other target installs all packages.
 FIRST_INSTALLED := node_modules/.raftlab-first
@@ -52,20 +53,38 @@ site-serve: site
 ##@ Change the kit
 
 # esbuild and the type checker are Go programs, which by default collect garbage too often.
-fast-suites suites test-long sources: export GOGC ?= 400
+fast-suites everyday-suites other-suites suites test-long sources: export GOGC ?= 400
 
 # The linter uses only one core, so the tests run beside it.
 check: build ## check types, lint and format, and run the fast tests
 	@$(MAKE) -j2 fast-suites sources
 
-test: build ## run make check plus the slow tests, as CI does
+test: build ## run make check, and the main tasks end to end
+	@$(MAKE) -j2 everyday-suites sources
+
+test-all: build ## run make test and the other slow tests, as CI does
 	@$(MAKE) -j2 suites sources
+
+check-judge: CONFIG = solutions-private/tools/judge/jest.config.cjs
+check-judge: build ## quickly test the code that decides a grade
+	@$(KIT) --maxWorkers=2
+
+golden: build ## accept a change to the pinned traces
+	@GOLDEN=write $(KIT) tools/judge/golden
+
+mutate-judge: build ## find faults that check-judge would miss: ONLY=network
+	@$(TOOLS) mutate-judge $(ONLY) $(ARGS)
 
 fast-suites: build
 	@$(KIT) --maxWorkers=2 --testPathIgnorePatterns '\.(slow|long)\.test\.ts$$'
 
-suites: build
-	@$(KIT) --maxWorkers=3 --testSequencer ./.raftlab/slow-first.js --json --outputFile .raftlab/kit-tests.json
+everyday-suites: CONFIG = tester/dev/suites/everyday.config.cjs
+other-suites: CONFIG = tester/dev/suites/rest.config.cjs
+other-suites: export JEST_JUNIT_OUTPUT_NAME = junit-other.xml
+other-suites: RESULTS = other-tests
+everyday-suites suites: RESULTS = kit-tests
+everyday-suites other-suites suites: build
+	@$(KIT) --maxWorkers=3 --testSequencer ./.raftlab/slow-first.js --json --outputFile .raftlab/$(RESULTS).json
 
 # Some slow tests run only a sample in CI (tester/dev/sample.fixture.ts). Here they run everything. Many of these suites wait
 # for timeouts, so three workers keep two cores busy.

@@ -16,6 +16,8 @@ import { writeClassTo } from "./classroom/classroom";
 import { buildAndRun, raftlab, RESULTS, run, runSuites, say, sayReplaced } from "./commands";
 import { demo } from "./demo/main";
 import { compareEngines, hashedRuns } from "./engines";
+import { bundleSuites } from "./judge/bundle";
+import { JUDGE_PARTS, mutateJudge } from "./judge/main";
 import { DEFAULTS, type MutateOptions } from "./mutate/options";
 import { LISTS } from "./mutate/report";
 import { askOracle } from "./oracle/main";
@@ -137,6 +139,16 @@ function addMutate(tools: Command): void {
 
 function addTrials(tools: Command): void {
   tools.commandsGroup("Check the kit:");
+  tools
+    .command("mutate-judge")
+    .description("plant faults in the code that decides a grade")
+    .addArgument(new Argument("[parts...]", "all by default").choices(JUDGE_PARTS))
+    .option("--files <paths...>", "mutate only these files of one part, or lines as in FILE:10-20")
+    .addOption(jobsOption("mutants"))
+    .option("--fresh", "discard earlier results")
+    .action(exitWith(mutateJudge));
+  // Stryker runs this command in its copy of the kit.
+  tools.command("bundle-suites <suites...>", { hidden: true }).action(bundleSuites);
   tools
     .command("fuzz")
     .description("send malformed input to every boundary")

@@ -28,27 +28,9 @@ test("a block matches a library's ChaCha8 output", () => {
 });
 
 test("the first draws are pinned, because changing them would change every run", () => {
-  expect(draws(fate(1, 0, 2, 7))).toMatchInlineSnapshot(`
-   [
-     607960,
-     564910,
-     110981,
-     570695,
-     932140,
-   ]
-  `);
-  expect(draws(scenario(2 ** 53 - 1))).toMatchInlineSnapshot(`
-   [
-     626864,
-     350447,
-     794948,
-     791277,
-     357532,
-   ]
-  `);
-  expect(new Randomness(1).dice(2, 3).key).toMatchInlineSnapshot(
-    `"655c2c03ba8d95bcfaa5be4fb537c81137a4c0b89e32913f075400b353180f97"`,
-  );
+  expect(draws(fate(1, 0, 2, 7))).toEqual([607960, 564910, 110981, 570695, 932140]);
+  expect(draws(scenario(2 ** 53 - 1))).toEqual([626864, 350447, 794948, 791277, 357532]);
+  expect(new Randomness(1).dice(2, 3).key).toEqual("655c2c03ba8d95bcfaa5be4fb537c81137a4c0b89e32913f075400b353180f97");
 });
 
 test("a different seed, name or number gives a different stream", () => {

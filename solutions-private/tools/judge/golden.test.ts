@@ -1,0 +1,38 @@
+/**
+ * Pins the traces of short runs of the reference solutions, so that no change to the simulated world goes unnoticed. If you meant
+ * to change these runs, `make golden` rewrites golden.json. To pin another run, add its token there first.
+ */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { labPart, protocolOfLab } from "../../../tester/course/registry";
+import { parseToken } from "../../../tester/course/token";
+import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { perform } from "../../../tester/run/perform";
+import { bankOf } from "../../programs/bank";
+import { buildProgram } from "../../programs/build";
+import golden from "./golden.json";
+
+const isWriting = process.env.GOLDEN === "write";
+const hashes: Record<string, string> = { ...golden };
+const programs = new Map<string, LoadedProgram>();
+
+async function referenceFor(lab: string) {
+  const { role, isElective } = labPart(lab);
+  const protocol = protocolOfLab(lab);
+  const source = isElective ? { name: "versioned", isElective, changes: [] } : bankOf(protocol).variants[0];
+  const key = `${protocol} ${role}`;
+  if (!programs.has(key)) programs.set(key, new LoadedProgram(await buildProgram(source, role)));
+  return programs.get(key)!;
+}
+
+test.each(Object.keys(golden))("%s keeps its trace (make golden accepts a change)", async (token) => {
+  const run = parseToken(token)!;
+  const { outcome } = await perform(await referenceFor(run.lab), { ...run, trace: "never" });
+  expect(outcome.verdict).toBe("pass");
+  if (isWriting) hashes[token] = outcome.traceHash;
+  expect(outcome.traceHash).toBe(hashes[token]);
+});
+
+afterAll(() => {
+  if (isWriting) writeFileSync(join(__dirname, "golden.json"), `${JSON.stringify(hashes, undefined, 2)}\n`);
+});

@@ -1,0 +1,62 @@
+/**
+ * Runs Stryker on some source files. It uses Stryker's mocha runner, which loads the suites once and switches between mutants
+ * in place. The jest runner would load them again for each mutant.
+ */
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { kitRoot } from "../../../tester/base/kit-root";
+import { BUILT, builtPath } from "../../../tester/base/outputs";
+import { run, say } from "../commands";
+import { BUNDLE } from "./bundle";
+
+/** These packages aren't in package.json, so that only this tool installs them. */
+const PACKAGES = ["@stryker-mutator/core@9.6.1", "@stryker-mutator/mocha-runner@9.6.1", "mocha@11.8.0"];
+const INSTALLED = `${BUILT}/stryker`;
+const STRYKER = `${INSTALLED}/node_modules/@stryker-mutator/core/bin/stryker.js`;
+
+/** The folder of the reports, relative to the kit. */
+export const REPORTS = `${BUILT}/judge`;
+
+export interface Target {
+  /** The name of the report files. */
+  name: string;
+  /** Globs of source files, each with an optional range of lines. */
+  sources: readonly string[];
+  suites: readonly string[];
+}
+
+function install(): boolean {
+  if (existsSync(join(kitRoot(), STRYKER))) return true;
+  say(`Installing Stryker in ${INSTALLED} ...`);
+  const options = ["--no-save", "--no-audit", "--no-fund", "--ignore-scripts", "--prefix", INSTALLED];
+  return run("npm", ["install", ...options, ...PACKAGES]) === 0;
+}
+
+function configOf({ name, sources, suites }: Target, jobs: number): object {
+  return {
+    mutate: [...sources, "!**/*.{test,fixture}.ts"],
+    testRunner: "mocha",
+    mochaOptions: { spec: [BUNDLE] },
+    buildCommand: `node ${builtPath("tools.js")} bundle-suites ${suites.join(" ")}`,
+    ignorePatterns: [`/${BUILT}/*/**`, "/docs", "/tester/released"],
+    tempDirName: `${BUILT}/stryker-copies`,
+    cleanTempDir: "always",
+    disableTypeChecks: false,
+    concurrency: jobs,
+    // A timeout counts as a catch, so a busy machine must not cause one.
+    timeoutFactor: 4,
+    logLevel: "error",
+    reporters: ["progress", "json", "html"],
+    jsonReporter: { fileName: `${REPORTS}/${name}.json` },
+    htmlReporter: { fileName: `${REPORTS}/${name}.html` },
+  };
+}
+
+/** Writes the target's reports. Returns false if Stryker didn't finish. */
+export function runStryker(target: Target, jobs: number): boolean {
+  const config = join(kitRoot(), REPORTS, `${target.name}.config.json`);
+  mkdirSync(join(kitRoot(), REPORTS), { recursive: true });
+  writeFileSync(config, JSON.stringify(configOf(target, jobs)));
+  // Loading extra certificates would slow the start of each of Stryker's processes.
+  return install() && run(process.execPath, [STRYKER, "run", config], { NODE_EXTRA_CA_CERTS: undefined }) === 0;
+}
