@@ -202,10 +202,11 @@ describe("version 0.4", () => {
     expect((await runOnce(await toy(), own, 3, "")).outcome.violation?.expected).toContain("leader");
   });
 
-  test("a token with continuations still runs them, and finds its results and its saved failure", async () => {
+  test("a token with continuations still names them, and finds its results and its saved failure", async () => {
     const { lab, scenario, seed, edits } = parseToken(CONTINUED)!;
-    const { outcome } = await runOnce(await toy(), findScenario(lab, scenario)!, seed, edits);
-    expect(outcome).toMatchObject({ token: CONTINUED, verdict: "fail", auditedAtUs: expect.any(Number) });
+    const { outcome, edited } = await runOnce(await toy(), findScenario(lab, scenario)!, seed, edits);
+    expect(outcome).toMatchObject({ token: CONTINUED, verdict: "fail" });
+    expect(edited.all).toEqual([{ kind: "sequel", n: 4, draw: 7, names: ["second-reign", "late-rival"] }]);
     expect(readExpected([at("0.4/replay.json")], CONTINUED)).toMatchObject({ node: "20" });
     const kept = join(failuresFolder(), `${CONTINUED.replaceAll("/", "-")}.json.gz`);
     cpSync(at("0.4/failure.json.gz"), kept);
