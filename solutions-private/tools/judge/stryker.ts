@@ -38,7 +38,8 @@ function configOf({ name, sources, suites }: Target, jobs: number): object {
     testRunner: "mocha",
     mochaOptions: { spec: [BUNDLE] },
     buildCommand: `node ${builtPath("tools.js")} bundle-suites ${suites.join(" ")}`,
-    ignorePatterns: [`/${BUILT}/*/**`, "/docs", "/tester/released"],
+    // The hostile programs include a loop of symbolic links, which can't be copied.
+    ignorePatterns: [`/${BUILT}/*/**`, "/docs", "/solutions-private/programs/hostile/*/**", "/tester/released"],
     tempDirName: `${BUILT}/stryker-copies`,
     cleanTempDir: "always",
     disableTypeChecks: false,
