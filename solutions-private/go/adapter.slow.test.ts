@@ -160,11 +160,15 @@ withGo("a registered type is announced if it is visible at the top level", async
 });
 
 withGo("a number isn't a counter if its size matters", async () => {
-  const { text } = await rewritten(`var id, leader, wraps, gauge, limited, index, flag, total int
+  const { text } =
+    await rewritten(`var id, leader, wraps, gauge, limited, index, flag, total, starts, retries int; var limit = 100
     func f(list []int) {
       id++; leader = (leader + 1) % 3; gauge++; gauge--; flag = 1; total += len(list)
       if wraps++; list == nil { wraps = 0 }
       if limited++; limited > 1000 { panic(id) }
+      if starts == 0 { list = nil }; starts++
+      if retries++; retries > limit { panic(id) }
+      if taken := id; taken < 1 { panic(id) }
       index++; at := index - 1; list[at] = id
     }`);
   expect(captures(text, /raftlabGlobal\(&(\w+), true/g)).toEqual(["id"]);
@@ -180,8 +184,14 @@ withGo("a constructor that only reads settings isn't repeated", async () => {
 withGo("only a name that the standard library may gain is reported as unknown", async () => {
   const { unknown } = await rewritten(`func f(group *sync.WaitGroup, own struct{ sync.Mutex }, end labrpc.ClientEnd) {
     time.Later(); group.Later(); _ = sync.Pool{Later: 1, New: nil}
+    time.Slep(1); group.Wiat(); atomic.AbdInt32()
     time.later(); time.NOW(); group.WAIT(); own.Later(); end.Later(); labrpc.Later(); nothing.Later(); group.Wait() }`);
-  expect(unknown.map(({ name }) => name)).toEqual(["time.Later", "sync.WaitGroup.Later", "sync.Pool.Later"]);
+  expect(unknown.map(({ name }) => name)).toEqual([
+    "time.Later",
+    "sync.WaitGroup.Later",
+    "atomic.AbdInt32",
+    "sync.Pool.Later",
+  ]);
 });
 
 withGo.each([

@@ -119,15 +119,20 @@ func (f *flow) movementOf(value ast.Expr, from types.Object, seen map[ast.Expr]b
 	return moves
 }
 
+// constantIn returns the value of a constant, or of a variable that only ever holds one. Otherwise it returns nil.
+func (f *flow) constantIn(expr ast.Expr) constant.Value {
+	if sources := f.sources(expr); len(sources) == 1 && f.Types[expr].Value == nil {
+		expr = sources[0]
+	}
+	if expr == one {
+		return constant.MakeInt64(1)
+	}
+	return f.Types[expr].Value
+}
+
 // stepOf returns the movement from adding or subtracting an amount, which must be a constant or a variable that holds one.
 func (f *flow) stepOf(amount ast.Expr, operator token.Token) movement {
-	if sources := f.sources(amount); len(sources) == 1 && f.Types[amount].Value == nil {
-		amount = sources[0]
-	}
-	value := f.Types[amount].Value
-	if amount == one {
-		value = constant.MakeInt64(1)
-	}
+	value := f.constantIn(amount)
 	if value == nil || constant.ToInt(value).Kind() != constant.Int {
 		return unrelated
 	}
@@ -156,7 +161,10 @@ func (f *flow) bounded() map[types.Object]bool {
 		switch expr := expr.(type) {
 		case *ast.BinaryExpr:
 			isComparison := expr.Op.Precedence() == token.EQL.Precedence()
-			if isComparison && (f.isBound(expr.X) || f.isBound(expr.Y)) {
+			if f.testsForZero(expr) {
+				// On the variable itself, this detects its first use. On a copy, it checks that an id is valid.
+				found[f.root(f.variable(ast.Unparen(expr.X)))] = true
+			} else if isComparison && (f.isBound(expr.X) || f.isBound(expr.Y)) {
 				mark(expr.X, expr.Y)
 			}
 		case *ast.IndexExpr:
@@ -172,9 +180,21 @@ func (f *flow) bounded() map[types.Object]bool {
 	return found
 }
 
+// testsForZero reports whether a comparison distinguishes zero from all positive numbers.
+func (f *flow) testsForZero(expr *ast.BinaryExpr) bool {
+	value := f.Types[expr.Y].Value
+	switch expr.Op {
+	case token.EQL, token.NEQ, token.GTR, token.LEQ:
+		return value != nil && value.String() == "0"
+	case token.LSS, token.GEQ:
+		return value != nil && value.String() == "1"
+	}
+	return false
+}
+
 // isBound reports whether an expression is a length or a positive constant. It excludes the constants that detect an overflow.
 func (f *flow) isBound(expr ast.Expr) bool {
-	if value := f.Types[expr].Value; value != nil {
+	if value := f.constantIn(expr); value != nil {
 		bound, isExact := constant.Int64Val(constant.ToInt(value))
 		return isExact && 0 < bound && bound < 1<<30
 	}

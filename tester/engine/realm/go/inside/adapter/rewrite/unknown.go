@@ -19,7 +19,7 @@ func (p *program) unknownNames() []Unknown {
 	found := []Unknown{}
 	note := func(file *File, owner types.Object, member *ast.Ident) {
 		name, known := libraryMembers(owner)
-		isMeant := func(each string) bool { return strings.EqualFold(each, member.Name) && ast.IsExported(each) }
+		isMeant := func(each string) bool { return isTypo(member.Name, each) && ast.IsExported(each) }
 		if name != "" && member.IsExported() && !slices.ContainsFunc(known, isMeant) {
 			found = append(found, Unknown{Place{file.Name, syntax.At(member.Pos()).Line}, name + "." + member.Name})
 		}
@@ -39,6 +39,17 @@ func (p *program) unknownNames() []Unknown {
 		}
 	}
 	return found
+}
+
+// isTypo reports whether a name is a known one with the wrong case, a missing inner letter, or two swapped letters. An added or
+// replaced letter may make a real name: atomic.AndInt32 is newer than atomic.AddInt32.
+func isTypo(name, known string) bool {
+	for i := 1; i < len(known)-1; i++ {
+		if name == known[:i]+known[i+1:] || name == known[:i]+known[i+1:i+2]+known[i:i+1]+known[i+2:] {
+			return true
+		}
+	}
+	return strings.EqualFold(name, known)
 }
 
 // ownerOf returns the package or the named type whose members an expression has, or nil.
