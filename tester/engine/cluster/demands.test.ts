@@ -455,3 +455,21 @@ test("a leader that rejects a command while being deposed is retried when it lea
     ++asked === 1 ? [started(0, 2, false), state(2, false)] : [started(1, 3, true), ["apply", 1, command]];
   expect(await unmet({ 0: plan }, (demands) => demands.agree("x"), { servers: 1, onStart })).toBeUndefined();
 });
+
+test("a retry still counts for later indexes after the same command is agreed on again", async () => {
+  const options = () => {
+    const answers = [
+      [started(1, 1), state(2, true)],
+      [started(2, 2), apply(1, "x"), apply(2, "x")],
+      [started(3, 2), apply(3, "x")],
+    ];
+    return { servers: 1, onStart: () => answers.shift()! };
+  };
+  const story = (expected: number) => async (demands: Demands) => {
+    await demands.agree("x", { command: "x" });
+    demands.at(expected, await demands.agree("x", { command: "x" }));
+  };
+  const plans = { 0: [[100, state(1, true)]] as Plan };
+  expect(await unmet(plans, story(2), options())).toBeUndefined();
+  expect(await unmet(plans, story(1), options())).toMatchObject({ demand: "index-of-start" });
+});

@@ -43,8 +43,9 @@ function ifTaken(started: Started | undefined): Started | undefined {
  * requirement fails the run. Require progress only while a majority is healthy.
  */
 export class Demands {
-  /** For each command that `agree` has submitted, as canonical JSON, the calls of `start` that accepted it. */
-  private readonly attempts = new Map<JsonText, readonly Started[]>();
+  /** The commands that `agree` has submitted, as canonical JSON, and how often a leader accepted one of its retries. */
+  private readonly submitted = new Set<JsonText>();
+  private retries = 0;
 
   constructor(private readonly cluster: ClusterEngine) {}
 
@@ -187,14 +188,14 @@ export class Demands {
     const attempts: Started[] = [];
     // Computed once, because the condition below runs after every event.
     const wanted = canonicalOf(command);
-    this.attempts.set(wanted, attempts);
+    this.submitted.add(wanted);
     const agreed = (): Started | undefined =>
       attempts.find(({ index }) => this.holders(members, index, wanted).length >= needed);
     while (leftUs() > 0) {
       const leader = cluster.claimant(members);
       const term = leader === undefined ? undefined : cluster.server(leader).term;
       const attempt = leader === undefined ? undefined : await this.tryAgainAt(leader, command);
-      if (attempt !== undefined) attempts.push(attempt);
+      if (attempt !== undefined && attempts.push(attempt) > 1) this.retries++;
       const done = (): boolean => agreed() !== undefined || this.isLost(members, leader, term, attempt);
       await cluster.waitUpTo(leftUs() / 1_000, done);
       const found = agreed();
@@ -248,7 +249,7 @@ export class Demands {
     const { cluster } = this;
     const isNoOp = (command: JsonText): boolean =>
       cluster.differences.noOps !== undefined && !cluster.taken.some((each) => canonicalOf(each.command) === command);
-    return this.noneApplied((at, command) => at >= index && !this.attempts.has(command) && !isNoOp(command), forMs);
+    return this.noneApplied((at, command) => at >= index && !this.submitted.has(command) && !isNoOp(command), forMs);
   }
 
   /** @param isForbidden gets each applied command as canonical JSON */
@@ -273,8 +274,7 @@ export class Demands {
    */
   at(expected: number, got: number): void {
     const isOwed = this.cluster.differences.noOps === undefined;
-    const copies = [...this.attempts.values()].flatMap((attempts) => attempts.slice(1)).length;
-    if ((got < expected || got > expected + copies) && isOwed && !this.isWaived("fault", "command", "wait"))
+    if ((got < expected || got > expected + this.retries) && isOwed && !this.isWaived("fault", "command", "wait"))
       this.cluster.unmet("index-of-start", [], `index ${expected}`, `index ${got}`);
   }
 
