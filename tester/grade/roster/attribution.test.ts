@@ -53,8 +53,8 @@ test("each grade lists its students, and a group gets the latest deadline of its
 test("without a roster, the platform's submission time is used and nothing else changes", () => {
   const grades = CLASS.map(({ name }) => gradeOf(name));
   const found = attribute(grades, CLASS, { late: RULE });
-  expect(found).toMatchObject({ absent: undefined, strangers: [] });
-  expect(found.grades[2]).toEqual(grades[2]);
+  expect(found).toMatchObject({ absent: undefined, strangers: [], guesses: [], untimed: ["mallory"] });
+  expect(found.grades[2]).toStrictEqual(grades[2]);
   expect(found.grades[1].lateness).toEqual({ days: 2, percent: 20 });
 });
 
@@ -91,4 +91,37 @@ Participant 3,Kim Lee,Swifts,-,-
     students: [{ name: "Ada Lovelace" }, { name: "Alan Turing" }],
   });
   expect(absent).toMatchObject([{ name: "Kim Lee" }]);
+});
+
+test.each(["Grace Hopper_202 + Alan Turing_203", "Alan Turing_203 + Grace Hopper_202"])(
+  "the late team %s is measured from its longest extension",
+  (team) => {
+    const { grades } = attribute([gradeOf(team)], [held(team, "2026-12-12 12:00")], { late: RULE, roster: ROSTER });
+    expect(grades[0].lateness).toEqual({ days: 2, percent: 20 });
+  },
+);
+
+test("a time more than 300 days from the deadline is reported, and without a deadline no time is", () => {
+  const dated = [-301, -300, 0, 300, 301].map((days) => ({
+    ...held(`${days}`),
+    submittedAtMs: RULE.dueMs + days * 86_400_000,
+  }));
+  const all = [...dated, held("undated")];
+  expect(attribute([], all, { late: RULE }).remote).toEqual(["-301", "301"]);
+  expect(attribute([], all, { late: { percentADay: 0 } })).toMatchObject({ remote: [], untimed: [] });
+});
+
+test("a name that two students share goes to neither, and the instructor is asked", () => {
+  const roster = new Roster("name,id,login\nKim Lee,5,kl5\nKim Lee,6,kl6\nAda Quill,7,aq7\n");
+  const found = attribute([], [held("Kim Lee"), held("aq7"), held("mallory")], { late: RULE, roster });
+  expect([...found.undecided]).toMatchObject([["Kim Lee", [{ id: "5" }, { id: "6" }]]]);
+  expect(found.guesses.join()).toContain('--match "Kim Lee=');
+  expect(found.doubles).toEqual([]);
+});
+
+test("the instructor is warned of a match that overrules a login, but not of one that settles a guess", () => {
+  const guessesFor = (name: string) =>
+    attribute([], [{ ...held(name), confirmed: "gh2" }], { late: RULE, roster: ROSTER }).guesses;
+  expect(guessesFor("al1")).toEqual([expect.stringContaining("its id or login belongs to Ada Lovelace")]);
+  expect(guessesFor("mallory")).toEqual([]);
 });
