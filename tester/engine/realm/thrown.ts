@@ -1,3 +1,4 @@
+/** Converts an error that a realm reports into the form that a trace records. */
 import { ERROR_CODES, type Thrown } from "../trace/event";
 import type { Effect, ThrownHow } from "./mailbox";
 
