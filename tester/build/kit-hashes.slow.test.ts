@@ -56,6 +56,7 @@ test("comments, formatting, line endings, moved files and a deadline don't chang
   for (const path of [LAW, "tester/api.ts", "tester/run/control/program.ts"]) edit(path, /\r?\n/g, "\r\n");
   renameSync(join(kit, "tester/engine/sim/queue.ts"), join(kit, "tester/base/heap.ts"));
   edit("tester/engine/sim/simulator.ts", '"./queue"', '"../../base/heap"');
+  edit("tester/engine/realm/event-loop.ts", '"../sim/queue"', '"../../base/heap"');
   edit("raftlab.config.ts", /percentADay: \d+/, "percentADay: 17");
   edit("raftlab.config.ts", '= "auto";', '= "all";');
   expect(await changed()).toEqual([]);
