@@ -20,6 +20,7 @@ class Callers {
   readonly settled: Settled[] = [];
   readonly recorded: (Happening & { atUs: number })[] = [];
   readonly calls: Calls;
+  held = 0;
   /** The request handler. */
   handle: (request: number) => void = (request) => this.calls.answer(request, '"yes"');
 
@@ -29,7 +30,7 @@ class Callers {
       (happening) => void this.recorded.push({ atUs: this.sim.nowUs, ...happening }),
       {
         incarnation: (node) => this.up.get(node),
-        held: () => undefined,
+        held: () => void this.held++,
         request: (node, request, _, args) => {
           this.requests.push({ node, request, args, atUs: this.sim.nowUs });
           this.handle(request);
@@ -64,9 +65,16 @@ test("a reply settles its call", async () => {
   const callers = new Callers();
   callers.call();
   await callers.sim.run();
-  expect(callers.requests).toMatchObject([{ node: 1, args: '"q"', atUs: 1_000 }]);
+  expect(callers.requests).toMatchObject([{ node: 1, request: 1, args: '"q"', atUs: 1_000 }]);
   expect(callers.settled).toEqual([{ node: 0, call: 1, reply: '"yes"', atUs: 2_000 }]);
-  expect(callers.recorded.map(({ kind }) => kind)).toEqual(["send", "deliver", "answer", "return"]);
+  expect(callers.recorded).toEqual([
+    { atUs: 0, kind: "send", server: 0, to: 1, call: 1, method: "Raft.x", args: '"q"' },
+    { atUs: 1_000, kind: "deliver", server: 1, from: 0, call: 1, copy: 0 },
+    { atUs: 1_000, kind: "answer", server: 1, to: 0, call: 1, reply: '"yes"' },
+    { atUs: 2_000, kind: "return", server: 0, from: 1, call: 1 },
+  ]);
+  // The call's timeout is canceled.
+  expect(callers.sim.nowUs).toBe(2_000);
 });
 
 test("requests and bytes are counted, the loopback's too", async () => {
@@ -101,30 +109,32 @@ test("a slow reply is accepted if it arrives before the timeout", async () => {
   expect(callers.settled).toEqual([{ node: 0, call: 1, reply: "1", atUs: 6_999_999 }]);
 });
 
-test.each(["dead", "cut off"])("a call to a %s server settles after a random 0–6,999 ms", async (how) => {
-  const instants: number[] = [];
-  for (let seed = 0; seed < 200; seed++) {
-    const callers = new Callers({}, seed);
-    if (how === "dead") callers.crash(1);
-    else callers.calls.network.links.apply({ verb: "disconnect", nodes: [1] });
-    callers.call();
-    await callers.sim.run();
-    expect(callers.losses()).toEqual([how === "dead" ? "request down" : "request cut"]);
-    expect(callers.settled).toMatchObject([{ reply: undefined }]);
-    instants.push(callers.settled[0].atUs);
-  }
+test.each<[string, (callers: Callers) => void, string[]]>([
+  ["is down", (callers) => callers.crash(1), ["request down"]],
+  ["is cut off", ({ calls }) => calls.network.links.apply({ verb: "disconnect", nodes: [1] }), ["request cut"]],
+  ["crashes in its handler", (callers) => (callers.handle = () => callers.calls.forget(1)), []],
+])("a call to a server that %s fails after a random 0–6,999 ms", async (_, injure, losses) => {
+  const callers = new Callers();
+  injure(callers);
+  for (let i = 0; i < 100; i++) callers.call();
+  await callers.sim.run();
+  expect([...new Set(callers.losses())]).toEqual(losses);
+  const instants = callers.settled.filter(({ reply }) => reply === undefined).map(({ atUs }) => atUs);
   expect(Math.max(...instants)).toBeLessThanOrEqual(6_999_000);
   expect(Math.max(...instants)).toBeGreaterThan(6_500_000);
   expect(Math.min(...instants)).toBeLessThan(500_000);
-  expect(new Set(instants).size).toBeGreaterThan(190);
+  expect(new Set(instants).size).toBe(100);
 });
 
-test("a call whose request is lost settles after a random delay", async () => {
+test("a call whose request is lost fails when the request would have arrived", async () => {
   const callers = new Callers({ losePpm: 1_000_000 });
   callers.call();
   await callers.sim.run();
   expect(callers.settled).toEqual([{ node: 0, call: 1, reply: undefined, atUs: 1_000 }]);
-  expect(callers.losses()).toEqual(["request lost"]);
+  expect(callers.recorded.slice(1)).toEqual([
+    { atUs: 1_000, kind: "lose", call: 1, part: "request", from: 0, to: 1, why: "lost" },
+    { atUs: 1_000, kind: "noreply", server: 0, to: 1, call: 1 },
+  ]);
 });
 
 test("links are checked at each delivery, so a reply can be lost after its request arrives", async () => {
@@ -220,4 +230,62 @@ test("a request counts as being handled only by its receiver, and only until the
   expect(handlers()).toEqual([1]);
   callers.calls.answer(request, "1");
   expect(handlers()).toEqual([]);
+});
+
+test("the wait for an unreachable server counts from when the request was sent", async () => {
+  const callers = new Callers();
+  const { seen } = callers.calls.network.capture({});
+  callers.crash(1);
+  callers.sim.at(9_000_000, () => void callers.call());
+  await callers.sim.run();
+  expect(seen[0].unreachableAtUs).toBeGreaterThan(9_001_000);
+  expect(callers.settled).toMatchObject([{ atUs: seen[0].unreachableAtUs }]);
+});
+
+test("a crash leaves the requests of other servers alone", async () => {
+  const callers = new Callers();
+  callers.handle = (request) => {
+    callers.crash(2);
+    callers.calls.answer(request, "1");
+  };
+  callers.call();
+  await callers.sim.run();
+  expect(callers.settled).toMatchObject([{ reply: "1" }]);
+});
+
+test.each([6_999_999, 8_000_000])("a handler's crash at %i µs neither delays nor repeats the timeout", async (atUs) => {
+  const callers = new Callers();
+  callers.handle = () => undefined;
+  callers.call();
+  callers.sim.at(atUs, () => callers.crash(1));
+  await callers.sim.run();
+  expect(callers.settled).toMatchObject([{ atUs: 7_000_000 }]);
+  expect(callers.sim.nowUs).toBe(Math.max(atUs, 7_000_000));
+});
+
+test("the loss of a duplicate doesn't fail its call", async () => {
+  const callers = new Callers();
+  const { seen } = callers.calls.network.capture({});
+  callers.call();
+  callers.calls.lose({ ...seen[0], copy: 1 }, "lost");
+  await callers.sim.run();
+  expect(callers.settled).toMatchObject([{ reply: '"yes"' }]);
+});
+
+test("a reply is late after the timeout, even if the caller has crashed", async () => {
+  const callers = new Callers();
+  callers.handle = (request) => void callers.sim.at(8_000_000, () => callers.calls.answer(request, "1"));
+  callers.call();
+  callers.crash(0);
+  await callers.sim.run();
+  expect([callers.losses(), callers.settled]).toEqual([["reply late"], []]);
+});
+
+test("the nodes hear of a held request, whose call still times out", async () => {
+  const callers = new Callers();
+  callers.calls.network.hold({});
+  callers.call();
+  await callers.sim.run();
+  expect(callers.held).toBe(1);
+  expect(callers.settled).toMatchObject([{ reply: undefined, atUs: 7_000_000 }]);
 });

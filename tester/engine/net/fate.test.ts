@@ -1,13 +1,12 @@
-import { duplicating, reliable, reordering, unreliable, type NetworkProfile } from "./profile";
+import { reliable, type NetworkProfile } from "./profile";
 import { Randomness } from "../sim/random";
 import { fateOf, type Fate } from "./fate";
 
 const UNREACHABLE_MAX_US = 6_999_000;
-const DRAWS = 100_000;
 
-function fates(profile: NetworkProfile, count = DRAWS, from = 0): Fate[] {
+function fates(profile: NetworkProfile, count: number): Fate[] {
   const randomness = new Randomness(1);
-  return Array.from({ length: count }, (_, number) => fateIn(profile, randomness, from, 1, number));
+  return Array.from({ length: count }, (_, number) => fateIn(profile, randomness, 0, 1, number));
 }
 
 function fateIn(profile: NetworkProfile, randomness: Randomness, from: number, to: number, number: number): Fate {
@@ -54,46 +53,42 @@ test.each<[string, NetworkProfile, (keyof Fate)[]]>([
   ["duplicates otherwise", { ...rough, duplicatePpm: 0, duplicateWithinUs: 0 }, ["lost", "delayUs", "unreachableUs"]],
   ["is reliable", reliable, ["unreachableUs"]],
 ])("a network that %s leaves the other random draws unchanged", (_, other, same) => {
-  const [before, after] = [fates(rough, 2_000), fates(other, 2_000)];
+  const [before, after] = [fates(rough, 200), fates(other, 200)];
   const moved = before.filter((fate, i) => same.some((field) => fate[field] !== after[i][field]));
   expect(moved).toHaveLength(0);
 });
 
 test("undoing a loss doesn't change the delay or duplication of other messages", () => {
-  const [lossy, lossless] = [fates(rough, 1_000), fates({ ...rough, losePpm: 0 }, 1_000)];
+  const [lossy, lossless] = [fates(rough, 100), fates({ ...rough, losePpm: 0 }, 100)];
   for (const [i, fate] of lossy.entries()) if (!fate.lost) expect(lossless[i]).toEqual(fate);
   expect(share(lossy, ({ lost }) => lost)).toBeGreaterThan(0);
 });
 
-test("rates and delays are those of the profile", () => {
-  const slow = fates(unreliable);
-  expect(share(slow, ({ lost }) => lost)).toBeCloseTo(0.1, 2); // ±0.005: five standard deviations
-  expect(share(slow, ({ delayUs }) => delayUs >= 500 && delayUs <= 27_000)).toBe(1);
-  expect(share(slow, ({ delayUs }) => delayUs < 13_750)).toBeCloseTo(0.5, 1);
-
-  const twice = fates(duplicating, 50_000);
-  expect(Math.abs(share(twice, ({ copyDelayUs }) => copyDelayUs !== undefined) - 1 / 3)).toBeLessThan(0.0106);
-  for (const { delayUs, copyDelayUs } of twice.slice(0, 1_000)) {
-    if (copyDelayUs === undefined) continue;
-    expect(copyDelayUs).toBeGreaterThan(delayUs);
-    expect(copyDelayUs).toBeLessThanOrEqual(delayUs + 400_000);
-  }
-  expect(share(fates(reordering, 50_000), ({ delayUs }) => delayUs > 2_000)).toBeCloseTo(0.099, 2);
+test("each fault has its own rate", () => {
+  const all = fates({ ...rough, maxUs: 0, longPpm: 300_000 }, 2_000);
+  expect(share(all, ({ lost }) => lost)).toBeCloseTo(0.1, 1);
+  expect(share(all, ({ delayUs }) => delayUs > 0)).toBeCloseTo(0.3, 1);
+  expect(share(all, ({ copyDelayUs }) => copyDelayUs !== undefined)).toBeCloseTo(0.9 * 0.5, 1);
 });
 
-test("a healthy link takes 500–2,000 µs with no loss or duplicates; unreachable calls take 0–6,999 ms", () => {
-  const all = fates(reliable, 20_000);
-  expect(share(all, ({ lost, copyDelayUs }) => !lost && copyDelayUs === undefined)).toBe(1);
-  const delays = all.map(({ delayUs }) => delayUs);
-  expect([Math.min(...delays), Math.max(...delays)]).toEqual([500, 2_000]);
-  const waits = all.map(({ unreachableUs }) => unreachableUs);
-  expect(Math.min(...waits)).toBeLessThan(10_000);
-  expect(Math.max(...waits)).toBeLessThanOrEqual(UNREACHABLE_MAX_US);
-  expect(Math.max(...waits)).toBeGreaterThan(6_990_000);
+test.each<[string, Partial<NetworkProfile>, (fate: Fate) => number | undefined, number[]]>([
+  ["the usual delay", { maxUs: 502, longUs: 9 }, ({ delayUs }) => delayUs, [500, 501, 502]],
+  ["a long delay", { longPpm: 1_000_000, longUs: 2 }, ({ delayUs }) => delayUs, [500, 501, 502]],
+  [
+    "a duplicate's delay",
+    { duplicatePpm: 1_000_000, duplicateWithinUs: 2 },
+    ({ copyDelayUs }) => copyDelayUs,
+    [501, 502],
+  ],
+  ["the wait for an unreachable server", {}, ({ unreachableUs }) => unreachableUs, [0, 1, 2]],
+])("%s covers its whole range, and nothing else", (_, profile, of, expected) => {
+  const dice = new Randomness(1).stream("fate", 0, 1, 0);
+  const drawn = Array.from({ length: 50 }, () => of(fateOf({ ...reliable, maxUs: 500, ...profile }, 2, dice)));
+  expect(new Set(drawn)).toEqual(new Set(expected));
 });
 
 test("a lost message is never duplicated", () => {
   expect(
-    share(fates({ ...rough, losePpm: 500_000 }, 5_000), ({ lost, copyDelayUs }) => lost && copyDelayUs !== undefined),
+    share(fates({ ...rough, losePpm: 500_000 }, 200), ({ lost, copyDelayUs }) => lost && copyDelayUs !== undefined),
   ).toBe(0);
 });

@@ -48,3 +48,13 @@ test("the three kinds of cut overlap and are undone separately, and heal opens e
   links.apply({ verb: "heal" });
   expect(closed(links)).toEqual([]);
 });
+
+test("a copy starts with the same cuts, and changes independently", () => {
+  const links = new Links();
+  links.apply({ verb: "cut", link: [0, 1] });
+  links.apply({ verb: "partition", sides: [[1], [2]] });
+  links.apply({ verb: "disconnect", nodes: [3] });
+  const [copy, before] = [links.copy(), closed(links, 4)];
+  links.apply({ verb: "heal" });
+  expect(closed(copy, 4)).toEqual(before);
+});

@@ -37,3 +37,11 @@ test.each<[Selector, string]>([
 ])("%p is described as: %s", (selector, words) => {
   expect(wordsOf(selector, (node) => `S${node}`)).toBe(words);
 });
+
+test("a request that responds to nothing isn't an answer", () => {
+  expect(matches({ part: "answer" }, { ...message, isAnswer: false })).toBe(false);
+});
+
+test("one message is described in the singular", () => {
+  expect([wordsOf({}, String, 1), wordsOf({ part: "reply" }, String, 1)]).toEqual(["message", "reply"]);
+});

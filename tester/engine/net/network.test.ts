@@ -1,7 +1,7 @@
 import { Randomness } from "../sim/random";
 import { Simulator } from "../sim/simulator";
 import type { Happening, LossReason } from "../trace/event";
-import { parseEdits } from "../trace/edit";
+import { parseEdits, printEdits } from "../trace/edit";
 import { Edits } from "../trace/edits";
 import type { Message } from "./message";
 import { Network } from "./network";
@@ -15,6 +15,7 @@ class Wire {
   readonly lost: LossReason[] = [];
   readonly recorded: Happening[] = [];
   readonly network: Network;
+  readonly edits: Edits;
 
   constructor(profile: NetworkProfile = reliable, edits = "") {
     const receiver = {
@@ -26,15 +27,8 @@ class Wire {
       lose: (_: Message, why: LossReason): void => void this.lost.push(why),
     };
     const record = (happening: Happening): void => void this.recorded.push(happening);
-    this.network = new Network(
-      this.sim,
-      record,
-      receiver,
-      new Randomness(1),
-      profile,
-      6_999_000,
-      new Edits(parseEdits(edits)),
-    );
+    this.edits = new Edits(parseEdits(edits));
+    this.network = new Network(this.sim, record, receiver, new Randomness(1), profile, 6_999_000, this.edits);
   }
 
   send(text: string, from = 0, to = 1, part: "request" | "reply" = "request"): void {
@@ -189,4 +183,108 @@ test("an edit exempts one message from loss, duplication and delay without affec
   expect(wire.arrived).toEqual(["b"]);
   expect(wire.atUs[0]).toBeLessThanOrEqual(2_000);
   expect(wire.lost).toEqual(["lost", "lost"]);
+});
+
+test.each([
+  ["l0-1.0", []],
+  ["h0-1.0", [400_000]],
+  ["d0-1.0", [0, 400_000]],
+])("with the edit %s, a message arrives %j µs later than usual", async (edits, laterUs) => {
+  const [plain, edited] = [new Wire(), new Wire(reliable, edits)];
+  for (const wire of [plain, edited]) {
+    wire.send("a");
+    await wire.sim.run();
+  }
+  expect(edited.atUs.map((atUs) => atUs - plain.atUs[0])).toEqual(laterUs);
+});
+
+test.each([
+  ["a healthy message", exact(2_000), ""],
+  ["a slow message", exact(2_001), "m0-1.0"],
+  ["a lost message", { ...reliable, losePpm: 1_000_000 }, "m0-1.0"],
+  ["a duplicated message", { ...reliable, duplicatePpm: 1_000_000 }, "m0-1.0"],
+])("shrinking learns whether %s has a fault to undo", (_, profile, edits) => {
+  const wire = new Wire(profile);
+  wire.send("a");
+  expect(printEdits(wire.edits.dispensable)).toBe(edits);
+});
+
+test("a priority schedule gives each link but the loopback a fixed delay", async () => {
+  const wire = new Wire(reliable, "p7.1.60");
+  wire.send("a");
+  wire.send("b");
+  wire.send("own", 1, 1);
+  await wire.sim.run();
+  expect(wire.arrived).toEqual(["own", "a", "b"]);
+  expect(wire.atUs[0]).toBeLessThan(2_000);
+  expect(wire.atUs[1]).toBe(wire.atUs[2]);
+});
+
+test("each direction of a link has its own profile and its own count", async () => {
+  const wire = new Wire({ ...exact(600), links: { "0>1": exact(900) } });
+  wire.send("there");
+  wire.send("there");
+  wire.send("back", 1, 0);
+  await wire.sim.run();
+  expect(wire.atUs).toEqual([600, 900, 900]);
+  expect([wire.network.sentOn(0, 1), wire.network.sentOn(1, 0), wire.network.sentOn(0, 2)]).toEqual([2, 1, 0]);
+});
+
+test.each<[Partial<Network>, number]>([
+  [{ neverTwice: ["Raft.x"] }, 1],
+  [{ neverTwice: ["Raft.y"] }, 3],
+  [{ neverTwiceFrom: 3 }, 1],
+  [{ neverTwiceFrom: 4 }, 3],
+])("with %j, a duplicated and repeated request from node 3 arrives %i times", async (exemption, times) => {
+  const wire = new Wire({ ...reliable, duplicatePpm: 1_000_000 });
+  const { seen } = Object.assign(wire.network, exemption).capture({});
+  wire.send("a", 3, 0);
+  wire.network.repeat(seen[0]);
+  await wire.sim.run();
+  expect(wire.arrived).toHaveLength(times);
+});
+
+test("an answer is a reply, or a request that is sent back at the instant a message arrives", async () => {
+  const wire = new Wire(exact(1_000));
+  const { seen } = wire.network.capture({ part: "answer" });
+  wire.send("question");
+  wire.send("reply", 2, 0, "reply");
+  for (const atUs of [1, 1_000, 1_001]) wire.sim.at(atUs, () => wire.send(`back at ${atUs}`, 1, 0));
+  wire.sim.at(1_000, () => wire.send("onward", 1, 2));
+  await wire.sim.run();
+  expect(seen.map(({ text }) => text)).toEqual(["reply", "back at 1000"]);
+});
+
+test("a hold catches what is sent at the instant it closes, and closing it again changes nothing", async () => {
+  const wire = new Wire(exact(1_000));
+  const hold = wire.network.hold({});
+  wire.send("caught");
+  wire.network.close(hold);
+  wire.sim.at(1, () => wire.send("free"));
+  wire.sim.at(2, () => wire.network.close(hold));
+  await wire.sim.run();
+  expect(wire.arrived).toEqual(["free"]);
+  expect(wire.recorded).toEqual([{ kind: "held", call: 1, part: "request", from: 0, to: 1 }]);
+});
+
+test("the network is catching until the last hold closes, and holding until the last is released", () => {
+  const { network } = new Wire();
+  const [one, other] = [network.hold({ from: 0 }), network.hold({ from: 1, to: 1 })];
+  network.close(one);
+  expect([network.isCatching, network.isHolding, network.isBlocked([0, 1])]).toEqual([true, true, false]);
+  network.release(other);
+  expect([network.isCatching, network.isHolding]).toEqual([false, true]);
+  network.release(one);
+  expect([network.isCatching, network.isHolding]).toEqual([false, false]);
+});
+
+test("ending a capture leaves the others, and abandon ends all captures and holds", () => {
+  const wire = new Wire();
+  const { network } = wire;
+  const [one, other, hold] = [network.capture({}), network.capture({}), network.hold({})];
+  network.endCapture(one);
+  wire.send("a");
+  expect(network.abandon()).toEqual([hold]);
+  wire.send("b");
+  expect([one.seen.length, other.seen.length, network.isHolding]).toEqual([0, 1, false]);
 });

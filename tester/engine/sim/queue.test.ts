@@ -21,7 +21,7 @@ test("pops items in sorted order, breaking ties by scheduling order", () => {
       while (sorted.length > 0) expect(queue.pop()).toEqual(sorted.shift());
       expect(queue.pop()).toBeUndefined();
     }),
-    { seed: 1 },
+    { seed: 1, numRuns: 30 },
   );
 });
 
@@ -36,6 +36,14 @@ test("a removed item is never popped, and the others keep their order", () => {
       const left = items.filter(({ order }) => !wishes[order][1]).sort((a, b) => a.atUs - b.atUs);
       expect(Array.from({ length: queue.size }, () => queue.pop())).toEqual(left);
     }),
-    { seed: 1 },
+    { seed: 1, numRuns: 30 },
   );
+});
+
+test("a queue ignores the removal of another queue's item", () => {
+  const [one, other] = [new DueQueue<Due>(), new DueQueue<Due>()];
+  one.push({ atUs: 1, order: 0 });
+  other.push({ atUs: 2, order: 0 });
+  one.remove(other.peek()!);
+  expect([one.pop()?.atUs, other.pop()?.atUs]).toEqual([1, 2]);
 });

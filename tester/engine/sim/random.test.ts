@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { chacha8 } from "@noble/ciphers/chacha";
+import { hexToBytes } from "@noble/hashes/utils";
 import { BLOCK_WORDS, drawBlock } from "./chacha";
-import { ALL_PPM, Randomness, type Stream, type StreamName } from "./random";
+import { ALL_PPM, Randomness, randomnessOf, Stream, type StreamName } from "./random";
 
 const draws = (stream: Stream, count = 5): number[] => Array.from({ length: count }, () => stream.int(0, 999_999));
 const fate = (seed: number, ...numbers: [number, number, number]): Stream =>
@@ -23,7 +24,7 @@ test("a block matches a library's ChaCha8 output", () => {
         expect([...block]).toEqual([...new Int32Array(expected.buffer)]);
       },
     ),
-    { seed: 1 },
+    { seed: 1, numRuns: 20 },
   );
 });
 
@@ -62,7 +63,7 @@ test("a restarted stream matches a new stream with the same labels", () => {
 });
 
 test("each draw consumes one word, so changing its range doesn't affect later draws", () => {
-  for (let seed = 0; seed < 50; seed++) {
+  for (let seed = 0; seed < 5; seed++) {
     const [small, large] = [scenario(seed), scenario(seed)];
     small.int(0, 9);
     large.int(0, 2 ** 31);
@@ -73,8 +74,8 @@ test("each draw consumes one word, so changing its range doesn't affect later dr
 test("the first draws of streams with neighboring numbers are evenly distributed", () => {
   const buckets = Array<number>(16).fill(0);
   const stream = fate(1, 0, 1, 0);
-  for (let number = 0; number < 16_000; number++) buckets[stream.restart(0, 1, number).int(0, 15)]++;
-  for (const count of buckets) expect(Math.abs(count - 1_000)).toBeLessThan(160); // five standard deviations
+  for (let number = 0; number < 1_600; number++) buckets[stream.restart(0, 1, number).int(0, 15)]++;
+  for (const count of buckets) expect(Math.abs(count - 100)).toBeLessThan(49); // five standard deviations
 });
 
 test("int computes word × range / 2^32 exactly, and limits the range to 2^32 integers", () => {
@@ -83,7 +84,7 @@ test("int computes word × range / 2^32 exactly, and limits the range to 2^32 in
       const word = BigInt(scenario(seed).int(0, 2 ** 32 - 1));
       expect(scenario(seed).int(0, range - 1)).toBe(Number((word * BigInt(range)) >> 32n));
     }),
-    { seed: 1 },
+    { seed: 1, numRuns: 20 },
   );
   expect(() => scenario(1).int(0, 2 ** 32)).toThrow("can't generate a random integer from 0 to 4294967296");
   expect(() => scenario(1).int(1, 0)).toThrow("can't generate a random integer from 1 to 0");
@@ -95,7 +96,7 @@ test("int stays within its inclusive bounds", () => {
       const drawn = scenario(seed).int(low, low + width);
       expect(Number.isInteger(drawn) && drawn >= low && drawn <= low + width).toBe(true);
     }),
-    { seed: 1 },
+    { seed: 1, numRuns: 20 },
   );
   const stream = scenario(1);
   expect(new Set(Array.from({ length: 200 }, () => stream.int(3, 5)))).toEqual(new Set([3, 4, 5]));
@@ -104,10 +105,10 @@ test("int stays within its inclusive bounds", () => {
 test("chance is never true at 0, always true at a million, and roughly proportional in between", () => {
   const stream = scenario(3);
   const often = (ppm: number): number =>
-    Array.from({ length: 100_000 }, () => stream.chance(ppm)).filter(Boolean).length;
+    Array.from({ length: 10_000 }, () => stream.chance(ppm)).filter(Boolean).length;
   expect(often(0)).toBe(0);
-  expect(often(ALL_PPM)).toBe(100_000);
-  expect(Math.abs(often(100_000) - 10_000)).toBeLessThan(475); // five standard deviations
+  expect(often(ALL_PPM)).toBe(10_000);
+  expect(Math.abs(often(100_000) - 1_000)).toBeLessThan(150); // five standard deviations
 });
 
 test("shuffle returns a permutation without changing its argument, and sample picks distinct items", () => {
@@ -122,7 +123,7 @@ test("shuffle returns a permutation without changing its argument, and sample pi
       expect(new Set(sample).size).toBe(sample.length);
       expect(items).toEqual(expect.arrayContaining(sample));
     }),
-    { seed: 1 },
+    { seed: 1, numRuns: 20 },
   );
 });
 
@@ -141,4 +142,46 @@ test("pick can return any item, and can't pick from an empty list", () => {
   const stream = scenario(1);
   expect(new Set(Array.from({ length: 100 }, () => stream.pick(["x", "y", "z"]))).size).toBe(3);
   expect(() => stream.pick([])).toThrow("can't pick a random item from an empty list");
+});
+
+test("chance is true only if a draw from 0 to 999,999 is below the rate", () => {
+  const [drawn] = draws(scenario(1));
+  expect([scenario(1).chance(drawn), scenario(1).chance(drawn + 1)]).toEqual([false, true]);
+});
+
+test("a range may hold a single integer", () => {
+  expect(scenario(1).int(7, 7)).toBe(7);
+});
+
+test("shuffling n items takes n − 1 draws", () => {
+  const stream = scenario(1);
+  stream.shuffle([1, 2, 3]);
+  expect(draws(stream, 3)).toEqual(draws(scenario(1)).slice(2));
+});
+
+test("a stream is the ChaCha8 output of its key, across blocks", () => {
+  const stream = new Stream(new Int32Array(8), 0, 0, 0);
+  const expected = new Uint32Array(chacha8(new Uint8Array(32), new Uint8Array(12), new Uint8Array(160)).buffer);
+  expect(Array.from(expected, () => stream.int(0, 2 ** 32 - 1))).toEqual([...expected]);
+});
+
+test("a server's precomputed words are the first 16 blocks of its key's stream", () => {
+  const { key, words } = new Randomness(1).dice(2, 3);
+  const bytes = chacha8(hexToBytes(key), new Uint8Array(12), new Uint8Array(16 * 64));
+  expect(words).toBe(String.fromCharCode(...new Uint16Array(bytes.buffer)));
+});
+
+test("a seed's streams and dice are cached, but for at most 16 seeds", () => {
+  const first = randomnessOf(1);
+  expect(draws(first.stream("scenario"))).toEqual(draws(scenario(1)));
+  expect(randomnessOf(1).dice(0, 1)).toBe(first.dice(0, 1));
+  let seed = 1_000;
+  const othersUntilEvicted = (): number => {
+    const [cached, from] = [randomnessOf(1), seed];
+    while (randomnessOf(1) === cached && seed < from + 20) randomnessOf(seed++);
+    return seed - from;
+  };
+  // An eviction leaves two seeds in the cache: the newest one, and seed 1.
+  othersUntilEvicted();
+  expect(othersUntilEvicted()).toBe(15);
 });

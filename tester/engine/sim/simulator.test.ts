@@ -86,3 +86,11 @@ test("an action can drain microtasks synchronously, even after an async action, 
   expect(seen).toEqual(["in a microtask: false", true, "in a microtask: false", true]);
   expect(endEventNow()).toBe(false);
 });
+
+test("a long run yields after 256 events", async () => {
+  const { sim, done, note } = noted();
+  sim.at(1, () => queueMicrotask(note("yields")));
+  for (let atUs = 2; atUs <= 300; atUs++) sim.at(atUs, () => undefined);
+  await sim.run();
+  expect([done, sim.nowUs]).toEqual([["yields 256"], 300]);
+});
