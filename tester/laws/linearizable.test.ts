@@ -1,3 +1,5 @@
+import { keyValue } from "./linearizability/key-value";
+import { linearizabilityLaw } from "./linearizable";
 import { keyValueLaw as linearizable } from "./key-value-law";
 import { breach, END, type TimedHappening } from "./made-trace.fixture";
 
@@ -80,15 +82,18 @@ test("the history is checked only when the run ends, including on an unmet deman
   expect(judged(...wrong, UNMET)?.law).toBe("linearizable");
 });
 
-test("the verdict is unknown if the search gives up", () => {
-  // 26 concurrent appends, and a get that sees 24 of them. All 2^26 subsets are dead ends.
-  const told: TimedHappening[] = [];
-  for (let i = 0; i < 26; i++) told.push(invoke(i, i, "append", "ab"[i % 2]));
-  for (let i = 0; i < 26; i++) told.push(ok(i, i));
-  told.push(invoke(30, 30, "get"), ok(30, 30, "ab".repeat(12)));
-  expect(judged(...told, END)?.unknown).toBe(
-    `The tester can't tell whether the operations on "k" are linearizable: no verdict after 20,000,000 steps of the search.`,
-  );
-  // An unmet demand still fails the run.
-  expect(judged(...told, UNMET)).toBeUndefined();
+test("the verdict is unknown if the search gives up, but an unmet demand still fails the run", () => {
+  const law = linearizabilityLaw({
+    model: keyValue,
+    budget: { steps: 1, memoryBytes: 1e6 },
+    inputOf: ({ key }) => ({ op: "put" as const, key, value: "" }),
+    outputOf: () => "",
+    toldOf: () => [],
+    earlier: "",
+    wordsOf: () => ({ what: "", expected: "", got: "" }),
+  });
+  const unknown =
+    "The tester can't tell whether the operations on k are linearizable: no verdict after 1 step of the search.";
+  expect(breach([...APPENDED, END], [law])).toMatchObject({ unknown, servers: [], expected: "", got: "" });
+  expect(breach([...APPENDED, UNMET], [law])).toBeUndefined();
 });

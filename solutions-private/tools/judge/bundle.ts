@@ -1,12 +1,14 @@
-/** Bundles suites into one file for mocha. Stryker starts a new process for some mutants, and a bundle loads much faster. */
+/** Bundles the suites into one file, which the runner compiles once, and the runner into another. */
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { build, type Plugin } from "esbuild";
+import { build, buildSync, type Plugin } from "esbuild";
 import { findLabs } from "../../../tester/build/course/lab-files";
 import { withLabs } from "../../../tester/build/course/lab-list";
 
 /** The bundle's path in Stryker's copy of the kit. */
 export const BUNDLE = ".raftlab/judge-suites.js";
+
+const FOR_NODE = { bundle: true, platform: "node", packages: "external", target: "node20", logLevel: "error" } as const;
 
 /** Gives each suite the `__dirname` of its source file. */
 const ownFolders: Plugin = {
@@ -22,18 +24,21 @@ const ownFolders: Plugin = {
 export async function bundleSuites(suites: readonly string[]): Promise<void> {
   const kit = process.cwd();
   const lines = [
-    'require("./solutions-private/tools/judge/jest-globals");',
     'require("./tester/load-course");',
     ...suites.map((suite) => `describe("${suite}", () => void require("./${suite}"));`),
   ];
   await build({
     stdin: { contents: lines.join("\n"), resolveDir: kit },
     outfile: join(kit, BUNDLE),
-    bundle: true,
-    platform: "node",
-    packages: "external",
-    target: "node20",
-    logLevel: "error",
+    ...FOR_NODE,
     plugins: [ownFolders, withLabs(kit, findLabs(kit))],
+  });
+}
+
+export function bundlePlugin(kit: string, path: string): void {
+  buildSync({
+    ...FOR_NODE,
+    entryPoints: [join(kit, "solutions-private/tools/judge/plugin.ts")],
+    outfile: join(kit, path),
   });
 }

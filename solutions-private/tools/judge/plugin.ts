@@ -1,0 +1,24 @@
+/** Registers the runner with Stryker, which creates it in a process whose working directory is the instrumented copy of the kit. */
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { dirname, resolve } from "node:path";
+import { compileFunction } from "node:vm";
+import { Runner, type Instruments } from "./runner";
+import { collect } from "./tests";
+
+function createRunner(options: { bundle: string }): Runner {
+  const filename = resolve(options.bundle);
+  const scope = { require: createRequire(filename), module: {}, __filename: filename, __dirname: dirname(filename) };
+  const evaluate = compileFunction(readFileSync(filename, "utf8"), Object.keys(scope), { filename });
+  const load = (globals: object): void => {
+    Object.assign(globalThis, globals);
+    evaluate(...Object.values(scope));
+  };
+  return new Runner(() => collect(load), ((globalThis as { __stryker__?: Instruments }).__stryker__ ??= {}));
+}
+
+export const strykerPlugins = [
+  { kind: "TestRunner", name: "bundle", factory: Object.assign(createRunner, { inject: ["options"] }) },
+];
+
+export const strykerValidationSchema = { properties: { bundle: { type: "string" } } };

@@ -1,0 +1,93 @@
+/**
+ * A test runner for Stryker. Stryker's own runners start a process or compile the suites again for each mutant that acts while
+ * modules load, such as a changed constant. This one only calls the compiled bundle again.
+ */
+import { failureOf, type Test } from "./tests";
+
+/** The switches that Stryker's instrumented code reads, and the counters that it writes. */
+export interface Instruments {
+  activeMutant?: string | undefined;
+  currentTestId?: string | undefined;
+  /** The mutated code throws after it has run this many times, which ends most infinite loops. */
+  hitLimit?: number | undefined;
+  hitCount?: number | undefined;
+  mutantCoverage?: object;
+}
+
+export interface MutantRun {
+  activeMutant: { id: string; fileName: string };
+  /** The IDs of the tests that reach the mutant. It is missing if the mutant acts while modules load. */
+  testFilter?: string[];
+  hitLimit?: number;
+}
+
+/** Stryker's codes for the result of a test. */
+const [PASSED, FAILED] = [0, 1];
+
+export class Runner {
+  /** The tests, from modules that were loaded with no mutant. */
+  private loaded: Test[] | undefined;
+  /** For each test's name, the value of `kills` when the test last caught a mutant. */
+  private readonly lastKill = new Map<string, number>();
+  private kills = 0;
+
+  constructor(
+    private readonly load: () => Test[],
+    private readonly instruments: Instruments,
+  ) {}
+
+  capabilities(): object {
+    return { reloadEnvironment: true };
+  }
+
+  async dryRun(): Promise<object> {
+    const tests: object[] = [];
+    for (const test of this.load()) {
+      const [{ id, name }, startMs] = [test, performance.now()];
+      this.instruments.currentTestId = id;
+      const failureMessage = await failureOf(test);
+      const status = failureMessage === undefined ? PASSED : FAILED;
+      tests.push({ id, name, status, failureMessage, timeSpentMs: performance.now() - startMs });
+    }
+    return { status: "complete", tests, mutantCoverage: this.instruments.mutantCoverage };
+  }
+
+  async mutantRun(run: MutantRun): Promise<object> {
+    try {
+      const killer = await this.confirmedKiller(run);
+      if (killer === undefined) return { status: "survived" };
+      this.lastKill.set(killer.name, ++this.kills);
+      return { status: "killed", killedBy: [killer.id] };
+    } catch (error) {
+      return { status: "error", errorMessage: String(error) };
+    }
+  }
+
+  /** A failure counts only if the test passes without the mutant, because an earlier run may have changed shared state. */
+  private async confirmedKiller(run: MutantRun): Promise<Test | undefined> {
+    const loaded = (this.loaded ??= this.load());
+    const reaching = (): Test[] => run.testFilter?.map((id) => loaded[Number(id)]) ?? this.load();
+    const killer = await this.firstToFail(run, () => this.likeliestFirst(reaching(), run));
+    if (killer === undefined || (await failureOf(loaded[Number(killer.id)] ?? killer)) === undefined) return killer;
+    this.loaded = undefined;
+    return this.firstToFail(run, this.load);
+  }
+
+  private async firstToFail({ activeMutant, hitLimit }: MutantRun, tests: () => Test[]): Promise<Test | undefined> {
+    Object.assign(this.instruments, { activeMutant: activeMutant.id, hitLimit, hitCount: hitLimit && 0 });
+    try {
+      for (const test of tests()) if ((await failureOf(test)) !== undefined) return test;
+      return undefined;
+    } finally {
+      this.instruments.activeMutant = undefined;
+    }
+  }
+
+  /** Puts the mutated file's own suite first. Within each half, the tests that caught a mutant most recently come first. */
+  private likeliestFirst(tests: readonly Test[], { activeMutant: { fileName } }: MutantRun): Test[] {
+    const suite = fileName.replace(/\.ts$/, ".test.ts");
+    const isOwn = ({ blocks }: Test): number => Number(suite.endsWith(blocks[0].title));
+    const recency = ({ name }: Test): number => this.lastKill.get(name) ?? 0;
+    return tests.toSorted((a, b) => isOwn(b) - isOwn(a) || recency(b) - recency(a));
+  }
+}
