@@ -3,12 +3,13 @@ import {
   apply,
   boot,
   breach as breachOf,
+  breachAmongFive,
   heard,
   invoke,
   ok,
   tell,
-  wordsOf,
   type TimedHappening,
+  wordsOf,
 } from "./made-trace.fixture";
 
 /** The first clerk of a cluster of three. */
@@ -63,4 +64,18 @@ test("a server may acknowledge a write after learning that another server applie
 
 test("an empty append doesn't have to be replicated", () => {
   expect(breach(invoke(C0, "append", "x", ""), ...heard(C0, 0), ok(C0))).toBeUndefined();
+});
+
+test("a write needs three of five servers", () => {
+  const written = (...copies: TimedHappening[]) =>
+    breachAmongFive(
+      answeredByTheService,
+      [invoke(5, "put", "x", "1"), ...tell(5, 0), ...copies, apply(0, 1, "1"), ...tell(0, 5), ok(5)],
+      "kv",
+    );
+  expect(written(...heard(0, 1))).toMatchObject({
+    expected: "at least 3 of 5 servers known to have received it",
+    got: "S0, S1",
+  });
+  expect(written(...heard(0, 1), ...heard(0, 4))).toBeUndefined();
 });

@@ -104,3 +104,12 @@ describe("with snapshots", () => {
     });
   });
 });
+
+test("a snapshot must be ahead of the last applied entry, not level with it", () => {
+  expect(breach([a, apply(0, 1, "1"), snapshot(0, 1), applySnapshot(0, 1)])?.expected).toBe("a snapshotIndex above 1");
+});
+
+test("a save without a snapshot keeps the earlier snapshot on the disk", () => {
+  const saves = [snapshot(0, 1), save(0, "state at 1"), save(0)];
+  expect(breach([a, b, apply(0, 1, "1"), ...saves, boot(0), apply(0, 2, "2")])).toBeUndefined();
+});

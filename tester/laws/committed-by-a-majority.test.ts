@@ -2,12 +2,13 @@ import { committedByAMajority } from "./committed-by-a-majority";
 import {
   apply,
   breach as breachOf,
+  breachAmongFive,
   heard,
   start,
   started,
   tell,
-  wordsOf,
   type TimedHappening,
+  wordsOf,
 } from "./made-trace.fixture";
 
 const breach = (...told: TimedHappening[]): object | undefined => wordsOf(breachOf(told, [committedByAMajority]));
@@ -50,4 +51,11 @@ test("a command that is started twice may reach a majority from either start", (
 test("ignores commands that were never started, and lab 3, where starts aren't visible", () => {
   expect(breach(apply(0, 1, '"x"'))).toBeUndefined();
   expect(breachOf([...taken, apply(0, 1, '"x"')], [committedByAMajority], "kv")).toBeUndefined();
+});
+
+test("an entry needs three different servers of five, however often its command was started", () => {
+  const applied = (...told: TimedHappening[]) =>
+    breachAmongFive(committedByAMajority, [...taken, ...told, apply(0, 1, '"x"')]);
+  expect(applied(...taken, ...heard(0, 1))?.got).toBe("S0, S1");
+  expect(applied(...heard(0, 1), ...heard(0, 4), ...taken)).toBeUndefined();
 });

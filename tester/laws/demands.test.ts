@@ -81,3 +81,9 @@ test("the violation for an unimplemented stub keeps its todo marker", () => {
   };
   expect(breach([{ kind: "throw", server: 0, error }])?.todo).toEqual({ lab: "2a", what: "x" });
 });
+
+test("every demand has a title, and cites a paper unless it is the kit's own", () => {
+  expect(DEMAND_NAMES.filter((name) => DEMANDS[name].title === "")).toEqual([]);
+  const uncited = Object.entries(DEMANDS).filter(([, { source }]) => !/^(Raft|VR) §\d/.test(source));
+  expect(uncited.map(([name, { source }]) => name + source)).toEqual(["no-snapshot", "own", "end"]);
+});

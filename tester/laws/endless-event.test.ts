@@ -30,3 +30,24 @@ test("an endless chain of calls is reported with the function's name", () => {
   const found = thrown({ frames: ["at again (raft.ts:8:3)"] });
   expect(found?.what).toBe("S1 is stuck in an endless chain of calls: again at raft.ts:8 keeps being called.");
 });
+
+test.each([
+  [[], "a function"],
+  [["at raft.ts:18:13"], "a function at raft.ts:18"],
+  [["at async Raft.tick (raft.ts:18:13)"], "Raft.tick at raft.ts:18"],
+  [["at tick (raft.go:18)"], "tick at raft.go:18"],
+])("the stack %j names %s", (frames, name) => {
+  expect(thrown({ frames })).toMatchObject({
+    what: `S1 is stuck in an endless chain of calls: ${name} keeps being called.`,
+    expected: "",
+    got: "",
+  });
+});
+
+test.each([
+  ["raft.ts:18", "await sleep"],
+  ["raft.mjs:18", "await sleep"],
+  ["raft.go:18", "lock"],
+])("the hint for a loop at %s mentions %s", (place, word) => {
+  expect(thrown({ frames: [`at tick (${place})`] })?.often).toContain(word);
+});

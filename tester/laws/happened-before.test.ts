@@ -1,6 +1,18 @@
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { HappenedBefore } from "./happened-before";
-import { apply, boot, crash, fire, heard, invoke, start, state, tell, type TimedHappening } from "./made-trace.fixture";
+import {
+  apply,
+  boot,
+  crash,
+  crashMidTurn,
+  fire,
+  heard,
+  invoke,
+  start,
+  state,
+  tell,
+  type TimedHappening,
+} from "./made-trace.fixture";
 
 const run = { servers: 3, role: "kv" } as EventOf<"run">;
 
@@ -51,4 +63,43 @@ test("an apply counts only if it happens between the request and the reply", () 
   expect(after(apply(0, 1, '"x"'), ...asked, ...tell(0, 3)).hasApplied(3, 3, 1)).toBe(false);
   expect(after(...asked, apply(0, 1, '"x"'), ...tell(0, 3)).hasApplied(3, 3, 1)).toBe(true);
   expect(after(...asked, ...tell(0, 3), apply(0, 1, '"x"')).hasApplied(3, 3, 1)).toBe(false);
+});
+
+test.each<TimedHappening>([
+  boot(0),
+  fire(0),
+  start(0, "1"),
+  { kind: "noreply", server: 0, to: 1, call: 0 },
+  { kind: "kill", server: 0 },
+  { kind: "deliver", server: 0, from: 1, call: 0, copy: 0 },
+])("$kind begins a new turn", (input) => {
+  expect(after(...tell(0, 1), input).isAsking(0)).toBe(false);
+});
+
+test("a server is asking if its turn has sent a request, but not if it has only replied", () => {
+  const replies = heard(1, 0).slice(0, 3);
+  expect(after(...replies).isAsking(0)).toBe(false);
+  expect(after(...replies, ...tell(0, 1), { kind: "disarm", server: 0, timer: 1 }).isAsking(0)).toBe(true);
+});
+
+test("a reply carries the term that its sender enters in the same turn", () => {
+  const [asks, arrives, answers, returns] = heard(1, 0);
+  expect(after(asks, arrives, answers, state(0, 1, false), returns).reached(1, 0, 1)).toEqual([0, 1]);
+});
+
+test("only a crash in mid-turn may hide a new term", () => {
+  expect([crash(0), crashMidTurn(0)].map((each) => after(each).epochOf(0))).toEqual([0, 1]);
+});
+
+test("a late message erases no knowledge", () => {
+  const [asks, arrives] = tell(0, 1);
+  expect(after(asks, start(0, "1"), ...tell(0, 1), arrives).reached(1, 0, 1)).toEqual([0, 1]);
+});
+
+test("a server passes on what it has learned since its last message", () => {
+  expect(
+    after(start(2, "1"), ...tell(2, 0), ...heard(2, 1), ...tell(2, 1), ...tell(0, 2), ...tell(2, 1)).reached(1, 2, 1),
+  ).toEqual([0, 1, 2]);
+  expect(after(...tell(0, 1), invoke(3, "get", "x"), ...tell(3, 0), ...tell(0, 1)).reached(1, 3, 1)).toEqual([0, 1]);
+  expect(after(invoke(3, "get", "x"), ...heard(3, 0), apply(0, 1, "1"), ...tell(0, 3)).hasApplied(3, 3, 1)).toBe(true);
 });

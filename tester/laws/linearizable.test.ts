@@ -97,3 +97,28 @@ test("the verdict is unknown if the search gives up, but an unmet demand still f
   expect(breach([...APPENDED, END], [law])).toMatchObject({ unknown, servers: [], expected: "", got: "" });
   expect(breach([...APPENDED, UNMET], [law])).toBeUndefined();
 });
+
+test("a failure is dated at the last result that it lists, and names each clerk once, in order", () => {
+  const told = [
+    invoke(2, 1, "append", "a"),
+    ok(2, 1),
+    invoke(0, 2, "append", "b"),
+    ok(0, 2),
+    invoke(2, 3, "get"),
+    ok(2, 3, "ba"),
+  ];
+  expect(judged(...told, END)).toMatchObject({
+    what: `No order of the operations on "k" explains what a get saw.`,
+    atUs: 600_000,
+    servers: [3, 5],
+  });
+});
+
+test("a value from another key counts as unwritten, and a long one is cut in the middle", () => {
+  const long = "a".repeat(60) + "z".repeat(60);
+  expect(judged(invoke(0, 1, "put", long, "other"), ok(0, 1), invoke(0, 2, "get"), ok(0, 2, long), END)).toMatchObject({
+    what: expect.stringContaining("nobody wrote"),
+    writeAt: undefined,
+    evidence: [expect.stringMatching(/get\("k"\) → "a{28} … z{56}"$/)],
+  });
+});

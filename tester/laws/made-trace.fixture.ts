@@ -117,3 +117,21 @@ export const ok = (clerk: number, value?: string, operation = 1): TimedHappening
   value,
 });
 export const END: TimedHappening = { kind: "end" };
+
+/** A crash in the middle of a turn, which hides the state in which the turn ended. */
+export const crashMidTurn = (server: number): TimedHappening => ({
+  kind: "crash",
+  server,
+  incarnation: 1,
+  kept: 1,
+  cut: 1,
+});
+
+/** Returns the first violation of a law in a cluster of five, where a majority is three. */
+export function breachAmongFive(law: Law, told: readonly TimedHappening[], role: Role = "raft"): Breach | undefined {
+  return firstBreach(judge([law], { n: 0, atUs: 0, ...runEvent({ servers: 5, role }) }), told);
+}
+
+export function firstBreach(judged: ReturnType<typeof judge>, told: readonly TimedHappening[]): Breach | undefined {
+  return told.map((happening, i) => judged({ n: i + 1, atUs: i, ...happening })).find((each) => each !== undefined);
+}

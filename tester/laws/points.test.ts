@@ -76,3 +76,37 @@ test("service requires a completed write, and failover requires writes in two te
   expect(shows("failover", one, ...write(1), other, invoke(3, "get", "x", undefined, 2), ok(3, "", 2))).toBe(false);
   expect(shows("failover", one, ...write(1), other, state(0, 1, true), ...write(2))).toBe(true);
 });
+
+test("a command that no leader accepted belongs to no term", () => {
+  const agreed = (index: number): TimedHappening[] => [apply(0, index, "1"), apply(1, index, "1")];
+  expect(
+    shows("succession", ...taken(0, 1, "1"), ...agreed(1), start(0, "1"), started(0, 2, 2, false), ...agreed(2)),
+  ).toBe(false);
+});
+
+test("a restart alone is no recovery, and only a state report shows a leader", () => {
+  expect(shows("recovery", apply(0, 1, "1"), boot(0))).toBe(false);
+  expect(shows("election", started(0, 1, 1))).toBe(false);
+  expect(shows("re-election", state(0, 1, true), state(1, 2, false), started(1, 1, 2))).toBe(false);
+});
+
+test("failover counts only terms with a leader, including term 0", () => {
+  const write = [invoke(3, "put", "x", "1"), ok(3)];
+  expect(shows("service", write[0])).toBe(false);
+  expect(shows("failover", ...write, state(0, 1, true), ...write, state(1, 2, false), ...write)).toBe(false);
+  expect(shows("failover", state(0, 0, true), ...write, state(1, 1, true), ...write)).toBe(true);
+});
+
+test.each<[string, string | undefined, boolean]>([
+  ["1234567", undefined, true],
+  ["12345678", undefined, false],
+  ["12345678", "s", true],
+])(
+  "a shorter save that contains the first command, %s, with the snapshot %s is compaction: %s",
+  (first, snapshot, isShown) => {
+    const shorter = { ...saved(0, 92, snapshot), state: first } as TimedHappening;
+    expect(shows("compaction", boot(0), apply(0, 1, first), saved(0, 95, "s"), apply(0, 2, "2"), shorter)).toBe(
+      isShown,
+    );
+  },
+);

@@ -1,7 +1,7 @@
 import { runEvent } from "../engine/trace/run-event.fixture";
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { judge } from "./law";
-import { apply, END, state, wordsOf, type TimedHappening } from "./made-trace.fixture";
+import { apply, boot, END, save, start, started, state, type TimedHappening, wordsOf } from "./made-trace.fixture";
 import { showsItsPoint } from "./shows-its-point";
 
 const RUN: EventOf<"run"> = { n: 0, atUs: 0, ...runEvent() };
@@ -61,4 +61,16 @@ test("the words of a step don't change the verdict", () => {
   judged({ n: 1, atUs: 1, kind: "step", text: "the test ends early if S0 is down" });
   const breach = judged({ n: 2, atUs: 1, kind: "end" })!;
   expect([breach.point, breach.unknown]).toEqual(["election", undefined]);
+});
+
+test("the law receives the events of every behavior", () => {
+  const agreed = (term: number): TimedHappening[] => [
+    start(0, "1"),
+    started(0, term, term),
+    apply(0, term, "1"),
+    apply(1, term, "1"),
+  ];
+  const told = [...agreed(1), boot(0), ...agreed(2), { ...save(0), sizeBytes: 9 }, save(0, "s"), END];
+  expect(verdict({ shows: ["succession", "recovery", "compaction"] }, ...told)).toBeUndefined();
+  expect(verdict({ role: "kv" }, END)).toBeUndefined();
 });

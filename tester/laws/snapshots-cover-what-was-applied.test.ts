@@ -22,3 +22,8 @@ test("accepts the service's own snapshots, and any snapshot in lab 3", () => {
   expect(breach([...begun, save(0, "state at 2"), save(0), applySnapshot(1, 2)])).toBeUndefined();
   expect(breach([...begun, save(0, "{}"), applySnapshot(1, 2, "{}")], undefined, "kv")).toBeUndefined();
 });
+
+test("a failure says whether the unknown snapshot was saved or delivered", () => {
+  expect(breach([save(1, "x")])?.what).toBe("S1 saves a snapshot that the service never made.");
+  expect(breach([applySnapshot(1, 9)])?.what).toBe("S1 delivers a snapshot that the service never made.");
+});

@@ -102,3 +102,30 @@ test("an applied command matches the accepted one regardless of key order", () =
   const told = [state(0, 3, true), start(0, '{"a":1,"b":2}'), started(0, 1, 3), apply(0, 1, '{"b":2,"a":1}'), END];
   expect(broken(...told)).toBeUndefined();
 });
+
+test.each(["send", "answer", "arm", "disarm", "apply", "applySnapshot", "started", "log"])(
+  "the turn in which a leader steps down may include %s",
+  (kind) => {
+    const told = [...TAKEN, apply(0, 5, '"b"'), { ...apply(0, 6, "1"), kind, call: 1 } as TimedHappening];
+    expect(broken(...told, state(0, 4, false), END)).toBeUndefined();
+    expect(broken(...told, END)).toMatchObject({ got: '"b"' });
+  },
+);
+
+test.each(["deliver", "return", "noreply", "snapshot"])("start has blocked if %s comes before its result", (kind) => {
+  const waits = [start(0, '"c"'), { kind, server: 0, call: 1 } as TimedHappening];
+  expect(broken(...TAKEN, ...waits, state(0, 4, false), started(0, 6, 3))).toBeUndefined();
+  expect(broken(...TAKEN, ...waits, started(0, 7, 3))).toMatchObject({ expected: "index 6" });
+});
+
+test("a promise ends with the leadership, even within a term", () => {
+  expect(broken(...TAKEN, state(0, 3, false), apply(0, 5, '"b"'), END)).toBeUndefined();
+  expect(broken(...TAKEN, state(0, 3, true), apply(0, 5, '"b"'), END)).toMatchObject({ law });
+  expect(broken(start(0, "1"), started(0, 1, 0))).toMatchObject({ law });
+});
+
+test("index 2 follows index 1", () => {
+  expect(broken(state(0, 1, true), start(0, "1"), started(0, 1, 1), start(0, "2"), started(0, 3, 1))).toMatchObject({
+    expected: "index 2",
+  });
+});

@@ -1,4 +1,5 @@
-import { breach, type TimedHappening } from "./made-trace.fixture";
+import type { Thrown } from "../engine/trace/event";
+import { breach, tell, type TimedHappening } from "./made-trace.fixture";
 
 const NO_REPLY: TimedHappening = { kind: "noreply", server: 0, to: 1, call: 1, atMs: 40 };
 
@@ -14,4 +15,31 @@ test.each([
   ["anything else", [reads("length")], /^$/],
 ])("chooses the hint for an error caused by %s", (_, trace, often) => {
   expect(breach(trace)?.often).toMatch(often);
+});
+
+const throws = (error: Partial<Thrown>): TimedHappening => ({
+  kind: "throw",
+  server: 0,
+  error: { how: "throw", text: "x", frames: [], ...error },
+  atMs: 40,
+});
+
+test("a stack overflow gets a hint, and its repeated frames are folded", () => {
+  const error = { text: "RangeError: Maximum call stack size exceeded", frames: ["a", "b", "b", "b", "c"] };
+  expect(breach([NO_REPLY, throws(error)])).toMatchObject({
+    often: "a function calls itself endlessly.",
+    frames: ["a", "b, repeatedly", "c"],
+  });
+});
+
+test("an earlier failed call doesn't explain a missing entry", () => {
+  expect(breach([{ ...NO_REPLY, atMs: 39 }, reads("command")])?.often).toMatch(/^the log has no entry/);
+});
+
+test.each<[Partial<Thrown>, string]>([
+  [{}, "S0 threw x"],
+  [{ how: "misuse", code: "no-such-method", text: "called x" }, "S0 called x"],
+  [{ how: "todo", text: "Todo: write x", todo: { lab: "2a", what: "x" } }, "write x"],
+])("a handler's own error %j isn't the caller's", (error, what) => {
+  expect(breach([...tell(1, 0), throws(error)])?.what).toBe(what);
 });

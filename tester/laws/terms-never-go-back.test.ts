@@ -15,3 +15,7 @@ test("a term may stay the same, jump, be lower on another server or be lost in a
   const told = [state(2, 5, false), state(2, 5, true), state(2, 900, false), state(1, 3, false)];
   expect(breach([...told, crash(2), boot(2), state(2, 4, false)], [termsNeverGoBack])).toBeUndefined();
 });
+
+test("the first term may be 0", () => {
+  expect(breach([state(0, 0, false)], [termsNeverGoBack])).toBeUndefined();
+});

@@ -1,12 +1,15 @@
 import {
   boot,
   breach as breachOf,
+  breachAmongFive,
+  crash,
+  crashMidTurn,
   fire,
   heard,
   state,
   tell,
-  wordsOf,
   type TimedHappening,
+  wordsOf,
 } from "../../laws/made-trace.fixture";
 import { begunByAMajority } from "./begun-by-a-majority";
 
@@ -31,4 +34,14 @@ test("a crash may hide that a replica joined the view", () => {
   const cut: TimedHappening = { kind: "crash", server: 2, incarnation: 1, kept: 1, cut: 3 };
   const [says, arrives] = tell(2, 1);
   expect(breach(fire(2), says, cut, arrives, boot(2), state(1, 1, true))).toBeUndefined();
+});
+
+test("a primary must hear from two of four others after they have joined the view", () => {
+  const joins = (replica: number): TimedHappening[] => [fire(replica), state(replica, 1, false)];
+  const begun = (...told: TimedHappening[]) =>
+    breachAmongFive(begunByAMajority, [...joins(2), ...tell(2, 1), ...told, state(1, 1, true)]);
+  expect(begun(...joins(3), ...tell(3, 1))).toBeUndefined();
+  expect(begun(...tell(3, 1), ...joins(3))?.got).toBe("messages from S2");
+  expect(begun(crash(3), boot(3), ...tell(3, 1))?.got).toBe("messages from S2");
+  expect(begun(crashMidTurn(2), boot(2), ...tell(2, 1))?.got).toBe("messages from S2");
 });

@@ -4,11 +4,12 @@ import {
   boot,
   breach as breachOf,
   crash,
+  crashMidTurn,
   start,
   started,
   state,
-  wordsOf,
   type TimedHappening,
+  wordsOf,
 } from "../../../laws/made-trace.fixture";
 import { dialects } from "../../protocols";
 import { byThrees } from "./by-threes";
@@ -150,4 +151,50 @@ describe("messages use the course's names", () => {
     });
     expect(breach(renamed, answer({ term: 1, epoch: 1 }))).toMatchObject({ servers: [1], got: "term" });
   });
+});
+
+test("a dialect's law says that it is the course's own, and the handout states its rule", () => {
+  for (const { laws, changed, rule, handout } of dialects) {
+    const { title, source, often } = laws.find(({ name }) => name === changed)!;
+    expect([source, often]).toEqual(["specific to this course", expect.stringMatching(/^your code still/)]);
+    const explanation = rule.replace(`${title}. `, "");
+    expect(explanation).toMatch(/^[A-Z].*\.$/);
+    expect(handout[0].replace).toContain(explanation);
+    for (const { file, find, replace } of handout) expect(`${file}|${find}|${replace}`).toMatch(/\.md\|.+\|./);
+  }
+});
+
+test("only a crash in mid-turn excuses a skipped multiple of three", () => {
+  expect(breach(byThrees, crash(1), state(1, 6, false))).toMatchObject({ got: "term 6" });
+  expect(breach(byThrees, crashMidTurn(1), crash(2), state(1, 6, false))).toBeUndefined();
+});
+
+test("only a command that certainly came first in its term needs a no-op", () => {
+  const applied = (...told: TimedHappening[]) =>
+    breach(noOps, start(0, "3"), apply(1, 2, "2"), ...told, apply(1, 3, "3"));
+  expect(applied(started(0, 3, 1), started(0, 3, 2))).toMatchObject({ got: "2" });
+  expect(applied(started(0, 2, 1, false), started(0, 3, 1))).toMatchObject({ got: "2" });
+  expect(applied(started(0, 2, 1), started(0, 3, 1))).toBeUndefined();
+  expect(applied(started(0, 2, 1), started(0, 3, 1), started(0, 3, 2))).toBeUndefined();
+  expect(applied(started(0, 3, 1), applySnapshot(1, 2))).toBeUndefined();
+});
+
+test.each([
+  ["request_votes", "canvass"],
+  ["AppendEntries", "share"],
+  ["installSnapshot", "refresh"],
+])("%s must be called %s, but longer names and clerks are free", (name, expected) => {
+  const calls = (method: string, server = 0, args = "null") =>
+    breach(renamed, { kind: "send", server, to: 1, call: 1, method, args });
+  expect(calls(name)).toMatchObject({ expected });
+  expect([calls(`pre${name}`), calls(`${name}Reply`, 0, "1"), calls(name, 3)]).toEqual([
+    undefined,
+    undefined,
+    undefined,
+  ]);
+});
+
+test("the half with S0 must commit too", () => {
+  const unmet: TimedHappening = { kind: "unmet", demand: "agreement", servers: [], expected: "", got: "", isTie: true };
+  expect(breach(tieBreaker, unmet)).toMatchObject({ what: expect.stringContaining("commits nothing") });
 });

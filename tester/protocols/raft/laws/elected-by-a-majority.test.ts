@@ -1,15 +1,17 @@
 import { electedByAMajority } from "./elected-by-a-majority";
 import {
-  END,
   boot,
   breach as breachOf,
+  breachAmongFive,
   crash,
+  crashMidTurn,
+  END,
   fire,
   heard,
   state,
   tell,
-  wordsOf,
   type TimedHappening,
+  wordsOf,
 } from "../../../laws/made-trace.fixture";
 
 const breach = (...told: TimedHappening[]): object | undefined => wordsOf(breachOf(told, [electedByAMajority]));
@@ -121,4 +123,31 @@ describe("at the end of a run", () => {
     expect(breach(fire(0), asks, cut, arrives, comes(2), fire(1), comes(1), ...tell(1, 2), ...elects)).toBeUndefined();
     expect(breach(fire(1), comes(1), crash(2), boot(2), comes(2), ...tell(1, 2), ...elects)).toBeUndefined();
   });
+});
+
+test("a leader of five needs two votes besides its own", () => {
+  const electedBy = (...voters: number[]) =>
+    breachAmongFive(electedByAMajority, [
+      state(1, 4, false),
+      ...voters.flatMap((id) => heard(1, id)),
+      state(1, 4, true),
+    ]);
+  expect(electedBy(2, 2)?.got).toBe("answers from S2");
+  expect(electedBy(2, 4)).toBeUndefined();
+});
+
+test("a crash doesn't make earlier replies count for a later term", () => {
+  expect(breach(state(1, 3, false), ...heard(1, 2), crash(1), boot(1), state(1, 4, true))).toEqual(NOBODY);
+  expect(breach(crashMidTurn(1), boot(1), state(1, 3, false), ...heard(1, 2), state(1, 4, true))).toEqual(NOBODY);
+});
+
+test.each<[string, TimedHappening[]]>([
+  ["nothing else happens", []],
+  ["the voter restarts in that term", [crash(2), boot(2), state(2, 4, false)]],
+  ["the voter crashes in mid-turn", [crashMidTurn(2), boot(2), state(2, 4, false)]],
+  ["another server forgets the term", [crash(0), boot(0), state(0, 3, false)]],
+])("two terms that the voter entered on its own are no elections if %s", (_, between) => {
+  const enters = (term: number): TimedHappening[] => [fire(1), state(1, term, false), fire(2), state(2, term, false)];
+  const wins = (term: number): TimedHappening[] => [...heard(1, 2), state(1, term, true)];
+  expect(breach(...enters(4), ...between, ...wins(4), ...enters(5), ...wins(5), END)).toMatchObject({ got: "fewer" });
 });

@@ -83,3 +83,19 @@ test("a term may stay the same, jump or be lower on another server", () => {
     breach([state(2, 5, false), state(2, 5, true), state(2, 900, false), state(1, 3, false)], [termsNeverGoBack]),
   ).toBeUndefined();
 });
+
+test.each([
+  [1_099, undefined],
+  [1_100, BACK],
+])("a term from 100 ms must be saved after one second: a message at %i ms", (atMs, words) => {
+  const told = [
+    { ...state(2, 0, false), atMs: 0 },
+    state(2, 5, false),
+    state(2, 5, true),
+    answer(2, atMs),
+    { ...crash(2), atMs: 9_000 },
+    boot(2),
+    state(2, 4, false),
+  ];
+  expect(wordsOf(breach(told, [termsNeverGoBack]))).toEqual(words);
+});
