@@ -23,8 +23,8 @@ export interface JudgeOptions {
 
 const REQUIRED_PERCENT = 90;
 
-/** Only suites that take milliseconds count. `jest.mock`, which the last one needs, doesn't work in a bundle. */
-const LEFT_OUT = /(\.slow|\/search-limits|\/linearizability\/search)\.test\.ts$/;
+/** Only suites that take milliseconds count, so long searches and comparisons with a slow twin don't. */
+const LEFT_OUT = /(\.slow|-twin|\/search-limits)\.test\.ts$/;
 
 function outputOf(program: string, ...args: readonly string[]): string {
   return execFileSync(program, args, { cwd: kitRoot(), encoding: "utf8", maxBuffer: Infinity });

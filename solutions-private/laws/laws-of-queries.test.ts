@@ -1,9 +1,9 @@
 /** Tests the laws that check a controller only through queries, because its messages are the student's own design. */
-import { ALL_SHARDS, keyIn, type Config } from "../../../labs/shared/sharded/config";
-import { changesAreFinished, numbersCountUp } from "../../../labs/shared/sharded/laws-of-controllers";
-import { METHODS, whereabouts } from "../../../labs/shared/sharded/moves";
-import { versionsAreLinearizable } from "../../../labs/shared/versioned/laws";
-import type { Json } from "../../../tester/api";
+import { ALL_SHARDS, keyIn, type Config } from "../../labs/shared/sharded/config";
+import { changesAreFinished, numbersCountUp } from "../../labs/shared/sharded/laws-of-controllers";
+import { METHODS, whereabouts } from "../../labs/shared/sharded/moves";
+import { versionsAreLinearizable } from "../../labs/shared/versioned/laws";
+import type { Json } from "../../tester/api";
 import { C0, C1, C2, G1, Script, STORE } from "./script.fixture";
 
 function config(num: number, owner: string): Config {
@@ -120,4 +120,33 @@ test("a failure names the key's shard and group in the last queried configuratio
   expect(story.breachOf(versionsAreLinearizable(whereabouts))?.what).toMatch(
     / The key is in shard 4, which the last queried configuration 2 gives to G2\.$/,
   );
+});
+
+test.each([
+  ["is still running", proposed().begin(C2, "initController").propose(C1, RIVAL)],
+  ["came before the rival's last step", proposed().recover(C1).freeze(C0).propose(C1, RIVAL)],
+  ["was only another change", proposed().propose(C1, RIVAL).end(C1).propose(C1, RIVAL)],
+])("a controller may lose to a rival if the recovery %s", (_, story) => {
+  expect(story.end(C1).query(FIRST).breachOf(changesAreFinished)).toBeUndefined();
+});
+
+test("a controller that boots after another has recovered is the newer one, and a query is no rival", () => {
+  const story = new Story()
+    .recover(C1)
+    .add({ kind: "boot", server: C0, incarnation: 2 })
+    .propose(C0, SECOND)
+    .query(FIRST)
+    .end(C0)
+    .query(FIRST);
+  expect(story.breachOf(changesAreFinished)).toMatchObject({
+    servers: [C0],
+    expected: "a later query returns configuration 2",
+  });
+});
+
+test("a failure shows a recovery and an empty result, but no steps", () => {
+  expect(proposed().freeze(C0).recover(C1).query(null).evidenceOf(numbersCountUp, "own")?.slice(2)).toEqual([
+    "C1's initController returns",
+    "C2's query returns nothing",
+  ]);
 });

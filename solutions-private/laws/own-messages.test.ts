@@ -1,18 +1,18 @@
 /** Tests that checks that rely on our handout's messages skip a program with its own. The rest of each law still applies. */
-import { onlyGetAndPut } from "../../../labs/shared/lock/laws";
-import { keyIn } from "../../../labs/shared/sharded/config";
-import { oneConfigPerNumber, stepsComeInOrder } from "../../../labs/shared/sharded/laws-of-controllers";
+import { onlyGetAndPut } from "../../labs/shared/lock/laws";
+import { keyIn } from "../../labs/shared/sharded/config";
+import { oneConfigPerNumber, stepsComeInOrder } from "../../labs/shared/sharded/laws-of-controllers";
 import {
   changesGoThroughTheLog,
   freezesReturnEverything,
   oldNumbersAreStale,
   onlyOwnersAnswer,
-} from "../../../labs/shared/sharded/laws-of-groups";
-import { METHODS } from "../../../labs/shared/sharded/moves";
-import { clerksReportTheReply, formsOf, messagesKeepTheirForm } from "../../../labs/shared/versioned/laws";
-import { oneOkPerVersion } from "../../../labs/shared/versioned/one-ok";
-import { nonLeadersReplyPromptly } from "../../../labs/shared/versioned/progress";
-import type { Json } from "../../../tester/api";
+} from "../../labs/shared/sharded/laws-of-groups";
+import { METHODS } from "../../labs/shared/sharded/moves";
+import { clerksReportTheReply, formsOf, messagesKeepTheirForm } from "../../labs/shared/versioned/laws";
+import { oneOkPerVersion } from "../../labs/shared/versioned/one-ok";
+import { nonLeadersReplyPromptly } from "../../labs/shared/versioned/progress";
+import type { Json } from "../../tester/api";
 import { C0, G1, G2, Script, STORE } from "./script.fixture";
 
 const KEY = keyIn(0);

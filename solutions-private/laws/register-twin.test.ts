@@ -1,12 +1,12 @@
 /** Compares the version law, which needs no search, with the kit's linearizability search on a plain model of the store. */
 import fc from "fast-check";
-import { versionsAreLinearizable } from "../../../labs/shared/versioned/laws";
-import type { Json } from "../../../tester/api";
-import type { EventOf, Happening } from "../../../tester/engine/trace/event";
-import { runEvent } from "../../../tester/engine/trace/run-event.fixture";
-import { Trace } from "../../../tester/engine/trace/trace";
-import { judge, type Law } from "../../../tester/laws/law";
-import { linearizableAs, type ServiceModel } from "../../../tester/laws/service-model";
+import { versionsAreLinearizable } from "../../labs/shared/versioned/laws";
+import type { Json } from "../../tester/api";
+import type { EventOf, Happening } from "../../tester/engine/trace/event";
+import { runEvent } from "../../tester/engine/trace/run-event.fixture";
+import { Trace } from "../../tester/engine/trace/trace";
+import { judge, type Law } from "../../tester/laws/law";
+import { linearizableAs, type ServiceModel } from "../../tester/laws/service-model";
 
 type Cell = { value: string; version: number };
 
