@@ -103,3 +103,9 @@ test("a server passes on what it has learned since its last message", () => {
   expect(after(...tell(0, 1), invoke(3, "get", "x"), ...tell(3, 0), ...tell(0, 1)).reached(1, 3, 1)).toEqual([0, 1]);
   expect(after(invoke(3, "get", "x"), ...heard(3, 0), apply(0, 1, "1"), ...tell(0, 3)).hasApplied(3, 3, 1)).toBe(true);
 });
+
+test("a message in flight doesn't carry acknowledgments that its sender gets later", () => {
+  const [asks, arrives] = tell(0, 1);
+  const [toS2, ...acknowledged] = heard(0, 2);
+  expect(after(start(0, "1"), asks, toS2, ...acknowledged, arrives).reached(1, 0, 1)).toEqual([0, 1]);
+});

@@ -122,3 +122,7 @@ test("a value from another key counts as unwritten, and a long one is cut in the
     evidence: [expect.stringMatching(/get\("k"\) → "a{28} … z{56}"$/)],
   });
 });
+
+test("an unmet demand is no violation of this law", () => {
+  expect(judged(...APPENDED, UNMET)).toBeUndefined();
+});

@@ -2,13 +2,14 @@ import {
   apply,
   boot,
   breach,
+  crashMidTurn,
   END,
   fire,
   start,
   started,
   state,
-  wordsOf,
   type TimedHappening,
+  wordsOf,
 } from "./made-trace.fixture";
 import { startKeepsItsPromise } from "./start-keeps-its-promise";
 
@@ -128,4 +129,8 @@ test("index 2 follows index 1", () => {
   expect(broken(state(0, 1, true), start(0, "1"), started(0, 1, 1), start(0, "2"), started(0, 3, 1))).toMatchObject({
     expected: "index 2",
   });
+});
+
+test("another server's crash excuses no broken promise", () => {
+  expect(broken(...TAKEN, apply(0, 5, '"b"'), crashMidTurn(1), END)).toMatchObject({ law });
 });

@@ -2,7 +2,7 @@ import { runEvent } from "../engine/trace/run-event.fixture";
 import { demands } from "../laws/demands";
 import { keyValueLaw } from "../laws/key-value-law";
 import { apply, breach, save, state, type TimedHappening } from "../laws/made-trace.fixture";
-import { POINTS } from "../laws/points";
+import { POINTS, type Point } from "../laws/points";
 import { breaksSafety } from "../laws/safety";
 import { lawsOf, majorityIn, protocolIn, protocolOf, protocols } from "./protocols";
 import { points as pxPoints } from "./px/points";
@@ -123,4 +123,10 @@ test("in Viewstamped Replication, any saved checkpoint is compaction", () => {
   const shows = vrPoints.compaction.fold(majorityIn([{ n: 0, atUs: 0, ...runEvent() }]));
   const told: TimedHappening[] = [save(0), { kind: "snapshot", server: 0, index: 1, snapshot: "s" }, save(0, "s")];
   expect(told.map((event) => shows({ n: 1, atUs: 1, ...event }))).toEqual([false, false, true]);
+});
+
+test("every other behavior is detected as in Raft", () => {
+  const own = (points: typeof vrPoints) =>
+    (Object.keys(POINTS) as Point[]).filter((name) => points[name].fold !== POINTS[name].fold);
+  expect([own(vrPoints), own(pxPoints)]).toEqual([["compaction"], []]);
 });

@@ -53,3 +53,11 @@ test("answers that extend one another use linear memory", () => {
   expect([place === answers.at(long.slice(0, 1_999)), answers.walk(place, "x")]).toEqual([true, NOWHERE]);
   expect(answers.bytes).toBeLessThan(2_001 * 300);
 });
+
+test("the filter takes 16 bits for each character and each n-gram length in use", () => {
+  const answers = new Answers(["x".repeat(64), "x".repeat(128)]);
+  const { bytes } = answers;
+  expect(bytes).toBeGreaterThan(0);
+  expect(["y", "x", "xx"].map((each) => answers.mayHold(each))).toEqual([false, true, true]);
+  expect(answers.bytes - bytes).toBe(2 * 128 * 2);
+});

@@ -1,41 +1,96 @@
-import { BUDGET } from "./budget";
-import { check } from "./check";
-import type { Insight } from "./insight";
-import { keyValueInsight, keyValueStoreInsight } from "./key-value";
+import { WRONG, type Automaton } from "./automaton";
+import { keyValue, keyValueInsight, keyValueStoreInsight } from "./key-value";
+import type { RegisterInput, RegisterOutput } from "./model-operations";
+import { asked, partOf, times, type Asked } from "./operations.fixture";
 import { registerInsight } from "./register";
-import { keyValueWorkload, mixedWorkload, registerWorkload, simulate, type Workload } from "./simulated.fixture";
+import { Transitions } from "./transitions";
 
-/** Checks histories twice: with the model's own automaton, and by calling the model for each state. */
-function agreement<Input, Output>(
-  workload: Workload<Input, Output>,
-  insight: Insight<Input, Output, string>,
-): { linearizable: number; not: number } {
-  const counts = { linearizable: 0, not: 0 };
-  for (let seed = 1; seed <= 200; seed++) {
-    const shape = {
-      clients: 2 + (seed % 4),
-      operations: 30,
-      openPpm: (seed % 3) * 30_000,
-      flawPpm: (seed % 4) * 80_000,
-    };
-    const history = simulate(workload, { seed, ...shape });
-    const { automaton: _, ...withoutAutomaton } = insight;
-    const [made, asked] = [insight, withoutAutomaton].map((each) => check(workload.model, history, BUDGET, each));
-    expect([seed, made.kind]).toEqual([seed, asked.kind]);
-    if (made.kind === "not" && asked.kind === "not") expect([seed, made.smallest]).toEqual([seed, asked.smallest]);
-    if (made.kind !== "unknown") counts[made.kind]++;
-  }
-  return counts;
-}
+/** Returns the state after some operations, of which only the last may be wrong. */
+const after = (automaton: Automaton, ...order: number[]): number =>
+  order.reduce((state, i) => automaton.next(state, i), 0);
 
-test.each<[string, Workload<never, never>, Insight<never, never, string>]>([
-  ["keys", keyValueWorkload(1), keyValueInsight],
-  ["keys that are only appended to", keyValueWorkload(1, { puts: true }), keyValueInsight],
-  ["keys of few texts", keyValueWorkload(1, { uniqueValues: true }), keyValueInsight],
-  ["keys of any values", mixedWorkload(), keyValueStoreInsight('"', false)],
-  ["registers of two values", registerWorkload(2), registerInsight],
-  ["registers of many", registerWorkload(20), registerInsight],
-] as never)("%s: the automaton agrees with the model", (_, workload, insight) => {
-  const counts = agreement(workload, insight);
-  expect(Math.min(counts.linearizable, counts.not)).toBeGreaterThan(20);
+describe("a key with values of several types", () => {
+  const OPERATIONS = [
+    asked("get", "$", 0, 1),
+    asked("get", "", 0),
+    asked("put", "$x", 0, 1),
+    asked("put", "1", 0, 1),
+    asked("append", "y", 0, 1),
+    asked("append", "y", 0),
+  ];
+  const [EMPTY, UNKNOWN, TEXT, NUMBER, APPEND, PENDING] = OPERATIONS.keys();
+  const automaton = (): Automaton => keyValueStoreInsight("$", false).automaton!(OPERATIONS, "");
+
+  test.each([
+    [[EMPTY], true],
+    [[TEXT, EMPTY], false],
+    [[TEXT, UNKNOWN], true],
+    [[TEXT, APPEND], true],
+    [[NUMBER, APPEND], false],
+    [[PENDING], false],
+  ])("the order %j is worth trying: %s", (order, isRight) => {
+    expect(after(automaton(), ...order) !== WRONG).toBe(isRight);
+  });
+
+  test("any put may help, and each operation takes memory", () => {
+    expect([UNKNOWN, TEXT].map((i) => automaton().mayHelp!(i))).toEqual([false, true]);
+    expect(partOf([asked("put", "a", 0, 1)]).automaton.bytes).toBe(4);
+  });
+});
+
+test("pending operations are grouped by input, without those that no get has seen", () => {
+  const pending = [asked("put", "a", 2), asked("append", "b", 3), asked("put", "a", 4), asked("put", "", 5)];
+  expect(
+    partOf([asked("get", "ab", 0, 9), ...pending, asked("put", "b", 6), asked("append", "z", 7), asked("get", "", 8)])
+      .groups,
+  ).toEqual([[1, 3], [2], [4]]);
+});
+
+test("a register's unseen value helps only to explain a failed cas", () => {
+  const of = (input: RegisterInput, output?: RegisterOutput) => ({
+    client: "C0",
+    input,
+    output,
+    invokedAt: 0,
+    returnedAt: 1,
+  });
+  const automaton = (isFound: boolean): Automaton =>
+    registerInsight.automaton!(
+      [
+        of({ op: "write", key: "", value: "9" }),
+        of({ op: "cas", key: "", from: "0", to: "1" }, isFound),
+        of({ op: "read", key: "" }),
+      ],
+      "0",
+    );
+  expect([automaton(true).mayHelp!(0), automaton(false).mayHelp!(0)]).toEqual([false, true]);
+  const failed = automaton(false);
+  expect([failed.canReach(0, 1), failed.canReach(after(failed, 0), 1), after(failed, 2), failed.bytes]).toEqual([
+    false,
+    true,
+    0,
+    3 * 16,
+  ]);
+});
+
+test("the general automaton asks the model once for each state and operation, even after its table grows", () => {
+  let calls = 0;
+  const counted = <Result>(result: Result): Result => {
+    calls++;
+    return result;
+  };
+  const values = ["", ..."abcdefghi"];
+  const automaton = new Transitions<Asked["input"], string, string>(
+    { ...keyValue, step: (...given) => counted(keyValue.step(...given)) },
+    { ...keyValueInsight, canReach: (...given) => counted(keyValueInsight.canReach(...given)) },
+    (["put", "get"] as const).flatMap((op) => values.map((value) => asked(op, value, 0, 1))),
+  );
+  const table = () =>
+    times(10, (state) =>
+      times(10, (i) => [automaton.next(state, i), automaton.next(state, 10 + i), automaton.canReach(state, 10 + i)]),
+    );
+  const expected = times(10, (state) => times(10, (i) => [i, state === i ? state : WRONG, state === i || state === 0]));
+  expect([table(), table(), calls]).toEqual([expected, expected, 300]);
+  // A table that is at most half full needs 1,024 slots of 12 bytes. A state takes 64 bytes, and 2 for each character.
+  expect(automaton.bytes).toBe(1_024 * 12 + 10 * 64 + 9 * 2);
 });

@@ -1,18 +1,7 @@
 import { BUDGET } from "./budget";
 import { check } from "./check";
 import { keyValue, keyValueInsight } from "./key-value";
-import { type KeyValueInput } from "./model-operations";
-import type { Operation } from "./operation";
-import { keyValueWorkload, simulate } from "./simulated.fixture";
-import { WholeStore, wholeStoreInsight } from "./whole-store.fixture";
-
-type Asked = Operation<KeyValueInput, string>;
-
-/** An operation on key "k", with its times as event numbers. For a get, `value` is the result. */
-function asked(op: KeyValueInput["op"], value: string, invokedAt: number, returnedAt?: number, key = "k"): Asked {
-  const output = returnedAt === undefined ? undefined : op === "get" ? value : "";
-  return { client: "C0", input: { op, key, value: op === "get" ? "" : value }, output, invokedAt, returnedAt };
-}
+import { asked, type Asked } from "./operations.fixture";
 
 const judged = (operations: readonly Asked[], budget = BUDGET) => check(keyValue, operations, budget, keyValueInsight);
 const kindOf = (...operations: Asked[]) => judged(operations).kind;
@@ -83,24 +72,18 @@ test("a violation lists the smallest set, the longest valid prefix and the stuck
   });
 });
 
-test("checking the whole store gives the same verdict as checking each key", () => {
-  const counts = { linearizable: 0, not: 0, unknown: 0 };
-  for (let seed = 1; seed <= 200; seed++) {
-    const shape = { clients: 4, operations: 80, openPpm: 5_000, flawPpm: (seed % 2) * 30_000 };
-    const history = simulate(keyValueWorkload(3), { seed, ...shape });
-    const whole = new WholeStore(history.map(({ input }) => input.key));
-    const { kind } = judged(history);
-    expect([seed, check(whole, history, BUDGET, wholeStoreInsight(whole)).kind]).toEqual([seed, kind]);
-    expect([seed, check(whole, history).kind]).toEqual([seed, kind]);
-    counts[kind]++;
-  }
-  expect(counts.unknown).toBe(0);
-  expect(Math.min(counts.linearizable, counts.not)).toBeGreaterThan(20);
+test("steps add up over the keys, and the memory limit is reported in MiB", () => {
+  const spent = { steps: 0 };
+  check(keyValue, [asked("get", "", 0, 1, "a"), asked("get", "", 2, 3, "b")], BUDGET, undefined, spent);
+  expect(spent.steps).toBe(2);
+  const large = [asked("put", "x".repeat(2 ** 20), 0, 1)];
+  expect(check(keyValue, large, { steps: 9, memoryBytes: 2 ** 21 })).toMatchObject({
+    why: "no verdict within 2 MiB of memory",
+  });
+  expect(check(keyValue, large).kind).toBe("linearizable");
 });
 
-test("a correct history of 50 clients on 10 keys is linearizable, even with pending operations", () => {
-  const shape = { clients: 50, operations: 2_000, flawPpm: 0 };
-  for (const openPpm of [0, 5_000]) {
-    expect(judged(simulate(keyValueWorkload(10), { seed: 1, ...shape, openPpm })).kind).toBe("linearizable");
-  }
+test("the smallest set is in order of invocation, even with a pending operation", () => {
+  const history = [asked("append", "a", 0), asked("get", "aa", 1, 2)];
+  expect(judged(history.toReversed())).toMatchObject({ smallest: history });
 });

@@ -1,4 +1,4 @@
-import { keyValue, keyValueInsight as insight } from "./key-value";
+import { keyValue, keyValueInsight as insight, keyValueStore, keyValueStoreInsight } from "./key-value";
 import { type KeyValueInput } from "./model-operations";
 
 const ask = (op: KeyValueInput["op"], value = ""): KeyValueInput => ({ op, key: '"k"', value });
@@ -30,4 +30,22 @@ test("a write matters only to gets whose result contains its value", () => {
   expect(insight.mayMatter(ask("append", "d"), ask("get"), "abc")).toBe(false);
   expect(insight.mayMatter(ask("append", "b"), ask("get"), undefined)).toBe(false);
   expect(insight.mayMatter(ask("append", "b"), ask("put", "b"), "")).toBe(false);
+});
+
+test("with values of other types, an append needs a string or an unwritten key", () => {
+  const { step } = keyValueStore("$");
+  expect(["", "$a", "1"].map((state) => step(state, ask("append", "b"), ""))).toEqual(["$b", "$ab", undefined]);
+  expect(["", "1"].map((state) => step(state, ask("get"), "$"))).toEqual(["", undefined]);
+});
+
+test("the hints for each kind of operation", () => {
+  const mixed = keyValueStoreInsight("$", false);
+  const those = (hint: (input: KeyValueInput) => boolean) =>
+    (["get", "put", "append"] as const).filter((op) => hint(ask(op)));
+  for (const hint of [insight.mayReopen, insight.forgets, mixed.isAlwaysRight]) expect(those(hint)).toEqual(["put"]);
+  expect(those(insight.isAlwaysRight)).toEqual(["put", "append"]);
+  expect(those((write) => insight.mayMatter(write, ask("get"), "a"))).toEqual(["put", "append"]);
+  expect(those((write) => insight.mayMatter(write, ask("append"), ""))).toEqual([]);
+  expect(those((write) => mixed.mayMatter(write, ask("append"), ""))).toEqual(["put"]);
+  expect(those((write) => mixed.mayMatter(write, ask("put"), ""))).toEqual([]);
 });

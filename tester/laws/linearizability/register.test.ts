@@ -43,3 +43,23 @@ test("a write matters to a read of its value and to a cas whose result it could 
   expect(insight.mayMatter(write("3"), cas("1", "2"), false)).toBe(true);
   expect(insight.mayMatter(cas("0", "1"), read, "1")).toBe(true);
 });
+
+test("a read of an unknown result is valid, and an unwritten register reads as nil", () => {
+  expect([
+    model.step("nil", read, undefined),
+    model.tell(read, undefined),
+    model.partOf({ ...read, key: "k" }),
+  ]).toEqual([model.initial, "read → ?", "k"]);
+});
+
+test("the hints for a read, a write and a cas", () => {
+  const all = [read, write("1"), cas("0", "1")];
+  expect(all.map(insight.mayReopen)).toEqual([false, true, true]);
+  for (const hint of [insight.forgets, insight.isAlwaysRight]) expect(all.map(hint)).toEqual([false, true, false]);
+  expect(all.map((each) => insight.reopens(each, cas("2", "3"), false))).toEqual([false, true, true]);
+  expect(all.map((each) => insight.mayMatter(each, cas("2", "3"), false))).toEqual([false, true, true]);
+  expect(all.some((each) => insight.reopens(each, read, "2") || insight.reopens(each, cas("1", "2"), false))).toBe(
+    false,
+  );
+  expect(all.some((each) => insight.mayMatter(each, cas("1", "2"), false))).toBe(false);
+});

@@ -1,3 +1,4 @@
+import { imul, scramble } from "./hash";
 import { WordSet } from "./word-set";
 
 test("a sequence is added only once and is distinct from others with the same prefix", () => {
@@ -32,4 +33,35 @@ test("takes a sequence that is longer than a page", () => {
     false,
     true,
   ]);
+});
+
+test("the hash ends with MurmurHash3's finalizer", () => {
+  expect(scramble(1)).toBe(0x514e28b7);
+});
+
+test("sequences with the same hash stay distinct", () => {
+  // The last word is solved for, so that every sequence's hash is 0. 0x0e8b2f51 is the inverse of the hash's factor.
+  const colliding = (start: number[]): Int32Array => {
+    const hash = start.reduce((sum, word) => imul(sum ^ word, 0x9e3779b1) ^ (sum >>> 15), start.length + 1);
+    return Int32Array.of(...start, hash ^ imul(hash >>> 15, 0x0e8b2f51));
+  };
+  const set = new WordSet();
+  const sequences = [[1], [2], []].map(colliding);
+  expect([...sequences, ...sequences].map((words) => set.add(words, words.length))).toEqual([
+    true,
+    true,
+    true,
+    false,
+    false,
+    false,
+  ]);
+});
+
+test("the size in bytes is that of its arrays", () => {
+  const set = new WordSet();
+  for (let i = 0; i < 600; i++) set.add(Int32Array.of(i), 1);
+  const arrays = Object.values(set)
+    .flat()
+    .filter((each): each is Int32Array => ArrayBuffer.isView(each));
+  expect(set.bytes).toBe(arrays.reduce((sum, { byteLength }) => sum + byteLength, 0));
 });

@@ -151,3 +151,18 @@ test.each<[string, TimedHappening[]]>([
   const wins = (term: number): TimedHappening[] => [...heard(1, 2), state(1, term, true)];
   expect(breach(...enters(4), ...between, ...wins(4), ...enters(5), ...wins(5), END)).toMatchObject({ got: "fewer" });
 });
+
+test.each<[string, TimedHappening[]]>([
+  ["the candidate, while S0 entered it silently", [state(0, 4, false), ...tell(1, 2)]],
+  ["a turn that a crash cut short", [crashMidTurn(0), ...tell(0, 2)]],
+])("a voter that never sends a request may learn the term from %s", (_, learns) => {
+  const reign = (term: number, told: TimedHappening[]): TimedHappening[] => [
+    fire(1),
+    state(1, term, false),
+    ...told,
+    state(2, term, false),
+    ...heard(1, 2),
+    state(1, term, true),
+  ];
+  expect(breach(...reign(3, []), ...reign(4, learns), END)).toBeUndefined();
+});

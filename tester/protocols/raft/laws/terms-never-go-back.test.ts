@@ -1,4 +1,12 @@
-import { boot, breach, crash, state, wordsOf, type TimedHappening } from "../../../laws/made-trace.fixture";
+import {
+  boot,
+  breach,
+  crash,
+  crashMidTurn,
+  state,
+  type TimedHappening,
+  wordsOf,
+} from "../../../laws/made-trace.fixture";
 import { termsNeverGoBack } from "./terms-never-go-back";
 
 const answer = (server: number, atMs: number): TimedHappening => ({
@@ -98,4 +106,10 @@ test.each([
     state(2, 4, false),
   ];
   expect(wordsOf(breach(told, [termsNeverGoBack]))).toEqual(words);
+});
+
+test("a reply from a turn that a crash cut short reveals no term", () => {
+  const cut = [...answers(2, { era: 5 }), crashMidTurn(2)].map((each) => ({ ...each, atMs: 900 }));
+  const told = [state(2, 4, false), ...answers(2, { era: 4 }), state(2, 5, false), ...cut, boot(2), state(2, 4, false)];
+  expect(breach(told, [termsNeverGoBack])).toBeUndefined();
 });

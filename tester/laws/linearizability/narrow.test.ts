@@ -1,0 +1,55 @@
+import { BUDGET } from "./budget";
+import { Cut, narrowed } from "./narrow";
+import { asked, partOf, times, type Asked } from "./operations.fixture";
+import { Part } from "./part";
+import { keyValueStore, keyValueStoreInsight } from "./key-value";
+import type { OrderFinder } from "./search";
+
+test("a window drops what lies outside it, and checks no result that overlaps its ends", () => {
+  const [first, beside, inside] = [asked("put", "a", 10, 20), asked("put", "b", 11, 12), asked("get", "a", 21, 30)];
+  const others = [
+    asked("put", "x", 0, 1),
+    asked("get", "x", 13, 14),
+    asked("append", "c", 15, 16),
+    asked("put", "d", 22, 40),
+    asked("put", "e", 31, 32),
+  ];
+  const part = new Part(keyValueStore("$"), keyValueStoreInsight("$", false), [first, beside, inside, ...others]);
+  expect(new Cut(part, 30, 1).kept).toEqual([first, beside, asked("append", "c", 15), inside, asked("put", "d", 22)]);
+});
+
+test("a window's sources are the latest earlier writes of each value that it returned", () => {
+  const puts = [..."aabc"].map((value, i) => asked("put", value, 2 * i, 2 * i + 1));
+  const rest = [asked("get", "a", 10, 11), asked("get", "c", 12, 13), asked("put", "d", 14, 30)];
+  const { part, originalOf } = new Cut(partOf([...puts, ...rest]), 20, 3).withSources();
+  expect(part.operations.map(originalOf)).toEqual([puts[1], puts[3], ...rest]);
+});
+
+describe("a history with a wrong get as its 100th operation", () => {
+  const WRONG_AT = 99;
+
+  /** Returns the operations left and the steps spent. `writes` replaces some of the history's gets, which all return "". */
+  function left(length: number, writes: Record<number, Asked["input"]["op"]>, steps = BUDGET.steps): [number, number] {
+    const part = partOf(times(length, (i) => asked(writes[i] ?? "get", i === WRONG_AT ? "x" : "", 2 * i, 2 * i + 1)));
+    const spent = { steps: 0 };
+    const search = { horizon: 2 * WRONG_AT + 1 } as OrderFinder;
+    return [narrowed(part, search, { ...BUDGET, steps }, spent).part.operations.length, spent.steps];
+  }
+
+  test("is narrowed to the last put that is at least 32 operations back", () => {
+    expect(left(1_001, { 68: "put" })).toEqual([32, 32]);
+    expect(left(1_001, { 0: "put", 69: "put" })[0]).toBe(100);
+  });
+
+  test("stays whole if it is short, has no put, or the budget runs out", () => {
+    expect(left(1_000, { 68: "put" })).toEqual([1_000, 0]);
+    expect(left(1_001, {})).toEqual([1_001, 0]);
+    expect(left(1_001, { 68: "put" }, 0)).toEqual([1_001, 0]);
+    expect(left(1_001, { 0: "put", 68: "put", 90: "append" }, 5)[0]).toBe(1_001);
+  });
+
+  test("stays whole if windows of 32 and 64 operations are both linearizable", () => {
+    const [length, steps] = left(1_001, { 0: "put", 36: "put", 68: "put", [WRONG_AT]: "put" });
+    expect([length, steps]).toEqual([1_001, 32 + 64]);
+  });
+});

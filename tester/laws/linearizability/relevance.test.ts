@@ -1,0 +1,52 @@
+import { keyValueStore, keyValueStoreInsight } from "./key-value";
+import { asked, partOf, times, type Asked } from "./operations.fixture";
+import { Part } from "./part";
+import { Relevance } from "./relevance";
+import { keyValueWorkload, simulate } from "./simulated.fixture";
+
+test("a write affects the gets that contain its value, unless they ended before it or a put lies between them", () => {
+  const isBefore = (a: Asked, b: Asked): boolean => a.returnedAt! < b.invokedAt;
+  for (const seed of [1, 2, 3, 4, 5, 6]) {
+    const all = simulate(keyValueWorkload(1, { uniqueValues: true }), {
+      seed,
+      clients: 5,
+      operations: 30,
+      openPpm: 0,
+      flawPpm: 0,
+    });
+    const affects = (write: Asked, get: Asked): boolean =>
+      get.input.op === "get" &&
+      get.output!.includes(write.input.value) &&
+      !isBefore(get, write) &&
+      !all.some((put) => put.input.op === "put" && isBefore(write, put) && isBefore(put, get));
+    const relevance = new Relevance(partOf(all));
+    const expected = all.map((write) =>
+      write.input.op === "get" ? undefined : [...all.keys()].filter((i) => affects(write, all[i])).reverse(),
+    );
+    expect(all.map((_, i) => relevance.answersThat(i))).toEqual(expected);
+  }
+});
+
+test("a pending append that needs a string may need any put that isn't overwritten yet", () => {
+  const operations = [
+    asked("put", "$a", 0, 1),
+    asked("put", "$b", 2, 3),
+    asked("get", "$bc", 5, 6),
+    asked("append", "c", 4),
+  ];
+  const relevance = new Relevance(new Part(keyValueStore("$"), keyValueStoreInsight("$", false), operations));
+  expect([0, 1].map((i) => relevance.answersThat(i))).toEqual([[], undefined]);
+});
+
+test("gives up on a write with a thousand operations to examine", () => {
+  const puts = [asked("put", "a", -4, -3), asked("put", "b", -2, -1)];
+  const relevance = new Relevance(
+    partOf([...puts, ...times(1_001, (i) => asked("get", "", i, 3_000 + i)), asked("put", "c", 2_000, 2_001)]),
+  );
+  expect([0, 1, 1_003].map((i) => relevance.answersThat(i))).toEqual([[], undefined, undefined]);
+});
+
+test("a write is idle once every get that it affects is done", () => {
+  const part = partOf([asked("put", "a", 0, 1), asked("get", "a", 2, 3), asked("get", "a", 4, 5)]);
+  expect([0, 1].map((last) => part.isIdle(0, Uint8Array.of(0, 1, last)))).toEqual([false, true]);
+});
