@@ -10,6 +10,7 @@ test.each([
   [2020, { "raft/raft.go": 'import "6.824/labrpc"' }],
   [2021, { "raft/raft.go": 'import "6.824/labrpc"', "raft/apply.go": "SnapshotValid bool" }],
   [2021, { "raft/raft.go": "SnapshotValid bool", "kvsrv1/client.go": 'import "6.5840/tester1"' }],
+  [2021, { "raft/raft.go": '// import "../labrpc"\n/* "6.5840/tester1" */ s = "//"; SnapshotValid bool' }],
   [2025, { "raft1/raft.go": 'import tester "6.5840/tester1"' }],
   [2021, { "kvraft/server.go": 'import "6.824/raft"' }],
   [2025, { "kvsrv1/server.go": "package kvsrv" }],

@@ -3,6 +3,7 @@ import { posix } from "node:path";
 import type { RoleInterface } from "../../engine/realm/entries";
 import type { SubmittedFile } from "../taken";
 import { gapOfExtension } from "./gaps";
+import { codeOf } from "./header";
 import { isCourseFile, KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
 import type { GoService } from "./service-table";
 
@@ -26,7 +27,7 @@ export function raftFolderIn(files: readonly SubmittedFile[]): string {
 
 export function editionOf(all: readonly SubmittedFile[]): Edition {
   const files = all.filter((file) => !isCourseFile(file));
-  const has = (pattern: RegExp, among = files): boolean => among.some(({ text }) => pattern.test(text));
+  const has = (pattern: RegExp, among = files): boolean => among.some(({ text }) => pattern.test(codeOf(text)));
   const folder = raftFolderIn(files);
   const raft = files.filter(({ name }) => posix.dirname(name) === folder);
   // Since 2025, the persister is outside the student's package.

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { GoProgram } from "../../engine/realm/go/program";
 import type { SubmittedFile } from "../taken";
-import { headerOf } from "./header";
+import { codeOf, headerOf } from "./header";
 import type { GoService } from "./service-table";
 
 /** The course's packages for which the kit has no stand-in, matched by path suffix. */
@@ -19,7 +19,7 @@ export function isCoursePackage(folder: string): boolean {
 
 /** Whether a Raft has no snapshot interface. The 2020 edition leaves snapshots to Lab 3. */
 export function lacksSnapshots(raft: readonly SubmittedFile[]): boolean {
-  const has = (pattern: RegExp): boolean => raft.some(({ text }) => pattern.test(text));
+  const has = (pattern: RegExp): boolean => raft.some(({ text }) => pattern.test(codeOf(text)));
   return !has(/"6\.5840\/|\/tester1"/) && !(has(/\)\s*Snapshot\s*\(/) && has(/\bSnapshotValid\b/));
 }
 
@@ -40,7 +40,7 @@ export function gapWithoutSnapshots(lab: string, tests: Tests): string | undefin
 const EXTENDED = { tester: "shardkv1/test.go", line: /\bMakeConfig\(.*\bkvraft/ };
 
 function isExtended({ name, text }: SubmittedFile): boolean {
-  return name.endsWith(EXTENDED.tester) && EXTENDED.line.test(text.replace(/\/\*[^]*?\*\/|\/\/.*/g, ""));
+  return name.endsWith(EXTENDED.tester) && EXTENDED.line.test(codeOf(text));
 }
 
 /** Returns why a service can't be graded, if its packages were written for the extended tester. */

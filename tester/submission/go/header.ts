@@ -27,3 +27,10 @@ export function headerOf(source: string): Header {
   }
   return header;
 }
+
+const LITERAL_OR_COMMENT = /(`[^`]*`?|"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?)|\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
+
+/** Returns a file without its comments, so that a search for one of the course's names finds only code. */
+export function codeOf(source: string): string {
+  return source.replace(LITERAL_OR_COMMENT, (_, literal?: string) => literal ?? " ");
+}

@@ -1,6 +1,7 @@
 /** Classifies an import in a Go submission as its own package, one of the kit's stand-ins, or a standard package. */
 import { posix } from "node:path";
 import type { SubmittedFile } from "../taken";
+import { codeOf } from "./header";
 
 export const PERSISTER_FILE = "persister.go";
 
@@ -77,7 +78,7 @@ export function importedBy(path: string, from: string, module: string | undefine
 /** Whether a file in a student's package is the course's tester. The build keeps only what the student has added to it. */
 export function isCourseFile({ name: path, text: source }: SubmittedFile): boolean {
   const name = posix.basename(path);
-  if (name === "config.go" || name === "test.go") return /"testing"/.test(source);
-  const isHarness = /\btype (rfsrv|Rfproxy|TesterProxy|rsmSrv|RSMproxy) struct\b/.test(source);
-  return (name === "server.go" || name === "proxy.go") && isHarness;
+  if (name === "config.go" || name === "test.go") return /"testing"/.test(codeOf(source));
+  if (name !== "server.go" && name !== "proxy.go") return false;
+  return /\btype (rfsrv|Rfproxy|TesterProxy|rsmSrv|RSMproxy) struct\b/.test(codeOf(source));
 }

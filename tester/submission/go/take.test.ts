@@ -94,3 +94,9 @@ test("a raft.go that is built isn't reported as ignored, and only a note without
     routineNote: undefined,
   });
 });
+
+test("the course's tester doesn't count toward the limit on bytes", () => {
+  const large = `package raft\nimport "testing"\n//${"x".repeat(250_000)}`;
+  const files = Object.fromEntries(["a", "b", "c", "config", "raft"].map((name) => [`raft/${name}.go`, large]));
+  expect(handedIn(files).files).toHaveLength(5);
+});

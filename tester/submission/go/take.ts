@@ -23,7 +23,7 @@ import {
 /** The maximum depth below a package at which embedded files are found. */
 const EMBED_DEPTH_MAX = 4;
 
-/** This many files of the course's tester don't count toward the limit on files. */
+/** This many files of the course's tester don't count toward the limits on files and bytes. */
 const TESTER_FILES_MAX = 12;
 
 const NO_MODULE = `The submission has no ${GO_MOD}, so the newest Go semantics apply: each loop iteration has its own variables.`;
@@ -39,6 +39,7 @@ class GoFileSelector {
   private readonly notes: string[] = [];
   /** The package folders visited so far, relative to the root. */
   private readonly seen = new Set<string>();
+  private readonly testerFiles = new Set<string>();
   private goMod: string | undefined;
   /** True while reading Raft and its dependencies, which every lab needs. */
   private isNeeded = true;
@@ -145,10 +146,10 @@ class GoFileSelector {
     if (this.files.some((each) => each.name.toLowerCase() === name.toLowerCase()))
       throw new Refusal(`The submission has two files named ${showName(name)}: remove one of them.`);
     this.files.push({ name, text });
-    const testers = Math.min(this.files.filter(isCourseFile).length, TESTER_FILES_MAX);
-    if (this.files.length - testers > FILES_MAX)
-      throw new Refusal(`The submission exceeds the limit of ${FILES_MAX} .go files.`);
-    if (this.files.reduce((sum, each) => sum + bytesIn(each.text), 0) > TOTAL_BYTES_MAX)
+    if (this.testerFiles.size < TESTER_FILES_MAX && isCourseFile({ name, text })) this.testerFiles.add(name);
+    const counted = this.files.filter((each) => !this.testerFiles.has(each.name));
+    if (counted.length > FILES_MAX) throw new Refusal(`The submission exceeds the limit of ${FILES_MAX} .go files.`);
+    if (counted.reduce((sum, each) => sum + bytesIn(each.text), 0) > TOTAL_BYTES_MAX)
       throw new Refusal(`The submission's .go files exceed the limit of ${TOTAL_BYTES_MAX / 1_024} KiB in total.`);
   }
 
