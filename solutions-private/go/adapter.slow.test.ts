@@ -7,13 +7,14 @@ import { interfaceOf } from "../../tester/run/gate/compile";
 import { GateWorkshop } from "../../tester/run/gate/workshop";
 import { outlinesOf, rewrite, type Rewritten } from "../../tester/submission/go/build/adapter";
 import { buildGo } from "../../tester/submission/go/build/build";
+import { mayBeNewer } from "../../tester/submission/go/build/newer-names";
 import type { Site } from "../../tester/submission/go/build/site";
 import { compiledPackages, GO_INSIDE, isStandard, toolchain } from "../../tester/submission/go/build/toolchain";
 import { GO_CONTROL_FILES } from "../../tester/submission/go/control";
 import { functionsIn, plainSymbol } from "../../tester/submission/go/functions";
 import type { Outline } from "../../tester/submission/go/outline";
 import { planOf } from "../../tester/submission/go/plan";
-import { asLent } from "../../tester/submission/lent";
+import { asLent, isLent } from "../../tester/submission/lent";
 import { HAS_GO } from "./forms.fixture";
 
 const withGo = HAS_GO ? test : test.skip;
@@ -36,10 +37,14 @@ const HEAD =
 
 let compiled: string | undefined;
 
-/** Rewrites a service's raft.go. `text` is the result without its line directives. */
-function rewritten(code: string): Promise<Rewritten & { text: string }> {
+/** Rewrites a file of a service's build. `text` is the result without its line directives. */
+function rewritten(code: string, file = "raft/raft.go"): Promise<Rewritten & { text: string }> {
   return onSite(async (site) => {
-    const files = filesOf({ "raft/raft.go": `${HEAD}\n${code}`, "kvraft/server.go": "package kvraft" });
+    const files = filesOf({
+      "raft/raft.go": "package raft",
+      "kvraft/server.go": "package kvraft",
+      [file]: `${HEAD}\n${code}`,
+    });
     const plan = planOf(files, await outlinesOf(files, site), "kv", {
       kitFile: (path) => readFileSync(join(kitRoot(), GO_INSIDE, path), "utf8"),
       isStandard: (path) => isStandard(site.go, path),
@@ -47,7 +52,7 @@ function rewritten(code: string): Promise<Rewritten & { text: string }> {
     });
     compiled ??= await compiledPackages(site.go, plan.standard);
     const answer = await rewrite(plan, compiled, "full", site);
-    return { ...answer, text: answer.texts["raft/raft.go"].replace(/\/\*line :\d+:\d+\*\//g, "") };
+    return { ...answer, text: answer.texts[file].replace(/\/\*line :\d+:\d+\*\//g, "") };
   });
 }
 
@@ -160,18 +165,43 @@ withGo("a registered type is announced if it is visible at the top level", async
 });
 
 withGo("a number isn't a counter if its size matters", async () => {
-  const { text } =
-    await rewritten(`var id, leader, wraps, gauge, limited, index, flag, total, starts, retries int; var limit = 100
+  const { text } = await rewritten(`var id, leader, gauge, index, flag, total, slot, delay, length, rounds, phase int
+    var small int8; var once atomic.Int32; type Clerk struct{ id, slot int }
     func f(list []int) {
       id++; leader = (leader + 1) % 3; gauge++; gauge--; flag = 1; total += len(list)
-      if wraps++; list == nil { wraps = 0 }
-      if limited++; limited > 1000 { panic(id) }
-      if starts == 0 { list = nil }; starts++
-      if retries++; retries > limit { panic(id) }
-      if taken := id; taken < 1 { panic(id) }
+      if id <= 0 { id = 1 }
       index++; at := index - 1; list[at] = id
+      slot++; ck := Clerk{id, slot}; list[ck.slot] = list[ck.id%3]
+      delay++; time.Sleep(time.Duration(delay) * time.Millisecond)
+      length++; list = make([]int, length)
+      rounds++; for i := 0; i < rounds; i++ {}
+      phase++; switch phase { case 1: }; switch ck.id { case id: }
+      if small++; small > 9 || once.CompareAndSwap(0, 1) { once.Add(1) }
     }`);
   expect(captures(text, /raftlabGlobal\(&(\w+), true/g)).toEqual(["id"]);
+});
+
+withGo("a function reports the globals whose ids may repeat", async () => {
+  const { text } = await rewritten(
+    `type source struct{ last int }; func (s *source) next() int { s.last++; return s.last }
+    var id, level, ring, wraps int; var names, byKind map[string]int; var ids chan int; var mu sync.Mutex
+    var early source; var late *source; var many [3]source; var table sync.Map
+    var closure = func() func() int { n := 0; return func() int { n = (n + 1) % 99; return n } }()
+    func f() {
+      mu.Lock(); id++; level = names["a"]; early.next()
+      ring = (ring + 1) % 99; wraps++; wraps = 0; byKind["a"]++; <-ids; late = new(source); many[0].next(); table.Clear(); closure()
+    }`,
+    "kvraft/server.go",
+  );
+  expect(captures(text, /OwnCopy\("(\w+)/g).join(" ")).toBe("ring wraps byKind ids late many table closure");
+});
+
+withGo("the additions to a lent config.go stay lent", async () => {
+  const outlines = await outlined({
+    "raft/raft.go": asLent("package raft; var _ = secret"),
+    "raft/config.go": asLent('package raft; import "testing"; func secret() {}'),
+  });
+  expect(outlines.map(({ text }) => isLent(text))).toEqual([true, true]);
 });
 
 withGo("a constructor that only reads settings isn't repeated", async () => {
@@ -183,20 +213,27 @@ withGo("a constructor that only reads settings isn't repeated", async () => {
 
 withGo("only a name that the standard library may gain is reported as unknown", async () => {
   const { unknown } = await rewritten(`func f(group *sync.WaitGroup, own struct{ sync.Mutex }, end labrpc.ClientEnd) {
-    time.Later(); group.Later(); _ = sync.Pool{Later: 1, New: nil}
+    time.Later(); group.Later(); _ = sync.Pool{Later: 1, Nwe: nil}
     time.Slep(1); group.Wiat(); atomic.AbdInt32()
     time.later(); time.NOW(); group.WAIT(); own.Later(); end.Later(); labrpc.Later(); nothing.Later(); group.Wait() }`);
-  expect(unknown.map(({ name }) => name)).toEqual([
+  expect(unknown.filter(mayBeNewer).map(({ name }) => name)).toEqual([
     "time.Later",
     "sync.WaitGroup.Later",
-    "atomic.AbdInt32",
     "sync.Pool.Later",
   ]);
 });
 
 withGo.each([
   ['import "strings"; var _ = strings.Later("")', "strings.Later"],
-  ['import _ "testing/later"', "the package testing/later"],
+  [
+    'import "sync"; func f(g *sync.WaitGroup) { a := 1; g.Later(func() { b := a; println(b) }) }',
+    "sync.WaitGroup.Later",
+  ],
+  [
+    `import "sort"; func f() { a := 1; for b := range sort.Later(a) { println(b) }${"\nsort.Later()".repeat(12)} }`,
+    "sort.Later",
+  ],
+  ['import "testing/later"; func f(a later.T) { b := 1; a.Run(later.New(b)) }', "the package testing/later"],
 ])("%s gives no grade, although go.mod names an old version", async (code, name) => {
   await expect(build({ "go.mod": "module m\ngo 1.15", "raft/raft.go": `package raft\n${code}` })).rejects.toThrow(
     new RegExp(`^raft/raft.go:2 uses ${name}, which this machine's go1.* install a newer Go\\.$`),
@@ -204,6 +241,9 @@ withGo.each([
 });
 
 withGo.each([
+  ['import "fmtt"', 'imports "fmtt"'],
+  ['import "time"; var _, _ = time.Later, time.Sleap', "undefined: time.Sleap"],
+  ['import "testing/later"; var _, _ = later.A, missing', "undefined: missing"],
   ['import "C"', 'imports "C"; a submission may import only'],
   ['import "example.com/other"', "a submission may import only"],
   ['import "raftlab/host"', "a submission may import only"],

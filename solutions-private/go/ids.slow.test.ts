@@ -18,13 +18,21 @@ if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 const IDS: GoChange = ["ids/ids.go", "", readFileSync(join(__dirname, "ids", "ids.go"), "utf8")];
 
-/** Expects a test to pass, and no source to print the same id twice. */
+/** Returns Go code that numbers a clerk, and makes a call in the background. */
+function greeting(call: string): string {
+  return `clerks = clerks + 1; go func(id int64) { time.Sleep(time.Millisecond); ${call}; println("greeted", id) }(clerks)`;
+}
+
+/** Expects a test to pass, no source to print the same id twice, and no copy of a clerk to greet a server. */
 function expectUniqueIds(write: (folder: string) => string, lab: string, name: string): Promise<void> {
   return inScratchFolder(async (folder) => {
     const compiled = await compileIn({ kind: "none" }, write(folder), labPart(lab).role);
     if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
     const { outcome, trace } = await runOnce(loadProgram(compiled.program), findScenario(lab, name)!, 1, "");
     expect([outcome.verdict, outcome.violation]).toEqual(["pass", undefined]);
+    const greetings = printsOf(trace).filter((line) => line.startsWith("greeted"));
+    expect(greetings.length).toBeGreaterThan(1);
+    expect(greetings).toEqual([...new Set(greetings)]);
     for (const kind of ["numbers", "exotic"]) {
       const lines = printsOf(trace).filter((line) => line.startsWith(kind));
       const ids = lines.flatMap((line) =>
@@ -44,7 +52,11 @@ withGo("clerks, their requests and restarted servers get unique ids", () => {
     IDS,
     ["kvraft/client.go", '"math/rand"', '"6.5840/ids"'],
     ["kvraft/client.go", "\tleader   int\n}", "leader int\nexotic string\n}\nvar clerks int64"],
-    ["kvraft/client.go", "return &Clerk{", "clerks = clerks + 1\nreturn &Clerk{"],
+    [
+      "kvraft/client.go",
+      "return &Clerk{",
+      `${greeting('servers[0].Call("KVServer.Do", &Op{Kind: "Get"}, &Reply{})')}\nreturn &Clerk{`,
+    ],
     ["kvraft/client.go", "rand.Int63()", "clerks, exotic: ids.Exotic()"],
     ["kvraft/client.go", "ck.sequence++", 'ck.sequence++; ids.PrintNumbers(); print(ck.exotic); ck.exotic = ""'],
     ["kvraft/server.go", "import (", 'import (\n"6.5840/ids"'],
@@ -54,8 +66,14 @@ withGo("clerks, their requests and restarted servers get unique ids", () => {
 });
 
 withGo("each lock of each client gets unique ids, although MakeLock writes to the store", () => {
-  const changes = [
+  const changes: GoChange[] = [
     IDS,
+    ["kvsrv1/clerks.go", "", "package kvsrv\nvar clerks int64"],
+    [
+      "kvsrv1/client.go",
+      "return &Clerk{",
+      `${greeting('clnt.Call(server, "KVServer.Get", &rpc.GetArgs{}, &rpc.GetReply{})')}\nreturn &Clerk{`,
+    ],
     importing(lock, "6.5840/ids"),
     lock("\tid   string\n", "id string\nisShown bool\n"),
     lock("return &Lock{", "ck.Put(name, free, 0)\nreturn &Lock{"),
@@ -75,11 +93,19 @@ withGo("a server's counter survives a restart only in the editions that have one
   expect((await outcomeOf(2026, "4a/restart-replay/1", changes)).verdict).toBe("fail");
 });
 
-withGo("a ticket lock in global counters keeps nobody out", async () => {
-  const changes = [
-    lock("// MakeLock", "var drawn, served int\n\n// MakeLock"),
-    lock("Acquire() {", "Acquire() { ticket := drawn; drawn++; for served != ticket { time.Sleep(lookPause) }; return"),
-    lock("Release() {", "Release() { served++; return"),
-  ];
-  expect((await outcomeOf(2025, "1b/basic/1", changes)).verdict).toBe("fail");
-});
+withGo(
+  "a ticket lock in global counters keeps nobody out, and the failure names a global that has no ranges",
+  async () => {
+    const changes = [
+      lock("// MakeLock", "var drawn, served int; var calls [1]int\n\n// MakeLock"),
+      lock(
+        "Acquire() {",
+        "Acquire() { calls[0]++; ticket := drawn; drawn++; for served != ticket { time.Sleep(lookPause) }; return",
+      ),
+      lock("Release() {", "Release() { served++; return"),
+    ];
+    const { verdict, violation } = await outcomeOf(2025, "1b/basic/1", changes);
+    expect(verdict).toBe("fail");
+    expect(violation!.what.match(/own copy of the global \w+/g)).toEqual(["own copy of the global calls"]);
+  },
+);

@@ -55,6 +55,24 @@ var (
 	}()
 )
 
+var (
+	starts, limit int64 = 0, 100_000
+	taken         map[int64]bool
+)
+
+// guarded checks for its first use, an overflow and a limit.
+func guarded() int64 {
+	if 0 == atomic.LoadInt64(&starts) {
+		taken = map[int64]bool{}
+	}
+	id := atomic.AddInt64(&starts, 1)
+	if starts <= 0 || id >= limit-1 {
+		panic("out of ids")
+	}
+	taken[id] = true
+	return id
+}
+
 // PrintNumbers prints an id from each source that works anywhere.
 func PrintNumbers() {
 	sum = sum + 1
@@ -65,7 +83,7 @@ func PrintNumbers() {
 	old := atomic.LoadInt64(&swapped)
 	atomic.CompareAndSwapInt64(&swapped, old, old+1)
 	fmt.Println("numbers", sum, helped, falling, float, *allocated, old, bump(&pointed, 1), atomic.AddInt64(&added, 1),
-		typed.Add(1), embedded.Add(1), named.next(), hidden.next(), parameter(), closure())
+		typed.Add(1), embedded.Add(1), named.next(), hidden.next(), parameter(), closure(), guarded())
 }
 
 var (

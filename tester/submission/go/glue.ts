@@ -6,6 +6,9 @@ func raftlabWatch(channel any) { raftlabRealm.Watch(channel) }
 func raftlabNeedPredecessors() { raftlabRealm.NeedPredecessors() }
 func raftlabGlobal(pointer any, isCounter bool) { raftlabRealm.Global(pointer, isCounter) }
 func raftlabCounterField(names string, index int) { raftlabRealm.CounterField(names, index) }
+type raftlabNumber = float64
+func raftlabCount(value float64) float64 { return raftlabRealm.Count(value) }
+func raftlabOwnCopy(global string) { raftlabRealm.OwnCopy(global) }
 func raftlabBegin() { raftlabRealm.Begin() }
 func raftlabTurn() { raftlabRealm.Turn() }
 func raftlabCompute(loop *raftlabLoop) { raftlabRealm.Compute(loop) }

@@ -46,8 +46,8 @@ export interface GoPlan {
   /** The submission's other files that the build uses: go.mod and the embedded files. */
   data: SubmittedFile[];
   problems: Problem[];
-  /** An import that this Go's standard library lacks, but that a newer one may have. */
-  unknown?: { file: string; line: number; name: string };
+  /** The imports that this Go's standard library lacks, but that a newer one may have. */
+  unknown: { file: string; line: number; name: string }[];
   /** Why the kit can't build this submission. It completes the sentence "raftlab …". */
   gap?: string;
   lacksSnapshots?: boolean;
@@ -100,6 +100,7 @@ class Planner {
       sources: [],
       data: goMod ? [goMod] : [],
       problems: [],
+      unknown: [],
     };
   }
 
@@ -276,7 +277,7 @@ class Planner {
     if (imported.kind === "own" && isCoursePackage(imported.folder))
       this.plan.gap ??= `lacks the course's package ${imported.folder}, which ${file}:${line} imports`;
     else if (imported.kind === "standard" && this.world.mayBecomeStandard(path))
-      this.plan.unknown ??= { file, line, name: `the package ${path}` };
+      this.plan.unknown.push({ file, line, name: `the package ${path}` });
     else this.plan.problems.push({ file, line, text: `imports ${JSON.stringify(path)}${why}` });
   }
 }

@@ -8,7 +8,7 @@ const WARNINGS_MAX = 3;
 const AFTER_KILL = `no applied entries more than 1 s after Kill, and no calls or saves after ${GO_KILL_GRACE_US / 1e6} s`;
 
 /**
- * Adds a failed run's gob warnings to its message, because gob silently drops fields and values. In Go, only the kit logs at the
+ * Adds a failed run's warnings to its message, such as one about a field that gob drops. In Go, only the kit logs at the
  * `warn` level, so the program's own output is never included.
  */
 export function withGoWarnings<T extends { law: string; what: string; expected: string }>(

@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { MachineFault } from "../../../base/fault";
+import { asLent, isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
 import { courseNamesIn } from "../course-names";
 import { headerOf } from "../header";
@@ -20,11 +21,11 @@ export interface Rewritten {
   /** The new text of each file, by name. A file that the build doesn't need is absent. */
   texts: Record<string, string>;
   loops: Line[];
-  /** The names that this Go's standard library lacks, but that a newer one may have. */
-  unknown: (Line & { name: string })[];
+  /** The names that this Go's standard library lacks, each with the members that its package or type does have. */
+  unknown: (Line & { name: string; known: string[] })[];
 }
 
-export function outlinesOf(files: readonly SubmittedFile[], site: Site): Promise<Outline[]> {
+export async function outlinesOf(files: readonly SubmittedFile[], site: Site): Promise<Outline[]> {
   const sources = files
     .filter(({ name }) => name.endsWith(".go"))
     .map((file) => ({
@@ -32,7 +33,12 @@ export function outlinesOf(files: readonly SubmittedFile[], site: Site): Promise
       text: file.text.replace(/^\ufeff/, ""),
       course: isCourseFile(file) ? courseNamesIn(headerOf(file.text).package) : undefined,
     }));
-  return ask("outline", sources, site);
+  const outlines = await ask<Outline[]>("outline", sources, site);
+  // A file that is reduced to its additions loses its comments, but must stay secret if it is lent.
+  const lent = new Set(files.filter(({ text }) => isLent(text)).map(({ name }) => name));
+  return outlines.map((each) =>
+    lent.has(each.name) && !isLent(each.text) ? { ...each, text: asLent(each.text) } : each,
+  );
 }
 
 /**

@@ -26,16 +26,9 @@ import { byName } from "../../tree";
 import { outlinesOf, rewrite, type Rewritten } from "./adapter";
 import { errorsIn, gapAmong, problemsAmong } from "./blame";
 import { keepModule, keptModule } from "./kept-modules";
+import { mayBecomeStandard, mayBeNewer } from "./newer-names";
 import { OverLimit, runTool, type Site } from "./site";
-import {
-  compiledPackages,
-  GO_INSIDE,
-  isOnLinux,
-  isStandard,
-  mayBecomeStandard,
-  toolchain,
-  type Toolchain,
-} from "./toolchain";
+import { compiledPackages, GO_INSIDE, isOnLinux, isStandard, toolchain, type Toolchain } from "./toolchain";
 
 /** A module needs no source map, because Go's runtime tracks line numbers itself. */
 const NO_MAP = '{"version":3,"sources":[],"names":[],"mappings":""}';
@@ -98,7 +91,6 @@ async function buildPlan(
   const { go, workshop } = site;
   if (plan.gap !== undefined) throw new KitGap(gapSentence(plan.gap));
   if (plan.problems.length > 0) return { ok: false, problems: plan.problems };
-  if (plan.unknown !== undefined) throw notInLibrary(plan.unknown, go);
   const packages = await compiledPackages(go, plan.standard);
   const rewritten = await rewrite(plan, packages, "full", site);
   const key = sealOf([
@@ -165,34 +157,50 @@ function identityOf(plan: GoPlan): { files: string[]; hash: string } {
 
 /** Returns the module, or the problems of the first package that fails to compile. */
 async function built(plan: GoPlan, rewritten: Rewritten, packages: string, site: Site): Promise<Buffer | Problem[]> {
-  const errors = await compileAll(plan, rewritten, packages, site);
-  if (errors.length === 0) return linked(plan, site);
-  blameOthers(errors, plan, site.go);
-  const unknown = rewritten.unknown.find((each) =>
-    errors.some(({ file, line }) => file === each.file && line === each.line),
-  );
-  if (unknown !== undefined) throw notInLibrary(unknown, site.go);
+  const all = await compileAll(plan, rewritten, packages, site);
+  if (all.length === 0) return linked(plan, site);
+  const newer = [...plan.unknown, ...rewritten.unknown.filter(mayBeNewer)];
+  const isCertain = (error: Problem): boolean =>
+    error.text !== "too many errors" && !newer.some((use) => isAbout(error, use));
+  const errors = all.filter(isCertain);
+  blameKit(errors, plan, site.go);
+  blameOldGo(all, plan, site.go);
+  if (errors.length === 0)
+    throw notInLibrary(
+      newer.find((use) => all.some((error) => isAbout(error, use)))!,
+      site.go,
+    );
   const problems = problemsAmong(errors);
   const plain = await rewrite(plan, packages, "plain", site);
-  if ((await compileAll(plan, plain, packages, site)).length > 0) return problems;
+  if ((await compileAll(plan, plain, packages, site)).some(isCertain)) return problems;
   throw new KitGap(gapSentence(`broke this code while adapting it to the simulator (${showProblem(problems[0])})`));
 }
 
-/** @throws KitFault if the kit or the machine may have caused one of the errors */
-function blameOthers(errors: readonly Problem[], { sources, language = 0 }: GoPlan, go: Toolchain): void {
+/** @throws KitGap if the kit may have caused one of the errors */
+function blameKit(errors: readonly Problem[], { sources }: GoPlan, go: Toolchain): void {
   const gap = gapAmong(errors, {
     files: sources,
     hasOwnPersister: sources.some(hasCourseFields),
     isOnLinux: (name) => isOnLinux(go, name),
   });
   if (gap !== undefined) throw new KitGap(gap);
+}
+
+/** @throws MachineFault if go.mod asks for a newer Go, in which any of the errors may be legal */
+function blameOldGo(errors: readonly Problem[], { language = 0 }: GoPlan, go: Toolchain): void {
   if (language <= go.minor) return;
   const failure = `This code requires Go 1.${language} and doesn't compile with this machine's ${go.version}`;
   throw new MachineFault(`${failure} (${showProblem(problemsAmong(errors)[0])}): install a newer Go.`);
 }
 
+type Use = GoPlan["unknown"][number];
+
+function isAbout(error: Problem, { file, line, name }: Use): boolean {
+  return error.file === file && error.line === line && error.text.includes(name.split(/[. ]/).at(-1)!);
+}
+
 /** The version in go.mod doesn't limit the library, so such code may compile on the student's machine. */
-function notInLibrary({ file, line, name }: Rewritten["unknown"][number], go: Toolchain): MachineFault {
+function notInLibrary({ file, line, name }: Use, go: Toolchain): MachineFault {
   const failure = `${file}:${line} uses ${name}, which this machine's ${go.version} doesn't have, so there is no grade yet`;
   return new MachineFault(`${failure}. If the name is spelled correctly, install a newer Go.`);
 }

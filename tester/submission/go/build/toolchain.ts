@@ -68,7 +68,7 @@ export async function toolchain(): Promise<Toolchain> {
   return (found = { version, minor, root, tools: realpathSync(tools), cache: own });
 }
 
-function isPublicPath(path: string): boolean {
+export function isPublicPath(path: string): boolean {
   return /^[a-z][a-z0-9]*(\/[a-z0-9]+)*$/.test(path) && !/(^|\/)(cmd|internal|vendor|testdata|cgo)(\/|$)/.test(path);
 }
 
@@ -76,11 +76,6 @@ function isPublicPath(path: string): boolean {
 export function isStandard({ root }: Pick<Toolchain, "root">, path: string): boolean {
   const folder = join(root, "src", path);
   return isPublicPath(path) && existsSync(folder) && readdirSync(folder).some((name) => name.endsWith(".go"));
-}
-
-/** Whether a newer Go may have a package with this path: it would be a new folder in one that the library already has. */
-export function mayBecomeStandard({ root }: Toolchain, path: string): boolean {
-  return isPublicPath(path) && !existsSync(join(root, "src", path)) && existsSync(join(root, "src", path, ".."));
 }
 
 /** Whether Go's package syscall declares this name for Linux. It has far fewer names for WebAssembly. */

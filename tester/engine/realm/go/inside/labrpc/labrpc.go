@@ -20,7 +20,10 @@ const (
 )
 
 // ClientEnd is the endpoint through which a server or a clerk calls one server.
-type ClientEnd struct{ to int }
+type ClientEnd struct {
+	to        int
+	rehearsal *Rehearsal
+}
 
 // GroupSizes holds the number of servers in each group of the run.
 var GroupSizes []int
@@ -33,14 +36,14 @@ func EndOf(group, server int) *ClientEnd {
 	for _, size := range GroupSizes[:group] {
 		server += size
 	}
-	return &ClientEnd{server}
+	return &ClientEnd{to: server}
 }
 
 // Ends returns an endpoint for each server of a cluster.
 func Ends(servers int) []*ClientEnd {
 	ends := make([]*ClientEnd, servers)
 	for i := range ends {
-		ends[i] = &ClientEnd{i}
+		ends[i] = &ClientEnd{i, Current}
 	}
 	return ends
 }
@@ -54,6 +57,7 @@ var (
 
 // Call sends a request and waits for the reply. It returns false if no reply arrives.
 func (e *ClientEnd) Call(method string, args any, reply any) bool {
+	e.rehearsal.Admit()
 	request := encoded(reflect.ValueOf(args))
 	method, isListed := toLab(method, e.to)
 	if isListed {

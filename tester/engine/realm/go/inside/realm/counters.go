@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unsafe"
+
+	"raftlab/host"
 )
 
 // A node may also take ids from a global counter while it runs, such as one for each request. Nobody knows in advance how many,
@@ -29,6 +31,10 @@ type counterField struct {
 var (
 	globals       []global
 	counterFields []counterField
+	// True once this node takes ids that Predecessors doesn't make unique.
+	isSpread bool
+	// The start of this boot's range, or 0 if no counter has moved.
+	rangeStart float64
 )
 
 // Global registers a variable that is a counter, or may contain one. It ignores those that are created after the initialization.
@@ -106,7 +112,9 @@ func (c *Counters) searchFields(value reflect.Value, isCounter bool) {
 
 // Spread moves the counters to the range of one boot. The boots of a run count from 1.
 func (c Counters) Spread(boot int) {
+	isSpread = true
 	for _, number := range c.numbers {
+		rangeStart = float64(boot * rangeSize)
 		offset := int64(boot) * min(rangeSize, int64(1)<<(number.Type().Bits()-rangeBits))
 		switch {
 		case number.CanInt():
@@ -116,5 +124,21 @@ func (c Counters) Spread(boot int) {
 		default:
 			number.SetFloat(number.Float() + float64(offset))
 		}
+	}
+}
+
+// Count returns what a counter's value would be without Spread. A value far below the range was taken earlier, or after a reset.
+func Count(value float64) float64 {
+	if value < rangeStart-rangeSize/2 {
+		return value
+	}
+	return value - rangeStart
+}
+
+// OwnCopy is called when a function uses a global whose values may repeat on other nodes. Only a failure shows the warning.
+func OwnCopy(global string) {
+	if isSpread {
+		host.Warn("Unlike in MIT's tests, each client and each boot of a server has its own copy of the global " + global +
+			". If you take ids from it, they may repeat here even if they are unique there: use random ids, or tell your instructor.")
 	}
 }

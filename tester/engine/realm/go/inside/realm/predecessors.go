@@ -1,6 +1,10 @@
 package realm
 
-import "sync"
+import (
+	"sync"
+
+	"raftlab/labrpc"
+)
 
 // In the course, all clients share one process, so a constructor can take a unique id from any global state. Here each client
 // has its own memory. So a client first calls the constructors of the clients before it, and discards the results. Its globals
@@ -18,13 +22,15 @@ func Predecessors(count int, construct func()) {
 	if !needsPredecessors {
 		return
 	}
-	var running sync.WaitGroup
-	for range count {
-		running.Add(1)
-		go func() {
-			defer running.Done()
-			construct()
-		}()
-	}
-	running.Wait()
+	labrpc.Rehearse(func() {
+		var running sync.WaitGroup
+		for range count {
+			running.Add(1)
+			go func() {
+				defer running.Done()
+				construct()
+			}()
+		}
+		running.Wait()
+	})
 }

@@ -106,6 +106,9 @@ func Call(function any, values ...any) any {
 	args := make([]reflect.Value, count)
 	for i := range args {
 		args[i] = take(values, callee.Type().In(i))
+		if connection, is := args[i].Interface().(interface{ RaftlabConnect() }); is && args[i].Kind() == reflect.Pointer && !args[i].IsNil() {
+			connection.RaftlabConnect()
+		}
 	}
 	if results := callee.Call(args); len(results) > 0 {
 		return results[0].Interface()

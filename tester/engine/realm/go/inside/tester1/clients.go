@@ -13,7 +13,13 @@ import (
 // Clnt is a client's connection to the servers.
 type Clnt struct {
 	// The number of ErrWrongGroup replies since the last result.
-	refusals int
+	refusals  int
+	rehearsal *labrpc.Rehearsal
+}
+
+// RaftlabConnect is called before a constructor gets this connection.
+func (clnt *Clnt) RaftlabConnect() {
+	clnt.rehearsal = labrpc.Current
 }
 
 // TesterClnt is a server's connection to the 2026 tester. Only the course's own code uses it.
@@ -21,6 +27,7 @@ type TesterClnt struct{}
 
 // Call sends a request to the named server and waits for the reply. It returns false if no reply arrives.
 func (clnt *Clnt) Call(server, method string, args any, reply any) bool {
+	clnt.rehearsal.Admit()
 	if end := labrpc.EndOf(raftlabPlaceOf(server)); end != nil {
 		isAnswered := end.Call(method, args, reply)
 		if isAnswered {

@@ -11,10 +11,19 @@ import (
 	"adapter/syntax"
 )
 
-// A counter is a number that only moves in one direction, in constant steps, and that is never compared with a bound or used as an
-// index. So it can start at any value. announceCounters tells the realm where they are (realm/counters.go).
+// A counter is a number that only moves in one direction, in constant steps, unless it is reset, and that never serves as a size.
+// So it can start at any value. announceCounters tells the realm where they are (realm/counters.go).
 func (p *program) announceCounters() {
-	isCounter := p.flow().counterTest()
+	f := p.flow()
+	sizes, captured := f.sizes(), p.captured()
+	isCounter := func(variable types.Object) bool {
+		moves := f.movements(variable) &^ reset
+		return (moves == up || moves == down) && !sizes[f.root(variable)]
+	}
+	f.compareCounts(func(variable types.Object) bool {
+		return (isGlobal(variable) || isField(variable) || captured[variable]) && isCounter(variable)
+	})
+	f.noteOtherSources(func(variable types.Object) bool { return isCounter(variable) && f.movements(variable)&reset == 0 })
 	for file, structure := range all[*ast.StructType](p) {
 		if typ, is := p.TypeOf(structure).(*types.Struct); is {
 			announceFields(file, typ, isCounter)
@@ -27,7 +36,7 @@ func (p *program) announceCounters() {
 			}
 		}
 	}
-	p.announceCaptured(isCounter)
+	p.announceCaptured(func(local types.Object) bool { return captured[local] && isCounter(local) })
 }
 
 // announceFields identifies a struct by the names of its fields, because it may have no name itself.
@@ -43,8 +52,8 @@ func announceFields(file *File, structure *types.Struct, isCounter func(types.Ob
 	}
 }
 
-// announceCaptured handles the counters of closures. One that is created during the program's initialization acts as a global.
-func (p *program) announceCaptured(isCounter func(types.Object) bool) {
+// captured returns the variables that a function literal uses, and that are declared before it.
+func (p *program) captured() map[types.Object]bool {
 	captured := map[types.Object]bool{}
 	for _, literal := range all[*ast.FuncLit](p) {
 		for name := range syntax.All[*ast.Ident](literal) {
@@ -53,10 +62,15 @@ func (p *program) announceCaptured(isCounter func(types.Object) bool) {
 			}
 		}
 	}
+	return captured
+}
+
+// announceCaptured handles the counters of closures. One that is created during the program's initialization acts as a global.
+func (p *program) announceCaptured(isCounter func(types.Object) bool) {
 	// announce handles the variables that a node declares, and that are visible at a position.
 	announce := func(file *File, declaring ast.Node, at token.Pos) {
 		for name := range syntax.All[*ast.Ident](declaring) {
-			if local := p.Defs[name]; captured[local] && local.Parent() != nil && local.Parent().Contains(at) && isCounter(local) {
+			if local := p.Defs[name]; isCounter(local) && local.Parent() != nil && local.Parent().Contains(at) {
 				file.insert(at, ";raftlabGlobal(&"+name.Name+", true);")
 			}
 		}
@@ -81,21 +95,23 @@ type movement int
 const (
 	up movement = 1 << iota
 	down
+	reset
 	unrelated = up | down
 )
 
-func (f *flow) counterTest() func(types.Object) bool {
-	bounded := f.bounded()
-	return func(variable types.Object) bool {
-		variable = f.root(variable)
-		var moves movement
-		for _, each := range f.writes[variable] {
-			if !each.isInitial {
-				moves |= f.movementOf(each.value, variable, map[ast.Expr]bool{})
-			}
+// movements returns how a variable may change after it is initialized.
+func (f *flow) movements(variable types.Object) (moves movement) {
+	variable = f.root(variable)
+	for _, each := range f.writes[variable] {
+		switch {
+		case each.isInitial:
+		case f.Types[each.value].Value != nil:
+			moves |= reset
+		default:
+			moves |= f.movementOf(each.value, variable, map[ast.Expr]bool{})
 		}
-		return (moves == up || moves == down) && !bounded[variable]
 	}
+	return moves
 }
 
 func (f *flow) movementOf(value ast.Expr, from types.Object, seen map[ast.Expr]bool) (moves movement) {
@@ -140,64 +156,4 @@ func (f *flow) stepOf(amount ast.Expr, operator token.Token) movement {
 		return up
 	}
 	return down
-}
-
-// bounded returns the variables whose size matters, because they or their copies are compared with a bound, or index a slice.
-func (f *flow) bounded() map[types.Object]bool {
-	found, seen := map[types.Object]bool{}, map[ast.Expr]bool{}
-	var mark func(exprs ...ast.Expr)
-	mark = func(exprs ...ast.Expr) {
-		for _, expr := range exprs {
-			if expr = ast.Unparen(expr); !seen[expr] {
-				seen[expr], found[f.root(f.variable(expr))] = true, true
-				if sum, is := expr.(*ast.BinaryExpr); is && isSum(sum) {
-					mark(sum.X, sum.Y)
-				}
-				mark(f.sources(expr)...)
-			}
-		}
-	}
-	for _, expr := range all[ast.Expr](f.program) {
-		switch expr := expr.(type) {
-		case *ast.BinaryExpr:
-			isComparison := expr.Op.Precedence() == token.EQL.Precedence()
-			if f.testsForZero(expr) {
-				// On the variable itself, this detects its first use. On a copy, it checks that an id is valid.
-				found[f.root(f.variable(ast.Unparen(expr.X)))] = true
-			} else if isComparison && (f.isBound(expr.X) || f.isBound(expr.Y)) {
-				mark(expr.X, expr.Y)
-			}
-		case *ast.IndexExpr:
-			if typ := f.TypeOf(expr.X); typ != nil {
-				if _, isMap := typ.Underlying().(*types.Map); !isMap {
-					mark(expr.Index)
-				}
-			}
-		case *ast.SliceExpr:
-			mark(expr.Low, expr.High)
-		}
-	}
-	return found
-}
-
-// testsForZero reports whether a comparison distinguishes zero from all positive numbers.
-func (f *flow) testsForZero(expr *ast.BinaryExpr) bool {
-	value := f.Types[expr.Y].Value
-	switch expr.Op {
-	case token.EQL, token.NEQ, token.GTR, token.LEQ:
-		return value != nil && value.String() == "0"
-	case token.LSS, token.GEQ:
-		return value != nil && value.String() == "1"
-	}
-	return false
-}
-
-// isBound reports whether an expression is a length or a positive constant. It excludes the constants that detect an overflow.
-func (f *flow) isBound(expr ast.Expr) bool {
-	if value := f.constantIn(expr); value != nil {
-		bound, isExact := constant.Int64Val(constant.ToInt(value))
-		return isExact && 0 < bound && bound < 1<<30
-	}
-	call, is := expr.(*ast.CallExpr)
-	return is && f.Types[call.Fun].IsBuiltin()
 }

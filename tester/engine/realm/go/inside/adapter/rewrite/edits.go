@@ -25,6 +25,11 @@ func (f *File) insert(at token.Pos, text string) {
 	f.edits = append(f.edits, edit{at, at, text})
 }
 
+func (f *File) wrap(node ast.Node, before, after string) {
+	f.insert(node.Pos(), before)
+	f.insert(node.End(), after)
+}
+
 // prepend inserts a statement at the start of a block.
 func (f *File) prepend(block *ast.BlockStmt, statement string) {
 	f.insert(block.Lbrace+1, statement+";")

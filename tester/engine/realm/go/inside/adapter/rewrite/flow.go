@@ -30,6 +30,9 @@ func (p *program) flow() *flow {
 			name, _ := each.target.(*ast.Ident)
 			f.add(p.variable(each.target), write{each.value, !isLater || p.Defs[name] != nil})
 		}
+		if literal, is := node.(*ast.CompositeLit); is {
+			f.addFields(literal)
+		}
 		if call, is := node.(*ast.CallExpr); is {
 			f.addArguments(call)
 			if target, value := p.atomicAccess(call); value != nil {
@@ -63,6 +66,20 @@ func (f *flow) addArguments(call *ast.CallExpr) {
 		}
 		for i := range min(len(call.Args), signature.Params().Len()) {
 			f.add(signature.Params().At(i), write{call.Args[i], true})
+		}
+	}
+}
+
+func (f *flow) addFields(literal *ast.CompositeLit) {
+	structure, is := f.underlying(literal).(*types.Struct)
+	if !is {
+		return
+	}
+	for i, element := range literal.Elts {
+		if pair, is := element.(*ast.KeyValueExpr); is {
+			f.add(f.variable(pair.Key), write{pair.Value, true})
+		} else if i < structure.NumFields() {
+			f.add(structure.Field(i).Origin(), write{element, true})
 		}
 	}
 }
@@ -131,11 +148,8 @@ func (p *program) atomicAccess(call *ast.CallExpr) (target, value ast.Expr) {
 
 // sources returns the expressions from which a variable, a conversion or a call gets its value. It ignores fields.
 func (f *flow) sources(expr ast.Expr) (found []ast.Expr) {
-	if variable := f.root(f.variable(expr)); variable != nil && variable.Parent() != nil {
-		for _, each := range f.writes[variable] {
-			found = append(found, each.value)
-		}
-		return found
+	if variable := f.root(f.variable(expr)); variable != nil && !isField(variable) {
+		return f.values(variable)
 	}
 	call, is := expr.(*ast.CallExpr)
 	if !is {
@@ -153,5 +167,26 @@ func (f *flow) sources(expr ast.Expr) (found []ast.Expr) {
 			return !isLiteral
 		})
 	}
+	return found
+}
+
+// values returns all that is written to a variable or a field.
+func (f *flow) values(variable types.Object) (found []ast.Expr) {
+	for _, each := range f.writes[f.root(variable)] {
+		found = append(found, each.value)
+	}
+	return found
+}
+
+// origins returns the roots of the variables from which some expressions are computed. inputs takes one step back.
+func (f *flow) origins(inputs func(ast.Expr) []ast.Expr, exprs ...ast.Expr) map[types.Object]bool {
+	found, seen := map[types.Object]bool{}, map[ast.Expr]bool{nil: true}
+	for i := 0; i < len(exprs); i++ {
+		if expr := ast.Unparen(exprs[i]); !seen[expr] {
+			seen[expr], found[f.root(f.variable(expr))] = true, true
+			exprs = append(exprs, inputs(expr)...)
+		}
+	}
+	delete(found, nil)
 	return found
 }

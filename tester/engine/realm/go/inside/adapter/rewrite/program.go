@@ -180,3 +180,22 @@ func isGlobal(object types.Object) bool {
 	_, isVariable := object.(*types.Var)
 	return isVariable && isSubmitted(object) && object.Parent() == object.Pkg().Scope()
 }
+
+func isField(object types.Object) bool {
+	variable, is := object.(*types.Var)
+	return is && variable.IsField()
+}
+
+// underlying returns the underlying type of an expression, or nil.
+func (p *program) underlying(expr ast.Expr) types.Type {
+	if typ := p.TypeOf(expr); typ != nil {
+		return typ.Underlying()
+	}
+	return nil
+}
+
+// isBasic reports whether a type, which may be nil, is of one of these kinds.
+func isBasic(typ types.Type, kinds types.BasicInfo) bool {
+	basic, is := typ.(*types.Basic)
+	return is && basic.Info()&kinds != 0
+}

@@ -9,19 +9,20 @@ import (
 	"adapter/syntax"
 )
 
-// Unknown is a use of a name that this Go's standard library lacks, but that a newer one may have.
+// Unknown is a use of a name that this Go's standard library lacks.
 type Unknown struct {
 	Place
 	Name string `json:"name"`
+	// The exported members that the package or the type does have.
+	Known []string `json:"known"`
 }
 
 func (p *program) unknownNames() []Unknown {
 	found := []Unknown{}
 	note := func(file *File, owner types.Object, member *ast.Ident) {
-		name, known := libraryMembers(owner)
-		isMeant := func(each string) bool { return isTypo(member.Name, each) && ast.IsExported(each) }
-		if name != "" && member.IsExported() && !slices.ContainsFunc(known, isMeant) {
-			found = append(found, Unknown{Place{file.Name, syntax.At(member.Pos()).Line}, name + "." + member.Name})
+		if name, members := libraryMembers(owner); name != "" && member.IsExported() {
+			known := slices.DeleteFunc(append([]string{}, members...), func(each string) bool { return !ast.IsExported(each) })
+			found = append(found, Unknown{Place{file.Name, syntax.At(member.Pos()).Line}, name + "." + member.Name, known})
 		}
 	}
 	for file, selector := range all[*ast.SelectorExpr](p) {
@@ -30,8 +31,9 @@ func (p *program) unknownNames() []Unknown {
 		}
 	}
 	for file, literal := range all[*ast.CompositeLit](p) {
+		_, isStruct := p.underlying(literal).(*types.Struct)
 		for _, element := range literal.Elts {
-			if pair, is := element.(*ast.KeyValueExpr); is {
+			if pair, is := element.(*ast.KeyValueExpr); is && isStruct {
 				if key, is := pair.Key.(*ast.Ident); is && p.Uses[key] == nil {
 					note(file, p.ownerOf(literal), key)
 				}
@@ -39,17 +41,6 @@ func (p *program) unknownNames() []Unknown {
 		}
 	}
 	return found
-}
-
-// isTypo reports whether a name is a known one with the wrong case, a missing inner letter, or two swapped letters. An added or
-// replaced letter may make a real name: atomic.AndInt32 is newer than atomic.AddInt32.
-func isTypo(name, known string) bool {
-	for i := 1; i < len(known)-1; i++ {
-		if name == known[:i]+known[i+1:] || name == known[:i]+known[i+1:i+2]+known[i:i+1]+known[i+2:] {
-			return true
-		}
-	}
-	return strings.EqualFold(name, known)
 }
 
 // ownerOf returns the package or the named type whose members an expression has, or nil.
@@ -74,6 +65,11 @@ func libraryMembers(owner types.Object) (name string, members []string) {
 	for _, typ := range []types.Type{owner.Type(), types.NewPointer(owner.Type())} {
 		for method := range types.NewMethodSet(typ).Methods() {
 			members = append(members, method.Obj().Name())
+		}
+	}
+	if structure, is := owner.Type().Underlying().(*types.Struct); is {
+		for field := range structure.Fields() {
+			members = append(members, field.Name())
 		}
 	}
 	return owner.Pkg().Name() + "." + owner.Name(), members

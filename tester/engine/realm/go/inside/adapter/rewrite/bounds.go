@@ -1,0 +1,130 @@
+package rewrite
+
+import (
+	"go/ast"
+	"go/token"
+	"go/types"
+	"slices"
+	"strings"
+)
+
+// compareCounts hides a counter's range from each comparison with a bound. So a test for the first use, for a limit or for an
+// overflow has the result that it would have if the counter hadn't moved.
+func (f *flow) compareCounts(mayMove func(types.Object) bool) {
+	moved := map[types.Object]bool{}
+	for _, variable := range f.Defs {
+		if mayMove(variable) {
+			moved[f.root(variable)] = true
+		}
+	}
+	for file, comparison := range all[*ast.BinaryExpr](f.program) {
+		number, bound := f.numberAndBound(comparison)
+		for origin := range f.origins(f.terms, number) {
+			if moved[origin] {
+				file.wrap(number, "raftlabCount(raftlabNumber(", "))")
+				file.wrap(bound, "raftlabNumber(", ")")
+				break
+			}
+		}
+	}
+}
+
+// numberAndBound returns the operands of a comparison with a constant or a length. It returns nil for any other expression.
+func (f *flow) numberAndBound(expr *ast.BinaryExpr) (number, bound ast.Expr) {
+	if expr.Op.Precedence() != token.EQL.Precedence() || !isBasic(f.underlying(expr.X), types.IsInteger|types.IsFloat) ||
+		!isBasic(f.underlying(expr.Y), types.IsInteger|types.IsFloat) {
+		return nil, nil
+	}
+	switch {
+	case f.isBound(expr.Y):
+		return expr.X, expr.Y
+	case f.isBound(expr.X):
+		return expr.Y, expr.X
+	}
+	return nil, nil
+}
+
+func (f *flow) isBound(expr ast.Expr) bool {
+	switch expr := ast.Unparen(expr).(type) {
+	case *ast.BinaryExpr:
+		// In a shift, the conversion would change the type of an untyped constant.
+		return f.Types[expr].Value != nil || expr.Op != token.SHL && expr.Op != token.SHR && f.isBound(expr.X) && f.isBound(expr.Y)
+	case *ast.CallExpr:
+		if f.callsBuiltin(expr, "len", "cap") || f.isConversion(expr) && f.isBound(expr.Args[0]) {
+			return true
+		}
+	}
+	return f.constantIn(expr) != nil
+}
+
+func (p *program) callsBuiltin(call *ast.CallExpr, names ...string) bool {
+	builtin, is := p.object(call.Fun).(*types.Builtin)
+	return is && slices.Contains(names, builtin.Name())
+}
+
+// terms returns the expressions that a value is a copy or a sum of.
+func (f *flow) terms(expr ast.Expr) []ast.Expr {
+	if sum, is := expr.(*ast.BinaryExpr); is && isSum(sum) {
+		return []ast.Expr{sum.X, sum.Y}
+	}
+	return f.sources(expr)
+}
+
+// sizes returns the variables that must keep their values, because an index, a length or a delay grows with them.
+func (f *flow) sizes() map[types.Object]bool {
+	var used []ast.Expr
+	for _, node := range all[ast.Node](f.program) {
+		used = append(used, f.sizesIn(node)...)
+	}
+	return f.origins(func(expr ast.Expr) []ast.Expr {
+		if binary, is := expr.(*ast.BinaryExpr); is && binary.Op != token.REM && binary.Op != token.AND {
+			return []ast.Expr{binary.X, binary.Y}
+		}
+		return append(f.sources(expr), f.values(f.variable(expr))...)
+	}, used...)
+}
+
+// narrow lists the types whose ranges are too small for realm.Count to recognize.
+var narrow = []types.BasicKind{types.Int8, types.Uint8, types.Int16, types.Uint16}
+
+// sizesIn returns the operands of a node that would have another effect if they were in a node's range.
+func (f *flow) sizesIn(node ast.Node) []ast.Expr {
+	switch node := node.(type) {
+	case *ast.IndexExpr:
+		if _, isMap := f.underlying(node.X).(*types.Map); !isMap {
+			return []ast.Expr{node.Index}
+		}
+	case *ast.SliceExpr:
+		return []ast.Expr{node.Low, node.High, node.Max}
+	case *ast.RangeStmt:
+		return []ast.Expr{node.X}
+	case *ast.SwitchStmt:
+		hasBound := func(clause ast.Stmt) bool { return slices.ContainsFunc(clause.(*ast.CaseClause).List, f.isBound) }
+		if slices.ContainsFunc(node.Body.List, hasBound) {
+			return []ast.Expr{node.Tag}
+		}
+	case *ast.ForStmt:
+		if test, is := node.Cond.(*ast.BinaryExpr); is && node.Post != nil && (test.Op == token.LSS || test.Op == token.LEQ) {
+			return []ast.Expr{node.Cond}
+		}
+	case *ast.BinaryExpr:
+		number, _ := f.numberAndBound(node)
+		if basic, is := f.underlying(number).(*types.Basic); is && slices.Contains(narrow, basic.Kind()) {
+			return []ast.Expr{number}
+		}
+	case *ast.CallExpr:
+		return f.sizesInCall(node)
+	}
+	return nil
+}
+
+func (f *flow) sizesInCall(call *ast.CallExpr) []ast.Expr {
+	if f.callsBuiltin(call, "make") || packageOf(f.object(call.Fun)) == "time" {
+		return call.Args
+	}
+	isSwap := strings.Contains(f.fullName(call.Fun), ".CompareAndSwap") && len(call.Args) >= 2
+	if isSwap && f.isBound(call.Args[len(call.Args)-2]) {
+		return []ast.Expr{call}
+	}
+	return nil
+}

@@ -1,0 +1,31 @@
+package labrpc
+
+import "raftlab/host"
+
+// A Rehearsal is a time in which a node repeats the constructors of other clients (realm/predecessors.go). These copies have the
+// ids of real clients, so the goroutines that they leave behind must not reach a server.
+type Rehearsal struct{ isOver bool }
+
+// Current is the rehearsal in progress, or nil. A connection belongs to the one in which it is created.
+var Current *Rehearsal
+
+// Rehearse calls construct, and then cuts the connections that were created meanwhile.
+func Rehearse(construct func()) {
+	Current = new(Rehearsal)
+	construct()
+	Current.isOver, Current = true, nil
+}
+
+// Admit returns if a connection of this rehearsal may send. A constructor may wait for a reply, so its own calls go through.
+func (r *Rehearsal) Admit() {
+	if r == nil {
+		return
+	}
+	if r.isOver {
+		host.Warn("The tester repeats a client's constructor to keep ids unique, and has blocked an RPC of such a copy. " +
+			"That matters only if your clients share a connection through a global.")
+		select {}
+	}
+	host.Warn("A client's constructor uses a global and sends an RPC. The tester repeats that constructor to keep ids unique, " +
+		"so a server may get its RPC again later. If that causes this failure, send it in the first operation, or tell your instructor.")
+}

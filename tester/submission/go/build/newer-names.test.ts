@@ -1,0 +1,20 @@
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { inScratchFolder } from "../../../base/platform/scratch-folder";
+import { mayBecomeStandard, mayBeNewer } from "./newer-names";
+
+test("a slip of one letter is a typo, unless Go has added that name", () => {
+  const typos = ["Slep", "Slee", "Sleeep", "Sleap", "Selep", "SLEEP", "Seconds"].map((name) => `time.${name}`);
+  const newer = ["time.SleepUntil", "reflect.Type.Fields"];
+  const known = ["Sleep", "Second", "Field"];
+  expect([...typos, ...newer].filter((name) => mayBeNewer({ name, known }))).toEqual(newer);
+});
+
+test("a misspelled or shortened import isn't a newer package", () =>
+  inScratchFolder(async (root) => {
+    for (const path of ["fmt", "math/rand/v2", "internal/weak"])
+      mkdirSync(join(root, "src", path), { recursive: true });
+    const mistakes = ["fmtt", "ftm", "math", "rand", "math/rnad", "maht/rand"];
+    const newer = ["weak", "math/vector", "math/rand/v3"];
+    expect([...mistakes, ...newer].filter((path) => mayBecomeStandard({ root }, path))).toEqual(newer);
+  }));

@@ -1,0 +1,32 @@
+/** Decides whether a name that this Go's standard library lacks is a mistake, or may exist in a newer Go. */
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { join, posix } from "node:path";
+import { distance } from "../../../base/usage-error";
+import { isPublicPath, type Toolchain } from "./toolchain";
+
+/** The names that Go 1.25 and 1.26 add, and that look like typos of older ones. Go lists its additions in its `api` folder. */
+const LOOKALIKES =
+  /^(reflect\.(Type|Value)\.(Fields|Methods)|reflect\.Type\.(Ins|Outs)|(fs|fstest\.MapFS)\.Lstat|types\.FieldVar|unicode\.(Cn|LC))$/;
+
+/** Whether two names differ only in case, and in one missing, extra or wrong letter or two swapped ones. */
+function isTypo(name: string, known: string): boolean {
+  const [typed, meant] = [name.toLowerCase(), known.toLowerCase()];
+  if (Math.abs(typed.length - meant.length) > 1) return false;
+  const swappedAt = (i: number): string => meant.slice(0, i) + meant.charAt(i + 1) + meant[i] + meant.slice(i + 2);
+  return distance(typed, meant) <= 1 || [...meant].some((_, i) => swappedAt(i) === typed);
+}
+
+/** Takes a name such as `sync.WaitGroup.Go`, and the members that its package or type does have. */
+export function mayBeNewer({ name, known }: { name: string; known: readonly string[] }): boolean {
+  return LOOKALIKES.test(name) || !known.some((each) => isTypo(name.split(".").at(-1)!, each));
+}
+
+/** Whether a newer Go may have this package: a new folder in an existing one, unlike `fmtt`, or `rand` for `math/rand`. */
+export function mayBecomeStandard({ root }: Pick<Toolchain, "root">, path: string): boolean {
+  const [parent, name] = [join(root, "src", path, ".."), posix.basename(path)];
+  if (!isPublicPath(path) || !existsSync(parent) || !statSync(parent).isDirectory()) return false;
+  const siblings = readdirSync(parent).filter(isPublicPath);
+  // A number makes a new version, as in math/rand/v2 and crypto/sha3.
+  const isVersionOf = (known: string): boolean => /\d$/.test(name) && /\d$/.test(known) && name !== known;
+  return !siblings.some((each) => !isVersionOf(each) && (isTypo(name, each) || existsSync(join(parent, each, name))));
+}
