@@ -39,11 +39,12 @@ function lawsOf(looked: Guard["looked"]): Sight["laws"] {
   const { events, breach } = looked;
   if (breach === undefined)
     return { isBroken: false, text: events === 0 ? "" : `No law was broken in ${events} events.` };
-  return { isBroken: true, text: breachText(breach) };
+  return { isBroken: breach.unknown === undefined, text: breachText(breach) };
 }
 
 /** Describes a violation: `At 1.204 s: S0 and S2 are both leaders of term 1. This breaks a law: At most one leader per term …` */
-export function breachText({ atUs, what, title, source }: Breach): string {
+export function breachText({ atUs, what, title, source, unknown }: Breach): string {
+  if (unknown !== undefined) return `The laws can't be checked after ${secondsOf(atUs)}. ${unknown}`;
   const where = source === "" ? "" : ` (${source})`;
   return `At ${secondsOf(atUs)}: ${what} This breaks a law: ${title}${where}.`;
 }

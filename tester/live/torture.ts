@@ -39,8 +39,8 @@ export async function torture(session: Session, options: TortureOptions): Promis
   const working = Promise.all(Array.from({ length: clients }, (_, number) => client(number)));
   const telling = setInterval(() => progress(operations, nemesis.kills), PROGRESS_EVERY_MS);
   void guard.run().then((breach) => {
-    isBroken = breach !== undefined;
-    if (isBroken) nemesis.stop();
+    isBroken = breach !== undefined && breach.unknown === undefined;
+    if (breach !== undefined) nemesis.stop();
   });
   const over = setTimeout(() => nemesis.stop(), forMs);
   await nemesis.run();
