@@ -72,7 +72,7 @@ check-judge: build ## quickly test the code that decides a grade
 golden: build ## accept a change to the pinned traces
 	@GOLDEN=write $(KIT) tools/judge/golden
 
-mutate-judge: build ## find faults that check-judge would miss: ONLY=network
+mutate-judge: build ## find faults that direct tests miss: ONLY=network
 	@$(TOOLS) mutate-judge $(ONLY) $(ARGS)
 
 fast-suites: build

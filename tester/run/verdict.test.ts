@@ -16,6 +16,7 @@ test("exit codes: 3 > 1 > 2 > 0", () => {
   expect(exitCodeOf(suiteWith([FAILED_RESULT], { fault: "oops" }))).toBe(3);
   expect(exitCodeOf(suiteWith([], { problems: [{ text: "no" }] }))).toBe(1);
   expect(exitCodeOf(suiteWith([PASSED_RESULT], { isInterrupted: true }))).toBe(2);
+  expect(exitCodeOf(suiteWith([FAILED_RESULT], { isInterrupted: true }))).toBe(1);
 });
 
 test("a run passes only without a violation, and an undecided law is no failure", () => {

@@ -1,7 +1,7 @@
 import { gradeOf } from "../grade.fixture";
 import { pointsOf } from "../result";
 import type { Student } from "../roster/student";
-import { adjusted, AdjustmentsTable, type Adjustments } from "./adjustments-file";
+import { adjusted, ADJUSTMENTS_FILES, AdjustmentsTable, type Adjustments } from "./adjustments-file";
 import { ClassList } from "./class-list";
 
 const student = (name: string, id: string, login = ""): Student => ({ name, id, login, section: "" });
@@ -41,7 +41,7 @@ test("adjustment rows add up, a total overrides the score, and each reason appea
 test.each([
   ["aq2,1,,x", 'cell A2 ("student"): "aq2" matches no submission and no student on the roster'],
   ["x-aq1,1,,x", '"x-aq1" matches no submission'],
-  [",1,,x", 'cell A2 ("student") is empty'],
+  [",1,,x", 'cell A2 ("student") is empty: enter the student'],
   ["Dov Tal,1,,x", '"Dov Tal" submitted nothing'],
   ["Kim Lee,1,,x", '"Kim Lee" matches 2 students'],
   ["Hal Reed,1,,x", 'has several submissions: name one of "hal", "hal-again"'],
@@ -51,8 +51,9 @@ test.each([
   ['aq1,"1,000",,x', '"1,000" is not a number of points'],
   ["aq1,,+5,x", 'cell C2 ("total"): "+5" has a sign'],
   ["aq1,1,2,x", 'cell C2 ("total"): "2" conflicts with the value in "add"'],
-  ["aq1,,,x", 'cell B2 ("add") is empty'],
-  ["aq1,1,,", 'cell D2 ("reason") is empty'],
+  ["aq1,,,x", 'cell B2 ("add") is empty: enter the points'],
+  ["aq1,1,,", 'cell D2 ("reason") is empty: enter the reason'],
+  ["aq1,,9,x\n201,1,,y", '"1" is a second adjustment'],
   ["aq1,1,,ill, with a note", "row 2 has more cells than the header"],
   ["aq1,1,,x\n201,,9,y", 'cell C3 ("total"): "9" is a second adjustment for "quillada_77"'],
 ])("the row %j is rejected", (row, words) => expect(() => read(`student,add,total,reason\n${row}\n`)).toThrow(words));
@@ -64,4 +65,32 @@ test("an id distinguishes two students with the same name", () => {
 test("rejects a points column that could be a change or a total, and rejects conflicting names", () => {
   expect(() => read("student,points,reason\naq1,5,x")).toThrow('it has no column "add" or "total"');
   expect(() => read("submission,id,add,reason\nlee-a,6,5,x")).toThrow('"6" differs from "lee-a" in cell A2');
+});
+
+test("the table has one of the two documented names", () => {
+  expect(ADJUSTMENTS_FILES).toEqual(["adjustments.csv", "adjustments.xlsx"]);
+});
+
+test("an adjustment may have two decimals, and keeps the grade's other notes", () => {
+  const grade = { ...gradeOf("hal"), notes: ["It was late."] };
+  expect(
+    adjusted([grade], read('Lab 2,fall,final\nsubmission,add,reason\nhal,0.25,"good \n\n report"'))[0].notes,
+  ).toEqual(["It was late.", "The instructor added 0.25 points: good report."]);
+});
+
+test("a missing column is named", () => {
+  expect(() => read("first name,last name,add,reason\nAda,Quill,5,x")).toThrow('it has no column "student"');
+  expect(() => read("student,add\naq1,5")).toThrow('it has no column "reason"');
+});
+
+test("the account lists the columns, and a login that is also another student's name", () => {
+  const entries = [
+    { submission: "a", students: [student("Lin Ing", "1", "li")] },
+    { submission: "b", students: [student("Li", "2", "l11")] },
+  ];
+  expect(new AdjustmentsTable("student,add,reason,by\nLi,1,x,me", new ClassList(entries, [])).account).toEqual([
+    'Columns used: "student", "add", "reason".',
+    'Columns ignored: "by".',
+    '"Li" selects the submission of Lin Ing (li), not that of Li (l11).',
+  ]);
 });

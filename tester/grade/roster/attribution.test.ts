@@ -125,3 +125,15 @@ test("the instructor is warned of a match that overrules a login, but not of one
   expect(guessesFor("al1")).toEqual([expect.stringContaining("its id or login belongs to Ada Lovelace")]);
   expect(guessesFor("mallory")).toEqual([]);
 });
+
+test("a --match that overrules the platform's own id is reported", () => {
+  const work = { ...held("work"), confirmed: "gh2", submitters: [{ name: "Ada Lovelace", id: "201", login: "" }] };
+  const { guesses } = attribute([], [work], { late: RULE, roster: ROSTER });
+  expect(guesses).toEqual([expect.stringMatching(/Grace Hopper.*Ada Lovelace|Ada Lovelace.*Grace Hopper/)]);
+});
+
+test("a pair keeps its known member while the other one is in doubt", () => {
+  const roster = new Roster("name,id\nAda Lovelace,201\nKim Lee,5\nKim Lee,6\n");
+  const { undecided, absent } = attribute([], [held("Ada Lovelace_201 + Kim Lee")], { late: RULE, roster });
+  expect([undecided.size, absent?.map(({ id }) => id)]).toEqual([0, ["5", "6"]]);
+});

@@ -132,6 +132,6 @@ function weighed(grade: Grade, worth: Readonly<Record<string, number>>): Grade {
 function latenessFor(submitted: Owned, rule: LateRule): Lateness | undefined {
   const extensions = submitted.owners.length === 0 ? [""] : submitted.owners.map(({ extension }) => extension);
   const each = extensions.map((extension) => latenessOf({ ...submitted, extension }, rule));
-  if (each.includes(undefined)) return undefined;
-  return each.sort((a, b) => (a?.days ?? 0) - (b?.days ?? 0))[0];
+  if (!each.every((lateness) => lateness !== undefined)) return undefined;
+  return each.sort((a, b) => (a.days ?? 0) - (b.days ?? 0))[0];
 }

@@ -70,3 +70,7 @@ test.each([
   "2026-12-07 10:00-12:00 13:00",
   "before 2026-12-07",
 ])("%j is not a valid time", (text) => expect(momentFrom(text)).toBeUndefined());
+
+test("an error of the kit isn't mistaken for an unreadable time", () => {
+  expect(() => momentFrom(undefined as never)).toThrow(TypeError);
+});

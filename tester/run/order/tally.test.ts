@@ -114,3 +114,12 @@ test("wall time counts overlapping runs once, and leaves out the gaps", () => {
   now.mockRestore();
   expect(tally.result().wallMs).toBe(13);
 });
+
+test("a test that made no run earns nothing", () => {
+  expect(tallyWith({ notesSituations: true }).result()).toMatchObject({
+    verdict: "unknown",
+    earned: 0,
+    runs: [],
+    situations: [],
+  });
+});

@@ -116,7 +116,7 @@ export class Tally {
   }
 
   result(): ScenarioResult {
-    const runs = this.outcomes.slice(0, this.last + 1).filter((outcome) => outcome !== undefined);
+    const runs = this.outcomes.filter((_, position) => position <= this.last);
     const isComplete = runs.length === this.last + 1;
     const { points } = this.scenario;
     const isEarned = isComplete && runs.every((run) => run.verdict !== "unknown" && !this.costsTest(run));
