@@ -17,7 +17,7 @@ export type { ClassOptions, HistoryOptions, HistoryResult, RunResult, Submission
 
 // The events that a law receives.
 export type { Json } from "./api";
-export type { EventOf, TraceEvent } from "./engine/trace/event";
+export type { EventOf, TraceEvent } from "./course/public-events";
 export { argumentsOf, resultOf } from "./engine/trace/operations";
 
 // Servers and clerks.

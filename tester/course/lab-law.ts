@@ -1,6 +1,6 @@
 /** Builds a law from a lab's event handlers. */
 import { isUsageError, UsageError } from "../base/usage-error";
-import { nameOf, type EventOf, type Group, type NodeId, type TraceEvent } from "../engine/trace/event";
+import { nameOf, type Group, type Happening, type NodeId } from "../engine/trace/event";
 import { groupsIn } from "../engine/trace/groups";
 import { EVENT_KINDS } from "../engine/trace/shape";
 import type { Finding, Law } from "../laws/law";
@@ -19,6 +19,7 @@ import {
   TEXT,
   TITLE,
 } from "./definition";
+import type { EventOf, TraceEvent } from "./public-events";
 
 /** The settings of a law, in addition to its title. */
 export interface LawData {
@@ -69,9 +70,14 @@ export interface LawFinding {
 }
 
 /** A handler for each kind of event that the law checks. A handler returns a finding or a sentence if the law is violated. */
-export type LawHandlers = {
-  [Kind in Exclude<TraceEvent["kind"], "run">]?: (event: EventOf<Kind>) => LawFinding | string | undefined;
+export type LawHandlers<Event = TraceEvent> = {
+  [Kind in Exclude<TraceEvent["kind"], "run">]?: (
+    event: Extract<Event, { kind: Kind }>,
+  ) => LawFinding | string | undefined;
 };
+
+/** The handlers as a run calls them: every fault has its details. */
+export type RunHandlers = LawHandlers<{ n: number; atUs: number } & Happening>;
 
 const DATA = { id: optional(NAME), source: optional(TEXT), often: optional(TEXT), isSafety: optional(FLAG) };
 
@@ -93,7 +99,7 @@ const FINDING = {
  * @param title a short statement of the law: `Nobody leads term 0`
  * @param watch is called once for each run, so keep the law's state in its local variables
  */
-export function law(title: string, data: LawData, watch: (run: LawContext) => LawHandlers): Law {
+export function law(title: string, data: LawData, watch: (run: LawContext) => RunHandlers): Law & { often: string } {
   checkValue("a law", "the title", title, TITLE);
   const owner = `the law "${title}"`;
   checkDefinition(owner, data, DATA);
@@ -110,8 +116,8 @@ export function law(title: string, data: LawData, watch: (run: LawContext) => La
 }
 
 /** Validates the handlers, so that a misspelled event kind fails when the course loads, not in a student's run. */
-function checkEarly(owner: string, watch: (run: LawContext) => LawHandlers): void {
-  let handlers: LawHandlers;
+function checkEarly(owner: string, watch: (run: LawContext) => RunHandlers): void {
+  let handlers: RunHandlers;
   try {
     handlers = watch(contextOf(3, []));
   } catch {
@@ -173,7 +179,7 @@ function nameFrom(title: string): string {
   return (title.toLowerCase().match(/[a-z0-9]+/g) ?? ["law"]).join("-");
 }
 
-function checked(owner: string, handlers: LawHandlers): LawHandlers {
+function checked(owner: string, handlers: RunHandlers): RunHandlers {
   checkNotAsync(owner, "the callback", handlers);
   checkValue(owner, "the callback's return value", handlers, { ...OBJECT, wanted: "an object of event handlers" });
   const kinds = EVENT_KINDS.filter((kind) => kind !== "run");
@@ -183,7 +189,7 @@ function checked(owner: string, handlers: LawHandlers): LawHandlers {
 }
 
 /** Calls the handler for an event. An exception is a bug in the course, not in the student's code, so the run gets no verdict. */
-function callHandler(owner: string, handlers: LawHandlers, event: TraceEvent): Finding | undefined {
+function callHandler(owner: string, handlers: RunHandlers, event: TraceEvent): Finding | undefined {
   const handler = (handlers as Record<string, ((event: TraceEvent) => unknown) | undefined>)[event.kind];
   if (handler === undefined) return undefined;
   let said: unknown;

@@ -40,7 +40,7 @@ const TEXT_MAX = 100;
  * Returns the law that requires the clerks' history to be linearizable: every operation takes effect once, at one instant between
  * its invocation and its return (Raft §8). The history is checked at the end of the run, or when a demand isn't met.
  */
-export function linearizabilityLaw<Input>(judging: Judging<Input>): Law {
+export function linearizabilityLaw<Input>(judging: Judging<Input>): Law & { often: string } {
   return {
     name: "linearizable",
     title: "Every operation takes effect once, at one instant",

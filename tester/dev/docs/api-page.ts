@@ -124,7 +124,10 @@ export function surfaceOf(root: string): Entry[] {
   const surface = new Surface(program);
   const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)!)!);
   for (const node of exported.flatMap((symbol) => surface.add(symbol, true) ?? [])) surface.addMentions(node);
-  return [...surface.entries.values()];
+  const entries = [...surface.entries.values()];
+  // The engine has narrower forms of some public types, under the same names.
+  const names = new Set(exported.map(({ name }) => name));
+  return entries.filter(({ name, isExported }) => isExported || !names.has(name));
 }
 
 export function apiPage(entries: readonly Entry[]): string {

@@ -98,7 +98,7 @@ export async function committed<T extends Pick<Started, "index">>(
   const isApplied = (): boolean => taken !== undefined && cluster.server(leader).applied >= taken.index;
   const engine = engineOf(cluster);
   const atIndex = engine.taken.filter(({ index }) => index === taken?.index);
-  const own = atIndex.findLast(({ server }) => server === leader) ?? atIndex.at(-1);
+  const own = atIndex.filter(({ server }) => server === leader).at(-1) ?? atIndex.at(-1);
   const isItsCommand = (): boolean =>
     own === undefined || engine.hasApplied(leader, own.index, canonicalOf(own.command));
   return cluster.mark(mark, (await engine.until(isApplied, withinMs)) && isItsCommand()) ? taken : undefined;

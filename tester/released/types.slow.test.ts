@@ -1,0 +1,65 @@
+/** Compiles the programs of each release against today's types: its labs, its starter, its solution and the files of its courses. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { kitRoot } from "../base/kit-root";
+import course3 from "./files/0.3/course.json";
+import course4 from "./files/0.4/course.json";
+
+const COMMITS = { "0.1": "dee4477", "0.2": "c199cce4", "0.3": "fb025b1c", "0.4": "7326c468" };
+const COURSES = { "0.3": course3, "0.4": course4 };
+const cwd = kitRoot();
+
+/** A shallow clone lacks the released commits. */
+const withHistory = spawnSync("git", ["cat-file", "-e", COMMITS["0.1"]], { cwd }).status === 0 ? test : test.skip;
+
+// Inside the kit's package, `raftlab/kit` resolves as it does in a course.
+let folder: string;
+beforeEach(() => void (folder = mkdtempSync(join(cwd, ".raftlab", "released-"))));
+afterEach(() => rmSync(folder, { recursive: true }));
+
+function write(path: string, text: string) {
+  mkdirSync(dirname(join(folder, path)), { recursive: true });
+  writeFileSync(join(folder, path), text);
+}
+
+function checkOut(commit: string, ...paths: string[]) {
+  const input = execFileSync("git", ["archive", `--prefix=${commit}/`, commit, ...paths], { cwd, maxBuffer: Infinity });
+  execFileSync("tar", ["-xf", "-"], { cwd: folder, input });
+}
+
+function expectToCompile(config: object) {
+  write("tsconfig.json", JSON.stringify({ ...config, exclude: ["**/*.test.ts"] }));
+  const tsc = "node_modules/typescript-native/bin/tsc";
+  const { stdout, status } = spawnSync(process.execPath, [tsc, "--checkers", "1", "-p", folder], {
+    cwd,
+    encoding: "utf8",
+  });
+  expect({ stdout, status }).toEqual({ stdout: "", status: 0 });
+}
+
+const { compilerOptions } = JSON.parse(course3["tsconfig.json"]) as { compilerOptions: object };
+const AS_IN_A_COURSE = { compilerOptions: { ...compilerOptions, typeRoots: undefined } };
+
+test("the files of released courses, and the programs in programs/", () => {
+  for (const [version, files] of Object.entries(COURSES))
+    for (const [path, text] of Object.entries(files)) if (path.endsWith(".ts")) write(join(version, path), text);
+  cpSync(join(__dirname, "programs"), folder, { recursive: true });
+  expectToCompile(AS_IN_A_COURSE);
+});
+
+withHistory("the released labs, and every name and type that raftlab/kit has exported", () => {
+  for (const commit of [COMMITS["0.3"], COMMITS["0.4"]]) {
+    checkOut(commit, "labs", "tester/kit.ts");
+    const entry = join(commit, "tester/kit.ts");
+    write(entry, readFileSync(join(folder, entry), "utf8").replaceAll(/"\.\/.*"/g, '"raftlab/kit"'));
+  }
+  expectToCompile(AS_IN_A_COURSE);
+});
+
+describe.each(["starter", "solutions-private/reference"])("%s", (path) => {
+  withHistory.each(Object.entries(COMMITS))("of version %s", (_, commit) => {
+    checkOut(commit, path);
+    expectToCompile({ extends: "../../starter/tsconfig.json", include: [commit, "../../tester/realm/globals.d.ts"] });
+  });
+});
