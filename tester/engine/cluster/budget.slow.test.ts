@@ -1,28 +1,4 @@
-import type { Happening } from "../trace/event";
-import { Budget, BUDGETS } from "./budget";
 import { LoneCluster, type Behaviour, type Effect } from "./lone-cluster.fixture";
-
-const { timers } = BUDGETS;
-
-test("an overrun is recorded once, by the first event above the limit", () => {
-  const recorded: Happening[] = [];
-  const budget = new Budget(2, (happening) => void recorded.push(happening));
-  budget.timers.spend(timers.limit, 999_999);
-  expect(recorded).toEqual([]);
-  budget.timers.spend(1, 999_999);
-  budget.timers.spend(1, 999_999);
-  const { limit, unit, hint } = timers;
-  expect(recorded).toEqual([{ kind: "overrun", server: 2, budget: "timers", limit, unit, hint }]);
-});
-
-test("budgets reset every virtual second, and are counted separately", () => {
-  const recorded: Happening[] = [];
-  const budget = new Budget(0, (happening) => void recorded.push(happening));
-  budget.timers.spend(timers.limit, 999_999);
-  budget.calls.spend(BUDGETS.calls.limit, 999_999);
-  budget.timers.spend(timers.limit, 1_000_000);
-  expect(recorded).toEqual([]);
-});
 
 /** A server that repeats one effect many times when it boots. */
 const runaway =

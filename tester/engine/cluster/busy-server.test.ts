@@ -1,31 +1,33 @@
-import { STORM_PER_SECOND } from "./budget";
-import { LoneCluster, type Behaviour } from "./lone-cluster.fixture";
+import { LoneCluster, planned, playExactly } from "./lone-cluster.fixture";
 import { stormIn } from "./busy-server";
 
-/** Server 1 sets a new 1 ms timer whenever its timer fires. The other servers do nothing. */
-const ticking: Behaviour = ({ me }) => {
-  let timer = 0;
-  return ({ kind }) => {
-    if (kind === "start") return [["started", 1, 1, true]];
-    return me === 1 && (kind === "boot" || kind === "fire") ? [["arm", ++timer, 1_000]] : [];
-  };
-};
-
-test("a server that sets timers nonstop is reported, with its last busy second", async () => {
-  const lone = new LoneCluster(ticking, { servers: 3 });
-  await lone.play(async (cluster) => {
-    await cluster.sleep(2_900);
-    const { storm } = cluster;
-    expect(storm).toMatchObject({ server: 1, second: 2, calls: 0, frames: [] });
-    expect(storm!.timers).toBeGreaterThan(STORM_PER_SECOND);
-  });
-});
+test.each([
+  ["raft", 0, { server: 1, second: 2, timers: 500, calls: 0, frames: ["at tick"] }],
+  ["raft", 1_000, undefined],
+  ["kv", 0, undefined],
+])(
+  "a %s server that sets 500 timers at 2 s, after a command at %i ms, is reported as %j",
+  async (role, atMs, storm) => {
+    const timers = Array.from({ length: 500 }, (_, i) => ["arm", i + 2, 9_000_000]);
+    const { cluster } = await playExactly(
+      planned({ 1: [[2_000, ...timers]] }),
+      async (cluster) => {
+        await cluster.sleep(atMs);
+        await cluster.start(0, "x");
+        await cluster.sleep(2_001);
+      },
+      { role, mailbox: { busyFrames: () => ["at tick"] } },
+    );
+    expect(cluster.storm).toEqual(storm);
+  },
+);
 
 test("an idle, quiet server isn't reported as busy", async () => {
   const lone = new LoneCluster(() => () => [], { servers: 3 });
   await lone.play(async (cluster) => {
     await cluster.sleep(2_900);
-    expect(cluster.storm).toBeUndefined();
+    cluster.crash(1);
+    expect([cluster.storm, cluster.busyFrames(0), cluster.busyFrames(1)]).toEqual([undefined, [], []]);
   });
 });
 
@@ -33,4 +35,16 @@ test("a busy second counts only if no command was given in it or just before", (
   const busy = [[], [3, 4, 5].map((second) => ({ second, timers: 0, calls: 600 }))];
   expect(stormIn(busy, new Set([4]))).toEqual({ server: 1, second: 3, timers: 0, calls: 600 });
   expect(stormIn(busy, new Set([2, 3, 4]))).toBeUndefined();
+});
+
+test("the busiest server is reported with its last busy second, and the first server wins a tie", () => {
+  const loads = [
+    [500, 0],
+    [300, 300],
+    [0, 600],
+    [550, 0],
+    [0, 550],
+  ];
+  const busy = loads.map(([timers, calls]) => [1, 2, 3].map((second) => ({ second, timers, calls })));
+  expect(stormIn(busy, new Set())).toEqual({ server: 1, second: 3, timers: 300, calls: 300 });
 });

@@ -1,9 +1,22 @@
+import { unreliable } from "../net/profile";
 import { Clients } from "./clients";
 import type { ClusterEngine } from "./cluster";
 import { Demands } from "./demands";
-import { LoneCluster, state, type Behaviour, type Effect } from "./lone-cluster.fixture";
+import {
+  apply,
+  asIfReal,
+  planned,
+  playExactly,
+  silent,
+  skippableSteps,
+  state,
+  type Behaviour,
+  type Effect,
+  type LoneCluster,
+  type LoneOptions,
+} from "./lone-cluster.fixture";
 
-/** Servers that reply to each request with its key, after `afterMs` if that is given. S0 is the leader. */
+/** Servers that reply to each request with its key, if they are useful. S0 is the leader. */
 function service(isUseful: boolean): Behaviour {
   return ({ role, me }) => {
     if (role === "clerk") return clerk();
@@ -32,13 +45,15 @@ function clerk(): (event: { kind: string; fields: string[] }) => Effect[] {
   };
 }
 
-async function play(
+function play(
   behaviour: Behaviour,
-  story: (clients: Clients, cluster: ClusterEngine) => Promise<void>,
+  story: (clients: Clients, cluster: ClusterEngine) => Promise<unknown>,
+  options?: LoneOptions,
 ): Promise<LoneCluster> {
-  const lone = new LoneCluster(behaviour, { role: "kv" });
-  await lone.play((cluster) => story(new Clients(cluster, new Demands(cluster)), cluster));
-  return lone;
+  return playExactly(behaviour, (cluster) => story(new Clients(cluster, new Demands(cluster)), cluster), {
+    role: "kv",
+    ...options,
+  });
 }
 
 test("a clerk's operations are events on its own node, and their results reach the scenario", async () => {
@@ -97,11 +112,13 @@ test("a reply from a minority partition is a violation", async () => {
   ]);
 });
 
-test("a scenario may demand a reply only for a clerk that can reach the majority", async () => {
+test.each([
+  [1, 3],
+  [3, 1],
+])("a scenario can't demand a reply while the clerk's link %i → %i is cut", async (from, to) => {
   const story = play(service(true), async (clients, cluster) => {
-    const clerk = await clients.clerk();
-    cluster.cut(1, clerk.id);
-    await clients.get(clerk, "k");
+    cluster.cut(from, to);
+    await clients.get(await clients.clerk(), "k");
   });
   await expect(story).rejects.toThrow("can't reach the majority");
 });
@@ -127,11 +144,7 @@ test("limits on the longest wait and the average operation time are enforced", a
 });
 
 test("an edit that would crash a clerk changes nothing: clerks never crash", async () => {
-  const lone = new LoneCluster(service(true), { role: "kv", edits: "x3.1" });
-  await lone.play(async (cluster) => {
-    const clients = new Clients(cluster, new Demands(cluster));
-    await clients.get(await clients.clerk(), "k");
-  });
+  const lone = await play(service(true), async (clients) => clients.get(await clients.clerk(), "k"), { edits: "x3.1" });
   expect(lone.events("crash")).toEqual([]);
   expect(lone.events("ok")).toHaveLength(1);
 });
@@ -148,4 +161,90 @@ test("a forbidden reply is detected even if it arrived before the check began", 
       expected: expect.stringMatching(/^no answer to C0's get\("k"\)/) as string,
     },
   ]);
+});
+
+// The limits come from docs/students/limits.md. S0 has applied two entries, which adds 500 ms.
+test.each<[string, number, () => LoneOptions]>([
+  ["a healthy cluster", 17_500, () => ({})],
+  ["two servers outside the majority", 31_500, () => ({ servers: 5 })],
+  ["a lossy network", 47_500, () => ({ network: unreliable })],
+  ["real processes", 38_500, asIfReal],
+])("with %s, all clerks must be answered within %i ms", async (_, withinMs, options) => {
+  const lone = await play(
+    planned({ 0: [[1, apply(2, "a")]] }),
+    async (clients, cluster) => {
+      cluster.disconnect(...cluster.except(0, 1, 2));
+      for (const clerk of (await clients.several(3)).slice(1)) void clerk.get("k");
+      await cluster.sleep(2);
+      await clients.answered();
+      throw new Error("the scenario goes on");
+    },
+    options(),
+  );
+  const expected = `an answer to C1's get("k"), C2's get("k") within ${withinMs} ms`;
+  expect(lone.events("unmet")).toMatchObject([{ atUs: (2 + withinMs) * 1_000, withinMs, expected }]);
+});
+
+test("ask waits only for its own clerk", async () => {
+  const lone = await play(service(true), async (clients, cluster) => {
+    const [one, other] = await clients.several(2);
+    cluster.disconnect(other.id);
+    void other.get("l");
+    expect(await clients.ask(one, "get", "k")).toBe("k");
+  });
+  expect(lone.events("unmet")).toEqual([]);
+  expect(
+    (await play(silent, async (clients) => clients.ask(await clients.clerk(), "get", "k"))).events("unmet"),
+  ).toHaveLength(1);
+});
+
+describe("after operations of 4, 12 and 4 ms", () => {
+  type Demand = (clients: Clients, clerks: Awaited<ReturnType<Clients["several"]>>) => unknown;
+
+  async function unmet(demand: Demand, options?: LoneOptions) {
+    const lone = await play(
+      service(true),
+      async (clients, cluster) => {
+        await skippableSteps(cluster);
+        clients.neverWaitedLongerThan(0, "there is no clerk yet");
+        const clerks = await clients.several(3);
+        for (const [i, oneWayUs] of [2_000, 6_000, 2_000].entries()) {
+          cluster.become({ ...cluster.network.profile, minUs: oneWayUs, maxUs: oneWayUs });
+          await clients.get(clerks[i], "k");
+        }
+        await demand(clients, clerks);
+      },
+      options,
+    );
+    return lone.events("unmet");
+  }
+
+  test.each<[string, Demand, object]>([
+    [
+      "neverWaitedLongerThan",
+      (clients) => clients.neverWaitedLongerThan(11, "why"),
+      { servers: [4], got: "C1 waited 12 ms" },
+    ],
+    [
+      "inSpeed",
+      (clients) => clients.inSpeed(3, 20, 6, "why"),
+      { servers: [], expected: "at most 6 ms each for 3 operations in a row: why" },
+    ],
+    [
+      "unanswered",
+      (clients, clerks) => clients.unanswered(clerks.slice(1), 9),
+      {
+        expected: `no answer to C1's get("k"), C2's get("k"), because no majority can be reached`,
+        got: "an answer after less than 9 ms",
+      },
+    ],
+  ])("%s fails, unless an edit has skipped a step", async (_, demand, failure) => {
+    expect(await unmet(demand)).toMatchObject([failure]);
+    for (const edits of ["f1", "c1", "w1"]) expect(await unmet(demand, { edits })).toEqual([]);
+  });
+
+  test("real processes may take three times as long", async () => {
+    expect(await unmet((clients) => clients.neverWaitedLongerThan(4, "why"), asIfReal())).toEqual([]);
+    expect(await unmet((clients) => clients.inSpeed(1, 12, 4, "why"), asIfReal())).toEqual([]);
+  });
 });

@@ -4,7 +4,18 @@ import { programOf, raftWith } from "../realm/lone-server.fixture";
 import { LoadedProgram, Realm } from "../realm/realm";
 import { Trace } from "../trace/trace";
 import { ClusterEngine } from "./cluster";
-import { echoing, LoneCluster, planned, silent, state, type Behaviour } from "./lone-cluster.fixture";
+import {
+  apply,
+  asIfReal,
+  echoing,
+  LoneCluster,
+  planned,
+  playExactly,
+  silent,
+  started,
+  state,
+  type Behaviour,
+} from "./lone-cluster.fixture";
 
 /** Every server calls its neighbor every 10 ms, and replies to every request. */
 const chatting: Behaviour = (boot) => {
@@ -231,4 +242,108 @@ test("when a paused real submission resumes, its interval fires once and Date ha
   const ticks = lines.map((line) => Number(line.replace("tick ", "")));
   expect(ticks.filter((ms) => ms > 150 && ms < 1_150)).toEqual([]);
   expect(ticks.filter((ms) => ms >= 1_150)).toEqual([1_150]);
+});
+
+test("a miss lasts until time passes or something succeeds", async () => {
+  await playExactly(planned({ 0: [[5, state(1, true)]] }), async (cluster) => {
+    expect([cluster.claimant(), cluster.hasJustMissed]).toEqual([undefined, true]);
+    await cluster.sleep(6);
+    expect(cluster.hasJustMissed).toBe(false);
+    expect([await cluster.until(() => false, 1), cluster.hasJustMissed]).toEqual([false, true]);
+    expect([cluster.claimant(), cluster.hasJustMissed]).toEqual([0, false]);
+    expect([cluster.sleptMs, cluster.nowMs, cluster.nowUs]).toEqual([6, 7, 7_000]);
+  });
+});
+
+test("the claimant is the first leader of the highest term", async () => {
+  const leaders = planned({ 0: [[1, state(2, true)]], 1: [[1, state(2, true)]], 2: [[1, state(1, true)]] });
+  expect((await playExactly(leaders, (cluster) => cluster.sleep(2))).cluster.claimant()).toBe(0);
+});
+
+test("a server reaches a majority only through two-way links to running servers", async () => {
+  await playExactly(silent, (cluster) => {
+    const reaching = (): number[] => cluster.servers.filter((id) => cluster.reachesMajority(id));
+    cluster.cut(0, 1);
+    expect(reaching()).toEqual([0, 1, 2]);
+    cluster.pause(2);
+    expect([cluster.reachesMajority(0), cluster.reachesMajority(1)]).toEqual([false, false]);
+  });
+});
+
+test("a candidate may have votes despite an older leader, but not for a term that it began alone", async () => {
+  const plans = planned({
+    0: [[1, state(1, true)]],
+    1: [[1, state(2, false)]],
+    2: [
+      [1, state(2, false)],
+      [3, state(3, false)],
+    ],
+  });
+  await playExactly(plans, async (cluster) => {
+    for (const mayHaveVotes of [true, false]) {
+      await cluster.sleep(2);
+      cluster.disconnect(2);
+      expect(cluster.mayHaveVotes(2)).toBe(mayHaveVotes);
+    }
+  });
+});
+
+test("abandoning a scenario drops its held messages and its planned crashes", async () => {
+  const lone = await playExactly(planned({ 0: [[1, ["send", 1, 1, "Raft.x", "123"]]] }), async (cluster) => {
+    cluster.release(cluster.hold({}));
+    cluster.hold({});
+    cluster.crashWithin(1, () => 0);
+    await cluster.sleep(5);
+    cluster.abandonScenario();
+    expect([cluster.hasPlans, cluster.bytes]).toEqual([false, 3]);
+    await cluster.sleep(5);
+    cluster.endEarly("no more");
+  });
+  expect(lone.events("fault").filter(({ verb }) => verb === "release")).toMatchObject([
+    { isAbandoned: false },
+    { isAbandoned: true, count: 1 },
+  ]);
+  expect(lone.trace.events.slice(-3)).toMatchObject([
+    { kind: "lose" },
+    { kind: "noreply" },
+    { kind: "step", text: "no more", endsEarly: true },
+  ]);
+});
+
+test("a fault can't name a missing server, and the trace keeps its own copy of the list", async () => {
+  const side = [0, 1];
+  const lone = await playExactly(silent, (cluster) => {
+    expect(() => cluster.disconnect(0, side[2])).toThrow("names a server that doesn't exist");
+    expect(() => cluster.boot(side[2])).toThrow("names a server that doesn't exist");
+    cluster.partition(side, [2]);
+    side.pop();
+  });
+  expect(lone.events("fault")).toMatchObject([{ sides: [[0, 1], [2]] }]);
+});
+
+test.each([
+  [1, () => ({})],
+  [10_000, asIfReal],
+])("a scenario starts without an omitted server, and waits %i ms for it to boot", async (waitMs, options) => {
+  await playExactly(
+    silent,
+    async (cluster) => {
+      await cluster.boot(0);
+      expect(cluster.nowMs).toBe(0);
+      await cluster.boot(0, 1);
+      expect([cluster.nowMs, cluster.isUp(0), cluster.isUp(1)]).toEqual([waitMs, true, false]);
+    },
+    { ...options(), edits: "k1" },
+  );
+});
+
+test("the cluster knows whether students design the messages", () => {
+  const has = (hasOwnMessages?: true): boolean => new LoneCluster(silent, { hasOwnMessages }).cluster.hasOwnMessages;
+  expect([has(), has(true)]).toEqual([false, true]);
+});
+
+test("without the tester's service, there are no snapshots to give or to read", async () => {
+  const behaviour = planned({}, () => [["applySnapshot", 1, 1, "s"], apply(2, "b"), started(2, 1)]);
+  const lone = await playExactly(behaviour, (cluster) => cluster.start(0, "b").then(() => cluster.snapshot(0)));
+  expect([lone.events("snapshot"), lone.cluster.commandAt(0, 1)]).toEqual([[], undefined]);
 });

@@ -401,10 +401,6 @@ export class ClusterEngine implements Cluster {
     return best?.id;
   }
 
-  appliedBy(index: number): NodeId[] {
-    return this.servers.filter((id) => this.server(id).applied >= index);
-  }
-
   /** Returns the command at an index, as JSON, if the server has applied it or has a snapshot that covers it. */
   commandAt(id: NodeId, index: number): string | undefined {
     const { commands, restored } = this.server(id);

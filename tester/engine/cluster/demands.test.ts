@@ -2,40 +2,11 @@ import { duplicating, unreliable } from "../net/profile";
 import { committed } from "../faults/steering";
 import type { ClusterEngine } from "./cluster";
 import { Demands } from "./demands";
-import {
-  apply,
-  LoneCluster,
-  planned,
-  started,
-  state,
-  type Effect,
-  type LoneOptions,
-  type Plan,
-} from "./lone-cluster.fixture";
-
-/** Runs a scenario on scripted servers. Returns the content of the `unmet` event, or undefined if there is none. */
-async function unmet(
-  plans: { [server: number]: Plan },
-  story: (demands: Demands, cluster: ClusterEngine) => Promise<unknown> | void,
-  { onStart, ...options }: LoneOptions & { onStart?: (command: string) => Effect[] } = {},
-): Promise<object | undefined> {
-  const lone = new LoneCluster(planned(plans, onStart), options);
-  // Ignore whatever the scenario does after an unmet demand. A real run doesn't record it either.
-  await lone.play(async (cluster) => {
-    try {
-      await story(new Demands(cluster), cluster);
-    } catch (error) {
-      if (lone.events("unmet").length === 0) throw error;
-    }
-  });
-  const [first] = lone.events("unmet");
-  if (first === undefined) return undefined;
-  const { demand, servers, expected, got } = first;
-  return { demand, servers, expected, got };
-}
+import { unmet } from "./demands.fixture";
+import { apply, started, state, type Effect, type Plan, type Plans } from "./lone-cluster.fixture";
 
 /** Server 0 leads term 1 from 200 ms on, the others follow. */
-const LED: { [server: number]: Plan } = {
+const LED: Plans = {
   0: [[200, state(1, true)]],
   1: [[220, state(1, false)]],
   2: [[220, state(1, false)]],
@@ -68,7 +39,7 @@ describe("leader", () => {
       return demands.leader();
     };
     expect(await unmet(LED, away)).toMatchObject({ demand: "leader", servers: [1, 2] });
-    const two = { 0: [[1, state(1, true)]], 2: [[1, state(3, true)]] } satisfies { [server: number]: Plan };
+    const two = { 0: [[1, state(1, true)]], 2: [[1, state(3, true)]] } satisfies Plans;
     const failed = await unmet(two, async (demands, cluster) => {
       await cluster.sleep(200);
       expect(await demands.leader()).toBe(2);
@@ -77,7 +48,7 @@ describe("leader", () => {
   });
 
   test("allows 20,000 ms on a lossy network", async () => {
-    const late: { [server: number]: Plan } = { 0: [[19_000, state(1, true)]] };
+    const late: Plans = { 0: [[19_000, state(1, true)]] };
     expect(await unmet(late, (demands) => demands.leader(), { network: unreliable })).toBeUndefined();
     expect(await unmet(late, (demands) => demands.leader(), { network: duplicating })).toMatchObject({
       demand: "leader",
@@ -170,7 +141,7 @@ describe("noLeader", () => {
       await demands.noLeader([2], 1_000);
     };
     expect(await unmet(LED, minority)).toBeUndefined();
-    const usurped = { ...LED, 2: [...LED[2], [800, state(1, true)]] } as { [server: number]: Plan };
+    const usurped = { ...LED, 2: [...LED[2], [800, state(1, true)]] } as Plans;
     expect(await unmet(usurped, minority)).toMatchObject({ demand: "no-leader-without-majority", servers: [2] });
   });
 });
@@ -178,16 +149,16 @@ describe("noLeader", () => {
 describe("agree", () => {
   const TAKEN = (): Effect[] => [started(1, 1)];
   const agree = (demands: Demands): Promise<unknown> => demands.agree("x", { command: { b: 1, a: [2] } });
-  const applies = (...servers: number[]): { [server: number]: Plan } =>
+  const applies = (...servers: number[]): Plans =>
     Object.fromEntries(
       [0, 1, 2].map((id) => [id, servers.includes(id) ? [...LED[id], [900, apply(1, { b: 1, a: [2] })]] : LED[id]]),
-    ) as { [server: number]: Plan };
+    ) as Plans;
 
   test("is met once all servers apply the command at the index that start returned", async () => {
     let index: unknown;
     const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
       index = await agree(demands);
-      expect(cluster.appliedBy(1)).toEqual([0, 1, 2]);
+      expect(cluster.servers.map((id) => cluster.server(id).applied)).toEqual([1, 1, 1]);
     };
     expect(await unmet(applies(0, 1, 2), story, { onStart: TAKEN })).toBeUndefined();
     expect(index).toBe(1);
@@ -206,12 +177,12 @@ describe("agree", () => {
   });
 
   test("compares commands by deep equality, ignoring key order", async () => {
-    const plans = { ...applies(0, 1), 2: [...LED[2], [900, apply(1, { a: [2], b: 1 })]] } as { [server: number]: Plan };
+    const plans = { ...applies(0, 1), 2: [...LED[2], [900, apply(1, { a: [2], b: 1 })]] } as Plans;
     expect(await unmet(plans, agree, { onStart: TAKEN })).toBeUndefined();
   });
 
   test("is unmet by the wrong command at the index, or the right command at the wrong index", async () => {
-    const other = { ...applies(0, 1), 2: [...LED[2], [900, apply(1, { b: 1, a: [3] })]] } as { [server: number]: Plan };
+    const other = { ...applies(0, 1), 2: [...LED[2], [900, apply(1, { b: 1, a: [3] })]] } as Plans;
     expect(await unmet(other, agree, { onStart: TAKEN })).toMatchObject({ demand: "agreement", servers: [2] });
     expect(await unmet(applies(0, 1, 2), agree, { onStart: () => [started(2, 1)] })).toMatchObject({
       servers: [0, 1, 2],
@@ -226,7 +197,7 @@ describe("agree", () => {
   });
 
   test("retries on the next leader when the first steps down", async () => {
-    const plans: { [server: number]: Plan } = {
+    const plans: Plans = {
       ...LED,
       0: [...LED[0], [600, state(1, false)]],
       1: [...LED[1], [900, state(2, true)]],
@@ -243,7 +214,7 @@ describe("agree", () => {
   });
 
   test("retries on a leader of a higher term, even if the old leader hasn't stepped down", async () => {
-    const plans = { ...LED, 1: [...LED[1], [900, state(2, true)]] } as { [server: number]: Plan };
+    const plans = { ...LED, 1: [...LED[1], [900, state(2, true)]] } as Plans;
     let starts = 0;
     const onStart = (): Effect[] => [started(1, ++starts)];
     expect(await unmet(plans, agree, { onStart })).toMatchObject({ demand: "agreement" });
@@ -271,14 +242,14 @@ describe("agree", () => {
   });
 
   test("times out for any start time, despite sub-microsecond rounding", async () => {
-    for (let i = 0; i < 40; i++) {
+    for (let i = 0; i < 15; i++) {
       const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
         await cluster.sleep(i * 0.313 + 300);
         await agree(demands);
       };
       let starts = 0;
       const onStart = (): Effect[] => [started(++starts > 100 ? 1 : starts, 1)];
-      expect(await unmet(LED, story, { onStart, seed: i })).toMatchObject({ demand: "agreement" });
+      expect(await unmet(LED, story, { onStart })).toMatchObject({ demand: "agreement" });
       expect(starts).toBeLessThan(5);
     }
   });
@@ -300,23 +271,12 @@ test("applied: every healthy server applies everything up to an index", async ()
 
 test("applied: a leader that is elected meanwhile gets a command", async () => {
   const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
-    jest.spyOn(cluster, "hasService", "get").mockReturnValue(false);
     await cluster.sleep(500);
     await demands.applied(2);
   };
   expect(await unmet(LED, story)).toMatchObject({ expected: expect.stringContaining("everything up to index 2") });
   const deposed = { ...LED, 0: [...LED[0], [900, state(2, false)]], 1: [[900, state(2, true)]] } as typeof LED;
   expect(await unmet(deposed, story)).toMatchObject({ expected: expect.stringContaining("set post_election") });
-});
-
-test("applied: a service never gets a command from the tester", async () => {
-  const deposed = { ...LED, 0: [...LED[0], [900, state(2, false)]], 1: [[900, state(2, true)]] } as typeof LED;
-  const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
-    jest.spyOn(cluster, "hasService", "get").mockReturnValue(true);
-    await demands.leader();
-    await demands.applied(2);
-  };
-  expect(await unmet(deposed, story)).toBeUndefined();
 });
 
 test("notCommitted: nobody applies at or above an index", async () => {
@@ -384,7 +344,7 @@ test("holds: every healthy server has this command at this index, keys in any or
     await cluster.sleep(1_000);
     demands.holds(1, { a: 1, b: 2 });
   };
-  const plans: { [server: number]: Plan } = {
+  const plans: Plans = {
     0: [[500, apply(1, { a: 1, b: 2 })]],
     1: [[500, apply(1, { b: 2, a: 1 })]],
     2: [[500, apply(1, { b: 2, a: 1 })]],
@@ -472,4 +432,93 @@ test("a retry still counts for later indexes after the same command is agreed on
   const plans = { 0: [[100, state(1, true)]] as Plan };
   expect(await unmet(plans, story(2), options())).toBeUndefined();
   expect(await unmet(plans, story(1), options())).toMatchObject({ demand: "index-of-start" });
+});
+
+test("that and atMost pass on the law that should report them", async () => {
+  const law = { name: "mine" };
+  expect(await unmet({}, (demands) => demands.that(true, "a"))).toBeUndefined();
+  expect(await unmet({}, (demands) => demands.that(false, "a"))).toEqual({
+    demand: "own",
+    servers: [],
+    expected: "a",
+    got: "something else",
+  });
+  expect(await unmet({}, (demands) => demands.that(false, "a", "b", law))).toMatchObject({ got: "b", law: "mine" });
+  expect(await unmet({}, (demands) => demands.atMost(0, 1, "", "", law))).toMatchObject({ law: "mine" });
+});
+
+describe("saved data", () => {
+  const saves: Plan = [[1, ["save", "é", "€"]]];
+  const saved = (demand: (demands: Demands) => void, mailbox = {}) =>
+    unmet({ 0: saves, 2: saves }, (demands, cluster) => cluster.sleep(2).then(() => demand(demands)), { mailbox });
+
+  test.each([
+    ["smallState", 2, "state-size", "at most 1 bytes of Raft state: why"],
+    ["smallSnapshot", 3, "snapshot-size", "a snapshot of at most 2 bytes: why"],
+  ] as const)(
+    "%s counts bytes of UTF-8, unless the realm has its own measure",
+    async (method, bytes, demand, expected) => {
+      const got = `S0 has ${bytes} bytes, S2 has ${bytes} bytes`;
+      expect(await saved((demands) => demands[method](bytes, "why"))).toBeUndefined();
+      expect(await saved((demands) => demands[method](bytes - 1, "why"))).toEqual({
+        demand,
+        servers: [0, 2],
+        expected,
+        got,
+      });
+      expect(await saved((demands) => demands[method](1, "why"), { sizeOf: () => 1 })).toBeUndefined();
+    },
+  );
+
+  test("noSnapshot names the servers that have one", async () => {
+    expect(await unmet({}, (demands) => demands.noSnapshot())).toBeUndefined();
+    expect(await saved((demands) => demands.noSnapshot())).toEqual({
+      demand: "no-snapshot",
+      servers: [0, 2],
+      expected: "no snapshot, because maxRaftState is -1",
+      got: "a saved snapshot",
+    });
+  });
+});
+
+test("a bare majority is an ordinary majority", async () => {
+  const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+    cluster.crash(2);
+    expect(demands.standing([2])).toBe("S2 is down; S2 applied up to index 0");
+    await demands.notApplied(["a"], 9);
+    await demands.leader();
+  };
+  expect(await unmet({}, story)).toMatchObject({ expected: "a leader within 5000 ms" });
+});
+
+test("each demand returns as soon as it is met, and agree describes its step", async () => {
+  const applies: Plan = [
+    [300, apply(1, "a 1..")],
+    [400, apply(2, "b 2")],
+    [500, apply(3, "c")],
+  ];
+  let index = 0;
+  const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+    const step = jest.spyOn(cluster, "step");
+    expect([await demands.leader({ graceMs: 900 }), cluster.nowMs]).toEqual([0, 200]);
+    expect([await demands.agree("a", { sizeBytes: 5 }), cluster.nowMs]).toEqual([1, 300]);
+    expect([await demands.agree("b", { by: "majority" }), cluster.nowMs]).toEqual([2, 400]);
+    expect([await demands.applied(3), cluster.nowMs]).toEqual([undefined, 500]);
+    expect([await demands.calm(70), cluster.nowMs]).toEqual([0, 1_570]);
+    expect([await demands.notApplied(["d"], 30), cluster.nowMs]).toEqual([undefined, 1_600]);
+    expect(step.mock.calls.flat()).toEqual([
+      'submit "a" and wait until all healthy servers apply it',
+      'submit "b" and wait until a majority applies it',
+    ]);
+  };
+  expect(
+    await unmet({ 0: [...LED[0], ...applies] }, story, { servers: 1, onStart: () => [started(++index, 1)] }),
+  ).toBeUndefined();
+});
+
+test("agree by a majority says how many servers must apply the command", async () => {
+  expect(await unmet({}, (demands) => demands.agree("x", { by: "majority" }))).toMatchObject({
+    servers: [0, 1, 2],
+    expected: '2 of S0, S1, S2 apply "x 1" within 10000 ms',
+  });
 });

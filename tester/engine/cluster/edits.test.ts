@@ -1,5 +1,5 @@
 /** Tests the effect of each edit in a token, and that the rest of the run is unchanged. */
-import { LoneCluster, type Behaviour, type Effect } from "./lone-cluster.fixture";
+import { LoneCluster, planned, playExactly, silent, type Behaviour, type Effect } from "./lone-cluster.fixture";
 
 /** S0 sends S1 three requests, 10 ms apart, and S1 replies. Every server saves when it boots. */
 const behaviour: Behaviour =
@@ -59,4 +59,62 @@ test("a timer expires at once, after those that are due before it", async () => 
   const [boot, fires] = [(lone: LoneCluster) => lone.events("boot", 0)[0].atUs, await play("e0.3")];
   expect(fires.events("fire").map(({ timer }) => timer)).toEqual([1, 2, 3]);
   expect(fires.events("fire")[2].atUs - boot(fires)).toBeLessThanOrEqual(2_000);
+});
+
+test.each([
+  ["raft", 0],
+  ["kv", 99_000],
+])("an early timer moves its server's clock, and in the role %s moves the others by %i µs", async (role, othersUs) => {
+  const lone = await playExactly(planned({ 0: [[100]], 1: [[5]] }), (cluster) => cluster.sleep(9), {
+    role,
+    edits: "e0.1",
+  });
+  expect(lone.events("fire").map(({ atUs }) => atUs)).toEqual([1_000, 5_000]);
+  expect([0, 1].map((id) => lone.heardBy(id, "fire")[0].nowUs)).toEqual([100_000, 5_000 + othersUs]);
+});
+
+test("a timer that is cleared at once doesn't move the clock", async () => {
+  const lone = await playExactly(
+    planned({ 0: [[1, ["arm", 2, 9_000], ["disarm", 2]]] }),
+    (cluster) => cluster.sleep(9),
+    { edits: "e0.2" },
+  );
+  expect(lone.cluster.server(0).aheadUs).toBe(0);
+});
+
+test("edits skip and shorten waits", async () => {
+  await playExactly(
+    silent,
+    async (cluster) => {
+      expect(await cluster.untilOver(() => true, 100)).toBe(false);
+      expect(await cluster.reachEditable("never", () => false, 100)).toBe(false);
+      await cluster.sleep(100);
+      expect([cluster.nowMs, cluster.marks.all.length]).toEqual([30 + 4, 1]);
+    },
+    { edits: "w1,w2.30,w3.4" },
+  );
+});
+
+test("a skipped fault of any kind leaves no trace", async () => {
+  const lone = await playExactly(
+    silent,
+    async (cluster) => {
+      expect(cluster.hold({}).caught).toEqual([]);
+      cluster.partition([0], [1]);
+      cluster.pause(0);
+      cluster.crashWithin(0, () => 0);
+      await cluster.deliverAgain([], { thenWaitMs: 5 });
+    },
+    { edits: "f1-5" },
+  );
+  expect([lone.trace.events.slice(3), lone.cluster.hasPlans, lone.cluster.nowMs]).toEqual([[], false, 0]);
+});
+
+test("a redraw changes the scenario's choices from its fault on", () => {
+  const [plain, edited] = ["", "r2.7"].map((edits) => new LoneCluster(silent, { edits }).cluster);
+  const areSame = [1, 2, 3].map(() => {
+    edited.beginRandomFault();
+    return plain.dice.int(0, 1e9) === edited.dice.int(0, 1e9);
+  });
+  expect(areSame).toEqual([true, false, false]);
 });

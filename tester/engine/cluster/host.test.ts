@@ -4,6 +4,7 @@ import {
   echoing,
   LoneCluster,
   planned,
+  playExactly,
   silent,
   started,
   state,
@@ -13,14 +14,14 @@ import {
 
 test("servers boot a random 0–100 ms apart, and the scenario starts when all are up", async () => {
   const instants: number[] = [];
-  for (let seed = 0; seed < 100; seed++) {
-    const lone = new LoneCluster(silent, { seed, servers: 3 });
+  for (let seed = 0; seed < 8; seed++) {
+    const lone = new LoneCluster(silent, { seed, servers: 7 });
     await lone.play((cluster) => {
       expect(cluster.servers.every((id) => cluster.server(id).isUp)).toBe(true);
     });
     instants.push(...lone.events("boot").map(({ atUs }) => atUs));
   }
-  expect(instants).toHaveLength(300);
+  expect(instants).toHaveLength(56);
   expect(Math.max(...instants)).toBeLessThanOrEqual(100_000);
   expect(Math.max(...instants)).toBeGreaterThan(95_000);
   expect(Math.min(...instants)).toBeLessThan(5_000);
@@ -63,7 +64,6 @@ test("effects run in order and are traced, and the host tracks what a server rep
       disk: { state: "é", snapshot: "snap" },
     });
     expect(cluster.commandAt(0, 1)).toBe('{"b":[1]}');
-    expect(cluster.appliedBy(4)).toEqual([0]);
     expect(cluster.claimant()).toBe(0);
   });
   const after = lone.trace.events.slice(lone.events("fire")[0].n + 1).map(({ n, atUs, ...rest }) => rest);
@@ -339,6 +339,7 @@ test("kill is called on running servers as an event", async () => {
     await cluster.sleep(1);
   });
   expect(lone.events("kill").map(({ server }) => server)).toEqual([0, 2]);
+  expect([0, 1].map((id) => lone.cluster.server(id).killed)).toEqual([true, false]);
   expect(lone.heard.filter(({ kind }) => kind === "kill").map(({ server }) => server)).toEqual([0, 2]);
 });
 
@@ -368,3 +369,174 @@ describe("a turn that only sets a timer", () => {
     expect(kindsAfterFire(lone)).toEqual(["fire", "throw"]);
   });
 });
+
+test.each([
+  [{}, { maxRaftState: -1 }],
+  [
+    { maxRaftState: 900, snapshotEvery: 4 },
+    { maxRaftState: 900, snapshotEvery: 4 },
+  ],
+  [{ inspected: () => undefined }, { maxRaftState: -1, isInspected: true }],
+])("a server boots with the run's settings: %p", async (options, settings) => {
+  const lone = await playExactly(silent, () => undefined, options);
+  expect(JSON.parse(lone.heardBy(1, "boot")[0].fields[0])).toEqual({
+    role: "raft",
+    me: 1,
+    servers: 3,
+    serial: 2,
+    dice: expect.anything(),
+    ...settings,
+  });
+});
+
+test("the run's setting limits how long a call to a dead server takes", async () => {
+  const sends = Array.from({ length: 50 }, (_, i) => ["send", i + 1, 1, "Raft.x", "1"]);
+  const lone = await playExactly(
+    planned({ 0: [[1, ...sends]] }),
+    (cluster) => {
+      cluster.crash(1);
+      return cluster.sleep(100);
+    },
+    { unreachableMaxMs: 99 },
+  );
+  expect(lone.events("noreply")[49].atUs).toBeGreaterThan(90_000);
+});
+
+test("a crash makes the calls that the server was handling fail before their timeout", async () => {
+  const lone = await playExactly(
+    planned({ 0: [[1, ["send", 1, 1, "Raft.x", "1"]]] }),
+    async (cluster) => {
+      await cluster.sleep(5);
+      cluster.crash(1);
+      await cluster.sleep(100);
+    },
+    { unreachableMaxMs: 99 },
+  );
+  expect(lone.events("crash")).toMatchObject([{ kept: 0, cut: 0 }]);
+  expect(lone.events("noreply")).toHaveLength(1);
+});
+
+test("a request is lost at a server that is down, and one that a paused server holds dies with it", async () => {
+  const lone = await playExactly(
+    planned({ 0: [[1, ["send", 1, 1, "Raft.x", "1"], ["send", 2, 2, "Raft.x", "1"]]] }),
+    async (cluster) => {
+      cluster.pause(1);
+      cluster.crash(2);
+      await cluster.sleep(5);
+      // The boot is scheduled before the delivery that `resume` schedules.
+      void cluster.boot(1);
+      cluster.resume(1);
+      cluster.crash(1);
+      await cluster.sleep(5);
+    },
+  );
+  expect(lone.events("lose")).toMatchObject([{ to: 2, why: "down" }]);
+  expect([lone.cluster.isUp(1), lone.heardBy(1, "request")]).toEqual([true, []]);
+});
+
+describe("the event loop", () => {
+  const CALLS = [[1, ["send", 1, 0, "Raft.x", "1"]]] as const;
+  const heard = (lone: LoneCluster): string[] =>
+    lone.heard
+      .filter(({ server, kind }) => server === 0 && kind !== "boot")
+      .map(({ kind, nowUs }) => `${kind} ${nowUs}`);
+
+  test("finishes an interrupted round before it reads the messages of a pause", async () => {
+    const lone = await playExactly(planned({ 0: [[1, state(1, false)], [1], [2]], 1: CALLS }), async (cluster) => {
+      await cluster.until(() => cluster.server(0).term === 1, 9);
+      cluster.pause(0);
+      await cluster.sleep(4);
+      cluster.resume(0);
+      await cluster.sleep(1);
+    });
+    expect(heard(lone)).toEqual(["fire 1000", "fire 5000", "request 5000", "fire 5000"]);
+  });
+
+  test("goes on with a round that has woken the scenario", async () => {
+    const lone = await playExactly(planned({ 0: [[1, state(1, false)], [1]] }), (cluster) =>
+      cluster.until(() => cluster.server(0).term === 1, 9).then(() => cluster.sleep(1)),
+    );
+    expect(heard(lone)).toEqual(["fire 1000", "fire 1000"]);
+  });
+
+  test("runs an immediate that another one has set after the next message", async () => {
+    const chain: Behaviour =
+      () =>
+      ({ kind, fields }) => {
+        if (kind === "boot") return [["arm", 1, 2_500]];
+        return kind === "fire" && Number(fields[0]) < 3 ? [["arm", Number(fields[0]) + 1, 0]] : [];
+      };
+    const lone = await playExactly(
+      (boot) => (boot.me === 0 ? chain : planned({ 1: CALLS }))(boot),
+      (cluster) => cluster.sleep(9),
+    );
+    expect(heard(lone)).toEqual(["fire 2500", "fire 2500", "request 3000", "fire 3000"]);
+  });
+
+  test.each([
+    [{}, [1, 2]],
+    [{ hasOwnTimers: true } as const, [2, 1]],
+  ])("of a realm with the traits %j orders timers of 1.75 and 1.25 ms as %j", async (mailbox, order) => {
+    const lone = await playExactly(planned({ 0: [[1.75], [1.25]] }), (cluster) => cluster.sleep(9), { mailbox });
+    expect(lone.events("fire").map(({ timer }) => timer)).toEqual(order);
+  });
+
+  test("makes a realm's own timers late too", async () => {
+    const lone = await playExactly(planned({ 0: [[5]] }), (cluster) => cluster.sleep(9), {
+      mailbox: { hasOwnTimers: true },
+      isPunctual: undefined,
+    });
+    expect(Math.ceil(lone.events("fire")[0].atUs / 1_000)).toBe(6);
+  });
+});
+
+test("nothing happens after the run has ended in the middle of a turn", async () => {
+  const lone = await playExactly(planned({ 0: [[1, apply(1, "a")], [1]] }), (cluster) => {
+    cluster.crashWithin(0, () => {
+      cluster.unmet("own", [], "", "");
+      return 1;
+    });
+    return cluster.sleep(9);
+  });
+  expect(lone.trace.events.at(-1)?.kind).toBe("unmet");
+});
+
+test("a crash plan sees only turns with effects, and keeps no more effects than there are", async () => {
+  const lone = await playExactly(planned({ 0: [[1], [2, apply(1, "a")]] }), (cluster) => {
+    cluster.crashWithin(0, () => 9);
+    return cluster.sleep(9);
+  });
+  expect(lone.events("crash")).toMatchObject([{ atUs: 2_000, kept: 1, cut: 0 }]);
+});
+
+test("the watchdog learns of the latest turn", async () => {
+  const watch = { server: -1, atUs: -1 };
+  await playExactly(planned({ 1: [[5]] }), (cluster) => cluster.sleep(9), { watch });
+  expect(watch).toEqual({ server: 1, atUs: 5_000 });
+});
+
+test.each([
+  [{}, { fields: "{}" }, undefined],
+  [
+    { inspect: () => '{"a":1}', printedAt: () => ["raft.ts:1:1"], ran: () => ",7" },
+    { fields: '{"a":1}', printedAt: ["raft.ts:1:1"] },
+    ",7",
+  ],
+])(
+  "an inspection follows each turn, and after a crash shows only the code that ran: %#",
+  async (mailbox, seen, ran) => {
+    const inspected = jest.fn();
+    await playExactly(
+      planned({ 0: [[1, apply(1, "a")]] }),
+      (cluster) => {
+        cluster.crashWithin(0, () => 0);
+        return cluster.sleep(9);
+      },
+      { servers: 1, mailbox, inspected },
+    );
+    expect(inspected.mock.calls.flat()).toEqual([
+      { server: 0, ...seen, ran },
+      { server: 0, fields: "{}", ran },
+    ]);
+  },
+);

@@ -1,13 +1,14 @@
 /** A cluster for tests. Its realms are plain functions, so a test can script each server. */
 import { parseEdits } from "../trace/edit";
 import { Edits } from "../trace/edits";
-import { reliable, type NetworkProfile } from "../net/profile";
+import { even, reliable } from "../net/profile";
 import type { Boot, Effect as RealEffect, EventIn, Mailbox } from "../realm/mailbox";
-import type { EventOf, Happening, NodeId, Role, TraceEvent } from "../trace/event";
+import type { EventOf, Happening, NodeId, TraceEvent } from "../trace/event";
 import { EffectChecker } from "../realm/effects";
 import { Trace } from "../trace/trace";
-import { ClusterEngine } from "./cluster";
-import type { Differences } from "./protocol-differences";
+import { ClusterEngine, type ClusterOptions } from "./cluster";
+import { Host } from "./host";
+import { Simulator } from "../sim/simulator";
 import keyValue from "../../../labs/shared/key-value";
 
 /** An effect as a list of fields. Invalid effects are rejected, as they would be from a real realm. */
@@ -66,15 +67,12 @@ function withNumber([kind, number, ...rest]: Effect): Effect {
   return [kind, Number(number), ...rest];
 }
 
-export interface LoneOptions {
-  seed?: number;
-  servers?: number;
-  network?: NetworkProfile;
+export type Story = (cluster: ClusterEngine) => unknown;
+
+export interface LoneOptions extends Partial<Omit<ClusterOptions, "edits" | "record" | "realm">> {
   edits?: string;
-  /** Use `kv` for scenarios with clerks. The clerks themselves boot with the role `clerk`. */
-  role?: Role;
-  snapshotEvery?: number;
-  differences?: Differences;
+  /** The optional members that each realm has. */
+  mailbox?: Partial<Mailbox>;
 }
 
 /** A cluster of fake servers, with its trace and the events that each server received. An unmet demand ends the run. */
@@ -82,49 +80,46 @@ export class LoneCluster {
   readonly trace = new Trace();
   readonly heard: (Heard & { server: NodeId })[] = [];
   readonly cluster: ClusterEngine;
+  private isOver = false;
 
-  constructor(behaviour: Behaviour, options: LoneOptions = {}) {
-    const {
-      seed = 1,
-      servers = 3,
-      network = reliable,
-      edits = "",
-      role = "raft",
-      snapshotEvery,
-      differences,
-    } = options;
+  constructor(behaviour: Behaviour, { edits = "", mailbox, ...options }: LoneOptions = {}) {
     const hear = (server: NodeId, event: Heard): void => void this.heard.push({ server, ...event });
     this.cluster = new ClusterEngine({
-      differences,
-      seed,
-      servers,
-      network,
-      role,
-      service: keyValue.interface,
-      snapshotEvery,
+      seed: 1,
+      servers: 3,
+      network: reliable,
+      role: "raft",
+      service: options.role === "kv" ? keyValue.interface : undefined,
       unreachableMaxMs: 6_999,
+      ...options,
       edits: new Edits(parseEdits(edits)),
       record: (happening) => this.record(happening),
-      realm: () => new FakeRealm(behaviour, hear),
+      realm: () => Object.assign(new FakeRealm(behaviour, hear), mailbox),
     });
   }
 
   private record(happening: Happening): void {
     this.trace.record(this.cluster.sim.nowUs, happening);
-    if (happening.kind === "unmet" || happening.kind === "overrun") this.cluster.stop();
+    if (happening.kind === "unmet" || happening.kind === "overrun") this.end();
+  }
+
+  private end(): void {
+    this.isOver = true;
+    this.cluster.stop();
   }
 
   /** Boots all servers, and runs a scenario until it ends or a demand isn't met. */
-  async play(story: (cluster: ClusterEngine) => Promise<void> | void): Promise<void> {
+  async play(story: Story): Promise<void> {
     let failure: unknown;
     const { cluster } = this;
     void cluster
       .bootAll()
       .then(() => story(cluster))
       .catch((error: unknown) => (failure = error))
-      .finally(() => cluster.stop());
+      .finally(() => this.end());
     await cluster.sim.run();
     if (failure !== undefined) throw failure;
+    if (!this.isOver) throw new Error("the scenario waits forever");
   }
 
   /** Returns the events of one kind, optionally for one server only. */
@@ -140,6 +135,25 @@ export class LoneCluster {
   }
 }
 
+/** Runs a scenario without jitter: servers boot at time 0, timers fire on time, and messages take 2 ms. */
+export async function playExactly(behaviour: Behaviour, story: Story, options?: LoneOptions): Promise<LoneCluster> {
+  const lone = new LoneCluster(behaviour, { bootWithinMs: 0, isPunctual: true, network: even, ...options });
+  await lone.play(story);
+  return lone;
+}
+
+/** Returns the options of a cluster that believes it runs real processes. */
+export function asIfReal(): LoneOptions {
+  return { real: { clock: new Simulator(), host: (options) => new Host(options) } };
+}
+
+/** Makes a fault, a command and a wait, all harmless, so that the edits `f1`, `c1` and `w1` have something to skip. */
+export async function skippableSteps(cluster: ClusterEngine): Promise<void> {
+  cluster.disconnect();
+  cluster.edits.next("command");
+  await cluster.sleep(0);
+}
+
 /** A server that does nothing. */
 export const silent: Behaviour = () => () => [];
 
@@ -152,11 +166,10 @@ export const echoing: Behaviour =
 /** A server's scripted effects. Each step happens `afterMs` after the boot, or up to 1 ms later. */
 export type Plan = readonly (readonly [afterMs: number, ...effects: Effect[]])[];
 
+export type Plans = { [server: NodeId]: Plan };
+
 /** Returns servers that follow their plans, and handle commands with `onStart`. */
-export function planned(
-  plans: { [server: NodeId]: Plan },
-  onStart: (command: string) => Effect[] = () => [],
-): Behaviour {
+export function planned(plans: Plans, onStart: (command: string) => Effect[] = () => []): Behaviour {
   return ({ me }) => {
     const plan = plans[me] ?? [];
     return ({ kind, fields }) => {

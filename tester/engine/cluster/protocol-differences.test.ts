@@ -1,7 +1,7 @@
 /** Tests that the cluster doesn't require what a protocol doesn't guarantee. */
 import type { ClusterEngine } from "./cluster";
-import { Demands } from "./demands";
-import { apply, LoneCluster, planned } from "./lone-cluster.fixture";
+import { Demands, NotOwed } from "./demands";
+import { apply, LoneCluster, planned, playExactly } from "./lone-cluster.fixture";
 
 /** Each server applies one entry, 100 ms after each boot. */
 const applying = planned({ 0: [[100, apply(1, "x")]], 1: [[100, apply(1, "x")]], 2: [[100, apply(1, "x")]] });
@@ -51,4 +51,25 @@ test("with rotating leaders, the election bound allows one timeout per server th
   const lone = new LoneCluster(planned({}), { differences: { takesTurns: "by design" }, servers: 5 });
   await lone.play((cluster) => new Demands(cluster).leader().then(() => undefined));
   expect(lone.events("unmet")[0]).toMatchObject({ expected: "a leader within 15000 ms" });
+});
+
+test("while a server lacks its log, no other crashes, and a majority that needs it owes no progress", async () => {
+  const lone = await playExactly(
+    applying,
+    async (cluster) => {
+      cluster.crash(0);
+      cluster.crash(1);
+      cluster.crashWithin(2, () => 0);
+      await cluster.sleep(101);
+      await cluster.boot(0);
+      cluster.disconnect(2);
+      expect(() => new Demands(cluster).owing()).toThrow(NotOwed);
+      expect(() => new Demands(cluster).owing()).toThrow("too few healthy servers remember the log");
+    },
+    { differences: { forgets: "by design" } },
+  );
+  expect(lone.events("crash")).toHaveLength(1);
+  expect(lone.events("step")).toMatchObject([
+    { text: "S1 isn't crashed, because too few servers would still have the log" },
+  ]);
 });

@@ -1,4 +1,4 @@
-import { apply, LoneCluster, planned, type Plan } from "./lone-cluster.fixture";
+import { apply, LoneCluster, planned, playExactly, type Plan } from "./lone-cluster.fixture";
 
 /** Returns a plan that applies entries 1 to `count`. */
 function applies(count: number): Plan {
@@ -77,4 +77,84 @@ test("after a restart, a server's state is that of its saved snapshot", async ()
     expect(cluster.commandAt(0, 1)).toBe('"a"');
     expect(cluster.commandAt(0, 3)).toBeUndefined();
   });
+});
+
+test("a snapshot comes 0–5 ms after its entry", async () => {
+  const lone = await playExactly(planned({ 0: applies(30) }), (cluster) => cluster.sleep(20), { snapshotEvery: 1 });
+  const delaysMs = lone.events("snapshot").map(({ atUs }) => Math.floor(atUs / 1_000) - 1);
+  expect(new Set(delaysMs)).toEqual(new Set([0, 1, 2, 3, 4]));
+});
+
+test.each(["pause", "crash"] as const)(
+  "a %s cancels a snapshot, even if the server is up when it is due",
+  async (verb) => {
+    const lone = await playExactly(
+      planned({ 0: [[10, apply(1, "a")]] }),
+      async (cluster) => {
+        await cluster.sleep(10);
+        cluster[verb](0);
+        await cluster.restart(0);
+        await cluster.snapshot(0);
+        await cluster.sleep(6);
+      },
+      { snapshotEvery: 1 },
+    );
+    expect([lone.events("apply").length, texts(lone)]).toEqual([1, []]);
+  },
+);
+
+test("a snapshot must be of an applied index that no other snapshot covers", async () => {
+  const plan: Plan = [
+    [1, apply(1, "a"), ["applySnapshot", 1, 1, "s"]],
+    [10, apply(2, "b"), apply(3, "c")],
+  ];
+  const lone = await playExactly(
+    planned({ 0: plan }),
+    async (cluster) => {
+      await cluster.sleep(10);
+      for (const index of [1, 2, 4, undefined]) await cluster.snapshot(0, index);
+    },
+    { snapshotEvery: 1 },
+  );
+  expect(texts(lone).map(([index]) => index)).toEqual([2, 3]);
+});
+
+test("a server has the commands that its snapshot covers, and no others", async () => {
+  const plans = planned({ 0: applies(1), 1: applies(3), 2: [[1, ["applySnapshot", 2, 1, "s"]]] });
+  const { cluster } = await playExactly(plans, (cluster) => cluster.sleep(2), { snapshotEvery: 9 });
+  expect([1, 2, 3].map((index) => cluster.commandAt(2, index))).toEqual(['"x1"', '"x2"', undefined]);
+});
+
+test("a slow service makes one snapshot, of its first entry, and hands it over when it has caught up", async () => {
+  const lone = await playExactly(
+    planned({ 0: [...applies(2), [50, apply(3, "c")], [60, apply(4, "d")]] }),
+    (cluster) => {
+      cluster.slowDown(0, 60);
+      return cluster.sleep(70);
+    },
+    { snapshotEvery: 2 },
+  );
+  expect(lone.events("snapshot")).toMatchObject([{ index: 1, atUs: 60_000 }, { index: 4 }]);
+  expect(lone.heardBy(0, "slow")).toMatchObject([
+    { nowUs: 1_000, fields: ["59000"] },
+    { nowUs: 50_000, fields: ["10000"] },
+  ]);
+  expect(lone.events("step")).toMatchObject([{ text: "the service on S0 is slow for 60 ms" }]);
+});
+
+test.each([
+  [24, /^entries 1 to 1: [\da-f]{8}$/],
+  [82, /^(entries 1 to 1: [\da-f]{8}), 1\. \1, 2\. \1$/],
+])("a snapshot is padded to %i bytes with numbered copies of itself", async (snapshotBytes, form) => {
+  const lone = await playExactly(planned({ 0: applies(1) }), (cluster) => cluster.sleep(9), {
+    snapshotEvery: 1,
+    snapshotBytes,
+  });
+  expect(texts(lone)[0][1]).toMatch(form);
+});
+
+test("a server can't boot from a snapshot that the tester didn't make", async () => {
+  const lone = new LoneCluster(planned({}), { snapshotEvery: 1 });
+  lone.cluster.server(0).disk.save("", "own");
+  await expect(lone.play(() => undefined)).rejects.toThrow(`"own" isn't a snapshot that the tester made`);
 });

@@ -5,6 +5,7 @@ import {
   afterAnswer,
   afterEffects,
   afterSave,
+  afterSnapshot,
   answeredUnsaved,
   beforeAnswer,
   beforeSave,
@@ -41,6 +42,13 @@ test.each([
   ["afterSave lets pass", afterSave, [answer], undefined],
   ["betweenSends", betweenSends, [save, send(1), send(2)], 2],
   ["betweenSends lets pass", betweenSends, [save, send(1)], undefined],
+  ["beforeSave as the first effect", beforeSave, [save], 0],
+  ["betweenSaveAndWord skips other effects", betweenSaveAndWord, [save, arm, answer], 1],
+  ["betweenWordAndSave skips other effects", betweenWordAndSave, [arm, answer, arm, save], 2],
+  ["answeredUnsaved needs a reply", answeredUnsaved, [arm], undefined],
+  ["answeredUnsaved accepts any earlier save", answeredUnsaved, [arm, save, answer], undefined],
+  ["afterSnapshot", afterSnapshot("old"), [["save", "s", "new"], answer], 1],
+  ["afterSnapshot lets pass", afterSnapshot("old"), [answer, save, ["save", "s", "old"]], undefined],
 ] as const)("%s", (_, plan, effects, kept) => {
   expect(plan(effects)).toBe(kept);
 });
@@ -48,7 +56,7 @@ test.each([
 test("afterEffects counts effects across events", () => {
   const plan = afterEffects(5);
   expect([plan([arm, arm]), plan([arm, arm]), plan([arm, arm])]).toEqual([undefined, undefined, 1]);
-  expect(afterEffects(0)([arm])).toBe(0);
+  expect([afterEffects(0)([arm]), afterEffects(1)([arm])]).toEqual([0, 1]);
 });
 
 test("every kind of crash plan is sometimes chosen", () => {
@@ -96,8 +104,17 @@ test("beforeAnswer crashes before the reply that follows an apply, in the same e
   expect(plan([answer, ["save", "s", undefined], ["send", 1, 0, "Raft.x", "{}"]])).toBeUndefined();
   expect(plan([answer, apply, arm, answer, ["disarm", 1]])).toBe(3);
 
+  expect(beforeAnswer()([["applySnapshot", 1, 1, "s"], answer])).toBe(1);
+
   const later = beforeAnswer();
   expect(later([apply])).toBeUndefined();
   expect(later([arm])).toBeUndefined();
   expect(later([["log", "info", "x"], answer])).toBe(1);
+});
+
+test("a random plan may crash after 0–40 effects", () => {
+  const dice = new Randomness(1).stream("scenario");
+  const arms = Array<RealmEffect>(99).fill(arm);
+  const kept = Array.from({ length: 2_000 }, () => drawCrash(dice)(arms) ?? []).flat();
+  expect([Math.min(...kept), Math.max(...kept)]).toEqual([0, 40]);
 });

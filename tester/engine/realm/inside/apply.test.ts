@@ -1,13 +1,13 @@
-import { LoneServer, programOf, raftWith, serverWith, throwsIn } from "../lone-server.fixture";
+import { LoneServer, ofKind, programOf, raftWith, serverWith, throwsIn } from "../lone-server.fixture";
 
 test("an ApplyMsg is an effect, with exactly its fields", async () => {
   const server = await serverWith(`requestVote() {
     this.applyCh.send({ index: 1, command: { a: [1] }, extra: 1 });
-    this.applyCh.send({ snapshotTerm: 2, snapshot: "s\\n", snapshotIndex: 3 });
+    this.applyCh.send({ snapshotTerm: 0, snapshot: "s\\n", snapshotIndex: 3 });
   }`);
   expect(await server.request("Raft.requestVote")).toEqual([
     ["apply", 1, '{"a":[1]}'],
-    ["applySnapshot", 3, 2, "s\n"],
+    ["applySnapshot", 3, 0, "s\n"],
     ["answer", 1, "null"],
   ]);
 });
@@ -16,6 +16,11 @@ test.each([
   ["{ index: 0, command: 1 }", "applyCh.send: index must be an integer from 1 to 2^53 - 1, but is 0"],
   ["{ index: 1.5, command: 1 }", "applyCh.send: index must be an integer from 1 to 2^53 - 1, but is 1.5"],
   ["{ command: 1 }", "applyCh.send: index must be an integer from 1 to 2^53 - 1, but is undefined"],
+  ["null", "applyCh.send needs an ApplyMsg, but got null"],
+  [
+    "{ snapshot: '', snapshotIndex: 1, snapshotTerm: -1 }",
+    "applyCh.send: snapshotTerm must be an integer from 0 to 2^53 - 1, but is -1",
+  ],
   ["5", "applyCh.send needs an ApplyMsg, but got 5"],
   ["{ index: 1 }", "command passed to applyCh.send at index 1: command is undefined; only JSON values are allowed"],
   [
@@ -63,4 +68,16 @@ test("messages sent through an ApplyChannel are also recorded, and are received 
     ["log", "log", "2"],
   ]);
   expect(throwsIn(await server.request("KVServer.put", { index: 0 }))).toMatchObject([{ how: "misuse" }]);
+});
+
+test("a slow service reads its channel only when the slow period is over", async () => {
+  const server = new LoneServer(await programOf(KV, "kv"));
+  await server.boot({ role: "kv" });
+  server.nowUs = 10_000;
+  await server.event("slow", 50_000);
+  server.nowUs = 30_000;
+  const effects = await server.request("KVServer.put", { index: 1, command: "c" });
+  expect([ofKind(effects, "arm")[0], ofKind(effects, "log")]).toEqual([[1, 30_000], []]);
+  server.nowUs = 60_000;
+  expect(await server.event("fire", 1)).toContainEqual(["log", "log", "1"]);
 });

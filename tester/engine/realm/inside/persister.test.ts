@@ -24,7 +24,10 @@ test("save is one effect; without a snapshot the old one stays", async () => {
     ["save", "b", undefined],
     ["answer", 1, '["b","snap",1]'],
   ]);
-  expect((await server.request("Raft.requestVote", ["b", ""]))[0]).toEqual(["save", "b", ""]);
+  expect(await server.request("Raft.requestVote", ["", ""])).toEqual([
+    ["save", "", ""],
+    ["answer", 1, '["","",0]'],
+  ]);
 });
 
 test.each([

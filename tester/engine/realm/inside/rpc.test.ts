@@ -96,3 +96,33 @@ test.each(["'requestVote'", "'Raft.a\\tb'", "'Raft.a\\nb'", "5", "undefined", "'
     });
   },
 );
+
+test("each server has one peer, and a reply of null differs from no reply", async () => {
+  const server = await serverWith(
+    `requestVote() { for (const peer of this.peers) peer.call("Raft.start", 1).then(console.log); }`,
+  );
+  expect(ofKind(await server.request("Raft.requestVote"), "send").map(([, to]) => to)).toEqual([0, 1, 2]);
+  expect(await server.event("reply", 2, "null")).toEqual([["log", "log", "null"]]);
+});
+
+test("a misspelled method is reported by the caller, each time", async () => {
+  const server = await serverWith(`requestVote() { this.peers[1].call("Raft.requestVotes", 1); }`);
+  const text = 'calls "Raft.requestVotes", but class Raft has no public method requestVotes. Did you mean requestVote?';
+  for (let i = 0; i < 2; i++)
+    expect(throwsIn(await server.request("Raft.requestVote"))).toMatchObject([{ code: "no-such-method", text }]);
+});
+
+test("an argument or a reply that JSON can't carry is reported", async () => {
+  const server = await serverWith(
+    `asks() { this.peers[1].call("Raft.now", NaN); } now() { return NaN; } async later() { return NaN; }`,
+  );
+  for (const [method, what] of [
+    ["asks", 'RPC argument of "Raft.now": args'],
+    ["now", 'reply of "Raft.now": reply'],
+    ["later", 'reply of "Raft.later": reply'],
+  ]) {
+    expect(throwsIn(await server.request(`Raft.${method}`))).toMatchObject([
+      { text: expect.stringContaining(`${what} is NaN`) },
+    ]);
+  }
+});

@@ -3,6 +3,10 @@ import { ofKind, serverWith, throwsIn } from "../lone-server.fixture";
 test.each([
   ["setTimeout(f, 50)", 50_000],
   ["setTimeout(f, 1.5)", 1_500],
+  ["setTimeout(f, 0.9)", 1_000],
+  ["setTimeout(f, 1.0019)", 1_001],
+  ["setTimeout(f, 2 ** 31 - 1)", 2_147_483_647_000],
+  ["setTimeout(f, 2 ** 31)", 1_000],
   ["setTimeout(f)", 1_000],
   ["setTimeout(f, 0)", 1_000],
   ["setTimeout(f, -5)", 1_000],
@@ -72,4 +76,26 @@ test("errors in timers and microtasks are reported with their stack frames", asy
   };
   expect(throwsIn(await server.event("fire", 1))).toEqual([expected]);
   expect(throwsIn(await server.request("Raft.requestVote"))).toEqual([expected]);
+});
+
+test("only an interval repeats, and only its own handle clears it", async () => {
+  const server =
+    await serverWith(`begin() { setInterval(console.log, 5, "a"); setImmediate(console.log, "b"); setTimeout(console.log, 5, "c"); }
+    requestVote() { clearInterval(4); clearInterval("1"); }`);
+  expect(await server.event("fire", 1)).toEqual([
+    ["log", "log", "a"],
+    ["arm", 4, 5_000],
+  ]);
+  expect(await server.event("fire", 2)).toEqual([["log", "log", "b"]]);
+  expect(await server.event("fire", 3)).toEqual([["log", "log", "c"]]);
+  expect(ofKind(await server.request("Raft.requestVote"), "disarm")).toEqual([]);
+});
+
+test("a callback must be a function", async () => {
+  const server = await serverWith("requestVote(name) { globalThis[name](5); }");
+  for (const name of ["setTimeout", "setInterval", "setImmediate", "queueMicrotask"]) {
+    expect(throwsIn(await server.request("Raft.requestVote", name))).toMatchObject([
+      { text: `TypeError: ${name} needs a function to call` },
+    ]);
+  }
 });

@@ -1,0 +1,99 @@
+import { answerOf } from "./clerk";
+import { Clients } from "./clients";
+import { COUNTER } from "./counter.fixture";
+import { Demands } from "./demands";
+import { LoneCluster, playExactly, type Behaviour, type LoneOptions, type Story } from "./lone-cluster.fixture";
+
+/** Clerks that complete each operation at once, with the text `7`. */
+const seven: Behaviour =
+  () =>
+  ({ kind, fields }) =>
+    kind === "ask" || kind === "operation" ? [["done", fields[0], "7"]] : [];
+
+const play = (story: Story, options?: LoneOptions) =>
+  playExactly(seven, story, { role: "counter", service: COUNTER, ...options });
+
+test("an operation on strings is passed as it is, and any other as JSON", async () => {
+  const lone = await play(async (cluster) => {
+    const clerk = await cluster.clerk();
+    expect([await clerk.ask("get", "k"), await clerk.ask("add", "k", 2)]).toEqual(["7", 7]);
+  });
+  expect(lone.heard.slice(-2)).toMatchObject([
+    { kind: "operation", fields: ["1", "get", "k", ""] },
+    { kind: "ask", fields: ["2", "add", '["k",2]', "true"] },
+  ]);
+  expect(lone.events("invoke")).toMatchObject([{ key: "k" }, { key: "", args: '["k",2]', isWrite: true }]);
+  expect(lone.events("ok")).toMatchObject([{ value: "7" }, { reply: "7" }]);
+});
+
+test.each([undefined, "{", "[\n]"])("the result %j isn't embedded in a trace as JSON", (text) => {
+  expect(answerOf(true, text)).toStrictEqual({ value: text });
+});
+
+test.each<[string, Story, LoneOptions]>([
+  [
+    'calls toString, but the service "counter" has no such operation',
+    async (cluster) => (await cluster.clerk()).ask("toString"),
+    {},
+  ],
+  [
+    'calls add(key, amount) with the wrong number of arguments: ["k"]',
+    async (cluster) => (await cluster.clerk()).ask("add", "k"),
+    {},
+  ],
+  ["starts a clerk, but its lab part has no service", (cluster) => cluster.clerk(), { service: undefined }],
+  [
+    `starts a "guest", which isn't one of the service's otherClients`,
+    (cluster) => cluster.clerk("guest"),
+    { service: { ...COUNTER, otherClients: undefined } },
+  ],
+])("it is an error if a scenario %s", async (message, story, options) => {
+  await expect(play(story, options)).rejects.toThrow(`this scenario ${message}`);
+});
+
+test("edits omit a clerk and its operations, but never another kind of client", async () => {
+  const lone = await play(
+    async (cluster) => {
+      const [clerk, admin] = [await cluster.clerk(), await new Clients(cluster, new Demands(cluster)).other("admin")];
+      expect([await clerk.get("k"), await admin.ask("total")]).toEqual(["", 7]);
+    },
+    { edits: "k3-4" },
+  );
+  expect(lone.events("boot").slice(3)).toMatchObject([{ server: 4, runs: "admin" }]);
+  expect(JSON.parse(lone.heardBy(-1, "boot")[0].fields[0])).toMatchObject({
+    role: "clerk",
+    client: 1,
+    serial: 5,
+    maxRaftState: -1,
+    runs: "admin",
+  });
+});
+
+test("a crashed clerk starts no operation", async () => {
+  const lone = await play(async (cluster) => {
+    const clerk = await cluster.clerk();
+    cluster.crash(clerk.id);
+    void clerk.get("k");
+    await cluster.sleep(1);
+  });
+  expect([lone.events("crash", 3).length, lone.events("invoke").length]).toEqual([1, 0]);
+});
+
+test("an abandoned scenario gets no results", async () => {
+  const goesOn = jest.fn();
+  const lone = await play(async (cluster) => {
+    const clerk = await cluster.clerk();
+    const waits = [clerk.get("k"), cluster.clerk(), cluster.sleep(1), cluster.waitUpTo(1, () => false)];
+    void Promise.race(waits).then(goesOn);
+    cluster.abandonScenario();
+    await cluster.sleep(2);
+  });
+  expect(lone.events("ok")).toHaveLength(1);
+  expect(goesOn).not.toHaveBeenCalled();
+});
+
+test("the service and the scenario tell the network what it must never duplicate", () => {
+  const network = (options: LoneOptions) => new LoneCluster(seven, options).cluster.network;
+  expect(network({ service: COUNTER })).toMatchObject({ neverTwice: ["Counter.add"], neverTwiceFrom: Infinity });
+  expect(network({ role: "kv", asksOnce: true })).toMatchObject({ neverTwice: [], neverTwiceFrom: 3 });
+});

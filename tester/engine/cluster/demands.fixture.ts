@@ -1,0 +1,37 @@
+/** Runs demands on scripted servers. */
+import type { EventOf } from "../trace/event";
+import type { ClusterEngine } from "./cluster";
+import { Demands } from "./demands";
+import { planned, playExactly, type Effect, type LoneOptions, type Plans } from "./lone-cluster.fixture";
+
+export type DemandStory = (demands: Demands, cluster: ClusterEngine) => unknown;
+
+export interface DemandOptions extends LoneOptions {
+  onStart?: (command: string) => Effect[];
+}
+
+/** Returns the content of the first `unmet` event, or undefined if there is none. */
+export async function unmet(
+  plans: Plans,
+  story: DemandStory,
+  { onStart, ...options }: DemandOptions = {},
+): Promise<Omit<EventOf<"unmet">, "n" | "atUs" | "kind"> | undefined> {
+  let failure: unknown;
+  const lone = await playExactly(
+    planned(plans, onStart),
+    async (cluster) => {
+      try {
+        await story(new Demands(cluster), cluster);
+      } catch (error) {
+        failure = error;
+      }
+    },
+    options,
+  );
+  const [first] = lone.events("unmet");
+  // Ignore whatever the scenario does after an unmet demand. A real run doesn't record it either.
+  if (first === undefined && failure !== undefined) throw failure;
+  if (first === undefined) return undefined;
+  const { demand, servers, expected, got, law, isTie } = first;
+  return { demand, servers, expected, got, law, isTie };
+}
