@@ -129,7 +129,7 @@ export class RealHost implements Hosting {
   }
 
   private hearServer(server: RealServer, effect: Effect): void {
-    if (effect[0] === "state") [server.term, server.isLeader] = [effect[1], effect[2]];
+    if (effect[0] === "state") server.setState(effect[1], effect[2]);
     else if (effect[0] === "applySnapshot") server.applied = server.restored = effect[1];
     else if (effect[0] === "apply") {
       const [, index, command] = effect;

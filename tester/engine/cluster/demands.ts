@@ -218,11 +218,35 @@ export class Demands {
       Math.max(-1, ...members.map((id) => cluster.server(id)).map(({ isLeader, term }) => (isLeader ? term : -1)));
     const before = ledTerm();
     if (await cluster.until(() => behind().length === 0 || isExcused(), limitMs)) return;
-    // A service can't execute the tester's commands, so there an election lifts the requirement.
-    if (cluster.hasService && ledTerm() > before) return;
+    if (cluster.hasService && ledTerm() > before && this.hasLeaderChanged)
+      return this.appliedAfterElection(index, members, isExcused);
     if (before >= 0 && ledTerm() > before) return void (await this.agree("set post_election"));
     const expected = `${cluster.name(...members)} apply everything up to index ${index} within ${limitMs} ms`;
     cluster.unmet("agreement", behind(), expected, this.progress(members));
+  }
+
+  /** Whether more than one term has had a leader. Until then, no election can have lost an entry. */
+  private get hasLeaderChanged(): boolean {
+    return new Set(this.servers.flatMap((id) => [...this.cluster.server(id).termsLed])).size > 1;
+  }
+
+  /**
+   * A service can't execute the tester's commands, so its new leader must spread an entry only if it has applied that entry
+   * itself. The tester can't read a service's snapshot, so any snapshot excuses a follower.
+   */
+  private async appliedAfterElection(
+    index: number,
+    members: readonly NodeId[],
+    isExcused: () => boolean,
+  ): Promise<void> {
+    const { cluster } = this;
+    const leader = cluster.server(cluster.claimant(members)!);
+    if (!leader.commands.has(index)) return;
+    const { id, term } = leader;
+    const isDeposed = (): boolean => cluster.claimant(members) !== id || leader.term !== term;
+    const mayHave = (member: NodeId): boolean =>
+      cluster.server(member).applied >= index || cluster.server(member).disk.snapshot !== undefined;
+    await this.applied(index, () => isExcused() || isDeposed() || members.every(mayHave));
   }
 
   /**

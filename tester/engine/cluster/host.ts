@@ -422,8 +422,7 @@ export class Host implements Nodes {
   }
 
   private state(server: Server, term: number, isLeader: boolean): void {
-    server.term = term;
-    server.isLeader = isLeader;
+    server.setState(term, isLeader);
     this.options.record({ kind: "state", server: server.id, term, isLeader });
   }
 

@@ -7,7 +7,9 @@ const behaviour: Behaviour =
   ({ kind, fields }) => {
     const index = Number(fields[0]);
     if (kind === "start")
-      return index === 0 ? [started(0, 0, false)] : [started(index, 4), apply(index, index), state(4, true)];
+      return index === 0
+        ? [started(0, 0, false), state(5, false)]
+        : [started(index, 4), apply(index, index), state(4, true)];
     if (kind === "snapshot") return [["save", "state", fields[1]]];
     return kind === "operation" ? [["send", 1, 0, "KVServer.get", "1"]] : [];
   };
@@ -43,7 +45,7 @@ test("disks and counts survive a power cut", async () => {
   expect(remains.served.map(({ kind }) => kind)).toEqual(["apply", "apply", "apply", "snapshot"]);
   expect(remains.servers).toMatchObject([
     { isUp: false, incarnation: 1, applied: 0, appliedBefore: 2, disk: { state: "state", snapshot } },
-    { isUp: false, incarnation: 2, applied: 0, appliedBefore: 1, disk: { state: undefined } },
+    { isUp: false, incarnation: 2, applied: 0, appliedBefore: 1, termsLed: new Set([4]), disk: { state: undefined } },
   ]);
 });
 

@@ -42,6 +42,9 @@ function add(event: TraceEvent, remains: Remains): void {
     case "snapshot":
       remains.served.push(event);
       break;
+    case "state":
+      if (event.isLeader) servers[event.server].termsLed.add(event.term);
+      break;
     case "send":
       remains.calls = event.call;
       break;

@@ -9,6 +9,8 @@ export class Server extends Process {
   /** The latest result of `getState` since the last boot. */
   term = 0;
   isLeader = false;
+  /** The terms that the server has led, including those before a crash. */
+  readonly termsLed = new Set<number>();
   /** The highest index applied since the last boot, as an entry or in a snapshot, or 0. */
   applied = 0;
   /** The highest index applied before the last crash. */
@@ -23,6 +25,13 @@ export class Server extends Process {
     readonly disk = new Disk(),
   ) {
     super(id);
+  }
+
+  /** Notes a result of `getState`. */
+  setState(term: number, isLeader: boolean): void {
+    this.term = term;
+    this.isLeader = isLeader;
+    if (isLeader) this.termsLed.add(term);
   }
 
   override clear(): void {
