@@ -1,7 +1,7 @@
 import { duplicating, unreliable } from "../net/profile";
 import { committed } from "../faults/steering";
 import type { ClusterEngine } from "./cluster";
-import { Demands } from "./demands";
+import type { Demands } from "./demands";
 import { unmet } from "./demands.fixture";
 import { apply, started, state, type Effect, type Plan, type Plans } from "./lone-cluster.fixture";
 
@@ -136,7 +136,7 @@ describe("noLeader", () => {
 
   test("is unmet by a server that becomes leader in its current term", async () => {
     const minority = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
-      await demands.leader();
+      await cluster.sleep(300);
       cluster.disconnect(2);
       await demands.noLeader([2], 1_000);
     };
@@ -399,9 +399,9 @@ describe("a demand is waived if it depends on a step that the run's edits skippe
   test.each(alarms)("%s, with %s", async (demand, edits, story) => {
     const options = { edits, onStart: () => [started(1, 1)] };
     expect(await unmet(late, story, options)).toBeUndefined();
-    const guard = jest.spyOn(Demands.prototype, "isWaived").mockReturnValue(false);
-    expect(await unmet(late, story, options)).toMatchObject({ demand });
-    guard.mockRestore();
+    const unguarded: typeof story = (demands, cluster) =>
+      story(Object.assign(demands, { isWaived: () => false }), cluster);
+    expect(await unmet(late, unguarded, options)).toMatchObject({ demand });
   });
 });
 

@@ -1,4 +1,6 @@
 import type { Boot } from "../realm/mailbox";
+import { Simulator } from "../sim/simulator";
+import { Host, type HostOptions } from "./host";
 import {
   apply,
   echoing,
@@ -540,3 +542,16 @@ test.each([
     ]);
   },
 );
+
+test("a turn's effects are collected after its microtasks, even if the turn begins in a microtask", async () => {
+  const applying: Behaviour = () => () => {
+    const effects: Effect[] = [];
+    queueMicrotask(() => effects.push(apply(1, "a")));
+    return effects;
+  };
+  let host!: Host;
+  const real = { clock: new Simulator(), host: (options: HostOptions) => (host = new Host(options)) };
+  const lone = new LoneCluster(applying, { real });
+  await host.boot(0);
+  expect(lone.events("apply")).toHaveLength(1);
+});

@@ -82,7 +82,9 @@ test("deliverAgain delivers once or repeatedly, and marks it as a miss if there 
     await cluster.sleep(5);
   });
   expect(lone.events("deliver").filter(({ copy }) => copy > 0)).toHaveLength(1 + 3 + 1);
-  expect(lone.cluster.marks.all).toMatchObject([{ reached: 3, missed: 1 }]);
+  expect(lone.cluster.marks.all).toMatchObject([
+    { name: "there are old requests to deliver again", reached: 3, missed: 1 },
+  ]);
 });
 
 test("deliverAgain rejects a zero wait, which would deliver nothing or never end", async () => {

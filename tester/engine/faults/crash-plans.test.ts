@@ -18,6 +18,7 @@ import {
 } from "./crash-plans";
 
 const save: RealmEffect = ["save", "s", undefined];
+const saveSnapshot = (snapshot: string): RealmEffect => ["save", "s", snapshot];
 const answer: RealmEffect = ["answer", 1, "null"];
 const send = (to: number): RealmEffect => ["send", 1, to, "Raft.x", "null"];
 const arm: RealmEffect = ["arm", 1, 1_000];
@@ -47,8 +48,8 @@ test.each([
   ["betweenWordAndSave skips other effects", betweenWordAndSave, [arm, answer, arm, save], 2],
   ["answeredUnsaved needs a reply", answeredUnsaved, [arm], undefined],
   ["answeredUnsaved accepts any earlier save", answeredUnsaved, [arm, save, answer], undefined],
-  ["afterSnapshot", afterSnapshot("old"), [["save", "s", "new"], answer], 1],
-  ["afterSnapshot lets pass", afterSnapshot("old"), [answer, save, ["save", "s", "old"]], undefined],
+  ["afterSnapshot", afterSnapshot("old"), [saveSnapshot("new"), answer], 1],
+  ["afterSnapshot lets pass", afterSnapshot("old"), [answer, save, saveSnapshot("old")], undefined],
 ] as const)("%s", (_, plan, effects, kept) => {
   expect(plan(effects)).toBe(kept);
 });

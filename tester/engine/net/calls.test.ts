@@ -167,7 +167,11 @@ test("a duplicate is handled twice and settles once: the second reply is late", 
   expect(callers.settled).toMatchObject([{ reply: "1" }]);
   expect(callers.losses()).toEqual(["reply late"]);
   const copies = callers.recorded.filter((h): h is EventOf<"deliver"> & Happening => h.kind === "deliver");
-  expect(copies.map(({ copy }) => copy)).toEqual([0, 1]);
+  expect(copies).toMatchObject([
+    { call: 1, copy: 0 },
+    { call: 1, copy: 1 },
+  ]);
+  expect(callers.recorded.at(-2)).toMatchObject({ kind: "answer", server: 1, to: 0, call: 1 });
 });
 
 test("a redelivered request settles a call whose original request was blocked", async () => {

@@ -110,8 +110,8 @@ describe("clearing", () => {
 
   test("leaves nothing for the next timer to inherit", async () => {
     const { sim, loop, run } = hosted();
-    loop.set(1, 1_000, 900);
-    loop.clear(1);
+    for (const timer of [1, 3]) loop.set(timer, 1_000, 900);
+    for (const timer of [1, 3]) loop.clear(timer);
     loop.set(2, 1_000, 100);
     expect([await run(), sim.nowUs]).toEqual(["2@1100", 1_100]);
   });
@@ -123,6 +123,7 @@ describe("clearing", () => {
     loop.next();
     loop.set(3, 0);
     loop.set(4, 5_000);
+    loop.clearAll();
     loop.clearAll();
     await sim.run();
     expect([sim.nowUs, loop.size, loop.idleUs, loop.next()]).toEqual([0, 0, Infinity, undefined]);

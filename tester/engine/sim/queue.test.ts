@@ -45,5 +45,5 @@ test("a queue ignores the removal of another queue's item", () => {
   one.push({ atUs: 1, order: 0 });
   other.push({ atUs: 2, order: 0 });
   one.remove(other.peek()!);
-  expect([one.pop()?.atUs, other.pop()?.atUs]).toEqual([1, 2]);
+  expect([one.pop()?.atUs, other.pop()?.atUs, other.size]).toEqual([1, 2, 0]);
 });

@@ -145,8 +145,8 @@ test("pick can return any item, and can't pick from an empty list", () => {
 });
 
 test("chance is true only if a draw from 0 to 999,999 is below the rate", () => {
-  const [drawn] = draws(scenario(1));
-  expect([scenario(1).chance(drawn), scenario(1).chance(drawn + 1)]).toEqual([false, true]);
+  const [at, above] = [scenario(1), scenario(1)];
+  for (const drawn of draws(scenario(1))) expect([at.chance(drawn), above.chance(drawn + 1)]).toEqual([false, true]);
 });
 
 test("a range may hold a single integer", () => {

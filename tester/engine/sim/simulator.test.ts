@@ -10,7 +10,7 @@ function noted(): { sim: Simulator; done: string[]; note: (name: string) => () =
 
 test("the clock jumps from event to event, ties in the order of scheduling", async () => {
   const { sim, done, note } = noted();
-  sim.at(30, note("d"));
+  sim.at(5, () => void sim.after(25, note("d")));
   sim.at(10, note("a"));
   sim.at(20, note("b"));
   sim.at(20, note("c"));
