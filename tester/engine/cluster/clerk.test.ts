@@ -97,3 +97,35 @@ test("the service and the scenario tell the network what it must never duplicate
   expect(network({ service: COUNTER })).toMatchObject({ neverTwice: ["Counter.add"], neverTwiceFrom: Infinity });
   expect(network({ role: "kv", asksOnce: true })).toMatchObject({ neverTwice: [], neverTwiceFrom: 3 });
 });
+
+test("a clerk's operations count as commands, which an edit can skip", async () => {
+  await play(
+    async (cluster) => {
+      const clerk = await cluster.clerk();
+      expect([await clerk.get("k"), await clerk.get("k")]).toEqual(["7", ""]);
+    },
+    { edits: "c2" },
+  );
+});
+
+test("a clerk may use timers, print and throw", async () => {
+  const effects = [
+    ["arm", 1, 1_000],
+    ["disarm", 1],
+    ["log", "log", "a"],
+    ["throw", "throw", "own", "", undefined, undefined],
+  ];
+  const lone = await playExactly(
+    ({ role }) =>
+      () =>
+        role === "clerk" ? effects : [],
+    (cluster) => cluster.clerk(),
+    { role: "kv" },
+  );
+  expect(lone.trace.events.slice(-4)).toMatchObject([
+    { kind: "arm" },
+    { kind: "disarm" },
+    { kind: "log" },
+    { error: { text: "own" } },
+  ]);
+});

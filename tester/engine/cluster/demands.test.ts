@@ -125,6 +125,10 @@ describe("noLeader", () => {
     expect(await unmet(LED, none)).toBeUndefined();
   });
 
+  test("is met by a candidate that doesn't win", async () => {
+    expect(await unmet({ ...LED, 0: [...LED[0], [600, state(2, false)]] }, none)).toBeUndefined();
+  });
+
   test("is unmet by a leader of a higher term", async () => {
     expect(await unmet({ ...LED, 0: [...LED[0], [600, state(2, true)]] }, none)).toEqual({
       demand: "no-leader-without-majority",
@@ -276,7 +280,9 @@ test("applied: a leader that is elected meanwhile gets a command", async () => {
   };
   expect(await unmet(LED, story)).toMatchObject({ expected: expect.stringContaining("everything up to index 2") });
   const deposed = { ...LED, 0: [...LED[0], [900, state(2, false)]], 1: [[900, state(2, true)]] } as typeof LED;
-  expect(await unmet(deposed, story)).toMatchObject({ expected: expect.stringContaining("set post_election") });
+  const fromTermZero: Plans = { ...deposed, 0: [[1, state(0, true)]] };
+  for (const plans of [deposed, fromTermZero])
+    expect(await unmet(plans, story)).toMatchObject({ expected: expect.stringContaining("set post_election") });
 });
 
 test("notCommitted: nobody applies at or above an index", async () => {

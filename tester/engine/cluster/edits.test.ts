@@ -118,3 +118,17 @@ test("a redraw changes the scenario's choices from its fault on", () => {
   });
   expect(areSame).toEqual([true, false, false]);
 });
+
+test("a slow service and a server that is down share the jump of the clocks", async () => {
+  const lone = await playExactly(
+    planned({ 0: [[100]] }),
+    async (cluster) => {
+      cluster.slowDown(0, 5);
+      cluster.crash(1);
+      await cluster.sleep(2);
+      await cluster.restart(1);
+    },
+    { role: "kv", edits: "e0.1" },
+  );
+  expect([lone.heardBy(0, "slow")[0].nowUs, lone.heardBy(1, "boot")[1].nowUs]).toEqual([100_000, 101_000]);
+});

@@ -32,6 +32,7 @@ const cut =
 
 test.each<[string, number, Injury, NodeId[] | undefined]>([
   ["nothing is wrong", 3, {}, [0, 1, 2]],
+  ["two servers reach each other only through the first", 3, { links: cut([1, 2]) }, undefined],
   ["a cluster of one", 1, {}, [0]],
   ["one of three down", 3, { down: [0] }, [1, 2]],
   ["two of three down", 3, { down: [0, 2] }, undefined],

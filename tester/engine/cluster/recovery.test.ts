@@ -178,6 +178,12 @@ describe("the wait for a recovery", () => {
       10_300,
     ],
     ["restarts with each view", { plans: views(100, 4_000) }, LATE, 14_300],
+    [
+      "restarts when another server drops out",
+      { plans: { 0: [...LEADS, [610]] }, meanwhile: cutsOff(4), options: () => ({ servers: 5 }) },
+      LATE,
+      10_900,
+    ],
     ["gives up if views keep changing", { plans: views(8_000, 15_000) }, "not recovered", 15_000],
     ["allows 5 s per server for an election", { plans: {} }, "0,2: a leader within 15000 ms", 15_000],
     ["blames nobody while views differ", { plans: { 0: LEADS, 2: [[1, state(1, false)]] } }, "not recovered", 15_000],

@@ -71,6 +71,7 @@ test("the next cluster continues the run, and boots only what the scenario boots
 
 test.each([
   [0, ["S2 0/3", "S0 0/0", "S1 0/0"]],
+  [1, ["S2 1/2", "S0 0/0", "S1 0/0"]],
   [2, ["S2 2/1", "S0 0/0", "S1 0/0"]],
   [3, ["S0 0/0", "S1 0/0", "S2 0/0"]],
 ])(
