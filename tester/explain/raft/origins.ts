@@ -41,11 +41,34 @@ const ORIGINS: { readonly [law: string]: readonly RuleName[] } = {
   "elected-by-a-majority": LEADERSHIP_RULES,
 };
 
+/** One server violates these laws by itself, so its own mistakes explain them better than another server's. */
+const OF_ONE_SERVER = ["terms-never-go-back", "applied-in-order"];
+
+/** These laws are about what a server passes to its service or persister, whatever its term and vote are. */
+const WITHOUT_TERMS = ["applied-in-order", "snapshots-cover-what-was-applied", "submission"];
+
+/** Drops the findings that can't have led to the violation. A program may have several unrelated bugs. */
+export function originsOf(found: readonly Finding[], world: World, violation: Violation): Finding[] {
+  const { law, servers } = violation;
+  const possible = allowedByLaw(found, world, violation).filter(
+    (each) => !(WITHOUT_TERMS.includes(law) && losesTermOrVote(each)),
+  );
+  const own = OF_ONE_SERVER.includes(law) ? possible.filter((each) => each.servers[0] === servers[0]) : [];
+  // If the term was on disk and the restart ignored it, no missing save is to blame.
+  const unrestored = own.filter(({ rule, term }) => rule === "restored-as-saved" && term !== undefined);
+  if (law === "terms-never-go-back" && unrestored.length > 0) return own.filter(({ n }) => n >= unrestored[0].n);
+  return own.length > 0 ? own : possible;
+}
+
+function losesTermOrVote({ rule, index }: Finding): boolean {
+  return rule === "terms-only-grow" || (rule === "saved-before-answered" && index === undefined);
+}
+
 /**
- * Drops the findings that can't have led to the violation. For a law about elections, it prefers findings in the violation's
+ * Keeps the findings whose rule can explain the law. For a law about elections, it prefers findings in the violation's
  * term, because the same mistake did no harm in other terms.
  */
-export function originsOf(found: readonly Finding[], { events }: World, { law, n }: Violation): Finding[] {
+function allowedByLaw(found: readonly Finding[], { events }: World, { law, n }: Violation): Finding[] {
   if (AFTER_ELECTIONS.includes(law))
     return found.filter(({ rule }) => rule !== "no-vote-unasked" && !ONE_VOTE_RULES.includes(rule));
   if (law === "agreement" || law === "operation") return found.filter(({ rule }) => !ONE_VOTE_RULES.includes(rule));
