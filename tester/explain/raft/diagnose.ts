@@ -2,6 +2,7 @@
 import type { Violation } from "../../laws/violation";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { leadersAtEnd } from "../run-view";
+import { withoutHabits } from "./confirming/habits";
 import { detectorsFor } from "./detectors/detectors";
 import type { Broken, Explanation } from "../diagnosis";
 import { brokenFrom } from "../finding";
@@ -22,7 +23,8 @@ import { World } from "./world";
 export function diagnose(events: readonly TraceEvent[], violation: Violation): Explanation {
   const { world, findings } = look(events);
   const isRenumbered = hasOwnIndices(world);
-  const certain = comparable(findings.all, isRenumbered).filter((finding) => matters(finding, world, violation));
+  const relevant = comparable(findings.all, isRenumbered).filter((finding) => matters(finding, world, violation));
+  const certain = withoutHabits(relevant, events, violation);
   const found = [
     ...originsOf(certain, world, violation),
     ...afterKill(world, violation),

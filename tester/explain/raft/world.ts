@@ -80,7 +80,7 @@ export class World {
 
   /** The parts of the reply that can't be read are undefined. */
   replyOf(answer: Pick<EventOf<"answer">, "call" | "reply">): RaftReply {
-    return this.readings.replies.read(answer);
+    return this.confirmed.replyOf(answer);
   }
 
   timesStarted(command: JsonText): number {

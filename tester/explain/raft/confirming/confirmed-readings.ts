@@ -1,9 +1,11 @@
 /** Hides each field whose reading the run doesn't confirm, so that no finding or fact can rest on it. */
-import type { RaftRequest } from "../message";
+import type { EventOf } from "../../../engine/trace/event";
+import type { RaftReply, RaftRequest } from "../message";
 import type { Readings } from "../reading/readings";
 import type { Saved } from "../saved-state";
 import { isConfirmed, type Check } from "./check";
 import { commitChecks, lastIndexChecks, prevIndexChecks, snapshotIndexChecks } from "./message-checks";
+import { successChecks } from "./reply-checks";
 import { compactionChecks } from "./save-checks";
 import { savedVoteChecks } from "./vote-checks";
 
@@ -13,6 +15,7 @@ export type Field =
   | "prevLogIndex"
   | "leaderCommit"
   | "lastIncludedIndex"
+  | "success"
   | "votedFor"
   | "a compacted log";
 
@@ -26,6 +29,7 @@ export class ConfirmedReadings {
     this.test("a compacted log", checks);
     this.test("votedFor", savedVoteChecks(readings));
     this.test("prevLogIndex", prevIndexChecks(readings));
+    this.test("success", successChecks(readings));
     this.test("leaderCommit", commitChecks(readings));
     this.test("lastIncludedIndex", snapshotIndexChecks(readings));
     this.test(
@@ -42,6 +46,12 @@ export class ConfirmedReadings {
     const isHidden = this.unconfirmed.has("a compacted log") && this.compacted.has(state);
     const saved = isHidden ? undefined : this.readings.savedStates.read(state);
     return saved && this.unconfirmed.has("votedFor") ? { ...saved, votedFor: undefined } : saved;
+  }
+
+  replyOf(answer: Pick<EventOf<"answer">, "call" | "reply">): RaftReply {
+    const reply = this.readings.replies.read(answer);
+    const isHidden = this.unconfirmed.has("success") && this.readings.messages.requestOf(answer.call)?.kind !== "vote";
+    return isHidden ? { term: reply.term } : reply;
   }
 
   requestOf(call: number): RaftRequest | undefined {

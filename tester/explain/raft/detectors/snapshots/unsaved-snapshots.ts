@@ -15,7 +15,8 @@ export class UnsavedSnapshots extends SnapshotDetector {
       const what = `${this.name(now.id)} receives a snapshot up to index ${left.index}, but saves its state without it`;
       this.report("snapshot-saved-with-its-state", left.at, [now.id], what, { index: left.index });
     }
-    if (trigger.kind === "snapshot" && now.snapshot !== trigger.snapshot) {
+    // A server may ignore a snapshot that is no newer than the one on its disk.
+    if (trigger.kind === "snapshot" && trigger.index > (this.snapshots.indexOf(now.snapshot) ?? 0)) {
       this.unsaved.set(now.id, { at: save, index: trigger.index });
     }
   }

@@ -1,0 +1,43 @@
+/** Tests every detector against the healthy part of a run, whichever fields it reads. */
+import { groupBy } from "../../../base/group-by";
+import type { NodeId, TraceEvent } from "../../../engine/trace/event";
+import { isTrigger } from "../../../engine/trace/turns";
+import type { Violation } from "../../../laws/violation";
+import type { Finding } from "../findings";
+
+/**
+ * If servers seem to break a rule more than once and then apply new commands as usual, the program has a habit, which may be a convention
+ * that we misread. A finding about a habit stays only if the violation confirms it.
+ */
+export function withoutHabits(
+  found: readonly Finding[],
+  events: readonly TraceEvent[],
+  violation: Violation,
+): Finding[] {
+  const healthyUntil = lastHealthyEvents(events.slice(0, violation.n));
+  const outlived = found.filter(({ servers, n }) => n < (healthyUntil.get(servers[0]) ?? 0));
+  const byRule = groupBy(outlived, ({ rule }) => rule);
+  const isHabit = ({ rule }: Finding): boolean => new Set(byRule.get(rule)?.map(({ atUs }) => atUs)).size > 1;
+  const confirmed = new Set(found.filter((each) => isAtViolation(each, events, violation)).map(({ rule }) => rule));
+  return found.filter((each) => !isHabit(each) || confirmed.has(each.rule));
+}
+
+/** Returns, for each server, the event in which the newest command that it has applied first appeared. */
+function lastHealthyEvents(events: readonly TraceEvent[]): Map<NodeId, number> {
+  const [appeared, last] = [new Map<string, number>(), new Map<NodeId, number>()];
+  for (const event of events) {
+    if (event.kind !== "start" && event.kind !== "apply") continue;
+    const first = appeared.get(event.command) ?? event.n;
+    appeared.set(event.command, first);
+    if (event.kind === "apply") last.set(event.server, Math.max(last.get(event.server) ?? 0, first));
+  }
+  return last;
+}
+
+/** Whether a finding is about the turn, the index or the election in which a server violated the law. */
+function isAtViolation({ n, index, term }: Finding, events: readonly TraceEvent[], violation: Violation): boolean {
+  const last = events.at(violation.n);
+  if (last === undefined || !("server" in last)) return false;
+  if (last.kind === "state" ? term === last.term : "index" in last && index === last.index) return true;
+  return n >= events.findLastIndex((event) => event.n <= last.n && isTrigger(event));
+}
