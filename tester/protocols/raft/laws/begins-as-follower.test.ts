@@ -1,4 +1,6 @@
-import { boot, breach, crash, state, wordsOf } from "../../../laws/made-trace.fixture";
+import { runEvent } from "../../../engine/trace/run-event.fixture";
+import { judge } from "../../../laws/law";
+import { apply, boot, breach, crash, firstBreach, state, tell, wordsOf } from "../../../laws/made-trace.fixture";
 import { beginsAsFollower } from "./begins-as-follower";
 
 test("reports a server that leads the same term again after a restart", () => {
@@ -16,4 +18,16 @@ test("a server may lead a later term after a restart, or the same term again wit
     breach([state(0, 3, true), crash(0), boot(0), state(0, 3, false), state(0, 4, true)], [beginsAsFollower]),
   ).toBeUndefined();
   expect(breach([state(0, 3, true), state(0, 3, false), state(0, 3, true)], [beginsAsFollower])).toBeUndefined();
+});
+
+test.each([
+  ["nothing", [], undefined],
+  ["an apply", [apply(0, 1, "x")], "begins-as-follower"],
+  ["a request", tell(0, 0), "begins-as-follower"],
+  ["a reply", [{ kind: "answer", server: 0, to: 0, call: 1, reply: "null" } as const], "begins-as-follower"],
+  ["an apply after another restart", [crash(0), boot(0), apply(0, 1, "x")], undefined],
+])("a lone server that revealed its election by %s leads that term again", (_, revealing, law) => {
+  const judged = judge([beginsAsFollower], { n: 0, atUs: 0, ...runEvent({ servers: 1 }) });
+  const events = [boot(0, 1), state(0, 3, true), ...revealing, crash(0), boot(0, 3), state(0, 3, true)];
+  expect(firstBreach(judged, events)?.law).toBe(law);
 });

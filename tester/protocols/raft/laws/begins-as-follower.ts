@@ -5,28 +5,43 @@ import type { Law } from "../../../laws/law";
 interface Reign {
   incarnation: number;
   atUs: number;
+  /** Whether another server or the service may know of it. */
+  isRevealed: boolean;
 }
 
 /**
  * Checks that a restarted server starts as a follower (Raft §5.2), because the role isn't persistent state (Figure 2). To lead
- * again, it must win an election in a later term.
+ * again, it must win an election in a later term. A server that needs only its own vote may forget an election, as long as it
+ * hasn't sent or applied anything since. It may have been about to save.
  */
 export const beginsAsFollower: Law = {
   name: "begins-as-follower",
   title: "A server begins as a follower",
   source: "Raft §5.2, Figure 2",
-  kinds: ["boot", "state"],
-  fold: ({ servers }) => {
+  kinds: ["boot", "state", "send", "answer", "apply"],
+  fold: ({ servers }, _, majority) => {
     const incarnations = new Map<NodeId, number>();
     const reigns = new Map<string, Reign>();
+    const current: (Reign | undefined)[] = [];
     return (event) => {
-      if (event.kind === "boot") incarnations.set(event.server, event.incarnation);
+      if (event.kind === "boot") {
+        incarnations.set(event.server, event.incarnation);
+        current[event.server] = undefined;
+      }
+      if (event.kind === "send" || event.kind === "answer" || event.kind === "apply") {
+        const reign = current[event.server];
+        if (reign !== undefined) reign.isRevealed = true;
+      }
       if (event.kind !== "state" || !event.isLeader) return undefined;
       const { server, term, atUs } = event;
       const incarnation = incarnations.get(server)!;
       const reign = reigns.get(`${server} ${term}`);
-      if (reign === undefined) reigns.set(`${server} ${term}`, { incarnation, atUs });
-      if (reign === undefined || reign.incarnation === incarnation) return undefined;
+      if (!reign?.isRevealed) {
+        current[server] = { incarnation, atUs, isRevealed: !majority.isMadeBy([server]) };
+        reigns.set(`${server} ${term}`, current[server]);
+        return undefined;
+      }
+      if (reign.incarnation === incarnation) return undefined;
       const name = nameOf(server, servers);
       return {
         servers: [server],
