@@ -12,9 +12,9 @@ test.each([
   expect(replayCommand("2a/x/7", impl)).toBe(command);
 });
 
-test("the test command includes the protocol unless it is the lab's default", () => {
-  expect(testCommand("2a/x/7+c12", "starter")).toBe("npx raftlab test 2a/x");
-  expect(testCommand("vr:3a/x/7", "starter/vr")).toBe("npx raftlab test 3a/x --protocol vr");
+test("the test command includes the seed and the protocol unless they are the default", () => {
+  expect(testCommand("2a/x/7+c12", "starter")).toBe("npx raftlab test 2a/x --seed 7");
+  expect(testCommand("vr:3a/x/1", "starter/vr")).toBe("npx raftlab test 3a/x --protocol vr");
 });
 
 test("a token's edits appear unchanged in the command", () => {

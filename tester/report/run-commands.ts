@@ -46,10 +46,10 @@ export function exportCommand(token: string, impl: string): Shown {
   return line`${runCommand("export", token, impl)} --to log --out run.log`;
 }
 
-/** Returns the command that runs only this run's test: `npx raftlab test 2a/initial-election`. */
+/** Returns the command that runs only this run's test: `npx raftlab test 2a/initial-election`. It adds any seed but the first. */
 export function testCommand(token: string, impl: string): Shown {
-  const [, protocol, test] = /^(?:([\w-]+):)?([\w-]+\/[\w-]+)/.exec(token)!;
-  const command = runCommand("test", test, impl);
+  const [, protocol, test, seed] = /^(?:([\w-]+):)?([\w-]+\/[\w-]+)\/(\d+)/.exec(token)!;
+  const command = line`${runCommand("test", test, impl)}${seed === "1" ? "" : line` --seed ${shownLine(seed)}`}`;
   return protocol === undefined ? command : line`${command} --protocol ${shownLine(protocol)}`;
 }
 

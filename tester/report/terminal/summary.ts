@@ -55,7 +55,9 @@ function pointsLine({ lab, points }: LabScore, tests: readonly ScenarioResult[],
   const isCapped = earned < scoreOf(own, undefined).earned;
   const cap = isCapped ? line` (capped because ${shown(whyCapped(own.find((each) => each.cappedBy)!.cappedBy!))})` : "";
   const painter = earned === points ? options.paint.good : options.paint.bad;
-  return painter(line`Lab ${labName(lab)}: ${earned} of ${total} points${cap}`);
+  const undecided = own.filter(({ verdict }) => verdict === "unknown").length;
+  const open = undecided === 0 ? "" : line`, with ${counted(undecided, "test")} undecided`;
+  return painter(line`Lab ${labName(lab)}: ${earned} of ${total} points${cap}${open}`);
 }
 
 export function hiddenLines(lab: string, points = 0): Shown[] {
