@@ -20,6 +20,27 @@ declare function clearImmediate(timer: number | undefined): void;
 /** Calls `callback` before the current event ends. */
 declare function queueMicrotask(callback: () => void): void;
 
+/** Cancels work that holds its `signal`. */
+declare class AbortController {
+  readonly signal: AbortSignal;
+  /** The default reason is an error named `AbortError`. */
+  abort(reason?: unknown): void;
+}
+
+declare class AbortSignal {
+  private constructor();
+  static abort(reason?: unknown): AbortSignal;
+  /** Aborts after `delayMs` of virtual time, with an error named `TimeoutError`. */
+  static timeout(delayMs: number): AbortSignal;
+  static any(signals: readonly AbortSignal[]): AbortSignal;
+  readonly aborted: boolean;
+  readonly reason: any;
+  onabort: ((event: { type: "abort"; target: AbortSignal }) => void) | null;
+  throwIfAborted(): void;
+  addEventListener(type: "abort", listener: NonNullable<AbortSignal["onabort"]>, options?: { once?: boolean }): void;
+  removeEventListener(type: "abort", listener: NonNullable<AbortSignal["onabort"]>): void;
+}
+
 /** Returns a deep copy of `value`. */
 declare function structuredClone<T>(value: T): T;
 

@@ -1,5 +1,6 @@
 /** Installs the globals that a submission may use (docs/students/interface.md#globals), and removes all others. */
 import { install, realm } from "./builtins";
+import { installAbort } from "./abort";
 import { installBuffers } from "./buffers";
 import { installClone } from "./clone";
 import { installConsole } from "./console";
@@ -43,6 +44,7 @@ export function installGlobals(): void {
   installDate();
   installRandom();
   installTimers();
+  installAbort();
   installConsole();
   installBuffers();
   installClone();

@@ -68,7 +68,27 @@ const VALUES = [
 
 const DATE_METHODS = Object.getOwnPropertyNames(Date.prototype).filter((name) => name !== "constructor");
 
+const ABORT_STEP = fc.constantFrom(
+  ...["f", "g"].flatMap((name) => [`s.addEventListener("abort", ${name})`, `s.removeEventListener("abort", ${name})`]),
+  's.addEventListener("other", f)',
+  "s.onabort = f",
+  "c.abort()",
+  "c.abort(null)",
+  'AbortSignal.any([s]).onabort = () => seen.push("any")',
+  "seen.push(AbortSignal.any([s, AbortSignal.abort(7)]).reason === 7)",
+  "try { s.throwIfAborted(); } catch (error) { seen.push(error?.name); }",
+);
+
 const SAME: Record<string, string[]> = {
+  AbortController: fc.sample(fc.array(ABORT_STEP, { minLength: 4 }), { numRuns: 200, seed: 1 }).map(
+    (steps) => `(() => {
+      const c = new AbortController(), s = c.signal, seen = [];
+      function f(event) { seen.push(event.type, event.target === this, s.aborted); }
+      function g() { seen.push("g"); s.removeEventListener("abort", f); }
+      ${steps.join("; ")};
+      return [seen, s.aborted];
+    })()`,
+  ),
   structuredClone: [...VALUES, ...fc.sample(anyValue, { numRuns: 200, seed: 1 }).map(fc.stringify)].map(
     (value) => `structuredClone(${value})`,
   ),
