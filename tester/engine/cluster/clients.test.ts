@@ -63,6 +63,7 @@ test("a clerk's operations are events on its own node, and their results reach t
     expect(cluster.name(one.id, other.id)).toBe("C0, C1");
     expect(await clients.get(one, "k")).toBe("k");
     await clients.put(other, "k", "v");
+    expect(other.open).toBeUndefined();
     await clients.append(one, "k", "w");
   });
   expect(lone.events("invoke")).toMatchObject([

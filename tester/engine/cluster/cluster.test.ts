@@ -69,6 +69,7 @@ test("an edit skips one fault, and the others keep their numbers", async () => {
     cluster.disconnect(0);
     cluster.crash(1);
     cluster.cut(0, 2);
+    cluster.mend(0, 2);
     expect(cluster.server(1).isUp).toBe(true);
     expect(cluster.network.links.isOpen(2, 0)).toBe(false);
   });
@@ -76,6 +77,7 @@ test("an edit skips one fault, and the others keep their numbers", async () => {
   expect(lone.events("fault").map(({ verb, fault }) => [verb, fault])).toEqual([
     ["disconnect", 1],
     ["cut", 3],
+    ["mend", 0],
   ]);
 });
 

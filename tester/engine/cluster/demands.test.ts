@@ -71,6 +71,9 @@ describe("a scenario throws if it demands progress", () => {
       return demands.leader();
     };
     await expect(unmet(LED, story, { network: unreliable })).rejects.toThrow("from a bare majority on a lossy network");
+    await expect(unmet(LED, (demands) => demands.leader(), { network: unreliable, servers: 2 })).rejects.toThrow(
+      "bare majority",
+    );
   });
 
   test("while it is holding messages within the majority", async () => {
@@ -87,6 +90,10 @@ describe("calm", () => {
 
   test("is met by a stable leader", async () => {
     expect(await unmet(LED, calm)).toBeUndefined();
+  });
+
+  test("counts the second from the election", async () => {
+    expect(await unmet({ ...LED, 2: [[1_200, state(1, false)]] }, calm)).toBeUndefined();
   });
 
   test("same-term: every healthy server has the leader's term after a second", async () => {
@@ -475,6 +482,14 @@ describe("saved data", () => {
       expect(await saved((demands) => demands[method](1, "why"), { sizeOf: () => 1 })).toBeUndefined();
     },
   );
+
+  test("one server is enough to fail a demand", async () => {
+    for (const demand of ["smallState", "noSnapshot"] as const) {
+      expect(
+        await unmet({ 1: saves }, (demands, cluster) => cluster.sleep(2).then(() => demands[demand](1, ""))),
+      ).toMatchObject({ servers: [1] });
+    }
+  });
 
   test("noSnapshot names the servers that have one", async () => {
     expect(await unmet({}, (demands) => demands.noSnapshot())).toBeUndefined();

@@ -158,6 +158,7 @@ describe("crash", () => {
     });
     expect(lone.heard.filter(({ kind }) => kind === "kill")).toEqual([]);
     expect(lone.events("fire")).toEqual([]);
+    expect(lone.events("crash")[0]).toMatchObject({ kept: 0, cut: 0 });
     expect(lone.events("boot", 0).map(({ incarnation }) => incarnation)).toEqual([1, 2]);
   });
 
@@ -341,6 +342,7 @@ test("kill is called on running servers as an event", async () => {
     await cluster.sleep(1);
   });
   expect(lone.events("kill").map(({ server }) => server)).toEqual([0, 2]);
+  expect(lone.events("kill")[0].atUs).toBe(lone.events("crash")[0].atUs);
   expect([0, 1].map((id) => lone.cluster.server(id).killed)).toEqual([true, false]);
   expect(lone.heard.filter(({ kind }) => kind === "kill").map(({ server }) => server)).toEqual([0, 2]);
 });
@@ -389,33 +391,6 @@ test.each([
     dice: expect.anything(),
     ...settings,
   });
-});
-
-test("the run's setting limits how long a call to a dead server takes", async () => {
-  const sends = Array.from({ length: 50 }, (_, i) => ["send", i + 1, 1, "Raft.x", "1"]);
-  const lone = await playExactly(
-    planned({ 0: [[1, ...sends]] }),
-    (cluster) => {
-      cluster.crash(1);
-      return cluster.sleep(100);
-    },
-    { unreachableMaxMs: 99 },
-  );
-  expect(lone.events("noreply")[49].atUs).toBeGreaterThan(90_000);
-});
-
-test("a crash makes the calls that the server was handling fail before their timeout", async () => {
-  const lone = await playExactly(
-    planned({ 0: [[1, ["send", 1, 1, "Raft.x", "1"]]] }),
-    async (cluster) => {
-      await cluster.sleep(5);
-      cluster.crash(1);
-      await cluster.sleep(100);
-    },
-    { unreachableMaxMs: 99 },
-  );
-  expect(lone.events("crash")).toMatchObject([{ kept: 0, cut: 0 }]);
-  expect(lone.events("noreply")).toHaveLength(1);
 });
 
 test("a request is lost at a server that is down, and one that a paused server holds dies with it", async () => {

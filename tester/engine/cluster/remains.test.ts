@@ -42,6 +42,12 @@ test("disks and counts survive a power cut", async () => {
   const [{ snapshot }] = before.events("snapshot");
   const remains = remainsOf(before.trace.events, 2);
   expect(remains).toMatchObject({ atUs: 20_000, clerks: 2, operations: 2, calls: 2, accepted: 3 });
+  expect(remainsOf(before.trace.events.slice(0, 1), 2)).toMatchObject({
+    clerks: 0,
+    operations: 0,
+    calls: 0,
+    servers: [{ appliedBefore: 0 }, {}],
+  });
   expect(remains.served.map(({ kind }) => kind)).toEqual(["apply", "apply", "apply", "snapshot"]);
   expect(remains.servers).toMatchObject([
     { isUp: false, incarnation: 1, applied: 0, appliedBefore: 2, disk: { state: "state", snapshot } },

@@ -158,3 +158,16 @@ test("a server can't boot from a snapshot that the tester didn't make", async ()
   lone.cluster.server(0).disk.save("", "own");
   await expect(lone.play(() => undefined)).rejects.toThrow(`"own" isn't a snapshot that the tester made`);
 });
+
+test("a snapshot depends on each of its entries", async () => {
+  const snapshots = new Set<string>();
+  for (const [first, second] of ["aa", "ab", "ba"]) {
+    const lone = await playExactly(
+      planned({ 0: [[1, apply(1, first), apply(2, second)]] }),
+      (cluster) => cluster.sleep(9),
+      { snapshotEvery: 2 },
+    );
+    snapshots.add(texts(lone)[0][1]);
+  }
+  expect(snapshots.size).toBe(3);
+});

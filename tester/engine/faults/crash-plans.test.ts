@@ -30,6 +30,7 @@ test.each([
   ["betweenSaveAndWord takes the save that a word follows", betweenSaveAndWord, [answer, save, arm, send(1)], 2],
   ["betweenSaveAndWord lets pass", betweenSaveAndWord, [answer, save, arm], undefined],
   ["betweenWordAndSave", betweenWordAndSave, [send(1), send(2), save], 1],
+  ["betweenWordAndSave with nothing between", betweenWordAndSave, [answer, save], 1],
   ["betweenWordAndSave lets pass", betweenWordAndSave, [save, answer], undefined],
   ["betweenSaves", betweenSaves, [arm, save, answer, save], 2],
   ["betweenSaves lets pass", betweenSaves, [save, answer], undefined],

@@ -170,3 +170,27 @@ describe("skipping time", () => {
     expect([loop.idleUs, loop.next()]).toEqual([0, 1]);
   });
 });
+
+test("an immediate that an input sets runs at once, even after another immediate", async () => {
+  const { sim, loop, run } = hosted();
+  loop.set(1, 0);
+  sim.at(200, () => {
+    loop.beforeInput();
+    loop.set(2, 0);
+  });
+  expect(await run()).toBe("1@0 2@200");
+});
+
+test("a timer that is brought forward leaves no alarm at its old time", async () => {
+  const { sim, loop, run } = hosted();
+  loop.set(1, 9_000);
+  loop.skip(7_000);
+  expect([await run(), sim.nowUs]).toEqual(["1@2000", 2_000]);
+});
+
+test("a whole millisecond counts for the order", async () => {
+  const { loop, run } = hosted();
+  loop.set(1, 2_000);
+  loop.set(2, 1_999);
+  expect(await run()).toBe("2@1999 1@2000");
+});

@@ -32,7 +32,7 @@ test("a canceled action doesn't run or advance the clock", async () => {
   sim.at(1, () => sim.cancel(late));
   await sim.run();
   expect(done).toEqual([]);
-  expect(sim.nowUs).toBe(1);
+  expect([sim.nowUs, late.action]).toEqual([1, undefined]);
   sim.cancel(late);
 });
 
