@@ -181,6 +181,14 @@ withGo("a number isn't a counter if its size matters", async () => {
   expect(captures(text, /raftlabGlobal\(&(\w+), true/g)).toEqual(["id"]);
 });
 
+withGo("a duration isn't a counter, because its values are as large as a range", () =>
+  expectInserted(`type Raft struct{ idle time.Duration; ticks int }
+    func (rf *Raft) tick() {
+      if rf.idle += 10 * time.Millisecond; rf.idle == time.Second { rf.idle = 0 }
+      if rf.ticks++; ‹raftlabCount(raftlabNumber(›rf.ticks‹))› == ‹raftlabNumber(›100‹)› { rf.ticks = 0 }
+    }`),
+);
+
 withGo("a function reports the globals whose ids may repeat", async () => {
   const { text } = await rewritten(
     `type source struct{ last int }; func (s *source) next() int { s.last++; return s.last }
@@ -234,8 +242,10 @@ withGo.each([
     "sort.Later",
   ],
   ['import "testing/later"; func f(a later.T) { b := 1; a.Run(later.New(b)) }', "the package testing/later"],
+  ['import "math/rand/v9"; var _ = rand.Int()', "the package math/rand/v9"],
+  ['import ("os"; "sync"); var _ sync.Later[os.File]', "sync.Later"],
 ])("%s gives no grade, although go.mod names an old version", async (code, name) => {
-  await expect(build({ "go.mod": "module m\ngo 1.15", "raft/raft.go": `package raft\n${code}` })).rejects.toThrow(
+  await expect(build({ "go.mod": "module m\ngo 1.18", "raft/raft.go": `package raft\n${code}` })).rejects.toThrow(
     new RegExp(`^raft/raft.go:2 uses ${name}, which this machine's go1.* install a newer Go\\.$`),
   );
 });

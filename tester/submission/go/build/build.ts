@@ -159,17 +159,15 @@ function identityOf(plan: GoPlan): { files: string[]; hash: string } {
 async function built(plan: GoPlan, rewritten: Rewritten, packages: string, site: Site): Promise<Buffer | Problem[]> {
   const all = await compileAll(plan, rewritten, packages, site);
   if (all.length === 0) return linked(plan, site);
-  const newer = [...plan.unknown, ...rewritten.unknown.filter(mayBeNewer)];
+  const newer = [...plan.unknown, ...rewritten.unknown.filter(mayBeNewer)].filter((use) =>
+    all.some((error) => isAbout(error, use)),
+  );
   const isCertain = (error: Problem): boolean =>
-    error.text !== "too many errors" && !newer.some((use) => isAbout(error, use));
+    error.text !== "too many errors" && !newer.some((use) => isAbout(error, use) || mayFollowFrom(error, use));
   const errors = all.filter(isCertain);
   blameKit(errors, plan, site.go);
   blameOldGo(all, plan, site.go);
-  if (errors.length === 0)
-    throw notInLibrary(
-      newer.find((use) => all.some((error) => isAbout(error, use)))!,
-      site.go,
-    );
+  if (errors.length === 0) throw notInLibrary(newer[0], site.go);
   const problems = problemsAmong(errors);
   const plain = await rewrite(plan, packages, "plain", site);
   if ((await compileAll(plan, plain, packages, site)).some(isCertain)) return problems;
@@ -197,6 +195,13 @@ type Use = GoPlan["unknown"][number];
 
 function isAbout(error: Problem, { file, line, name }: Use): boolean {
   return error.file === file && error.line === line && error.text.includes(name.split(/[. ]/).at(-1)!);
+}
+
+/** The compiler skips a missing type's arguments, and takes `v2` for the name of a missing package such as `encoding/json/v2`. */
+function mayFollowFrom({ file, text }: Problem, use: Use): boolean {
+  const versioned = /(\w+)\/v\d+$/.exec(use.name);
+  const isItsName = versioned !== null && text === `undefined: ${versioned[1]}`;
+  return file === use.file && (isItsName || / imported (as \S+ )?and not used/.test(text));
 }
 
 /** The version in go.mod doesn't limit the library, so such code may compile on the student's machine. */

@@ -18,7 +18,7 @@ func (p *program) announceCounters() {
 	sizes, captured := f.sizes(), p.captured()
 	isCounter := func(variable types.Object) bool {
 		moves := f.movements(variable) &^ reset
-		return (moves == up || moves == down) && !sizes[f.root(variable)]
+		return (moves == up || moves == down) && !sizes[f.root(variable)] && !isDuration(variable)
 	}
 	f.compareCounts(func(variable types.Object) bool {
 		return (isGlobal(variable) || isField(variable) || captured[variable]) && isCounter(variable)
@@ -37,6 +37,12 @@ func (p *program) announceCounters() {
 		}
 	}
 	p.announceCaptured(func(local types.Object) bool { return captured[local] && isCounter(local) })
+}
+
+// isDuration reports whether a variable counts nanoseconds. realm.Count would mistake a few milliseconds for a node's range.
+func isDuration(variable types.Object) bool {
+	name := typeName(variable.Type())
+	return name != nil && name.Type().String() == "time.Duration"
 }
 
 // announceFields identifies a struct by the names of its fields, because it may have no name itself.
