@@ -1,5 +1,11 @@
 /** The settings of your course. docs/instructors/settings.md explains them. Run `make build` after a change. */
-import type { Bounds, Grading, RaftRules, Scope, TestSettings } from "./tester/settings";
+import type { Bounds, DefaultsRelease, Grading, RaftRules, Scope, TestSettings } from "./tester/settings";
+
+/**
+ * The release of raftlab whose defaults this course uses. After an upgrade, a new default that can change points applies only
+ * when you raise this number.
+ */
+export const defaults: DefaultsRelease = "0.5";
 
 /** Limits for every submission. Regenerate the handout after a change, because it quotes these numbers. */
 export const bounds = {

@@ -9,8 +9,8 @@ useCourse(() => {
   const parts = require("../labs/labs") as typeof import("../labs/labs");
   // oxlint-disable-next-line typescript/no-require-imports -- as above
   const kit = (): object => require("./kit") as object;
-  // A settings file from an earlier version may have no scope, continuations or safety cap.
-  const { continuations, grading, playground, raft, scope, tests } = { ...settings };
+  // A settings file from an earlier version may have no release, scope, continuations or safety cap.
+  const { continuations, defaults, grading, playground, raft, scope, tests } = { ...settings };
   const { safetyCap } = grading as Grading;
-  return { parts, raft, scope, continuations, tests, safetyCap, gradeSeeds, playground, kit };
+  return { parts, defaults, raft, scope, continuations, tests, safetyCap, gradeSeeds, playground, kit };
 });

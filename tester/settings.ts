@@ -36,6 +36,9 @@ export type RaftRules =
  */
 export type Scope = "auto" | "all" | "go-labs";
 
+/** A release of raftlab whose defaults a course uses. */
+export type DefaultsRelease = "0.3" | "0.4" | "0.5";
+
 /** Overrides for the values in a test's own file. */
 export interface TestSettings {
   /** A test with 0 points is still run and reported, but doesn't affect the grade. */
@@ -54,7 +57,8 @@ export interface Grading {
   credit: "all" | "fraction";
   /**
    * The maximum score, out of 100, for a lab part in which a run violates a safety law, or an audit or a walk fails. With
-   * `"none"` there is no cap, and a test earns no points if one of its audits or walks fails. The default is 80.
+   * `"none"` there is no cap, and a test earns no points if one of its audits or walks fails. The default is 80,
+   * or `"none"` with the defaults of 0.3.
    */
   safetyCap?: number | "none";
   pages: {
@@ -73,6 +77,8 @@ export interface Grading {
 
 /** The exports of raftlab.config.ts in a course folder. A setting that is left out has the kit's default. */
 export interface CourseSettings {
+  /** An upgrade applies no new default that can change points until you raise this number. */
+  defaults?: DefaultsRelease;
   bounds: Partial<Bounds>;
   raft: RaftRules;
   scope?: Scope;

@@ -7,7 +7,8 @@ import { build } from "esbuild";
 import { OUTPUTS } from "../base/outputs";
 import { insideFiles } from "./inside-files";
 import type { KitHashes } from "../run/kit-identity";
-import type { Bounds, TestSettings } from "../settings";
+import { hasDefault, LAST_UNRECORDED } from "../course/defaults";
+import type { Bounds, DefaultsRelease, TestSettings } from "../settings";
 import { DECLARATIONS } from "../submission/type-check/declarations";
 import { CodeHasher, hashOf, tokensOf } from "./code-hash";
 import { findLabs, type LabFiles } from "./course/lab-files";
@@ -58,6 +59,7 @@ const EXPLAINERS = [
 interface Judged {
   bounds?: Partial<Bounds>;
   raft?: unknown;
+  defaults?: DefaultsRelease;
   scope?: unknown;
   continuations?: unknown;
   tests?: Record<string, TestSettings | undefined>;
@@ -145,14 +147,16 @@ function seedsOf(kit: string, parts: readonly LabFiles[], tests: Judged["tests"]
 /** @throws Error if a source can't be read */
 export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs(kit)): Promise<KitHashes> {
   const hasher = new KitHasher(kit);
-  const [code, { bounds = {}, raft, scope = "auto", continuations = false, tests }, ofParts] = await Promise.all([
+  const [code, settings, ofParts] = await Promise.all([
     hasher.engine(),
     settingsOf(kit),
     Promise.all(parts.map((part) => hasher.lab(part))),
   ]);
+  const { bounds = {}, raft, scope = "auto", tests } = settings;
+  const { defaults = LAST_UNRECORDED, continuations = hasDefault("continuations", defaults) } = settings;
   const limits = Object.entries(bounds).map(([name, bound]) => `${name} ${bound?.is}`);
   // The grader and handouts both treat "auto" as "all", so the two values must give the same hash.
-  const engine = hashOf(code, limits.sort(), raft, scope === "auto" ? "all" : scope, continuations);
+  const engine = hashOf(code, limits.sort(), raft, scope === "auto" ? "all" : scope, continuations, defaults);
   const labs = Object.fromEntries(
     parts.map(({ lab }, i) => [
       lab,

@@ -1,15 +1,17 @@
 /** A course's lab parts and settings. The entry point passes them in, so the kit itself refers to no particular course. */
-import type { Grading, RaftRules, Scope, TestSettings } from "../settings";
+import type { DefaultsRelease, Grading, RaftRules, Scope, TestSettings } from "../settings";
 import type { LabPart } from "./lab-part";
 
 export interface Course {
   /** The lab parts by name. Students do them in the order of their names. */
   parts: Readonly<Record<string, LabPart>>;
+  /** The setting `defaults`. Read it with `hasDefault`. */
+  defaults?: DefaultsRelease | undefined;
   /** Standard Raft, or one of its dialects. */
   raft: RaftRules;
   /** The setting `scope`, which limits what the tests require. The default is `auto`. */
   scope?: Scope | undefined;
-  /** The setting `continuations`. It is off by default, because it tests requirements that older handouts don't state. */
+  /** The setting `continuations`. */
   continuations?: boolean | undefined;
   /** Overrides of a test's points and seeds, keyed by `lab/test`. */
   tests: Readonly<Record<string, TestSettings>>;

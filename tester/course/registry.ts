@@ -5,6 +5,7 @@ import { fieldsFromPart, type LabPart } from "./lab-part";
 import { LAB_POINTS, withSharedPoints } from "./added";
 import { byHandIn } from "./by-hand";
 import { currentCourse, type Course } from "./course";
+import { hasDefault } from "./defaults";
 import { explored } from "./explored";
 import { ownTest } from "./own-scenario";
 import type { Scenario } from "./scenario";
@@ -100,7 +101,8 @@ export function allowsServers(lab: string, servers: number): boolean {
 
 /** Returns everything that a scenario inherits from its lab part, the scope and the course. A run needs nothing else. */
 export function inheritedFields(lab: string, name: string, part = labPart(lab)) {
-  const placing = { name, scope: scopeIn(lab), continuations: currentCourse().continuations };
+  const { continuations = hasDefault("continuations") } = currentCourse();
+  const placing = { name, scope: scopeIn(lab), continuations };
   return { ...fieldsFromPart(part, placing), lab, name, labProtocol: protocolOfLab(lab) };
 }
 
@@ -179,7 +181,7 @@ const DEFAULT_SAFETY_CAP = 80;
 
 /** Returns the course's safety cap in percent, or undefined if it has none. */
 export function courseSafetyCap(): number | undefined {
-  const { safetyCap = DEFAULT_SAFETY_CAP } = currentCourse();
+  const { safetyCap = hasDefault("safety-cap") ? DEFAULT_SAFETY_CAP : "none" } = currentCourse();
   return safetyCap === "none" ? undefined : safetyCap;
 }
 

@@ -130,6 +130,8 @@ function kitAspect(one: GraderKit, other: GraderKit): Aspect {
 
 function differences(one: Provenance, other: Provenance): [what: string, first: unknown, second: unknown][] {
   const aspects: Aspect[] = [
+    // Grades from before the setting existed don't say which defaults their course had.
+    ["the defaults of a different release", (each) => defaultsOf(one) && defaultsOf(other) && defaultsOf(each)],
     kitAspect(one.kit, other.kit),
     ["a different major version of Node", ({ kit }) => kit.nodeMajor],
     // If a grading has no submission in a language, it is compatible with any version of that language's compiler.
@@ -154,6 +156,10 @@ function differences(one: Provenance, other: Provenance): [what: string, first: 
   // The last entry is a catch-all hash, so report it only if nothing more specific differs.
   const told = ways.length > 1 ? ways.filter((way) => way !== aspects.at(-1)) : ways;
   return told.map(([what, of]) => [what, of(one), of(other)]);
+}
+
+function defaultsOf({ settings }: Provenance): string | undefined {
+  return z.object({ defaults: z.string() }).safeParse(settings).data?.defaults;
 }
 
 function hashOfSettings(settings: unknown): string {

@@ -14,17 +14,18 @@ import { exportsOfSource } from "./course-code";
 import { kitRoot, SETTINGS_FILE } from "../base/kit-root";
 import { dialects } from "../protocols/protocols";
 import { courseSafetyCap, everyTestOf, isLab, labNames, scenariosOf } from "../course/registry";
+import { RELEASES } from "../course/defaults";
 import { SCOPES } from "../course/scope";
-import type { Bounds, Grading, RaftRules, Scope, TestSettings } from "../settings";
+import type { Bounds, DefaultsRelease, Grading, RaftRules, Scope, TestSettings } from "../settings";
 import { chooseScenarios } from "../course/choose-tests";
 import { nearest, UsageError } from "../base/usage-error";
 
 export interface Settings {
   bounds: Bounds;
   raft: RaftRules;
-  /** Absent in settings from an earlier version. */
+  /** This setting and the next two are absent in settings from an earlier version. */
+  defaults?: DefaultsRelease | undefined;
   scope?: Scope | undefined;
-  /** Defaults to false. */
   continuations?: boolean | undefined;
   tests: Readonly<Record<string, TestSettings>>;
   grading: Grading;
@@ -36,6 +37,9 @@ const whole = z.number().int().positive();
 const bound = z.strictObject({ is: whole, because: z.string().min(1) });
 
 const settingsSchema = z.object({
+  defaults: z
+    .enum(RELEASES, { error: `must be a release that this raftlab knows, in quotes: "${RELEASES.join('", "')}"` })
+    .optional(),
   bounds: z.strictObject({
     leaderWithinMs: bound,
     leaderUnderLossWithinMs: bound,

@@ -5,6 +5,7 @@ import type { Plugin } from "esbuild";
 import { jsonFile } from "../../base/text/json";
 import { UsageError } from "../../base/usage-error";
 import { partsNamed } from "../../course/choose-tests";
+import { hasDefault, LAST_UNRECORDED } from "../../course/defaults";
 import { everyTestOf, labNames, scenariosOf } from "../../course/registry";
 import { courseSettings, type Settings } from "../../grade/settings";
 import { findLabs, type LabFiles } from "./lab-files";
@@ -52,10 +53,9 @@ function openTests(parts: readonly LabFiles[]): { key: string; points: number; i
 }
 
 /** Returns the students' settings. If a lab part has hidden tests, its public tests are given the points that the grader uses. */
-function settingsFor(
-  parts: readonly LabFiles[],
-  { bounds, raft, scope = "auto", continuations = false, tests, grading, playground }: Settings,
-): Settings {
+function settingsFor(parts: readonly LabFiles[], settings: Settings): Settings {
+  const { bounds, raft, scope = "auto", tests, grading, playground } = settings;
+  const { defaults = LAST_UNRECORDED, continuations = hasDefault("continuations", defaults) } = settings;
   const labs = parts.map(({ lab }) => lab);
   const isReleased = (lab: string): boolean => labs.includes(lab);
   const open = openTests(parts).filter(({ key, isBesideHidden }) => isBesideHidden || key in tests);
@@ -66,6 +66,7 @@ function settingsFor(
   return {
     bounds,
     raft,
+    defaults,
     // With "auto", the set of tests would depend on the submission's language. Students need every test that the grader runs.
     scope: scope === "auto" ? "all" : scope,
     continuations,

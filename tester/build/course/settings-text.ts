@@ -4,6 +4,7 @@ import type { Settings } from "../../grade/settings";
 const TYPES: Readonly<Record<keyof Settings, string>> = {
   bounds: "Bounds",
   raft: "RaftRules",
+  defaults: "DefaultsRelease",
   scope: "Scope",
   continuations: "boolean",
   tests: "Record<string, TestSettings>",
@@ -15,7 +16,7 @@ export const SETTING_NAMES = Object.keys(TYPES) as readonly (keyof Settings)[];
 
 export function settingsText(settings: Readonly<Partial<Record<keyof Settings, unknown>>>): string {
   const head = `/** The settings of your course. The grader has its own copy. */
-import type { Bounds, Grading, RaftRules, Scope, TestSettings } from "./tester/settings";`;
+import type { Bounds, DefaultsRelease, Grading, RaftRules, Scope, TestSettings } from "./tester/settings";`;
   const values = SETTING_NAMES.map(
     (name) => `export const ${name}: ${TYPES[name]} = ${JSON.stringify(settings[name], null, 2)};`,
   );

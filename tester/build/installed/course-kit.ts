@@ -75,19 +75,19 @@ function runBuild(kit: string, args: readonly string[]): void {
 }
 
 /**
- * Returns the folder of the course's built kit. Prints a note about each unused file on every call.
+ * Returns the folder of the course's built kit. Prints the notes about its settings and unused files on every call.
  * @param kit the folder of the installed package
  * @throws UsageError if a file of the course has an error
  */
 export function kitOfCourse(kit: string, course: string): string {
-  const folder = builtKit(kit, course);
-  for (const note of [...notesOnLabs(folder), ...notesOnStrays(course)])
+  const overlay = new Overlay(kit, course);
+  const folder = builtKit(kit, course, overlay);
+  for (const note of [...overlay.notes, ...notesOnLabs(folder), ...notesOnStrays(course)])
     process.stderr.write(`Note: ${shownLine(note)}\n`);
   return folder;
 }
 
-function builtKit(kit: string, course: string): string {
-  const overlay = new Overlay(kit, course);
+function builtKit(kit: string, course: string, overlay: Overlay): string {
   const kits = join(course, COURSE_KITS);
   const folder = join(kits, overlay.hash());
   makeFolder(kits);

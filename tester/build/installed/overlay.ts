@@ -21,6 +21,8 @@ function contentsOf(root: string, files: readonly string[]): Map<string, Buffer>
 
 /** A snapshot of a course's kit. The files are read once, so the hash always matches what is written. */
 export class Overlay {
+  /** Remarks on the course's settings. */
+  readonly notes: string[] = [];
   private readonly own: ReadonlyMap<string, Buffer>;
   private readonly sources: ReadonlyMap<string, Buffer>;
   /** The packages that the kit can resolve but the course can't, because they are nested or belong to a linked checkout. */
@@ -30,7 +32,8 @@ export class Overlay {
     const shipped = packedFiles(kit).filter((path) => !path.startsWith(BUILT) || path.startsWith(SITE_PARTS));
     this.sources = new Map([...contentsOf(kit, shipped), ...unpackedFiles(kit)]);
     const own = COURSE_FOLDERS.flatMap((folder) => filesAt(course, folder));
-    this.own = contentsOf(course, own).set(SETTINGS_FILE, Buffer.from(wholeSettings(kit, course)));
+    const settings = wholeSettings(kit, course, (note) => this.notes.push(note));
+    this.own = contentsOf(course, own).set(SETTINGS_FILE, Buffer.from(settings));
     this.links = Object.keys(wantedBy(manifestIn(kit))).flatMap((name): [string, string][] => {
       const folder = packageFolder(name, kit);
       return folder === undefined || folder === packageFolder(name, course) ? [] : [[name, folder]];

@@ -6,9 +6,12 @@ import { SETTINGS_FILE } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
 import type { UsageError } from "../../base/usage-error";
 import { mistakeAt } from "../../base/mistake";
+import { hasDefault } from "../../course/defaults";
 import { exportsOfSource } from "../../grade/course-code";
 import type { Settings } from "../../grade/settings";
+import type { CourseSettings, DefaultsRelease } from "../../settings";
 import { SETTING_NAMES, settingsText } from "../course/settings-text";
+import { inferredRelease } from "./inferred-release";
 
 type Values = Record<string, unknown>;
 
@@ -35,12 +38,27 @@ export function mistakeInSettings(course: string, words: readonly string[], text
   return mistakeAt(SETTINGS_FILE, at < 0 ? undefined : code.slice(0, at).split("\n").length, text);
 }
 
+/** Returns the kit's settings, without the defaults that came after `release`. */
+function defaultSettings(kit: string, release: DefaultsRelease): Settings {
+  const built = join(kit, builtPath("settings.js"));
+  const newest = createRequire(built)(built) as Settings;
+  return {
+    ...newest,
+    defaults: release,
+    continuations: hasDefault("continuations", release),
+    grading: { ...newest.grading, ...(!hasDefault("safety-cap", release) && { safetyCap: "none" }) },
+  };
+}
+
 /**
  * Returns the source of a raftlab.config.ts with all settings.
+ * @param note is called with a sentence for the instructor if the course's release had to be inferred
  * @throws UsageError if the course's file fails to run, or has an unknown export
  */
-export function wholeSettings(kit: string, course: string): string {
-  const given = existsSync(join(course, SETTINGS_FILE)) ? exportsOfSource(course, SETTINGS_FILE) : {};
+export function wholeSettings(kit: string, course: string, note?: (text: string) => void): string {
+  const given: Partial<CourseSettings> = existsSync(join(course, SETTINGS_FILE))
+    ? exportsOfSource(course, SETTINGS_FILE)
+    : {};
   const strange = Object.keys(given).find((name) => !SETTING_NAMES.some((known) => known === name));
   if (strange !== undefined)
     throw mistakeInSettings(
@@ -48,8 +66,10 @@ export function wholeSettings(kit: string, course: string): string {
       [strange],
       `The export "${strange}" is not a setting. The settings are ${SETTING_NAMES.join(", ")}`,
     );
-  const built = join(kit, builtPath("settings.js"));
-  // `continuations` defaults to false: it adds requirements that an older course's handouts don't state.
-  const defaults = { ...(createRequire(built)(built) as Settings), continuations: false };
-  return settingsText(completed(given, defaults) as Settings);
+  const release = given.defaults ?? inferredRelease(course, given);
+  if (given.defaults === undefined)
+    note?.(
+      `This course seems to be from raftlab ${release}, so it keeps that release's defaults. To confirm, add this line to ${SETTINGS_FILE}: export const defaults = "${release}";`,
+    );
+  return settingsText(completed(given, defaultSettings(kit, release)) as Settings);
 }

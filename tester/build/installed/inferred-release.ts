@@ -1,0 +1,36 @@
+/**
+ * Infers the release of a course that doesn't set `defaults`. Only the course's own sources count. An upgrade rewrites
+ * package.json, the lock file and `vendor/`, and a clone lacks `.raftlab/` and the grades.
+ */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { SETTINGS_FILE } from "../../base/kit-root";
+import { LAST_UNRECORDED } from "../../course/defaults";
+import type { CourseSettings, DefaultsRelease } from "../../settings";
+import { filesAt } from "../course/lab-files";
+
+/** Phrases that only version 0.3 of `raftlab init` wrote. There are several, because instructors edit these files. */
+const WRITTEN_BY_0_3: readonly (readonly [path: string, phrase: string])[] = [
+  [SETTINGS_FILE, "A setting that you leave out"],
+  [SETTINGS_FILE, "where its options say nothing"],
+  [SETTINGS_FILE, "Points and seeds of single tests"],
+  [SETTINGS_FILE, "Empty: there is none"],
+  ["README.md", "The next command uses what you changed"],
+  ["README.md", "counts for the grade, and stays with you"],
+];
+
+function contains(file: string, phrase: string): boolean {
+  return existsSync(file) && readFileSync(file, "utf8").includes(phrase);
+}
+
+/** Whether the course uses a setting or a law's field that version 0.3 didn't have. */
+function hasNewerNames(course: string, { scope, continuations, grading }: Partial<CourseSettings>): boolean {
+  if ((scope ?? continuations ?? grading?.safetyCap) !== undefined) return true;
+  return filesAt(course, "labs").some((path) => path.endsWith(".ts") && contains(join(course, path), "isSafety:"));
+}
+
+/** @param given the exports of the course's settings file */
+export function inferredRelease(course: string, given: Partial<CourseSettings>): DefaultsRelease {
+  const isOld = WRITTEN_BY_0_3.some(([path, phrase]) => contains(join(course, path), phrase));
+  return isOld && !hasNewerNames(course, given) ? "0.3" : LAST_UNRECORDED;
+}

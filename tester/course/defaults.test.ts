@@ -1,0 +1,27 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { kitRoot } from "../base/kit-root";
+import { currentCourse, useCourse } from "./course";
+import { NEW_DEFAULTS, RELEASES } from "./defaults";
+import { courseSafetyCap, scenariosOf } from "./registry";
+
+const checkout = currentCourse();
+afterEach(() => useCourse(() => checkout));
+
+test("a checkout uses the newest defaults", () => expect(checkout.defaults).toBe(RELEASES.at(-1)));
+
+test.each([
+  ["0.3", undefined, 0],
+  ["0.4", 80, 0],
+  [undefined, 80, 0],
+  ["0.5", 80, 1],
+] as const)("the defaults of %s have the cap %s and %d continuations", (defaults, cap, sequels) => {
+  useCourse(() => ({ ...checkout, defaults, safetyCap: undefined, continuations: undefined }));
+  expect([courseSafetyCap(), scenariosOf("2a")[0].abilities?.sequels]).toEqual([cap, sequels]);
+});
+
+test("the manual lists every new default with its release", () => {
+  const page = readFileSync(join(kitRoot(), "docs/instructors/settings.md"), "utf8");
+  const rows = [...page.matchAll(/^\| (\d+\.\d+) +\| `(.+?)`/gm)].map(([, release, name]) => [name, release]);
+  expect(rows).toEqual(Object.entries(NEW_DEFAULTS));
+});

@@ -1,0 +1,28 @@
+/**
+ * The defaults that each release changed. A course names a release in its setting `defaults`, and doesn't get the changes of
+ * later ones. A new demand or a new way to score needs a row here. The correction of a false verdict doesn't.
+ */
+import type { DefaultsRelease } from "../settings";
+import { currentCourse } from "./course";
+
+/** The releases that a course can name, oldest first. Course folders exist since 0.3. */
+export const RELEASES = ["0.3", "0.4", "0.5"] as const satisfies readonly DefaultsRelease[];
+
+/** The last release without the setting `defaults`. Settings that name no release keep the meaning that they had in it. */
+export const LAST_UNRECORDED: DefaultsRelease = "0.4";
+
+/** The release that introduced each default. docs/instructors/settings.md describes every row. */
+export const NEW_DEFAULTS = {
+  "safety-cap": "0.4",
+  continuations: "0.5",
+} as const satisfies Record<string, DefaultsRelease>;
+
+type NewDefault = keyof typeof NEW_DEFAULTS;
+
+/** Whether a default applies under a release's defaults. Without `release`, it answers for the current course. */
+export function hasDefault(
+  name: NewDefault,
+  release: DefaultsRelease = currentCourse().defaults ?? LAST_UNRECORDED,
+): boolean {
+  return RELEASES.indexOf(release) >= RELEASES.indexOf(NEW_DEFAULTS[name]);
+}
