@@ -15,18 +15,15 @@ import { displayed } from "../../base/text/displayed";
 import { line } from "../../base/text/shown";
 import { executorFor, type ExecutorMeans } from "../execute/executor";
 
-export interface Testing extends ExecutorMeans {
-  plan: Plan;
-}
-
 /** Returns the grades before late penalties and adjustments, or undefined if the command was interrupted. */
 export async function testClass(
   all: readonly Candidate[],
-  testing: Testing,
+  plan: Plan,
   again: Again,
+  testing: ExecutorMeans,
 ): Promise<Grade[] | undefined> {
-  const { plan, signal, listener } = testing;
-  const means = meansFrom(all, testing, again);
+  const { signal, listener } = testing;
+  const means = meansFrom(all, plan, testing.options.out, again);
   const executor = await executorFor(all, testing);
   const parts = all.length * plan.labs.length;
   const progress = listener.progress("lab parts");
@@ -49,7 +46,8 @@ export async function testClass(
 
 function meansFrom(
   all: readonly Candidate[],
-  { plan, options }: Testing,
+  plan: Plan,
+  out: string,
   again: Again,
 ): Pick<Means, "kit" | "journal" | "counts"> {
   const kit = graderKit();
@@ -57,7 +55,7 @@ function meansFrom(
   const plans = new Map(planned.map(({ candidate, lab }) => [groundHashOf(kit, lab, candidate), lab]));
   return {
     kit,
-    journal: new GradeJournal(join(options.out, JOURNAL_FILE), { plans, labs: labNames() }),
+    journal: new GradeJournal(join(out, JOURNAL_FILE), { plans, labs: labNames() }),
     counts: (name, lab) => !isWantedAgain(name, lab, again),
   };
 }
@@ -71,15 +69,16 @@ function isWantedAgain(name: string, lab: LabGrade, { force = false, failed = fa
 
 /** Regrades a sample of the class without the journal. @returns whether the regrading finished and every result matched */
 export async function verified(
-  all: readonly Candidate[],
-  grades: readonly Grade[],
+  { candidates, tested }: { candidates: readonly Candidate[]; tested: readonly Grade[] },
+  plan: Plan,
   size: number,
-  testing: Testing,
+  testing: ExecutorMeans,
 ): Promise<boolean> {
-  const { plan, options, signal, listener } = testing;
-  const sample = sampleOf(all, size);
-  const executor = await executorFor(sample, { ...testing, options: { ...options, queue: undefined } });
-  const differing = await verify(sample, grades, plan, executor, signal);
+  const { signal, listener } = testing;
+  const { out, jobs, timeoutMs, env } = testing.options;
+  const sample = sampleOf(candidates, size);
+  const executor = await executorFor(sample, { ...testing, options: { out, jobs, timeoutMs, env } });
+  const differing = await verify(sample, tested, plan, executor, signal);
   await executor.close();
   for (const { submission, lab, what } of displayed(differing)) listener.result(line`${submission} ${lab}: ${what}`);
   const count = counted(differing.length, "result differs", "results differ");

@@ -13,6 +13,13 @@ import { readTable, tellAccount } from "../roster/roster-options";
 import { writeTyped } from "../../base/typed-path";
 import type { Listener } from "../listener";
 
+export interface GradebookAsked extends Pick<
+  GradebookOptions,
+  "gradebookColumn" | "gradebookStudent" | "gradebookMatch"
+> {
+  file: string | undefined;
+}
+
 export type HiddenAsked = Pick<Choices, "hiddenTests" | "showHiddenRuns">;
 
 /** Returns the context that the formats need. Classroom 50 identifies the submission in environment variables. */
@@ -47,18 +54,14 @@ export function writeWhole(file: string, text: string | Uint8Array): void {
  * @returns the submissions, each with its matching student from the gradebook
  * @throws UsageError
  */
-export function withGradebook(
-  held: HandedIn[],
-  asked: GradebookOptions & { gradebook?: string | undefined },
-  listener: Listener,
-): HandedIn[] {
-  if (asked.gradebook === undefined) return held;
+export function withGradebook(held: HandedIn[], asked: GradebookAsked, listener: Listener): HandedIn[] {
+  if (asked.file === undefined) return held;
   const options = { ...asked, held };
-  const { table, account } = readTable(asked.gradebook, "gradebook", (source) => ({
+  const { table, account } = readTable(asked.file, "gradebook", (source) => ({
     account: fillGradebook(source, [], options).account,
     students: studentsIn(source, options),
   }));
-  tellAccount(line`Gradebook ${shownLine(asked.gradebook)}:`, account, listener);
+  tellAccount(line`Gradebook ${shownLine(asked.file)}:`, account, listener);
   return held.map((each) => ({ ...each, inGradebook: table.students.get(each.name) }));
 }
 

@@ -33,15 +33,14 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const grades = adjusted(found.grades, adjustmentsIn(out, classListOf(found), listener));
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = wantedTimelines(grades, provenance?.kit ?? graderKit(), { choice: "all", showHidden });
-  const asked = wantedBy(folders.find(hasGrades)!, options, listener);
+  const wanted = wantedBy(folders.find(hasGrades)!, options, listener);
   const names = [...grades.map(({ submission }) => submission), ...found.missing];
-  const named = new Confirmed("--match", asked.memory.choices.match).addedTo(names.map((name) => ({ name })));
-  const wanted = { ...asked, held: named, out, timelines };
+  const named = new Confirmed("--match", wanted.memory.choices.match).addedTo(names.map((name) => ({ name })));
   makeOut(out);
   const held = new HeldFolder(out, listener);
   try {
     const publication = new Publication(
-      { format: "raftlab/grades/1", provenance, grades, absent },
+      { graded: { format: "raftlab/grades/1", provenance, grades, absent }, timelines, held: named },
       wanted,
       pastOf(out, listener),
       listener,
@@ -64,20 +63,22 @@ function classListOf({ grades, missing, absent }: Merged): ClassList {
 }
 
 /** Returns the output options of one shard, so that the merged folder writes the same files and remembers the same options. */
-function wantedBy(shard: string, options: MergeOptions, listener: Listener): Omit<Wanted, "out" | "timelines"> {
-  const { showHiddenRuns = false, env = {} } = options;
+function wantedBy(shard: string, options: MergeOptions, listener: Listener): Wanted {
+  const { out, showHiddenRuns = false, env = {} } = options;
   const memory = pastOf(shard, listener).memory!;
   const choices = choicesIn({ ...memory.choices, shard: undefined, showHiddenRuns: undefined });
-  const { gradebook } = choices;
+  const { anonymous, format, gradebook, gradebookColumn, gradebookStudent, gradebookMatch } = choices;
   const isHere = gradebook !== undefined && isFile(gradebook);
   if (gradebook !== undefined && !isHere)
     listener.note(line`${shownLine(gradebook)} doesn't exist, so no gradebook is filled in.`);
   return {
-    ...choices,
+    out,
+    anonymous,
+    format,
     memory: { ...memory, choices },
     showHiddenRuns,
     context: contextFor({ hasHidden: memory.salt !== undefined }, { ...choices, showHiddenRuns }, env),
-    gradebook: isHere ? gradebook : undefined,
+    gradebook: { file: isHere ? gradebook : undefined, gradebookColumn, gradebookStudent, gradebookMatch },
   };
 }
 

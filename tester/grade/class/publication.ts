@@ -19,21 +19,25 @@ import { few } from "../../base/text/few";
 import { displayed } from "../../base/text/displayed";
 import { jsonFile } from "../../base/text/json";
 import { joined, line, shown, shownLine, type Shown } from "../../base/text/shown";
-import { filledGradebook } from "./format-options";
+import { filledGradebook, type GradebookAsked } from "./format-options";
 import type { Past } from "../folder/graded-folder";
 import type { Listener } from "../listener";
 
-export interface Wanted extends GradebookOptions {
+interface Contents extends Pick<GradebookOptions, "held" | "undecided"> {
+  graded: GradesFile;
+  timelines: readonly WantedTimeline[];
+}
+
+export interface Wanted {
   out: string;
   memory: Memory;
   showHiddenRuns: boolean;
   anonymous?: boolean | undefined;
-  format?: readonly FormatName[];
+  format?: readonly FormatName[] | undefined;
   context: FormatContext;
-  gradebook?: string | undefined;
+  gradebook: GradebookAsked;
   /** Set if the user typed the old --canvas option, which also writes canvas.csv. */
   canvas?: string | undefined;
-  timelines: readonly WantedTimeline[];
 }
 
 const ANONYMOUS = "anonymous";
@@ -41,6 +45,8 @@ const ANONYMOUS = "anonymous";
 const SHOWN_MAX = 10;
 
 export class Publication {
+  private readonly graded: GradesFile;
+  private readonly timelines: readonly WantedTimeline[];
   private readonly earlier: Earlier;
   private readonly outputs: Outputs;
   private readonly gradebook: Filled | undefined;
@@ -49,18 +55,22 @@ export class Publication {
 
   /** Prepares the outputs without writing them. @throws UsageError if the gradebook can't be filled in */
   constructor(
-    private readonly graded: GradesFile,
+    { graded, timelines, held, undecided }: Contents,
     private readonly wanted: Wanted,
     private readonly past: Past,
     private readonly listener: Listener,
   ) {
     const { out, memory, gradebook } = wanted;
     const inputs = FILE_CHOICES.flatMap((name) => memory.choices[name] ?? []);
+    this.graded = graded;
+    this.timelines = timelines;
     this.earlier = new Earlier(out);
     this.outputs = new Outputs(out, past.written, this.earlier, inputs);
     const hasLateRoster = graded.absent !== undefined && (graded.provenance?.late?.percentADay ?? 0) > 0;
     this.gradebook =
-      gradebook === undefined ? undefined : filledGradebook(gradebook, graded.grades, { ...wanted, hasLateRoster });
+      gradebook.file === undefined
+        ? undefined
+        : filledGradebook(gradebook.file, graded.grades, { ...gradebook, held, undecided, hasLateRoster });
     this.files = new Map([
       [MEMORY_FILE, memoryText(memory, out)],
       [GRADES_FILE, jsonFile(graded)],
@@ -75,7 +85,7 @@ export class Publication {
   write(copies: Copies): void {
     this.tellNewTotals();
     copies.settle(this.earlier, this.past.isOfSubmission);
-    removeOtherTimelines(this.wanted.timelines, this.wanted.out);
+    removeOtherTimelines(this.timelines, this.wanted.out);
     const edited = this.writeOutputs();
     if (this.earlier.path !== undefined)
       this.listener.note(line`The previous files are saved in ${shownLine(this.earlier.path)}.`);

@@ -6,7 +6,7 @@ import type { Memory } from "./choices";
 import type { ClassList } from "./class-list";
 import { Copies } from "./copies";
 import { inferredMemory } from "./inferred-memory";
-import { memoryIn } from "./memory-file";
+import { MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
 import { listedOutputs, type Written } from "./outputs";
 import { submissionsEverIn, unlistedOutputs, type IsOfSubmission } from "./unlisted-outputs";
 import { FolderLock } from "./folder-lock";
@@ -16,6 +16,7 @@ import { MachineFault } from "../../base/fault";
 import { makeFolder } from "../../base/make-folder";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { writeTyped } from "../../base/typed-path";
+import { writeWholeFile } from "../../base/whole-file";
 import { gradesFileIn, hasGrades } from "./grades-file";
 import { readTable, tellAccount } from "../roster/roster-options";
 import { UsageError } from "../../base/usage-error";
@@ -62,6 +63,11 @@ export function makeOut(out: string): void {
   if (existsSync(out) && !statSync(out).isDirectory())
     throw new OptionError((nameOf) => `${nameOf("out")} ${out} is a file. Choose an empty or new folder.`);
   writeTyped(out, () => makeFolder(out));
+}
+
+/** Saves the options early, so that an interrupted first grading can resume. Later gradings save them with the grades. */
+export function saveFirstOptions(out: string, memory: Memory): void {
+  if (!hasGrades(out)) writeWholeFile(join(out, MEMORY_FILE), memoryText(memory, out));
 }
 
 /** A grades folder that a command is using. It is locked, and its old copies of the submissions are set aside. */

@@ -21,7 +21,7 @@ export function huntKeyIn(file: string): HuntKey {
 }
 
 /** The parts of grading that differ between labs and a bug hunt. */
-interface Assignment {
+export interface Assignment {
   /** The grading options that this kind of assignment dictates, such as a hunt's lab part. */
   asked: { labs?: string[] };
   roster?: Roster;
@@ -29,7 +29,7 @@ interface Assignment {
   hunt?: string;
   /** Returns the weights of the lab parts, given those from the settings. */
   worth(labs: Readonly<Record<string, number>>): Readonly<Record<string, number>>;
-  judged(tested: readonly Grade[], candidates: readonly Candidate[], held: readonly HandedIn[]): readonly Grade[];
+  judged: (tested: readonly Grade[], candidates: readonly Candidate[], held: readonly HandedIn[]) => readonly Grade[];
 }
 
 /** @param file a hunt's key, or undefined to grade ordinary labs @throws UsageError */

@@ -1,0 +1,33 @@
+/** The fifth stage of grading a class: gives the results their students, weights, late penalties and adjustments. */
+import { adjusted, type Adjustments } from "../folder/adjustments-file";
+import type { Assignment } from "../hunt/assignment";
+import type { GradesFile } from "../result";
+import { attribute, type Attributed } from "../roster/attribution";
+import type { LateRule } from "../roster/lateness";
+import type { Ledger } from "./ledger";
+import type { Results } from "./results";
+
+export interface ClassGrades {
+  ledger: Ledger;
+  /** The contents of grades.json. */
+  graded: GradesFile;
+  attributed: Attributed;
+}
+
+interface GradesOptions {
+  judged: Assignment["judged"];
+  /** The weight of each lab part in the total. */
+  worth: Readonly<Record<string, number>>;
+  late: LateRule;
+  adjustments: Adjustments;
+}
+
+export function gradesOf(
+  { ledger, candidates, tested, provenance }: Results,
+  { judged, worth, late, adjustments }: GradesOptions,
+): ClassGrades {
+  const { submissions, roster } = ledger;
+  const attributed = attribute(judged(tested, candidates, submissions), submissions, { late, roster, worth });
+  const grades = adjusted(attributed.grades, adjustments);
+  return { ledger, attributed, graded: { format: "raftlab/grades/1", provenance, grades, absent: attributed.absent } };
+}

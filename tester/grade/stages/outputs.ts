@@ -1,0 +1,38 @@
+/** The last stage of grading a class: writes the tables, pages and timelines, and reports them. */
+import { drawTimelines } from "../class/draw-timelines";
+import { Publication, type Wanted } from "../class/publication";
+import type { ExecutorMeans } from "../execute/executor";
+import { graderKit } from "../execute/grader-kit";
+import type { Copies } from "../folder/copies";
+import type { Past } from "../folder/graded-folder";
+import { tellGrades } from "../folder/grades-file";
+import { wantedTimelines } from "../pages/timelines";
+import { tellRoster } from "../roster/roster-options";
+import type { Defaults } from "../settings";
+import type { ClassGrades } from "./grades";
+
+interface OutputsOptions {
+  wanted: Wanted;
+  timelines: Defaults["timelines"];
+  past: Past;
+  copies: Copies;
+}
+
+/** Returns the exit codes for the grades and for the timelines. */
+export async function writeOutputs(
+  { ledger, graded, attributed }: ClassGrades,
+  { wanted, timelines: choice, past, copies }: OutputsOptions,
+  { options, confinement, signal, listener }: ExecutorMeans,
+): Promise<number[]> {
+  const { out, showHiddenRuns: showHidden } = wanted;
+  const timelines = wantedTimelines(graded.grades, graderKit(), { choice, showHidden });
+  const contents = { graded, timelines, held: ledger.submissions, undecided: [...attributed.undecided.keys()] };
+  const publication = new Publication(contents, wanted, past, listener);
+  publication.write(copies);
+  const code = tellGrades(graded.grades, out, listener);
+  tellRoster(attributed, listener);
+  const drawn = await drawTimelines(timelines, { out, listener, atOnce: options.jobs, confinement, signal });
+  publication.writeOutputs();
+  publication.tell();
+  return [code, drawn];
+}

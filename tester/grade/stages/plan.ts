@@ -1,0 +1,50 @@
+/** The third stage of grading a class: decides which submissions take which tests. */
+import { shownLine } from "../../base/text/shown";
+import { nearest, UsageError } from "../../base/usage-error";
+import type { Choices } from "../folder/choices";
+import { ClassList } from "../folder/class-list";
+import type { Again } from "../folder/regrading";
+import type { HandedIn } from "../intake/handed-in";
+import type { Listener } from "../listener";
+import { shardOf } from "../merge";
+import type { Plan } from "../plan";
+import type { Ledger } from "./ledger";
+
+interface PlanOptions {
+  tests: Plan;
+  shard: Required<Choices>["shard"];
+  again: Again;
+}
+
+/** In a plan, `again.only` has the names of submissions, even if the instructor named students. */
+export interface ClassPlan extends PlanOptions {
+  ledger: Ledger;
+  list: ClassList;
+}
+
+/** @throws UsageError if --only names no submission of the shard */
+export function planOf(ledger: Ledger, { tests, shard, again }: PlanOptions, listener: Listener): ClassPlan {
+  const list = classListOf(ledger);
+  const only = again.only?.flatMap((name) => submissionsNamed(name, list, shardOf(ledger.submissions, shard)));
+  for (const caution of again.only?.flatMap((name) => list.cautionFor(name)) ?? []) listener.note(shownLine(caution));
+  return { ledger, list, tests, shard, again: { force: again.force, failed: again.failed, only } };
+}
+
+function classListOf({ submissions, roster }: Ledger): ClassList {
+  const entries = submissions.map((each) => ({
+    submission: each.name,
+    students: roster?.ownersOf(each.name, each) ?? [],
+  }));
+  return new ClassList(entries, roster?.students);
+}
+
+/** Returns the submissions that an argument of --only refers to. @throws UsageError */
+function submissionsNamed(name: string, list: ClassList, part: readonly HandedIn[]): string[] {
+  const meant = list.meantBy(name);
+  if ("objection" in meant && meant.isUnknown)
+    throw new UsageError(`There is no submission "${name}". Did you mean ${nearest(name, list.names)}?`);
+  if ("objection" in meant) throw new UsageError(`--only "${name}" ${meant.objection}.`);
+  const names = meant.entries.map(({ submission }) => submission);
+  if (part.some((each) => names.includes(each.name))) return names;
+  throw new UsageError(`--only "${name}" is in another shard of the class.`);
+}

@@ -1,0 +1,70 @@
+/** The fourth stage of grading a class: copies the submissions and tests them. */
+import { line, shownLine } from "../../base/text/shown";
+import { protocolBuiltIn } from "../../course/registry";
+import type { Loan } from "../../submission/lent";
+import { testClass } from "../class/class-tests";
+import { withDialects } from "../class/dialects";
+import { noteEditions, noteOpenScope, noteOwnReplicas } from "../class/language-notes";
+import type { ExecutorMeans } from "../execute/executor";
+import { graderKit } from "../execute/grader-kit";
+import { withVersions } from "../execute/language-versions";
+import { reasonsToRegrade } from "../folder/regrading";
+import type { Candidate } from "../intake/candidate";
+import { candidatesOf } from "../intake/candidates";
+import { shardOf } from "../merge";
+import { provenanceOf, type Provenance } from "../provenance";
+import type { Grade, GradesFile } from "../result";
+import type { LateRule } from "../roster/lateness";
+import { courseSettings } from "../settings";
+import type { Ledger } from "./ledger";
+import type { ClassPlan } from "./plan";
+
+export interface Results {
+  ledger: Ledger;
+  /** The submissions of this shard. */
+  candidates: readonly Candidate[];
+  /** Their grades, before late penalties and adjustments. */
+  tested: readonly Grade[];
+  provenance: Provenance;
+}
+
+interface ResultsOptions {
+  /** The folder for the copies of the submissions. */
+  staging: string;
+  lent: Loan | undefined;
+  /** The grades that the results will replace. */
+  before: GradesFile | undefined;
+  /** The late rule and the hunt are only recorded. */
+  late: LateRule;
+  hunt: string | undefined;
+  /** Called when all input has been accepted, before the first test. */
+  onStart: () => void;
+}
+
+/** Returns undefined if the command was interrupted. */
+export async function resultsOf(
+  { ledger, tests, shard, again }: ClassPlan,
+  { staging, lent, before, late, hunt, onStart }: ResultsOptions,
+  means: ExecutorMeans,
+): Promise<Results | undefined> {
+  const { submissions, roster } = ledger;
+  const labs = tests.labs.map(({ lab }) => lab);
+  const all = withDialects(candidatesOf(submissions, staging, protocolBuiltIn(labs), lent), roster, submissions);
+  const candidates = await withVersions(shardOf(all, shard), before?.provenance?.kit);
+  const part = shard.of === 1 ? undefined : `${shard.number}/${shard.of}`;
+  const circumstances = { late, shard: part, settings: courseSettings(), hunt };
+  const provenance = provenanceOf(all, tests, graderKit(candidates), circumstances);
+  if (before !== undefined) tellReasons(reasonsToRegrade(before, provenance, again), means);
+  noteEditions(all, labs, means.listener);
+  noteOwnReplicas(all, means.listener);
+  noteOpenScope(all, means.listener);
+  onStart();
+  const tested = await testClass(candidates, tests, again, means);
+  return tested && { ledger, candidates, tested, provenance };
+}
+
+function tellReasons(reasons: readonly string[], { options, listener }: ExecutorMeans): void {
+  if (reasons.length > 0)
+    listener.note(line`Replacing grades in ${shownLine(options.out)}, with a backup of the old ones. Reasons:`);
+  for (const reason of reasons) listener.note(line`  ${shownLine(reason)}`);
+}
