@@ -27,6 +27,8 @@ test.each([
   ["a freeze that shows the shard to be deleted", published().freeze(STALE).end(C0)],
   ["a refused put, and a put of another key", moving().publish(null, "ErrVersion").publish(null, "OK", "next")],
   ["a get of the configuration", moving().call(C0, STORE, "Store.get", { key: "config" }, OK)],
+  ["a clerk that writes the key config", moving().call(C2, G1, "ShardServer.put", row("1", 0, "config"), OK)],
+  ["another method with the fields of a step", moving().call(C0, G2, "ShardServer.peek", { shard: 0, num: 2 }, OK)],
   [
     "steps that all fit one of two proposals",
     rivals(config(2, 0, 1))
@@ -59,6 +61,7 @@ test.each([
   ["G2 to freeze shard 0 for configuration 2, but no proposed", moving().freeze().freeze({ at: G2 })],
   ["G1 to install shard 0 for configuration 2, but no proposed", moving().freeze().install({ at: G1 })],
   ["configuration 2 isn't published", moving(config(3, 0)).install({ num: 3 })],
+  ["shard 1 for configuration 2, but no proposed", rivals(config(3, 1)).freeze({ shard: 1 })],
   ["but a different proposal with that number has been published.", rivals().publish().freeze({ shard: 1 })],
   [
     "shard 1 for configuration 2, but earlier C0 asked G1 to freeze shard 0 for configuration 2, as part of a different proposal.",

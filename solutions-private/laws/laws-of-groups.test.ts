@@ -20,6 +20,7 @@ describe("serving a shard", () => {
     ["the first group starts with every shard", moving().get()],
     ["a frozen shard is refused", moving().freeze().get({ status: "ErrWrongGroup" })],
     ["another shard is frozen", moving().freeze({ shard: 1 }).get()],
+    ["only another group has frozen it", moving().freeze({ at: G2 }).get()],
     ["the freeze was refused", moving().freeze(NOT_LEADER).get()],
     ["the get arrived before the freeze", moving().get(PENDING).freeze().answer(OK, -2)],
     [

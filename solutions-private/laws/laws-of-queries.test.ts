@@ -150,3 +150,9 @@ test("a failure shows a recovery and an empty result, but no steps", () => {
     "C2's query returns nothing",
   ]);
 });
+
+test("a put without the handout's fields doesn't disturb the laws", () => {
+  expect(
+    proposed().call(C2, G1, "ShardServer.put", {}, OK).recover(C1).query(FIRST).breachOf(changesAreFinished),
+  ).toBeUndefined();
+});

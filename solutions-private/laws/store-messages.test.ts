@@ -132,3 +132,9 @@ describe("a version is accepted only once", () => {
     expect(script.wordsOf(oneOkPerVersion("Store"))).toBeUndefined();
   });
 });
+
+test("a clerk may return ErrVersion after an attempt that never arrived", () => {
+  const script = new Script().begin(C0, "put", "k", "v", 0).send(C0, STORE, "Store.put", PUT);
+  script.call(C0, STORE, "Store.put", PUT, { status: "ErrVersion" }).end(C0, "ErrVersion");
+  expect(script.wordsOf(clerksReportTheReply("Store"))).toBeUndefined();
+});

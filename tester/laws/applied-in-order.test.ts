@@ -113,3 +113,9 @@ test("a save without a snapshot keeps the earlier snapshot on the disk", () => {
   const saves = [snapshot(0, 1), save(0, "state at 1"), save(0)];
   expect(breach([a, b, apply(0, 1, "1"), ...saves, boot(0), apply(0, 2, "2")])).toBeUndefined();
 });
+
+test("a service's snapshot of index 1 is valid once a server has applied that index", () => {
+  const told = [save(0, "its own"), boot(0), applySnapshot(0, 1)];
+  expect(breach(told, undefined, "kv")?.expected).toBe("an index of at most 0");
+  expect(breach([apply(1, 1, "1"), ...told], undefined, "kv")).toBeUndefined();
+});

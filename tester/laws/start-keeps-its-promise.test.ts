@@ -134,3 +134,7 @@ test("index 2 follows index 1", () => {
 test("another server's crash excuses no broken promise", () => {
   expect(broken(...TAKEN, apply(0, 5, '"b"'), crashMidTurn(1), END)).toMatchObject({ law });
 });
+
+test("the leader of term 0 begins at index 1", () => {
+  expect(broken(state(0, 0, true), start(0, "1"), started(0, 1, 0))).toBeUndefined();
+});

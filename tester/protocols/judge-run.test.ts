@@ -100,3 +100,7 @@ test.each([
 ])("%s has its own behaviors", (protocol, source) => {
   expect(judged([END], { protocol, shows: ["election"] })?.source).toBe(source);
 });
+
+test("a single group of replicas is checked too", () => {
+  expect(judged([apply(1, 2, "1")], { facts: { groups: GROUPS.slice(0, 2) } })?.law).toBe("applied-in-order");
+});

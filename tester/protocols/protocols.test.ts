@@ -106,6 +106,7 @@ test("a trace's protocol decides what a majority is", () => {
   expect(isMajority("raft", 4, [0, 1])).toBe(false);
   expect(isMajority("raft-tie-breaker", 4, [0, 1])).toBe(true);
   expect(isMajority("raft-tie-breaker", 4, [1, 2])).toBe(false);
+  expect(isMajority("raft-tie-breaker", 4, [1, 2, 3])).toBe(true);
   expect(isMajority("raft-tie-breaker", 3, [1, 2])).toBe(true);
 });
 

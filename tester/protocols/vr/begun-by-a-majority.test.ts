@@ -41,6 +41,7 @@ test("a primary must hear from two of four others after they have joined the vie
   const begun = (...told: TimedHappening[]) =>
     breachAmongFive(begunByAMajority, [...joins(2), ...tell(2, 1), ...told, state(1, 1, true)]);
   expect(begun(...joins(3), ...tell(3, 1))).toBeUndefined();
+  expect(begun(crashMidTurn(3), boot(3), ...tell(3, 1))).toBeUndefined();
   expect(begun(...tell(3, 1), ...joins(3))?.got).toBe("messages from S2");
   expect(begun(crash(3), boot(3), ...tell(3, 1))?.got).toBe("messages from S2");
   expect(begun(crashMidTurn(2), boot(2), ...tell(2, 1))?.got).toBe("messages from S2");

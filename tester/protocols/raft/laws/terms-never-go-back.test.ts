@@ -113,3 +113,7 @@ test("a reply from a turn that a crash cut short reveals no term", () => {
   const told = [state(2, 4, false), ...answers(2, { era: 4 }), state(2, 5, false), ...cut, boot(2), state(2, 4, false)];
   expect(breach(told, [termsNeverGoBack])).toBeUndefined();
 });
+
+test("a server that has sent nothing may restart in term 0", () => {
+  expect(breach([state(2, 1, false), crash(2), boot(2), state(2, 0, false)], [termsNeverGoBack])).toBeUndefined();
+});
