@@ -3,7 +3,8 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, resolve } from "node:path";
 import { compileFunction } from "node:vm";
-import { Runner, type Instruments } from "./runner";
+import { Instruments } from "./instruments";
+import { Runner } from "./runner";
 import { collect } from "./tests";
 
 function createRunner(options: { bundle: string }): Runner {
@@ -14,7 +15,9 @@ function createRunner(options: { bundle: string }): Runner {
     Object.assign(globalThis, globals);
     evaluate(...Object.values(scope));
   };
-  return new Runner(() => collect(load), ((globalThis as { __stryker__?: Instruments }).__stryker__ ??= {}));
+  const instruments = new Instruments();
+  Object.assign(globalThis, { __stryker__: instruments });
+  return new Runner(() => collect(load), instruments);
 }
 
 export const strykerPlugins = [

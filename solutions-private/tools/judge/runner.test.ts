@@ -1,14 +1,16 @@
-import { Runner, type Instruments } from "./runner";
+import { Instruments } from "./instruments";
+import { Runner } from "./runner";
 import { collect } from "./tests";
 
 type Suite = (globals: typeof globalThis, instruments: Instruments) => void;
 
 /** Runs the mutants named in `ids` in turn, and returns their statuses. */
 async function statusesOf(suite: Suite, ids: string[], filter: { testFilter?: string[] }): Promise<unknown[]> {
-  const instruments: Instruments = {};
+  const instruments = new Instruments();
   const declare = (globals: typeof globalThis): void =>
     globals.describe("a.test.ts", () => suite(globals, instruments));
   const runner = new Runner(() => collect(declare as (globals: object) => void), instruments);
+  await runner.init();
   const results: { status?: string }[] = [];
   for (const id of ids) results.push(await runner.mutantRun({ activeMutant: { id, fileName: "a.ts" }, ...filter }));
   return results.map(({ status }) => status);
@@ -30,4 +32,12 @@ test("a test that passes only once catches no harmless mutant", async () => {
   };
   const statuses = await statusesOf(suite, ["a", "b", "harmful"], { testFilter: ["0"] });
   expect(statuses).toEqual(["survived", "survived", "killed"]);
+});
+
+test("an infinite loop is caught without a timeout", async () => {
+  const suite: Suite = (globals, instruments) =>
+    globals.test("a loop", () => {
+      while (instruments.activeMutant === "endless") continue;
+    });
+  expect(await statusesOf(suite, ["endless", "harmless"], {})).toEqual(["killed", "survived"]);
 });

@@ -2,27 +2,20 @@
  * A test runner for Stryker. Stryker's own runners start a process or compile the suites again for each mutant that acts while
  * modules load, such as a changed constant. This one only calls the compiled bundle again.
  */
+import type { Instruments } from "./instruments";
 import { failureOf, type Test } from "./tests";
 
-/** The switches that Stryker's instrumented code reads, and the counters that it writes. */
-export interface Instruments {
-  activeMutant?: string | undefined;
-  currentTestId?: string | undefined;
-  /** The mutated code throws after it has run this many times, which ends most infinite loops. */
-  hitLimit?: number | undefined;
-  hitCount?: number | undefined;
-  mutantCoverage?: object;
-}
-
-export interface MutantRun {
+interface MutantRun {
   activeMutant: { id: string; fileName: string };
   /** The IDs of the tests that reach the mutant. It is missing if the mutant acts while modules load. */
   testFilter?: string[];
-  hitLimit?: number;
 }
 
 /** Stryker's codes for the result of a test. */
 const [PASSED, FAILED] = [0, 1];
+
+/** A mutant counts as an infinite loop if a test does this many times its usual work, plus a fixed allowance. */
+const [WORK_FACTOR, WORK_ALLOWANCE] = [20, 2_000_000];
 
 export class Runner {
   /** The tests, from modules that were loaded with no mutant. */
@@ -30,6 +23,8 @@ export class Runner {
   /** For each test's name, the value of `kills` when the test last caught a mutant. */
   private readonly lastKill = new Map<string, number>();
   private kills = 0;
+  /** The work of each test with no mutant, by ID. */
+  private readonly usualWork = new Map<string, number>();
 
   constructor(
     private readonly load: () => Test[],
@@ -73,13 +68,30 @@ export class Runner {
     return this.firstToFail(run, this.load);
   }
 
-  private async firstToFail({ activeMutant, hitLimit }: MutantRun, tests: () => Test[]): Promise<Test | undefined> {
-    Object.assign(this.instruments, { activeMutant: activeMutant.id, hitLimit, hitCount: hitLimit && 0 });
+  /** Stryker calls this first, outside any mutant's time limit. */
+  async init(): Promise<void> {
+    for (const test of this.load()) {
+      this.instruments.work = 0;
+      await failureOf(test);
+      this.usualWork.set(test.id, this.instruments.work);
+    }
+    // Stryker would take the coverage of these runs for code that runs while modules load.
+    this.instruments.mutantCoverage = undefined;
+  }
+
+  private async firstToFail({ activeMutant }: MutantRun, tests: () => Test[]): Promise<Test | undefined> {
+    const { instruments } = this;
+    instruments.mutant = activeMutant.id;
     try {
-      for (const test of tests()) if ((await failureOf(test)) !== undefined) return test;
+      for (const test of tests()) {
+        instruments.work = 0;
+        instruments.workLimit = WORK_FACTOR * (this.usualWork.get(test.id) ?? Infinity) + WORK_ALLOWANCE;
+        if ((await failureOf(test)) !== undefined) return test;
+      }
       return undefined;
     } finally {
-      this.instruments.activeMutant = undefined;
+      instruments.mutant = undefined;
+      instruments.workLimit = Infinity;
     }
   }
 

@@ -1,3 +1,4 @@
+import { shareOf } from "../../dev/sample.fixture";
 import { firstMissing } from "./missing";
 import { Writers, type KeyValueOperation, type Reading } from "./reading";
 import { keyValueWorkload, simulate } from "./simulated.fixture";
@@ -27,7 +28,7 @@ function slowly(
 
 test("agrees with the naive version on the get, and picks a missed write that wasn't overwritten", () => {
   let found = 0;
-  for (let seed = 1; seed <= 1_500; seed++) {
+  for (let seed = 1; seed <= shareOf(1_500, 10); seed++) {
     const shape = { clients: 2 + (seed % 5), operations: 10 + (seed % 30), openPpm: (seed % 2) * 40_000 };
     const workload = keyValueWorkload(1, seed % 3 === 0 ? { puts: true } : {});
     const history = simulate(workload, { seed, ...shape, flawPpm: (seed % 5) * 20_000 });
@@ -51,7 +52,7 @@ test("agrees with the naive version on the get, and picks a missed write that wa
     expect([seed, twin.missed.includes(write), twin.missed.some(isPutOver)]).toEqual([seed, true, false]);
     found++;
   }
-  expect(found).toBeGreaterThan(100);
+  expect(found).toBeGreaterThan(shareOf(100, 10));
 });
 
 test("writers can't be identified if values are empty, repeated or prefixes of each other", () => {

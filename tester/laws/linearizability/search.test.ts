@@ -156,3 +156,24 @@ test("a failure shows the longest order that was tried, and the stuck operations
   expect(check(keyValue, [a, b, seen, slow, quick])).toMatchObject({ prefix: [b, a, seen], stuck: [quick, slow] });
   expect(check(keyValue, [a, b, seenFirst, slow, quick])).toMatchObject({ prefix: [a, b, seenFirst] });
 });
+
+test("a failure extends the order beyond an early dead end", () => {
+  const prefix = [asked("append", "a", 0, 1), asked("append", "b", 2, 3), asked("get", "ab", 4, 5)];
+  expect(check(keyValue, [...prefix, ...gets("x")], BUDGET, keyValueInsight)).toMatchObject({
+    prefix,
+    stuck: gets("x"),
+  });
+});
+
+test("a put that has taken effect keeps no get within reach", () => {
+  const appends = times(5, (i) => asked("append", "a", 2 * i + 2, 2 * i + 3));
+  expect(searched(partOf([asked("put", "x", 0, 1), ...appends, ...gets("x")]))).toMatchObject({
+    found: "none",
+    steps: 3,
+  });
+});
+
+test("the stack of candidates grows with the depth of the search", () => {
+  const appends = times(300, (i) => asked("append", "a", 2 * i, 2 * i + 1));
+  expect(searched(partOf([...appends, ...gets("a".repeat(300))])).found).toBe("order");
+});
