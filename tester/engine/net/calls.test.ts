@@ -293,3 +293,11 @@ test("the nodes hear of a held request, whose call still times out", async () =>
   expect(callers.held).toBe(1);
   expect(callers.settled).toMatchObject([{ reply: undefined, atUs: 7_000_000 }]);
 });
+
+test("a reply is measured in UTF-8 bytes", async () => {
+  const callers = new Callers();
+  callers.handle = (request) => callers.calls.answer(request, '"€"');
+  callers.call(0, 1, "1");
+  await callers.sim.run();
+  expect(callers.calls.bytes).toBe(1 + 5);
+});

@@ -137,3 +137,13 @@ test("a pair keeps its known member while the other one is in doubt", () => {
   const { undecided, absent } = attribute([], [held("Ada Lovelace_201 + Kim Lee")], { late: RULE, roster });
   expect([undecided.size, absent?.map(({ id }) => id)]).toEqual([0, ["5", "6"]]);
 });
+
+test.each([
+  ["2026-12-08 12:00", 1],
+  ["2026-12-12 12:00", 5],
+  [undefined, 3],
+])("the platform's time (%s) takes precedence over the roster's", (time, days) => {
+  const roster = new Roster("login,submitted\nal1,2026-12-10 12:00\n", RULE);
+  const { grades } = attribute([gradeOf("al1")], [held("al1", time)], { late: RULE, roster });
+  expect(grades[0].lateness?.days).toBe(days);
+});

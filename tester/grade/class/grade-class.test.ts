@@ -1,0 +1,128 @@
+/** Each option, setting and table reaches the final points. The runs' outcomes are scripted, so no child process starts. */
+import { join } from "node:path";
+import { tokenOf } from "../../course/token";
+import { programOf, raftWith } from "../../engine/realm/lone-server.fixture";
+import type { RunRequest } from "../../run/child/child-messages";
+import { Pool } from "../../run/child/pool";
+import type { RunOutcome } from "../../run/outcome";
+import { outcomeWith, VIOLATION } from "../../run/result.fixture";
+import { UNCONFINED } from "../../run/sandbox/sandbox";
+import { LocalExecutor } from "../execute/local";
+import { runUnit } from "../execute/unit";
+import { WaitingPools } from "../execute/waiting-pools";
+import { folderWith } from "../folder/files.fixture";
+import { gradesFileIn } from "../folder/grades-file";
+import { noListener } from "../listener";
+import { pointsOf } from "../result";
+import { courseSettings } from "../settings";
+import { gradeClass, type GradeOptions } from "./grade-class";
+import { gradeOne } from "./grade-one";
+import { mergeFolders } from "./merge-folders";
+
+const { signal } = new AbortController();
+const CONDITIONS = { jobs: 1, timeoutMs: 600_000, confinement: UNCONFINED, signal };
+const OPTIONS = { ...CONDITIONS, confined: { confinement: UNCONFINED }, env: {}, labs: ["2a"], seeds: 2 };
+const CLASS = folderWith({ "ada/raft.ts": raftWith(""), "bob/raft.ts": raftWith("") });
+
+const SLOW = { verdict: "fail", violation: VIOLATION } as const;
+const UNSAFE = { ...SLOW, breaksSafety: true } as const;
+const AUDIT = { ...SLOW, followUps: 1 };
+
+/** This test is worth 2 of Lab 2A's 100 points. All other runs pass. */
+const SCRIPTED_RUN = "2a/initial-election/1";
+let scripted: Partial<RunOutcome>;
+
+/** The outcome has no trace hash, so the grader doesn't repeat the run. */
+function outcomeOf({ lab, scenario, seed, edits }: RunRequest): RunOutcome {
+  const token = tokenOf({ lab, scenario, seed, edits });
+  return outcomeWith({ lab, scenario, seed, token, traceHash: "", ...(token === SCRIPTED_RUN && scripted) });
+}
+
+const compiling = programOf({ "raft.ts": raftWith("") });
+const pools = new WaitingPools((program) => new Pool(program, 1, UNCONFINED));
+
+beforeEach(() => {
+  scripted = {};
+  jest.spyOn(Pool.prototype, "run").mockImplementation(async (request) => ({ outcome: outcomeOf(request) }));
+  jest.spyOn(LocalExecutor.prototype, "execute").mockImplementation(async ({ impl }, lab) => {
+    const { result, cost } = (await runUnit(impl, await compiling, lab, CONDITIONS, pools))!;
+    return { result, cost };
+  });
+});
+afterEach(() => jest.restoreAllMocks());
+afterAll(() => pools.close());
+
+const totalsIn = (out: string): number[] => gradesFileIn(out).grades.map((grade) => pointsOf(grade).earned);
+const rosterWith = (text: string): string => join(folderWith({ "roster.csv": text }), "roster.csv");
+
+/** Grades the class, and returns Ada's and Bob's totals. */
+async function totals({ out = folderWith(), ...options }: Partial<GradeOptions> = {}): Promise<number[]> {
+  await gradeClass(CLASS, { ...OPTIONS, timelines: "none", out, ...options });
+  return totalsIn(out);
+}
+
+test.each([
+  ["a slow run costs only its test", SLOW, { safetyCap: 70 }, 98],
+  ["an unsafe run caps the score", UNSAFE, { safetyCap: 70 }, 70],
+  ["a cap may be zero", UNSAFE, { safetyCap: 0 }, 0],
+  ["without a cap, an unsafe run costs only its test", UNSAFE, { safetyCap: "none" }, 98],
+  ["with a cap, a failed audit doesn't cost its test", AUDIT, { safetyCap: 99 }, 99],
+  ["without a cap, a failed audit costs its test", AUDIT, { safetyCap: "none" }, 98],
+  ["partial credit counts the seeds after a failure", SLOW, { credit: "fraction", seeds: 4 }, 99.5],
+] as const)("%s", async (_, outcome, options, total) => {
+  scripted = outcome;
+  const { grade } = await gradeOne(join(CLASS, "ada"), { ...OPTIONS, ...options, targets: [] }, noListener, signal);
+  expect(pointsOf(grade).earned).toBe(total);
+});
+
+test("the cap comes from the option, then from the folder, then from the settings", async () => {
+  scripted = UNSAFE;
+  const out = folderWith();
+  expect(await totals({ out })).toEqual([80, 80]);
+  expect(await totals({ out, safetyCap: 60 })).toEqual([60, 60]);
+  expect(await totals({ out })).toEqual([60, 60]);
+});
+
+test("only the submissions that are asked for are graded again", async () => {
+  const out = folderWith();
+  scripted = SLOW;
+  await totals({ out });
+  scripted = {};
+  expect(await totals({ out, only: ["bob"] })).toEqual([98, 100]);
+  scripted = UNSAFE;
+  expect(await totals({ out, failed: true })).toEqual([80, 100]);
+  expect(await totals({ out, force: true })).toEqual([80, 80]);
+});
+
+test("a lab part has the weight in the settings, or its last weight if they no longer list it", async () => {
+  const out = folderWith();
+  const weights = jest.replaceProperty(courseSettings().grading, "labs", { "2a": 50 });
+  expect(await totals({ out })).toEqual([50, 50]);
+  weights.replaceValue({ "2a": 30 });
+  expect(await totals({ out })).toEqual([30, 30]);
+  weights.replaceValue({ "2b": 100 });
+  expect(await totals({ out })).toEqual([30, 30]);
+});
+
+test("the deadline and the roster are read in the given time zone and date order", async () => {
+  const roster = rosterWith("login,submitted\nada,07/12/2026 11:00\nbob,2026-12-07T04:00Z\n");
+  const late = { due: "07/12/2026 12:00", dateOrder: "day-first", timeZone: "Asia/Tokyo", latePenalty: 10 } as const;
+  expect(await totals({ roster, ...late })).toEqual([100, 90]);
+});
+
+test("only the deadline and the extension of the graded lab part count", async () => {
+  const due = { "2a": "2026-12-07 23:59", "2b": "2026-12-21 23:59" };
+  jest.replaceProperty(courseSettings().grading, "late", { due, percentADay: 10 });
+  const roster = rosterWith(
+    "login,submitted,extension (2A),extension (2B)\nada,2026-12-10 12:00,2,\nbob,2026-12-10 12:00,,5\n",
+  );
+  expect(await totals({ roster })).toEqual([90, 70]);
+});
+
+test("the adjustments of a shard and of the merged folder both count", async () => {
+  const shards = [folderWith({ "adjustments.csv": "submission,add,reason\nada,5,a bug report\n" }), folderWith()];
+  for (const [i, out] of shards.entries()) await totals({ out, shard: { number: i + 1, of: 2 } });
+  const out = folderWith({ "adjustments.csv": "submission,total,reason\nbob,40,an appeal\n" });
+  mergeFolders(shards, { out }, noListener);
+  expect(totalsIn(out)).toEqual([105, 40]);
+});
