@@ -66,13 +66,13 @@ test-all: build ## run make test and the other slow tests, as CI does
 	@$(MAKE) -j2 suites sources
 
 check-judge: CONFIG = solutions-private/tools/judge/jest.config.cjs
-check-judge: build ## quickly test the code that decides a grade
+check-judge: build ## run the fast tests of the code that decides a grade
 	@$(KIT) --maxWorkers=2
 
-golden: build ## accept a change to the pinned traces
+golden: build ## rewrite the trace hashes that check-judge compares
 	@GOLDEN=write $(KIT) tools/judge/golden
 
-mutate-judge: build ## find faults that direct tests miss: ONLY=network
+mutate-judge: build ## list faults that the judge's tests miss: ONLY=network
 	@$(TOOLS) mutate-judge $(ONLY) $(ARGS)
 
 fast-suites: build
@@ -88,7 +88,7 @@ everyday-suites other-suites suites: build
 
 # Some slow tests run only a sample in CI (tester/dev/sample.fixture.ts). Here they run everything. Many of these suites wait
 # for timeouts, so three workers keep two cores busy.
-test-long: build
+test-long: build ## run the tests that are too slow for CI
 	@WHOLE=1 $(KIT) --maxWorkers=3 --testSequencer ./.raftlab/slow-first.js --testPathIgnorePatterns /node_modules/ \
 	  --testPathPatterns '\.long\.test\.ts$$' $$(grep -rlE --include='*.test.ts' 'sample.fixture|env.WHOLE' tester solutions-private)
 
