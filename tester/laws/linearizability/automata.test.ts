@@ -94,3 +94,12 @@ test("the general automaton asks the model once for each state and operation, ev
   // A table that is at most half full needs 1,024 slots of 12 bytes. A state takes 64 bytes, and 2 for each character.
   expect(automaton.bytes).toBe(1_024 * 12 + 10 * 64 + 9 * 2);
 });
+
+test("a cas with an unknown result may have succeeded", () => {
+  const input = { op: "cas", key: "", from: "0", to: "1" } as const;
+  const automaton = registerInsight.automaton!(
+    [{ client: "C0", input, output: undefined, invokedAt: 0, returnedAt: undefined }],
+    "0",
+  );
+  expect([0, WRONG]).not.toContain(after(automaton, 0));
+});

@@ -53,3 +53,14 @@ describe("a history with a wrong get as its 100th operation", () => {
     expect([length, steps]).toEqual([1_001, 32 + 64]);
   });
 });
+
+test("a long history stays whole if its model gives no hints, and the very first write can be a source", () => {
+  const whole = new Part(
+    keyValueStore(""),
+    undefined,
+    times(1_001, (i) => asked("get", "", 2 * i, 2 * i + 1)),
+  );
+  expect(narrowed(whole, { horizon: 99 } as OrderFinder, BUDGET, { steps: 0 }).part).toBe(whole);
+  const history = [asked("put", "a", 0, 1), asked("put", "b", 2, 3), asked("get", "a", 4, 5)];
+  expect(new Cut(partOf(history), 5, 1).withSources().part.operations).toEqual(history);
+});

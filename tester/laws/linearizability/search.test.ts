@@ -177,3 +177,7 @@ test("the stack of candidates grows with the depth of the search", () => {
   const appends = times(300, (i) => asked("append", "a", 2 * i, 2 * i + 1));
   expect(searched(partOf([...appends, ...gets("a".repeat(300))])).found).toBe("order");
 });
+
+test("an order includes no pending operation that it doesn't need", () => {
+  expect(check(keyValue, [...pending("a"), ...gets("")])).toMatchObject({ parts: [{ order: gets("") }] });
+});
