@@ -1,7 +1,9 @@
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { kitRoot } from "../../base/kit-root";
 import { counted } from "../../base/text/counted";
 import { classroom50Files } from "../../build/classroom50/bundle";
 import { releaseOf } from "../../build/course/release";
+import { droppedOptions } from "../../build/earlier-bundle";
 import { gradescopeBundle, zipOf } from "../../build/gradescope/bundle";
 import { BUNDLED_NODE } from "../../build/gradescope/node";
 import { EXIT } from "../../run/outcome";
@@ -40,6 +42,14 @@ export async function bundle(platform: string, zip: string, asked: BundleAsked):
   throw new UsageError(`There is no bundle for "${platform}". Use gradescope or classroom50.`);
 }
 
+function writeBundle(zip: string, bytes: Uint8Array): void {
+  const dropped = existsSync(zip) && statSync(zip).isFile() ? droppedOptions(readFileSync(zip), bytes) : [];
+  writeWhole(zip, bytes);
+  if (dropped.length === 0) return;
+  const named = joined(dropped.map(shownLine), ", ");
+  printer.note(line`Grades may change, because the new bundle doesn't keep these options of the old one: ${named}.`);
+}
+
 async function forClassroom50(zip: string, options: BundleOptions): Promise<number> {
   const secret = (["salt", "replica"] as const).find((name) => options[name] !== undefined);
   if (secret !== undefined) throw new UsageError(`The image for Classroom 50 is public, so you can't use --${secret}.`);
@@ -51,7 +61,7 @@ async function forClassroom50(zip: string, options: BundleOptions): Promise<numb
   const hidden = plan.labs.flatMap(({ tests }) => tests.filter(({ isHidden }) => isHidden)).length;
   const open = hidden > 0 ? { ...options, labs: plan.labs.flatMap(openNamesIn) } : options;
   const args = [...planArgs(open), ...limitArgs(options)];
-  writeWhole(zip, zipOf(await classroom50Files(releaseOf(kitRoot(), labs), args)));
+  writeBundle(zip, zipOf(await classroom50Files(releaseOf(kitRoot(), labs), args)));
   say(line`${shownLine(zip)}: labs ${joined(labs.map(shown), ", ")}, with no hidden seeds or hidden tests.`);
   if (hidden > 0) say(line`Left out: ${counted(hidden, "hidden test")}. raftlab grade runs all tests.`);
   if (options.sandbox === "strict") say(line`The container must be allowed to run bubblewrap, or nobody gets a grade.`);
@@ -79,7 +89,7 @@ function forGradescope(zip: string, options: BundleOptions): number {
       `--replica names a Raft written in ${language.name}, so the bundle needs --${language.id}, too.`,
     );
   const bytes = gradescopeBundle(kitRoot(), { args, salt, compilers: options, replica });
-  writeWhole(zip, bytes);
+  writeBundle(zip, bytes);
   const hidden = line`${salt === undefined ? "" : ", with hidden seeds"}${hasHiddenTests ? ", with hidden tests" : ""}`;
   const size = Math.round(bytes.length / 1_024);
   say(

@@ -1,27 +1,17 @@
 /** `raftlab handout`: writes the students' repository, or adds lab parts to it. */
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { counted } from "../../base/text/counted";
-import { parsedJson } from "../../base/text/json";
-import { UsageError } from "../../base/usage-error";
 import { joined, line, shownLine, type Shown } from "../../base/text/shown";
-import { SUMS, updateFolder, type KeptFile } from "../../base/written-folder";
-import { labsFrom, releaseOf } from "../../build/course/release";
+import { updateFolder, type KeptFile } from "../../base/written-folder";
+import { releaseOf } from "../../build/course/release";
 import { handoutOf } from "../../build/handout/contents";
+import { withEarlier, type HandoutOptions } from "../../build/handout/earlier";
 import { packedHandoutOf } from "../../build/handout/packed";
 import { firstLab } from "../../build/handout/readings";
 import { isStudents, withDependencies } from "../../build/handout/starter";
 import { labNames, scenariosOf } from "../../course/registry";
 import { EXIT } from "../../run/outcome";
 import { say } from "../say";
-
-interface HandoutOptions {
-  labs?: string;
-  force?: boolean;
-  packed?: boolean;
-  hints: boolean;
-}
 
 function keptLines(kept: readonly KeptFile[]): Shown[] {
   if (kept.length === 0) return [];
@@ -50,29 +40,10 @@ function releaseLines(labs: readonly string[], asked: readonly string[]): Shown[
   ];
 }
 
-/** Returns the lab parts of an earlier handout in this folder. */
-function labsIn(out: string): string[] {
-  return existsSync(join(out, SUMS)) ? labNames().filter((lab) => existsSync(join(out, "labs", lab, "README.md"))) : [];
-}
-
-/** Carries over the earlier handout's options, so that omitting a flag doesn't change what students have. */
-function asBefore(out: string, options: HandoutOptions): HandoutOptions {
-  const file = join(out, "package.json");
-  const earlier = (existsSync(file) ? parsedJson(readFileSync(file, "utf8")) : undefined) as
-    | { dependencies?: { raftlab?: string }; raftlab?: { hints?: boolean } }
-    | null
-    | undefined;
-  if (!earlier) throw new UsageError(`${file} can't be read. Restore it, or use --force.`);
-  const packed = options.packed || earlier.dependencies?.raftlab !== undefined;
-  return { ...options, packed, hints: options.hints && earlier.raftlab?.hints !== false };
-}
-
 export async function handout(out: string, options: HandoutOptions): Promise<number> {
-  const asked = labsFrom(options.labs);
-  const before = labsIn(out);
+  const { before, asked, ...choice } = withEarlier(out, options);
   const release = releaseOf(kitRoot(), [...before, ...asked]);
   const isNextStep = before.length > 0 && release.labs.length > before.length;
-  const choice = isNextStep && !options.force ? asBefore(out, options) : options;
   const contents = await (choice.packed ? packedHandoutOf : handoutOf)(release, choice);
   const { hash, kept } = updateFolder(out, contents, { force: options.force || isNextStep, isGivenOnce: isStudents });
   const size = Math.round([...contents.values()].reduce((sum, { length }) => sum + length, 0) / 1_024);

@@ -322,8 +322,10 @@ function addHandoutCommand(raftlab: Command): void {
     .argument("<out>", "an empty or new folder, or one with an earlier handout")
     .option("--labs <labs>", "only these lab parts, such as 2a,2b, plus those already in the folder (default: all)")
     .option("--packed", "ship the tester as one npm package file instead of its sources")
+    .option("--no-packed", "ship the tester's sources, even if the earlier handout is packed")
+    .option("--hints", "enable `raftlab hint`, even if the earlier handout disables it")
     .option("--no-hints", "disable `raftlab hint`")
-    .option("--force", "overwrite this command's earlier output; keep other files")
+    .option("--force", "overwrite the earlier handout; keep its lab parts, its options and other files")
     .action(exitsWith(() => load.handout().handout));
 }
 

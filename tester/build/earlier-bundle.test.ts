@@ -1,0 +1,20 @@
+import { strToU8, zipSync } from "fflate";
+import { droppedOptions } from "./earlier-bundle";
+
+function zipped(files: Record<string, string>): Uint8Array {
+  return zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])));
+}
+
+const SALTED = { options: "--labs\n2a\n--salt-file\n-\n--seeds\n3\n", salt: "secret" };
+
+test.each([
+  [SALTED, SALTED, []],
+  [SALTED, { options: "--seeds\n5\n--safety-cap\nnone\n--labs\n2a\n" }, ["--salt", "--seeds 3"]],
+  [SALTED, { ...SALTED, salt: "another" }, ["--salt"]],
+  [{ ...SALTED, "go/VERSION": "" }, SALTED, ["--go"]],
+  [{ "autograder.py": 'options = ["--labs", "2a"]' }, { "autograder.py": 'options = ["--labs", "2b"]' }, ["--labs 2a"]],
+])("replacing %j with %j drops %j", (earlier, bundle, dropped) =>
+  expect(droppedOptions(zipped(earlier), zipped(bundle))).toEqual(dropped),
+);
+
+test("a file that isn't a zip has no options", () => expect(droppedOptions(strToU8("x"), zipped(SALTED))).toEqual([]));

@@ -1,0 +1,34 @@
+/** Compares an autograder with the one that it replaces. A forgotten option, such as the salt, would change grades. */
+import { strFromU8, unzipSync } from "fflate";
+import { LANGUAGES } from "../submission/languages";
+
+const RECORDS = ["options", "autograder.py", "salt"];
+
+/** Returns a bundle's options with their values. A file that isn't a bundle has none. */
+function optionsIn(zip: Uint8Array): string[] {
+  const folders = new Set<string>();
+  const filter = ({ name }: { name: string }): boolean => {
+    folders.add(name.split("/")[0]);
+    return RECORDS.includes(name);
+  };
+  try {
+    const files = unzipSync(zip, { filter });
+    const [listed, script, salt] = RECORDS.map((name) => (name in files ? strFromU8(files[name]) : ""));
+    const inScript = JSON.parse(/^options = (.*)$/m.exec(script)?.[1] ?? "[]") as string[];
+    const options = [...listed.split("\n"), ...inScript].join(" ").match(/--.+?(?= --| *$)/g) ?? [];
+    return [
+      ...options.map((option) => (option === "--salt-file -" ? `--salt ${salt}` : option)),
+      ...LANGUAGES.filter(({ id }) => folders.has(id)).map(({ id }) => `--${id}`),
+    ];
+  } catch {
+    return [];
+  }
+}
+
+/** Returns the earlier bundle's options that the new one lacks or sets differently. The salt's value is left out. */
+export function droppedOptions(earlier: Uint8Array, bundle: Uint8Array): string[] {
+  // `raftlab bundle` has no --run-all: it follows from --hidden-tests.
+  const kept = [...optionsIn(bundle), "--run-all"];
+  const dropped = optionsIn(earlier).filter((option) => !kept.includes(option));
+  return dropped.map((option) => (option.startsWith("--salt ") ? "--salt" : option));
+}

@@ -1,0 +1,36 @@
+import { join } from "node:path";
+import { updateFolder } from "../../base/written-folder";
+import { labNames } from "../../course/registry";
+import { folderWith } from "../course/course.fixture";
+import { withEarlier } from "./earlier";
+
+function handoutWith(files: Record<string, string>): string {
+  const out = folderWith({});
+  const all = Object.entries({ "labs/2a/README.md": "", ...files });
+  updateFolder(out, new Map(all.map(([path, text]) => [path, Buffer.from(text)])), {});
+  return out;
+}
+
+const packed = handoutWith({ "raftlab-0.3.0.tgz": "", "package.json": '{ "raftlab": { "hints": false } }' });
+
+test("--force keeps the lab parts, the form and the hints of a handout", () => {
+  expect(withEarlier(packed, { force: true })).toEqual({ before: ["2a"], asked: ["2a"], packed: true, hints: false });
+  const plain = handoutWith({ "package.json": "{}" });
+  expect(withEarlier(plain, { force: true })).toMatchObject({ packed: false, hints: true });
+});
+
+test("a flag overrides the earlier handout", () => {
+  const options = { force: true, labs: "2b", packed: false, hints: true };
+  expect(withEarlier(packed, options)).toEqual({ before: ["2a"], asked: ["2b"], packed: false, hints: true });
+});
+
+test("a new folder gets the defaults", () => {
+  const choice = withEarlier(join(packed, "new"), { force: true });
+  expect(choice).toEqual({ before: [], asked: labNames(), packed: false, hints: true });
+});
+
+test("a damaged package.json doesn't turn the hints on", () => {
+  const damaged = handoutWith({ "package.json": "{" });
+  expect(() => withEarlier(damaged, { force: true })).toThrow("Restore it, or add --hints or --no-hints.");
+  expect(withEarlier(damaged, { force: true, hints: false }).hints).toBe(false);
+});

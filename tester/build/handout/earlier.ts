@@ -1,0 +1,43 @@
+/** Reads the options of the handout in a folder, so that omitting a flag doesn't change what students have. */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parsedJson } from "../../base/text/json";
+import { UsageError } from "../../base/usage-error";
+import { SUMS } from "../../base/written-folder";
+import { labNames } from "../../course/registry";
+import { labsFrom } from "../course/release";
+
+export interface HandoutOptions {
+  labs?: string;
+  force?: boolean;
+  packed?: boolean;
+  hints?: boolean;
+}
+
+interface HandoutChoice {
+  /** The lab parts that the folder already has. */
+  before: string[];
+  asked: string[];
+  packed: boolean;
+  hints: boolean;
+}
+
+function hadHints(out: string): boolean {
+  const file = join(out, "package.json");
+  const manifest = existsSync(file) && parsedJson(readFileSync(file, "utf8").trimStart());
+  if (!manifest) throw new UsageError(`${file} can't be read. Restore it, or add --hints or --no-hints.`);
+  return (manifest as { raftlab?: { hints?: boolean } }).raftlab?.hints !== false;
+}
+
+/** Fills in the omitted options from the earlier handout in `out`, which any release may have written. @throws UsageError */
+export function withEarlier(out: string, { labs, force, packed, hints }: HandoutOptions): HandoutChoice {
+  const sums = existsSync(join(out, SUMS)) ? readFileSync(join(out, SUMS), "utf8") : "";
+  const isHandout = / {2}labs\/.+\/README\.md$/m.test(sums);
+  const before = labNames().filter((lab) => isHandout && existsSync(join(out, "labs", lab, "README.md")));
+  return {
+    before,
+    asked: labs === undefined && force && before.length > 0 ? before : labsFrom(labs),
+    packed: packed ?? / {2}raftlab-.+\.tgz$/m.test(sums),
+    hints: hints ?? (!isHandout || hadHints(out)),
+  };
+}
