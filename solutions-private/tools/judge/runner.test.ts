@@ -41,3 +41,10 @@ test("an infinite loop is caught without a timeout", async () => {
     });
   expect(await statusesOf(suite, ["endless", "harmless"], {})).toEqual(["killed", "survived"]);
 });
+
+test("state that a mutant leaves outside the suites catches no later mutant", async () => {
+  let isSpoiled = false;
+  const suite: Suite = (globals, instruments) =>
+    globals.test("a global", () => expect((isSpoiled ||= instruments.activeMutant === "leaking")).toBe(false));
+  expect((await statusesOf(suite, ["leaking", "harmless"], {}))[1]).toBe("survived");
+});

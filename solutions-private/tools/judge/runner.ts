@@ -65,7 +65,8 @@ export class Runner {
     const killer = await this.firstToFail(run, () => this.likeliestFirst(reaching(), run));
     if (killer === undefined || (await failureOf(loaded[Number(killer.id)] ?? killer)) === undefined) return killer;
     this.loaded = undefined;
-    return this.firstToFail(run, this.load);
+    const fresh = await this.firstToFail(run, this.load);
+    return fresh && (await failureOf(this.load()[Number(fresh.id)] ?? fresh)) === undefined ? fresh : undefined;
   }
 
   /** Stryker calls this first, outside any mutant's time limit. */
