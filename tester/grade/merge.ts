@@ -2,7 +2,7 @@ import { few } from "../base/text/few";
 import { versionsIn } from "./execute/grader-kit";
 import { differenceBetween, type Provenance } from "./provenance";
 import { type GradesFile, type Grade } from "./result";
-import type { Student } from "./roster/student";
+import { studentKey, type Student } from "./roster/student";
 
 /** The grades of one shard. Its `absent` list covers the whole class, not just the shard. */
 export type Share = Omit<GradesFile, "format"> & { folder: string };
@@ -31,7 +31,7 @@ export function mergeGrades(shares: readonly Share[]): Merged | { conflict: stri
     for (const grade of share.grades) known.set(grade.submission, { grade, folder: share.folder });
   }
   const grades = [...known.values()].map(({ grade }) => grade).sort((a, b) => (a.submission < b.submission ? -1 : 1));
-  const absent = shares.find((share) => share.absent !== undefined)?.absent;
+  const absent = absentIn(shares, grades);
   if (first.provenance === undefined) {
     const conflict = otherTestsAmong([...known.values()]);
     return conflict === undefined ? { grades, absent, missing: [] } : { conflict };
@@ -39,6 +39,16 @@ export function mergeGrades(shares: readonly Share[]): Merged | { conflict: stri
   const { shard, ...provenance } = first.provenance;
   const missing = provenance.submissions.map(({ name }) => name).filter((name) => !known.has(name));
   return { grades, provenance, absent, missing };
+}
+
+/** One shard may have a --match that the others lack, so a student with a grade in any shard isn't absent. */
+function absentIn(shares: readonly Share[], grades: readonly Grade[]): Student[] | undefined {
+  const graded = new Set(grades.flatMap(({ students = [] }) => students.map(studentKey)));
+  const lists = shares.flatMap(({ absent }) => (absent === undefined ? [] : [absent]));
+  const keys = lists.map((list) => new Set(list.map(studentKey)));
+  // Namesakes without ids share a key, so keep a student whom every shard lists.
+  const isAbsent = (key: string): boolean => !graded.has(key) || keys.every((each) => each.has(key));
+  return lists.at(0)?.filter((student) => isAbsent(studentKey(student)));
 }
 
 function mismatchBetween(first: Share, share: Share): string | undefined {

@@ -30,9 +30,18 @@ export function dialects({ roster: file, salt, among }: DialectsOptions): number
   const chosen = among === undefined ? all : among.split(",").map((name) => dialectNamed(name.trim()));
   const { key } = saltFrom(salt ?? process.env.RAFTLAB_SALT, printer);
   if (key === undefined) throw new UsageError("Assigning dialects requires --salt. Create a salt with raftlab salt.");
-  const { students, unreadTimes } = rosterFrom(file, {}, printer)!;
+  const { students, unreadTimes, grouping } = rosterFrom(file, {}, printer)!;
   const hasTeams = students.some(({ team }) => team !== "");
-  const head = ["name", "id", "login", "section", "extension", "dialect", "rule", ...(hasTeams ? ["team"] : [])];
+  const head = [
+    "name",
+    "id",
+    "login",
+    "section",
+    "extension",
+    "dialect",
+    "rule",
+    ...(hasTeams ? [grouping === "groups" ? "group" : "team"] : []),
+  ];
   const rows = students.map((student, i) => {
     const { name, id, login, section, team, extension } = student;
     // The grader uses one dialect for a team's submission: that of its first member.

@@ -3,6 +3,7 @@ import { defaultProtocol } from "../../course/registry";
 import type { Candidate } from "../intake/candidate";
 import type { HandedIn } from "../intake/handed-in";
 import { type Roster } from "../roster/roster";
+import { Teams } from "../roster/teams";
 import { dialects as all } from "../../protocols/protocols";
 import type { Dialect } from "../../protocols/raft/dialects/dialect";
 import { nearest, UsageError } from "../../base/usage-error";
@@ -26,10 +27,11 @@ export function withDialects(
 ): readonly Candidate[] {
   if (roster === undefined) return candidates;
   const clues = new Map(held.map((each) => [each.name, each]));
+  const teams = new Teams(roster, held);
   return candidates.map((candidate) => {
-    const name = roster
-      .ownersOf(candidate.name, clues.get(candidate.name))
-      .find(({ dialect }) => dialect !== "")?.dialect;
+    const name = teams
+      .ownershipOf(clues.get(candidate.name) ?? candidate)
+      .owners.find(({ dialect }) => dialect !== "")?.dialect;
     if (name === undefined || (name === "raft" && defaultProtocol() === "raft")) return candidate;
     return { ...candidate, dialect: name === "raft" ? name : dialectNamed(name).name };
   });

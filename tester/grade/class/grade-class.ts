@@ -4,7 +4,8 @@ import { shown } from "../../base/text/shown";
 import { EXIT } from "../../run/outcome";
 import type { Confined } from "../../run/sandbox/choose-confinement";
 import type { ExecutorMeans, ExecutorOptions } from "../execute/executor";
-import { adjustmentsIn, HeldFolder, makeOut, saveFirstOptions } from "../folder/graded-folder";
+import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
+import { HeldFolder, makeOut, saveFirstOptions } from "../folder/graded-folder";
 import { gradesFileIn } from "../folder/grades-file";
 import { noListener, type Listener } from "../listener";
 import { OptionError } from "../option-error";
@@ -24,7 +25,6 @@ export interface GradeOptions extends ExecutorOptions, TermsAsked {
   confined: Confined;
   force?: boolean;
   failed?: boolean;
-  compare?: string;
   /** The number of submissions to grade a second time, as a check. */
   verify?: number | undefined;
 }
@@ -51,22 +51,24 @@ export async function gradeClass(
   const { out, force, failed, only, compare, verify: sample } = options;
   const download = downloadIn(folder, listener);
   checkOut(folder, out);
-  const terms = termsOf(options, listener);
-  const { past, assignment, tests, lent, shard, roster, matches, late, worth, wanted, timelines } = terms;
-  const ledger = ledgerOf(download, { roster, matches, gradebook: wanted.gradebook }, listener);
-  const plan = planOf(ledger, { tests, shard, again: { force, failed, only } }, listener);
-  const adjustments = adjustmentsIn(out, plan.list, listener);
   const compared = compare === undefined ? undefined : gradesFileIn(compare);
+  const terms = termsOf(options, listener);
+  const { past, assignment, tests, lent, shard, roster, matches, late, worth, timelines } = terms;
+  const ledger = ledgerOf(download, { roster, matches, gradebook: terms.wanted.gradebook }, listener);
+  const plan = planOf(ledger, { tests, shard, again: { force, failed, only } }, listener);
+  const { adjustments, memory } = adjustmentsIn(terms.wanted, plan.list, terms.check, listener);
+  const wanted = { ...terms.wanted, memory };
   makeOut(out);
   const means = meansFrom(options, listener, signal);
   const held = new HeldFolder(out, listener);
   try {
-    const onStart = (): void => saveFirstOptions(out, wanted.memory);
+    const onStart = (): void => saveFirstOptions(out, memory);
     const testing = { staging: held.copies.path, lent, before: past.before, late, hunt: assignment.hunt, onStart };
     const results = await resultsOf(plan, testing, means);
     if (results === undefined) return { graded: undefined, exitCode: EXIT.unknown };
     const grades = gradesOf(results, { judged: assignment.judged, worth, late, adjustments });
     const codes = await writeOutputs(grades, { wanted, timelines, past, copies: held.copies }, means);
+    tellUnusedAdjustments(adjustments, grades.graded.grades, listener);
     if (compared !== undefined) tellComparison(compared, grades.graded, listener);
     const isVerified = sample === undefined || (await verified(results, tests, sample, means));
     return { graded: grades.graded, exitCode: worstOf([...codes, isVerified ? EXIT.pass : EXIT.unknown]) };

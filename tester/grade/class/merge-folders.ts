@@ -1,21 +1,24 @@
 /** Combines the graded folders of shards into the folder of the whole class. */
 import { realPath } from "../../base/real-path";
 import { adjusted } from "../folder/adjustments-file";
-import { choicesIn } from "../folder/choices";
+import { choicesIn, LIST_CHOICES, type Choices, type Memory } from "../folder/choices";
 import { ClassList } from "../folder/class-list";
 import { gatherSubmissions, gatherTimelines, ungradedIn } from "../folder/gather-shards";
 import { graderKit } from "../execute/grader-kit";
 import { mergeGrades, namesOf, type Merged } from "../merge";
-import { Confirmed } from "../roster/match/confirmed";
+import { Confirmed, latestOf } from "../roster/match/confirmed";
 import { wantedTimelines } from "../pages/timelines";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { contextFor } from "./format-options";
-import { adjustmentsIn, HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
+import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
+import { AssignmentCheck, partsIn } from "../folder/one-assignment";
+import { adjustmentsOfShards, type Shard } from "../folder/shard-adjustments";
+import { HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
 import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
 import { isFile } from "../folder/unlisted-outputs";
 import { Publication, type Wanted } from "./publication";
 import { UsageError } from "../../base/usage-error";
-import type { Listener } from "../listener";
+import { noListener, type Listener } from "../listener";
 
 export interface MergeOptions {
   showHiddenRuns?: boolean;
@@ -30,10 +33,15 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   if (folders.some((folder) => realPath(folder) === realPath(out)))
     throw new UsageError(`--out ${out} is one of the folders to merge. Choose a different output folder.`);
   const { provenance, absent } = found;
-  const grades = adjusted(found.grades, adjustmentsIn(out, classListOf(found), listener));
+  const shards = folders.filter(hasGrades).map((folder) => ({ folder, ...pastOf(folder, listener) }));
+  const list = classListOf(found);
+  const fromShards = adjustmentsOfShards(shards, list, listener);
+  const check = new AssignmentCheck(out, pastOf(out, noListener), partsIn(found));
+  const { adjustments, memory } = adjustmentsIn({ out, memory: memoryOf(shards), fromShards }, list, check, listener);
+  const grades = adjusted(found.grades, adjustments);
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = wantedTimelines(grades, provenance?.kit ?? graderKit(), { choice: "all", showHidden });
-  const wanted = wantedBy(folders.find(hasGrades)!, options, listener);
+  const wanted = wantedBy(memory, options, listener);
   const names = [...grades.map(({ submission }) => submission), ...found.missing];
   const named = new Confirmed("--match", wanted.memory.choices.match).addedTo(names.map((name) => ({ name })));
   makeOut(out);
@@ -48,6 +56,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     gatherSubmissions(folders, held.copies.path, grades);
     publication.write(held.copies);
     const code = tellGrades(grades, out, listener);
+    tellUnusedAdjustments(adjustments, grades, listener);
     gatherTimelines(folders, found, timelines, out);
     publication.writeOutputs();
     publication.tell();
@@ -62,11 +71,21 @@ function classListOf({ grades, missing, absent }: Merged): ClassList {
   return new ClassList([...graded, ...missing.map((submission) => ({ submission, students: [] }))], absent);
 }
 
-/** Returns the output options of one shard, so that the merged folder writes the same files and remembers the same options. */
-function wantedBy(shard: string, options: MergeOptions, listener: Listener): Wanted {
+/** The merged folder remembers the first shard's options, and the matches of all shards. */
+function memoryOf(shards: readonly Shard[]): Memory {
+  const first = shards[0].memory!;
+  const lists = LIST_CHOICES.map(
+    (name) => [name, latestOf(shards.flatMap(({ memory }) => memory!.choices[name] ?? []))] as const,
+  );
+  const matches: Choices = Object.fromEntries(lists.filter(([, texts]) => texts.length > 0));
+  const choices = choicesIn({ ...first.choices, ...matches, shard: undefined, showHiddenRuns: undefined });
+  return { ...first, choices };
+}
+
+/** The merged folder has the same outputs as its shards. */
+function wantedBy(memory: Memory, options: MergeOptions, listener: Listener): Wanted {
   const { out, showHiddenRuns = false, env = {} } = options;
-  const memory = pastOf(shard, listener).memory!;
-  const choices = choicesIn({ ...memory.choices, shard: undefined, showHiddenRuns: undefined });
+  const { choices } = memory;
   const { anonymous, format, gradebook, gradebookColumn, gradebookStudent, gradebookMatch } = choices;
   const isHere = gradebook !== undefined && isFile(gradebook);
   if (gradebook !== undefined && !isHere)
@@ -75,7 +94,7 @@ function wantedBy(shard: string, options: MergeOptions, listener: Listener): Wan
     out,
     anonymous,
     format,
-    memory: { ...memory, choices },
+    memory,
     showHiddenRuns,
     context: contextFor({ hasHidden: memory.salt !== undefined }, { ...choices, showHiddenRuns }, env),
     gradebook: { file: isHere ? gradebook : undefined, gradebookColumn, gradebookStudent, gradebookMatch },

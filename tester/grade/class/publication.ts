@@ -93,6 +93,10 @@ export class Publication {
       this.listener.note(
         line`They include files that were edited or added by hand: ${joined(few(edited.map(shownLine), SHOWN_MAX), ", ")}.`,
       );
+    if (edited.some((path) => path.endsWith(".csv") || path === GRADES_FILE))
+      this.listener.note(
+        line`Those edits change no grade, because each command rewrites its tables. Enter them in adjustments.csv.`,
+      );
     if (this.gradebook === undefined && [GRADEBOOK_FILE, CANVAS_FILE].some((path) => this.past.written.has(path)))
       this.listener.note(line`The old gradebook was removed, because this command has no --gradebook.`);
   }

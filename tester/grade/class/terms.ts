@@ -5,6 +5,8 @@ import type { Loan } from "../../submission/lent";
 import { choicesAmong } from "../folder/choice-texts";
 import type { Choices } from "../folder/choices";
 import { pastOf, type Past } from "../folder/graded-folder";
+import { inheritedFrom } from "../folder/inheritance";
+import { AssignmentCheck, partsOf } from "../folder/one-assignment";
 import { Recall, type MemoryAsked } from "../folder/recall";
 import { assignmentFrom, type Assignment } from "../hunt/assignment";
 import type { Listener } from "../listener";
@@ -21,11 +23,13 @@ import { replicaFrom } from "./replica-option";
 
 export interface TermsAsked extends MemoryAsked, Pick<Wanted, "canvas"> {
   env: Readonly<NodeJS.ProcessEnv>;
+  compare?: string;
 }
 
 /** Everything about a grading that doesn't depend on the submissions. */
 export interface Terms {
   past: Past;
+  check: AssignmentCheck;
   assignment: Assignment;
   tests: Plan;
   lent: Loan | undefined;
@@ -41,8 +45,7 @@ export interface Terms {
 
 /** Reads the options and the files that they name, and writes nothing. @throws UsageError */
 export function termsOf(typed: TermsAsked, listener: Listener): Terms {
-  const past = pastOf(typed.out, listener, [...(typed.forget ?? []), ...Object.keys(choicesAmong(typed))]);
-  const recall = new Recall(typed, past, listener);
+  const { past, recall } = recallFor(typed, listener);
   const assignment = assignmentFrom(recall.options.hunt);
   const tests = testsFrom(recall.options, assignment, listener);
   recall.check(tests);
@@ -51,20 +54,36 @@ export function termsOf(typed: TermsAsked, listener: Listener): Terms {
     throw new UsageError("--gradebook-match needs --gradebook. For a roster, use --match.");
   const late = lateRuleFrom(options, recall.zone);
   const labs = { graded: tests.labs.map(({ lab }) => lab), all: labNames() };
+  const isIndividual = assignment.hunt !== undefined;
+  const roster = rosterFrom(options.roster, { ...late, labs, isIndividual }, listener) ?? assignment.roster;
+  const check = new AssignmentCheck(typed.out, past, partsOf(tests.labs, assignment.hunt));
+  check.checkOptions(recall.reused, roster);
+  const memory = { ...recall.memory(tests.salt, late.dueMs), firstParts: check.firstParts };
   return {
     past,
+    check,
     assignment,
     tests,
     lent: replicaFrom(options.replica, tests),
     shard: options.shard ?? { number: 1, of: 1 },
-    roster: rosterFrom(options.roster, { ...late, labs }, listener) ?? assignment.roster,
+    roster,
     matches: { all: options.match, typed: typed.match, typedForGradebook: typed.gradebookMatch },
     late,
     // If a lab part has been removed from the settings, it keeps its weight from the previous grading.
     worth: assignment.worth({ ...past.before?.grades.at(0)?.worth, ...courseSettings().grading.labs }),
-    wanted: wantedFrom(options, tests, recall.memory(tests.salt, late.dueMs)),
+    wanted: wantedFrom(options, tests, memory),
     timelines: options.timelines,
   };
+}
+
+/** A folder that has no options of its own starts with those of the folder that it is compared with. */
+function recallFor(typed: TermsAsked, listener: Listener): { past: Past; recall: Recall<TermsAsked> } {
+  const { out, compare, forget = [] } = typed;
+  const dropped = [...forget, ...Object.keys(choicesAmong(typed))];
+  const past = pastOf(out, listener, dropped);
+  const inherits = past.memory === undefined && compare !== undefined;
+  const saved = inherits ? inheritedFrom(compare, pastOf(compare, listener, dropped), typed, listener) : undefined;
+  return { past, recall: new Recall(typed, past, listener, saved) };
 }
 
 function testsFrom(options: TermsAsked & Defaults, { asked }: Assignment, listener: Listener): Plan {

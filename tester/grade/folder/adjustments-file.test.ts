@@ -1,7 +1,7 @@
 import { gradeOf } from "../grade.fixture";
 import { pointsOf } from "../result";
 import type { Student } from "../roster/student";
-import { adjusted, ADJUSTMENTS_FILES, AdjustmentsTable, type Adjustments } from "./adjustments-file";
+import { adjusted, adjustmentsOf, ADJUSTMENTS_FILES, AdjustmentsTable, type Adjustments } from "./adjustments-file";
 import { ClassList } from "./class-list";
 
 const student = (name: string, id: string, login = ""): Student => ({ name, id, login, section: "" });
@@ -35,6 +35,8 @@ test("adjustment rows add up, a total overrides the score, and each reason appea
   expect(grades.map((grade) => pointsOf(grade).earned)).toEqual([21.5, 15, 20]);
   expect(grades[1].notes).toEqual(["The instructor set the total to 15 points: oral exam."]);
   expect(adjusted(grades, read(text))).toEqual(grades);
+  expect(adjustmentsOf(grades)).toEqual(read(text));
+  expect(adjusted(grades, new Map())[1]).toStrictEqual(gradeOf("team-4"));
   expect(read("student,add,reason\n").size).toBe(0);
 });
 
@@ -76,6 +78,13 @@ test("an adjustment may have two decimals, and keeps the grade's other notes", (
   expect(
     adjusted([grade], read('Lab 2,fall,final\nsubmission,add,reason\nhal,0.25,"good \n\n report"'))[0].notes,
   ).toEqual(["It was late.", "The instructor added 0.25 points: good report."]);
+});
+
+test("a submission that is named after one member adjusts the whole team, with a warning", () => {
+  const list = new ClassList([{ submission: "2", students: [student("Bob", "2"), student("Cyd", "3")] }]);
+  expect(new AdjustmentsTable("student,add,reason\n2,1,x", list).account).toContain(
+    '"2" selects the submission of a whole team: Bob (2) and Cyd (3).',
+  );
 });
 
 test("a missing column is named", () => {

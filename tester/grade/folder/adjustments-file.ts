@@ -119,13 +119,18 @@ export class AdjustmentsTable {
   }
 }
 
-/** Returns the grades with their adjustments, replacing any old ones. Each adjustment is also added as a note. */
+/** Returns the adjustments that these grades have. */
+export function adjustmentsOf(grades: readonly Grade[]): Adjustments {
+  return new Map(grades.flatMap(({ submission, adjustments }) => (adjustments ? [[submission, adjustments]] : [])));
+}
+
+/** Returns the grades with these adjustments instead of their old ones. Each adjustment is also added as a note. */
 export function adjusted(grades: readonly Grade[], all: Adjustments): Grade[] {
-  return grades.map((grade) => {
+  return grades.map(({ adjustments: before, ...grade }) => {
     const adjustments = all.get(grade.submission);
-    if (adjustments === undefined) return grade;
-    const old = new Set(grade.adjustments?.map(adjustmentInWords));
-    const notes = [...grade.notes.filter((note) => !old.has(note)), ...adjustments.map(adjustmentInWords)];
-    return { ...grade, notes, adjustments: [...adjustments] };
+    const old = new Set(before?.map(adjustmentInWords));
+    const notes = grade.notes.filter((note) => !old.has(note));
+    if (adjustments === undefined) return { ...grade, notes };
+    return { ...grade, notes: [...notes, ...adjustments.map(adjustmentInWords)], adjustments: [...adjustments] };
   });
 }

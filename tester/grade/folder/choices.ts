@@ -2,6 +2,7 @@
 import type { FormatName } from "../formats/formats";
 import type { Visibility } from "../formats/gradescope";
 import type { Grading } from "../../settings";
+import type { Adjustment } from "../adjustment";
 import type { Credit } from "../plan";
 import type { DateOrder } from "../roster/time/day";
 
@@ -40,6 +41,9 @@ export interface Choices {
 
 export type Choice = keyof Choices;
 
+/** The things that `--forget` can drop. */
+export type Forgettable = Choice | "salt" | "adjustments";
+
 /** The choices that name a file. */
 export const FILE_CHOICES = ["replica", "hunt", "roster", "gradebook"] as const;
 
@@ -65,6 +69,10 @@ export interface Memory {
   salt?: string | undefined;
   /** File options, such as --roster, whose paths are unknown because an older version didn't save them. */
   unnamed?: readonly Choice[];
+  /** The lab parts that the assignment began with. Absent in a folder from an older version. */
+  firstParts?: readonly string[] | undefined;
+  /** The adjustments that `--compare` or `merge` took from other folders, by submission. */
+  carried?: ReadonlyMap<string, readonly Adjustment[]> | undefined;
 }
 
 /** Returns a choice's command-line name, such as `late-penalty` for `latePenalty`. */

@@ -48,11 +48,17 @@ export class ClassList {
     return [...this.entries.map(({ submission }) => submission), ...own].filter(Boolean);
   }
 
-  /** Returns a warning if the text selects one student's submission but is also another student's full name. */
+  /** Returns a warning if the text selects one student's submission but is also another student's full name, or selects a team by one member. */
   cautionFor(text: string): string[] {
     const meant = this.meantBy(text);
     const entries = "entries" in meant ? meant.entries : [];
     const owners = entries.flatMap(({ students }) => students);
+    if (
+      entries.length === 1 &&
+      owners.length > 1 &&
+      this.directory.called(text).some((each) => each.entries.includes(entries[0]))
+    )
+      return [`"${text}" selects the submission of a whole team: ${owners.map(fullLabelOf).join(" and ")}.`];
     const named = this.directory.byName(text);
     if (owners.length === 0 || named.length === 0) return [];
     if (named.some((student) => student.entries.some((entry) => entries.includes(entry)))) return [];

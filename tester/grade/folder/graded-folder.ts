@@ -1,9 +1,7 @@
-/** Opens a grades folder: loads the state from earlier commands, takes the lock, and reads the instructor's adjustments. */
+/** Opens a grades folder: loads the state from earlier commands, and takes the lock. */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { ADJUSTMENTS_FILES, AdjustmentsTable, type Adjustments } from "./adjustments-file";
 import type { Memory } from "./choices";
-import type { ClassList } from "./class-list";
 import { Copies } from "./copies";
 import { inferredMemory } from "./inferred-memory";
 import { MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
@@ -11,15 +9,12 @@ import { listedOutputs, type Written } from "./outputs";
 import { submissionsEverIn, unlistedOutputs, type IsOfSubmission } from "./unlisted-outputs";
 import { FolderLock } from "./folder-lock";
 import type { GradesFile } from "../result";
-import { counted } from "../../base/text/counted";
 import { MachineFault } from "../../base/fault";
 import { makeFolder } from "../../base/make-folder";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { writeTyped } from "../../base/typed-path";
 import { writeWholeFile } from "../../base/whole-file";
 import { gradesFileIn, hasGrades } from "./grades-file";
-import { readTable, tellAccount } from "../roster/roster-options";
-import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
 import { OptionError } from "../option-error";
 
@@ -95,14 +90,4 @@ export class HeldFolder {
       this.lock.release();
     }
   }
-}
-
-/** Reads the folder's table of adjustments, if it has one. @throws UsageError */
-export function adjustmentsIn(out: string, list: ClassList, listener: Listener): Adjustments {
-  const [file, other] = ADJUSTMENTS_FILES.map((name) => join(out, name)).filter((each) => existsSync(each));
-  if (other !== undefined) throw new UsageError(`Both ${file} and ${other} exist. Remove one of them.`);
-  if (file === undefined || statSync(file).size === 0) return new Map();
-  const { table, account } = readTable(file, "table of adjustments", (source) => new AdjustmentsTable(source, list));
-  tellAccount(line`Adjustments ${shownLine(file)}: ${counted(table.adjustments.size, "grade")}.`, account, listener);
-  return table.adjustments;
 }

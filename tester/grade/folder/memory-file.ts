@@ -6,6 +6,7 @@ import { MachineFault } from "../../base/fault";
 import { withFile } from "../../base/machine-error";
 import { jsonFile, parsedJson } from "../../base/text/json";
 import { UsageError } from "../../base/usage-error";
+import { adjustmentSchema } from "../adjustment";
 import { objectionIn } from "../result";
 import { CHOICES, textsOf, textsSchema, withValues } from "./choice-texts";
 import { FILE_CHOICES, optionOf, type Choices, type Memory } from "./choices";
@@ -22,13 +23,18 @@ const fileSchema = z.object({
   fromSettings: z.array(z.string()),
   salt: z.string().optional(),
   unnamed: z.array(z.string()).optional(),
+  firstParts: z.array(z.string()).optional(),
+  carried: z.array(z.tuple([z.string(), z.array(adjustmentSchema)])).optional(),
 });
 
 /**
  * Returns the file's text. Paths in `choices` are relative to the working directory.
  * @param folder must exist
  */
-export function memoryText({ choices, fromSettings, salt, unnamed }: Memory, folder: string): string {
+export function memoryText(
+  { choices, fromSettings, salt, unnamed, firstParts, carried }: Memory,
+  folder: string,
+): string {
   const paths = FILE_CHOICES.flatMap((name): [string, string][] =>
     choices[name] === undefined ? [] : [[name, resolve(choices[name])]],
   );
@@ -43,6 +49,8 @@ export function memoryText({ choices, fromSettings, salt, unnamed }: Memory, fol
     fromSettings,
     salt,
     unnamed,
+    firstParts,
+    carried: carried?.size ? [...carried] : undefined,
   });
 }
 
@@ -75,7 +83,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Memor
     throw new MachineFault(
       `${file} is damaged (${objectionIn(read.error)}). Remove it, and run the command again with all its options.`,
     );
-  const { choices: texts, nearby, fromSettings, salt, unnamed = [] } = read.data;
+  const { choices: texts, nearby, fromSettings, salt, unnamed = [], firstParts, carried } = read.data;
   const choices = storedChoices(texts, file, dropped);
   const found = FILE_CHOICES.flatMap((name) => {
     const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
@@ -88,5 +96,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Memor
     fromSettings: CHOICES.filter((name) => fromSettings.includes(name) || (isBeforeCap && name === "safetyCap")),
     salt,
     unnamed: CHOICES.filter((name) => unnamed.includes(name)),
+    firstParts,
+    carried: carried && new Map(carried),
   };
 }

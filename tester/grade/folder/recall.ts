@@ -14,6 +14,7 @@ import {
   SOME_SALT,
   type Choice,
   type Choices,
+  type Forgettable,
   type Memory,
 } from "./choices";
 import { hasOtherHiddenSeeds, areHiddenSeedsUnknown } from "./inferred-memory";
@@ -30,9 +31,15 @@ import { isFile } from "./unlisted-outputs";
 
 export interface MemoryAsked extends Choices {
   out: string;
-  forget?: readonly (Choice | "salt")[];
+  forget?: readonly Forgettable[];
   salt?: string | undefined;
   only?: string[];
+}
+
+/** Saved options, and the folder that they come from. */
+export interface Saved {
+  folder: string;
+  memory: Memory | undefined;
 }
 
 /** The settings that a folder remembers, because its grades depend on them. All others are always read from raftlab.config.ts. */
@@ -47,7 +54,7 @@ export class Recall<T extends MemoryAsked> {
   /** The class's time zone: from the command line, or else the remembered one, or else the machine's. */
   readonly zone: Zone;
   private readonly zoneName: string;
-  private readonly forgotten: readonly (Choice | "salt")[];
+  private readonly forgotten: readonly Forgettable[];
   private readonly remembered: Choices;
 
   /** @throws UsageError */
@@ -55,11 +62,12 @@ export class Recall<T extends MemoryAsked> {
     private readonly typed: T,
     private readonly past: Past,
     private readonly listener: Listener,
+    private readonly saved: Saved = { folder: typed.out, memory: past.memory },
   ) {
     this.forgotten = typed.forget ?? [];
     const dropped = CHOICES.filter((name) => this.forgotten.includes(name));
     this.remembered =
-      past.memory === undefined ? {} : withShortPaths(recalled(past.memory, choicesAmong(typed), dropped));
+      saved.memory === undefined ? {} : withShortPaths(recalled(saved.memory, choicesAmong(typed), dropped));
     this.checkFiles();
     this.tell();
     this.zoneName = typed.timeZone ?? this.remembered.timeZone ?? machineZoneName();
@@ -72,7 +80,7 @@ export class Recall<T extends MemoryAsked> {
   check(plan: Plan): void {
     this.checkSalt(plan);
     this.checkUnnamed();
-    if (this.remembered.due !== undefined && this.past.memory!.choices.timeZone === undefined && !this.typed.timeZone)
+    if (this.remembered.due !== undefined && this.saved.memory!.choices.timeZone === undefined && !this.typed.timeZone)
       this.listener.note(
         line`The old grades don't record their time zone. If it wasn't ${shownLine(this.zoneName)}, use --time-zone.`,
       );
@@ -111,7 +119,16 @@ export class Recall<T extends MemoryAsked> {
     const fromSettings = namesIn(choices).filter(
       (name) => KEPT_SETTINGS.some((each) => each === name) && (named[name] === undefined || this.isOldSetting(name)),
     );
-    return { choices, fromSettings, salt };
+    const carried = this.forgotten.includes("adjustments") ? undefined : this.saved.memory?.carried;
+    return { choices, fromSettings, salt, carried };
+  }
+
+  /** The saved options that apply although the command doesn't mention them. */
+  get reused(): Choices {
+    const repeated = LIST_CHOICES.filter((name) =>
+      this.lists()[name]?.every((text) => this.typed[name]?.includes(text)),
+    );
+    return choicesIn({ ...this.remembered, ...Object.fromEntries(repeated.map((name) => [name, undefined])) });
   }
 
   /** Returns the values of --match and --gradebook-match: the remembered ones plus those from the command line. */
@@ -123,16 +140,16 @@ export class Recall<T extends MemoryAsked> {
   }
 
   private isOldSetting(name: Choice): boolean {
-    return this.remembered[name] !== undefined && this.past.memory!.fromSettings.includes(name);
+    return this.remembered[name] !== undefined && this.saved.memory!.fromSettings.includes(name);
   }
 
   private checkUnnamed(): void {
-    const name = this.past.memory?.unnamed?.find(
+    const name = this.saved.memory?.unnamed?.find(
       (each) => this.typed[each] === undefined && !this.forgotten.includes(each),
     );
     if (name === undefined) return;
     throw new UsageError(
-      `${this.typed.out} was graded with --${name}, but the file wasn't recorded: pass --${name} again, or add --forget ${name} to grade without it.`,
+      `${this.saved.folder} was graded with --${name}, but the file wasn't recorded: pass --${name} again, or add --forget ${name} to grade without it.`,
     );
   }
 
@@ -141,7 +158,7 @@ export class Recall<T extends MemoryAsked> {
       const file = this.remembered[name];
       if (file === undefined || (name === "replica" ? existsSync(file) : isFile(file))) continue;
       throw new UsageError(
-        `${this.typed.out} was graded with --${name} ${file}, but that file no longer exists: pass --${name} again, or add --forget ${name} to grade without it.`,
+        `${this.saved.folder} was graded with --${name} ${file}, but that file no longer exists: pass --${name} again, or add --forget ${name} to grade without it.`,
       );
     }
   }
@@ -149,7 +166,7 @@ export class Recall<T extends MemoryAsked> {
   private tell(): void {
     const words = Object.entries(textsOf(this.remembered)).flatMap(([name, text]) => typedForms(name as Choice, text));
     if (words.length === 0) return;
-    this.listener.note(line`Reusing the options saved in ${shownLine(this.typed.out)} (--forget clears them):`);
+    this.listener.note(line`Reusing the options saved in ${shownLine(this.saved.folder)} (--forget clears them):`);
     for (const each of inLines(words, COLUMNS - 2)) this.listener.note(line`  ${shownLine(each)}`);
   }
 

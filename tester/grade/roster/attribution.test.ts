@@ -135,15 +135,11 @@ test("a --match that overrules the platform's own id is reported", () => {
 test("a pair keeps its known member while the other one is in doubt", () => {
   const roster = new Roster("name,id\nAda Lovelace,201\nKim Lee,5\nKim Lee,6\n");
   const { undecided, absent } = attribute([], [held("Ada Lovelace_201 + Kim Lee")], { late: RULE, roster });
-  expect([undecided.size, absent?.map(({ id }) => id)]).toEqual([0, ["5", "6"]]);
+  expect([undecided.size, absent?.map(({ id }) => id)]).toEqual([1, ["5", "6"]]);
 });
 
-test.each([
-  ["2026-12-08 12:00", 1],
-  ["2026-12-12 12:00", 5],
-  [undefined, 3],
-])("the platform's time (%s) takes precedence over the roster's", (time, days) => {
+test.each(["2026-12-08 12:00", "2026-12-12 12:00"])("the roster's time replaces the platform's (%s)", (time) => {
   const roster = new Roster("login,submitted\nal1,2026-12-10 12:00\n", RULE);
   const { grades } = attribute([gradeOf("al1")], [held("al1", time)], { late: RULE, roster });
-  expect(grades[0].lateness?.days).toBe(days);
+  expect(grades[0].lateness?.days).toBe(3);
 });

@@ -1,18 +1,22 @@
 /** Adds each grade's students and lateness, from the roster and the platform. */
-import { latenessOf } from "./deadline";
 import type { HandedIn } from "../intake/handed-in";
 import { latenessInWords, type Lateness, type LateRule } from "./lateness";
 import { LAB_POINTS } from "../../course/added";
 import { type Grade } from "../result";
-import { isExact, matchInWords, NOBODY, overruledInWords } from "./match/match";
+import { isExact, matchInWords, overruledInWords } from "./match/match";
 import { matchOf } from "./match/owners";
 import type { Enrolled, Roster } from "./roster";
 import type { Student } from "./student";
 import { NEAR_MS } from "./table/time-column";
+import { Teams, type Ownership } from "./teams";
+import { longestExtension, timingOf } from "./timing";
+import { unusedCells } from "./unused-cells";
 
 interface Double {
   student: Student;
   submissions: string[];
+  /** Some of them are a teammate's. */
+  isByTeam: boolean;
 }
 
 /** A class's grades with their students, and the problems found in matching them. */
@@ -22,7 +26,7 @@ export interface Attributed {
   absent: Student[] | undefined;
   /** Submissions that match no student on the roster. */
   strangers: string[];
-  /** Submissions that have no owner until the instructor confirms one of these students. */
+  /** Submissions that may belong to these students too, if the instructor confirms it. */
   undecided: Map<string, Student[]>;
   /** Lines that describe each inexact match. */
   guesses: string[];
@@ -31,6 +35,12 @@ export interface Attributed {
   untimed: string[];
   /** Submissions whose time is so far from the deadline that the deadline's year may be wrong. */
   remote: string[];
+  /** Submissions whose late days follow the roster's time instead of the platform's. */
+  corrected: string[];
+  /** Submissions that also count for teammates of their authors. */
+  shared: string[];
+  /** Sentences about the roster's cells that reach no grade. */
+  unused: string[];
 }
 
 /** The inputs to a grade that don't come from the tests. */
@@ -39,48 +49,78 @@ export interface Course {
   roster?: Roster | undefined;
   /** The weight of each lab part in the total. A part that isn't listed is worth its own points. */
   worth?: Readonly<Record<string, number>>;
+  /** The hash of each submission's files. */
+  hashes?: ReadonlyMap<string, string>;
 }
 
-interface Owned extends HandedIn {
-  owners: readonly Enrolled[];
-  candidates: readonly Enrolled[];
-}
+type Owned = HandedIn & Ownership;
 
 /** @param held the whole class, even if only one shard was graded */
 export function attribute(
   grades: readonly Grade[],
   held: readonly HandedIn[],
-  { late, roster, worth = {} }: Course,
+  { late, roster, worth = {}, hashes = new Map() }: Course,
 ): Attributed {
-  const all = held.map((each) => owned(each, roster));
+  const teams = new Teams(roster, held);
+  const owned = held.map((each) => ({ ...each, ...teams.ownershipOf(each) }));
+  const byStudent = submissionsByStudent(owned, hashes);
+  const all = owned.map((each) => {
+    const students = each.owners.filter((owner) => byStudent.get(owner)!.includes(each));
+    return { ...each, students, timing: timingOf(each, students, longestExtension(each.owners, late), late) };
+  });
   const byName = new Map(all.map((each) => [each.name, each]));
-  const byStudent = new Map<Enrolled, string[]>(roster?.students.map((student) => [student, []]));
-  for (const { name, owners } of all) for (const owner of owners) byStudent.get(owner)!.push(name);
+  const submissionsOf = (student: Enrolled): typeof all =>
+    byStudent.get(student)?.map(({ name }) => byName.get(name)!) ?? [];
   const studentOf = (enrolled: Enrolled): Student => {
     const { name, id, login, section } = enrolled;
-    const { length } = byStudent.get(enrolled)!;
+    const { length } = submissionsOf(enrolled);
     return { name, id, login, section, ...(length > 1 ? { submissions: length } : {}) };
   };
-  const namesOf = (isWanted: (each: Owned) => boolean): string[] => all.filter(isWanted).map(({ name }) => name);
+  const namesOf = (isWanted: (each: (typeof all)[number]) => boolean): string[] =>
+    all.filter(isWanted).map(({ name }) => name);
   return {
     grades: grades.map((grade) => {
-      const submitted = byName.get(grade.submission)!;
-      return weighed(attributed(grade, submitted.owners.map(studentOf), latenessFor(submitted, late)), worth);
+      const { students, timing } = byName.get(grade.submission)!;
+      return weighed(attributed(grade, students.map(studentOf), timing.lateness), worth);
     }),
-    absent: roster?.students.filter((student) => byStudent.get(student)!.length === 0).map(studentOf),
+    absent: roster?.students.filter((student) => !byStudent.has(student)).map(studentOf),
     strangers: roster === undefined ? [] : namesOf(({ owners }) => owners.length === 0),
     undecided: new Map(
       all
-        .filter(({ owners, candidates }) => owners.length === 0 && candidates.length > 0)
+        .filter(({ candidates }) => candidates.length > 0)
         .map(({ name, candidates }) => [name, candidates.map(studentOf)]),
     ),
     guesses: roster === undefined ? [] : guessesIn(held, roster),
-    doubles: [...byStudent]
-      .filter(([, submissions]) => submissions.length > 1)
-      .map(([student, submissions]) => ({ student: studentOf(student), submissions })),
-    untimed: late.dueMs === undefined ? [] : namesOf(({ submittedAtMs }) => submittedAtMs === undefined),
+    doubles: doublesIn(byStudent, studentOf),
+    untimed: late.dueMs === undefined ? [] : namesOf(({ timing }) => timing.submittedAtMs === undefined),
     remote: held.filter((each) => isRemote(each, late)).map(({ name }) => name),
+    corrected: namesOf(({ timing }) => timing.isCorrected),
+    shared: namesOf(({ students, authors }) => students.length > authors.length),
+    unused: roster === undefined ? [] : unusedCells(roster, { late, teams, submissionsOf }),
   };
+}
+
+/** If teammates hand in the same files, there is nothing to choose: authors keep their own copies, and the others get the first. */
+function submissionsByStudent(all: readonly Owned[], hashes: ReadonlyMap<string, string>): Map<Enrolled, Owned[]> {
+  const byStudent = new Map<Enrolled, Owned[]>();
+  for (const each of all)
+    for (const owner of each.owners) byStudent.set(owner, [...(byStudent.get(owner) ?? []), each]);
+  for (const [student, submissions] of byStudent) {
+    if (new Set(submissions.map(({ name }) => hashes.get(name) ?? name)).size > 1) continue;
+    const own = submissions.filter(({ authors }) => authors.includes(student));
+    byStudent.set(student, own.length > 0 ? own : submissions.slice(0, 1));
+  }
+  return byStudent;
+}
+
+function doublesIn(byStudent: ReadonlyMap<Enrolled, Owned[]>, studentOf: (each: Enrolled) => Student): Double[] {
+  return [...byStudent]
+    .filter(([, submissions]) => submissions.length > 1)
+    .map(([student, submissions]) => ({
+      student: studentOf(student),
+      submissions: submissions.map(({ name }) => name),
+      isByTeam: submissions.some(({ authors }) => !authors.includes(student)),
+    }));
 }
 
 function isRemote({ submittedAtMs }: HandedIn, { dueMs }: LateRule): boolean {
@@ -95,14 +135,6 @@ function guessesIn(held: readonly HandedIn[], { directory }: Roster): string[] {
     const own = matchOf(directory, each.name, { ...each, confirmed: undefined, inGradebook: undefined });
     return overruledInWords(each.name, match.owners, isExact(own) ? own.owners : []);
   });
-}
-
-/** Finds a submission's students and submission time. Uses the platform's time, or else the team's latest time on the roster. */
-function owned(submitted: HandedIn, roster: Roster | undefined): Owned {
-  const { owners, candidates } = roster === undefined ? NOBODY : matchOf(roster.directory, submitted.name, submitted);
-  const times = owners.flatMap(({ submittedAtMs }) => submittedAtMs ?? []);
-  const latest = times.length === 0 ? undefined : times.reduce((a, b) => Math.max(a, b));
-  return { ...submitted, owners, candidates, submittedAtMs: submitted.submittedAtMs ?? latest };
 }
 
 function attributed(grade: Grade, students: Student[], lateness: Lateness | undefined): Grade {
@@ -126,12 +158,4 @@ function weighed(grade: Grade, worth: Readonly<Record<string, number>>): Grade {
   const others = grade.labs.filter(({ lab }) => (worth[lab] ?? LAB_POINTS) !== LAB_POINTS);
   if (others.length === 0) return grade;
   return { ...grade, worth: Object.fromEntries(others.map(({ lab }) => [lab, worth[lab]])) };
-}
-
-/** A team gets the longest extension of any member. */
-function latenessFor(submitted: Owned, rule: LateRule): Lateness | undefined {
-  const extensions = submitted.owners.length === 0 ? [""] : submitted.owners.map(({ extension }) => extension);
-  const each = extensions.map((extension) => latenessOf({ ...submitted, extension }, rule));
-  if (!each.every((lateness) => lateness !== undefined)) return undefined;
-  return each.sort((a, b) => (a.days ?? 0) - (b.days ?? 0))[0];
 }

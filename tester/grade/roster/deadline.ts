@@ -21,7 +21,7 @@ export function extendedTo(extension: string, dueMs: number, zone?: Zone): numbe
 
 interface Submitted {
   /** The platform marked the submission as late. */
-  isLate: boolean;
+  isLate?: boolean;
   submittedAtMs?: number | undefined;
   extension: string;
 }

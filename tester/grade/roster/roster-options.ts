@@ -4,12 +4,11 @@ import type { Attributed } from "./attribution";
 import { showName } from "../../submission/file-name";
 import type { LateRule } from "./lateness";
 import { deadlineFrom } from "./parse-date";
-import { Roster } from "./roster";
+import { Roster, type RosterOptions } from "./roster";
 import { studentKey, type Student } from "./student";
 import { spreadsheetIn } from "./spreadsheet";
 import { RowError, TableError } from "./table/sheet";
 import type { Source } from "./table/table";
-import type { TimeOptions } from "./table/time-column";
 import type { Choices } from "../folder/choices";
 import { few } from "../../base/text/few";
 import { counted } from "../../base/text/counted";
@@ -62,7 +61,7 @@ export function tellAccount(heading: Shown, account: readonly string[], listener
 }
 
 /** Reads the roster, if a file is given. @throws UsageError if the file isn't a valid roster */
-export function rosterFrom(file: string | undefined, options: TimeOptions, listener: Listener): Roster | undefined {
+export function rosterFrom(file: string | undefined, options: RosterOptions, listener: Listener): Roster | undefined {
   if (file === undefined) return undefined;
   // oxlint-disable-next-line raftlab/deterministic -- the clock is used only to warn about submission times in the future
   const nowMs = Date.now();
@@ -77,9 +76,9 @@ function listOf(names: readonly string[]): Shown {
   return joined(few(names.map(shownLine), NAMES_SHOWN), "; ");
 }
 
-/** Reports missing and duplicate submissions, guessed matches, and missing or suspicious times. */
+/** Reports missing and duplicate submissions, guessed matches, missing or suspicious times, and unused cells. */
 export function tellRoster(attributed: Attributed, listener: Listener): void {
-  const { undecided, strangers, guesses, doubles, untimed, remote } = attributed;
+  const { undecided, strangers, guesses, shared } = attributed;
   const suggested = new Set([...undecided.values()].flat().map(studentKey));
   const isSuggested = (student: Student): boolean => suggested.has(studentKey(student));
   const absent = attributed.absent?.filter((student) => !isSuggested(student)) ?? [];
@@ -92,6 +91,15 @@ export function tellRoster(attributed: Attributed, listener: Listener): void {
     );
   if (strangers.length > 0) listener.result(line`Not on the roster: ${listOf(strangers.map(showName))}.`);
   for (const each of guesses) listener.result(shownLine(each));
+  if (shared.length > 0)
+    listener.result(line`These submissions also count for their authors' teammates: ${listOf(shared.map(showName))}.`);
+  tellDoubles(attributed, listener);
+  tellTimes(attributed, listener);
+  if (attributed.unused.length > 0) listener.result(line`These cells of the roster have no effect:`);
+  for (const sentence of attributed.unused) listener.result(line`  ${shownLine(sentence)}`);
+}
+
+function tellDoubles({ doubles }: Attributed, listener: Listener): void {
   for (const { student, submissions } of doubles) {
     const many = submissions.length === 2 ? line`two` : submissions.length;
     listener.result(
@@ -99,6 +107,15 @@ export function tellRoster(attributed: Attributed, listener: Listener): void {
     );
   }
   if (doubles.length > 0) listener.result(line`Remove the submissions that don't count, and run the command again.`);
+  if (doubles.some(({ isByTeam }) => isByTeam))
+    listener.result(line`A team shares one submission. If its members worked alone, clear their team on the roster.`);
+}
+
+function tellTimes({ corrected, remote, untimed }: Attributed, listener: Listener): void {
+  if (corrected.length > 0)
+    listener.result(
+      line`The roster's submission time replaces the platform's for: ${listOf(corrected.map(showName))}.`,
+    );
   if (remote.length > 0)
     listener.result(
       line`Check the deadline's year. These submissions are dated many months from the deadline: ${listOf(remote.map(showName))}.`,

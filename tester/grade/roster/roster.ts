@@ -3,7 +3,7 @@ import type { Clues } from "../intake/clues";
 import { Directory } from "./match/directory";
 import { matchOf } from "./match/owners";
 import { handleOf } from "./match/spellings";
-import { PERSONAL, personIn, type Person } from "./table/person";
+import { PERSONAL, personIn, teamColumns, type Person } from "./table/person";
 import { inQuotes, RowError, TableError, type Row } from "./table/sheet";
 import { listOf, Table, type Source } from "./table/table";
 import type { TimeOptions } from "./table/time-column";
@@ -23,6 +23,11 @@ interface Listed {
   student: Enrolled;
 }
 
+export interface RosterOptions extends TimeOptions {
+  /** The assignment is for single students, even if the roster has teams. */
+  isIndividual?: boolean;
+}
+
 export class Roster {
   readonly students: readonly Enrolled[];
   /** Messages that report which parts of the file were used and which were ignored. */
@@ -30,9 +35,13 @@ export class Roster {
   readonly directory: Directory<Enrolled>;
   /** The time columns that weren't parsed. Each has one cell per student, in the order of `students`. */
   readonly unreadTimes: readonly UnreadColumn[];
+  /** Whether it has extensions or submission times that name no lab part. */
+  readonly hasGeneralTimes: boolean;
+  /** What the students' `team` means. Groups may be teams or tutorials. */
+  readonly grouping: "teams" | "groups" | "none";
 
   /** @throws TableError */
-  constructor(source: Source, options: TimeOptions = {}) {
+  constructor(source: Source, options: RosterOptions = {}) {
     const table = new Table(source);
     const times = new RosterTimes(table, options);
     const isStaff = (row: Row): boolean => STAFF.test(table.value(row, "role"));
@@ -41,20 +50,35 @@ export class Roster {
     const kept = withoutRepeats(listed);
     this.students = kept.map(({ student }) => student);
     this.unreadTimes = times.unread(kept.map(({ row }) => row));
+    this.hasGeneralTimes = times.hasGeneral;
+    this.grouping = options.isIndividual ? "none" : groupingOf(table);
     this.directory = new Directory(this.students);
     const used = [...PERSONAL, "role" as const, "dialect" as const].flatMap((meaning) => table.columnsOf(meaning));
     const staff = table.rows.filter(isStaff).flatMap((row) => personIn(table, row) ?? []);
     this.account = [
       ...table.account([...used, ...times.columns]),
       ...(staff.length === 0 ? [] : [`Left out as staff: ${listOf(staff.map((each) => each.name || each.login))}.`]),
+      ...ownerlessCells(table),
       ...times.end(),
     ];
   }
 
-  /** Returns the authors of the submission with this name: one student, a team, or no one. */
+  /** Returns the authors of the submission with this name: one student, a team, or no one. `Teams` adds teammates. */
   ownersOf(submission: string, clues?: Clues): readonly Enrolled[] {
     return matchOf(this.directory, submission, clues).owners;
   }
+}
+
+function groupingOf(table: Table): Roster["grouping"] {
+  if (teamColumns(table).length > 0) return "teams";
+  return table.columnsOf("team").length > 0 ? "groups" : "none";
+}
+
+function ownerlessCells(table: Table): string[] {
+  const columns = [...table.columnsOf("team"), ...table.columnsOf("dialect")];
+  const textsIn = (row: Row): string[] => columns.map((column) => table.peek(row, column)).filter(Boolean);
+  const texts = table.rows.filter((row) => textsIn(row).length > 0 && !personIn(table, row)).flatMap(textsIn);
+  return texts.length === 0 ? [] : [`Cells ignored, because their rows have no student: ${listOf(texts)}.`];
 }
 
 function listedIn(table: Table, row: Row, times: RosterTimes): Listed[] {

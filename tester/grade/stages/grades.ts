@@ -27,7 +27,8 @@ export function gradesOf(
   { judged, worth, late, adjustments }: GradesOptions,
 ): ClassGrades {
   const { submissions, roster } = ledger;
-  const attributed = attribute(judged(tested, candidates, submissions), submissions, { late, roster, worth });
+  const hashes = new Map(provenance.submissions.map(({ name, hash }) => [name, hash]));
+  const attributed = attribute(judged(tested, candidates, submissions), submissions, { late, roster, worth, hashes });
   const grades = adjusted(attributed.grades, adjustments);
   return { ledger, attributed, graded: { format: "raftlab/grades/1", provenance, grades, absent: attributed.absent } };
 }

@@ -8,6 +8,7 @@ import type { HandedIn } from "../intake/handed-in";
 import type { Listener } from "../listener";
 import { shardOf } from "../merge";
 import type { Plan } from "../plan";
+import { Teams } from "../roster/teams";
 import type { Ledger } from "./ledger";
 
 interface PlanOptions {
@@ -31,9 +32,10 @@ export function planOf(ledger: Ledger, { tests, shard, again }: PlanOptions, lis
 }
 
 function classListOf({ submissions, roster }: Ledger): ClassList {
+  const teams = new Teams(roster, submissions);
   const entries = submissions.map((each) => ({
     submission: each.name,
-    students: roster?.ownersOf(each.name, each) ?? [],
+    students: teams.ownershipOf(each).owners,
   }));
   return new ClassList(entries, roster?.students);
 }

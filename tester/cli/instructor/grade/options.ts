@@ -3,7 +3,7 @@ import { IANAZone } from "luxon";
 import { nearest, UsageError } from "../../../base/usage-error";
 import type { Target } from "../../../grade/class/grade-one";
 import { CHOICES, countFrom, formatFrom } from "../../../grade/folder/choice-texts";
-import { optionOf, type Choice } from "../../../grade/folder/choices";
+import { optionOf, type Forgettable } from "../../../grade/folder/choices";
 import { chooseJobs } from "../../../run/jobs";
 import { confinementFrom } from "../../../run/sandbox/choose-confinement";
 import { readFileUpTo, STANDARD_INPUT, textIn } from "../../../base/platform/text-file";
@@ -27,10 +27,11 @@ export function secondsFrom(text: string): number {
 }
 
 /** Reads `--forget`. @throws UsageError */
-export function forgottenFrom(typed: readonly string[] = []): (Choice | "salt")[] {
-  const known = new Map<string, Choice | "salt">([
+export function forgottenFrom(typed: readonly string[] = []): Forgettable[] {
+  const known = new Map<string, Forgettable>([
     ...CHOICES.map((name) => [optionOf(name), name] as const),
     ["salt", "salt"] as const,
+    ["adjustments", "adjustments"] as const,
   ]);
   const names = typed.flatMap((text) => text.split(",")).map((name) => name.trim().replace(/^--/, ""));
   const strange = names.find((name) => name !== "all" && !known.has(name));

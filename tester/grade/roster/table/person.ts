@@ -37,6 +37,19 @@ const NOBODY = /^(points possible|student, test)$/i;
 /** Canvas's test student, in a gradebook with separate columns for first and last names. */
 const TEST_STUDENT = "Test Student";
 
+/** Matches the ways in which people and Moodle write that a student has no team. */
+const NO_TEAM =
+  /^([-–—?]*|n\/?a|none|null|nan|false|no|tb[ad]|solo|alone|individual|unassigned|(no|default) (team|group)s?|(not a )?member of .*|keine( gruppe)?|standardgruppe|groupe par défaut|grupo por defecto)$/i;
+
+export function isNoTeam(team: string): boolean {
+  return NO_TEAM.test(team);
+}
+
+/** Returns the columns that surely list teams. A column such as "Group" may list tutorials instead. */
+export function teamColumns(table: Table): Column[] {
+  return table.columnsOf("team").filter(({ name }) => /^(team|equip)/.test(keyOf(name)));
+}
+
 /** Returns the full name. In some languages, the "Name" column holds only the first or the last name. */
 function nameIn(table: Table, row: Row): string {
   const [name, first, last] = (["name", "first", "last"] as const).map((meaning) => table.value(row, meaning));
@@ -77,12 +90,14 @@ export function personIn(table: Table, row: Row): Person | undefined {
   if (name === "" ? handles.length === 0 : NOBODY.test(name)) return undefined;
   const canvasId = canvasIdIn(table, row);
   if (name === TEST_STUDENT && canvasId !== "") return undefined;
-  const team = table.value(row, "team");
+  const group = table.value(row, "team");
+  const sure = teamColumns(table);
+  const team = sure.length === 0 ? group : table.valueIn(row, sure);
   return {
     name,
     id: table.value(row, "id").replace(/^(\d+)\.0$/, "$1"),
     login: table.value(row, "login"),
-    section: table.value(row, "section") || team,
+    section: table.value(row, "section") || group,
     team,
     handles,
     ids: ids.filter((id) => id !== canvasId && !isParticipant(id)),

@@ -82,6 +82,7 @@ export class Table {
   readonly rows: readonly Row[];
   /** The titles, footers and repeated headers. */
   readonly skipped: readonly Row[];
+  private readonly otherSheets: readonly Sheet[];
   private readonly byMeaning = new Map<Meaning, Column[]>();
 
   /** @param named additional column names that identify the header @throws TableError */
@@ -95,6 +96,7 @@ export class Table {
       throw new TableError(`several of its sheets have students (${names}): save the right one as a separate file`);
     }
     this.sheet = tables[0];
+    this.otherSheets = sheets.filter((sheet) => sheet !== this.sheet && !sheet.rows.every(isEmpty));
     this.header = headerOf(this.sheet, keys)!;
     this.columns = textsOf(this.header).map((name, index) => ({ index, name, meaning: knownAs(name)?.meaning }));
     const filled = this.sheet.rows.filter((row) => row !== this.header && !isEmpty(row));
@@ -133,7 +135,12 @@ export class Table {
 
   /** Returns the row's first nonempty value with this meaning. @throws RowError if two columns with the same name differ */
   value(row: Row, meaning: Meaning): string {
-    const [first, ...others] = this.columnsOf(meaning).filter((column) => this.text(row, column) !== "");
+    return this.valueIn(row, this.columnsOf(meaning));
+  }
+
+  /** Like {@link value}, for the given columns. */
+  valueIn(row: Row, columns: readonly Column[]): string {
+    const [first, ...others] = columns.filter((column) => this.text(row, column) !== "");
     if (first === undefined) return "";
     const text = this.text(row, first);
     const twin = others.find((other) => keyOf(other.name) === keyOf(first.name) && this.text(row, other) !== text);
@@ -169,10 +176,14 @@ export class Table {
     const ignored = this.columns.filter((column) => !isUsed.has(column) && isThere(column));
     const sheet = this.sheet.name === undefined ? "" : ` of the sheet ${inQuotes(this.sheet.name)}`;
     const skipped = this.skipped.map((row) => textsOf(row).filter(Boolean).join(", "));
+    const sheets = this.otherSheets.map(({ name = "" }) => name);
     return [
       `Columns used${sheet}: ${listOf(taken.map(nameOf))}.`,
       ...(ignored.length === 0 ? [] : [`Columns ignored: ${listOf(ignored.map(nameOf))}.`]),
       ...(skipped.length === 0 ? [] : [`Rows skipped: ${listOf(skipped)}.`]),
+      ...(sheets.length === 0
+        ? []
+        : [`Sheets ignored, because they have no column "name", "id" or "login": ${listOf(sheets)}.`]),
     ];
   }
 

@@ -1,5 +1,6 @@
 /** Reads a roster's extensions and submission times. An unreadable cell is an error, and never counts as empty. */
 import { SystemZone, type DateTime } from "luxon";
+import { few } from "../../../base/text/few";
 import { extendedTo, latenessOf } from "../deadline";
 import { deadlineOf } from "../time/readings";
 import { assignmentIn, keyOf, remarkIn, type Meaning } from "./columns";
@@ -27,6 +28,9 @@ const SUSPECT = {
   extension: /extens|extend|^ext$|extra(time|day|hour)|grace|slipday|latedays?|verlanger|prolong|prorog|prorrog/,
   submitted: /submit|submiss|handedin|turnedin|timestamp|upload|abgabe|entrega|remis|^(date|time|datum|zeit)/,
 };
+
+const OVERRIDDEN = "an extension overrides it";
+const ROWS_SHOWN = 5;
 
 function unitIn(words: readonly string[]): (typeof UNITS)[number] | undefined {
   return UNITS.find(([, , pattern]) => words.some((word) => pattern.test(keyOf(word))));
@@ -69,6 +73,8 @@ export class RosterTimes {
   private readonly submissions: readonly ForLab[];
   private readonly status: StatusColumn | undefined;
   private readonly odd: OddDates;
+  /** The rows whose cell has no effect, by column and reason. */
+  private readonly unused = new Map<string, Set<string>>();
   private hasReadLocalTime = false;
 
   /** Submission times are read only if there is a deadline. @throws TableError */
@@ -97,12 +103,26 @@ export class RosterTimes {
     );
   }
 
+  /** Whether a column that names no lab part has times, which then apply to whatever is graded. */
+  get hasGeneral(): boolean {
+    const isFilled = (column: Column): boolean =>
+      this.table.rows.some((row) => /[1-9]/.test(this.table.peek(row, column)));
+    return (
+      this.timeColumns().some((column) => !this.labNames.isSpecial(column) && isFilled(column)) ||
+      this.status !== undefined
+    );
+  }
+
+  private timeColumns(): Column[] {
+    const meanings: (Meaning | undefined)[] = ["extension", "deadline", "submitted"];
+    return this.table.columns.filter((column) => meanings.includes(this.labNames.meaningOf(column)));
+  }
+
   /** Returns the time columns that weren't parsed (for example, because there is no deadline), with their cells from `rows`. */
   unread(rows: readonly Row[]): UnreadColumn[] {
-    const meanings: (Meaning | undefined)[] = ["extension", "deadline", "submitted"];
     const read = this.columns;
-    const unread = this.table.columns
-      .filter((column) => meanings.includes(this.labNames.meaningOf(column)) && !read.includes(column))
+    const unread = this.timeColumns()
+      .filter((column) => !read.includes(column))
       .map((column) => ({
         name: column.name,
         cells: rows.map((row) => this.table.peek(row, column).replace(NOTHING, "")),
@@ -116,17 +136,28 @@ export class RosterTimes {
     this.odd.refuseWrong();
     const { name } = this.options.zone ?? SystemZone.instance;
     const zone = this.hasReadLocalTime ? [`Times without a zone are read in ${name}.`] : [];
-    return [...zone, ...this.odd.notes];
+    const unused = [...this.unused].map(([heading, rows]) => `${heading}: ${few([...rows], ROWS_SHOWN).join(", ")}.`);
+    return [...zone, ...this.odd.notes, ...unused];
   }
 
   of(row: Row): Times {
+    const written = this.agreed(row, this.extensions, (column) => this.extensionIn(row, column, { isGranted: true }));
+    const granted = written ?? this.extensionInStatus(row);
+    if (written !== undefined && this.status?.hasExtension(row)) this.noteUnused(row, this.status.times, OVERRIDDEN);
+    if (granted !== undefined)
+      for (const times of this.deadlines.flatMap(({ columns }) => columns)) this.noteUnused(row, times, OVERRIDDEN);
     const extension =
-      this.agreed(row, this.extensions, (column) => this.extensionIn(row, column, { isGranted: true })) ??
-      this.extensionInStatus(row) ??
+      granted ??
       this.agreed(row, this.deadlines, (column) => this.extensionIn(row, column, { isGranted: false })) ??
       "";
     const submittedAtMs = this.agreed(row, this.submissions, (column) => this.submittedIn(row, column, extension));
     return { extension, submittedAtMs };
+  }
+
+  private noteUnused(row: Row, { column }: TimeColumn, reason: string): void {
+    if (NOTHING.test(this.table.peek(row, column))) return;
+    const heading = `${inQuotes(column.name)} has no effect where ${reason}`;
+    this.unused.set(heading, (this.unused.get(heading) ?? new Set<string>()).add(`row ${row.number}`));
   }
 
   private columnsOf(meaning: Meaning): ForLab[] {
@@ -183,6 +214,7 @@ export class RosterTimes {
     const afterMs = deadline.toMillis() - (dueMs ?? deadline.toMillis());
     if (this.odd.checkDistance(row, column, afterMs) && afterMs < 0 && isGranted)
       this.odd.note(row, column, "is before the deadline, so it has no effect");
+    if (afterMs < 0 && !isGranted) this.noteUnused(row, times, "it is earlier than the class's deadline");
     return deadline.toISO({ suppressMilliseconds: true })!;
   }
 

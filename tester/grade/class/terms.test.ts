@@ -1,0 +1,139 @@
+/** Tests which options and adjustments reach a grading, without running any submission. */
+import { join } from "node:path";
+import { adjusted } from "../folder/adjustments-file";
+import { ClassList } from "../folder/class-list";
+import { folderWith, put } from "../folder/files.fixture";
+import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
+import { pastOf } from "../folder/graded-folder";
+import { memoryText } from "../folder/memory-file";
+import { AssignmentCheck, partsOf } from "../folder/one-assignment";
+import { adjustmentsOfShards } from "../folder/shard-adjustments";
+import { gradeOf, labWith, testWith } from "../grade.fixture";
+import { noListener } from "../listener";
+import { termsOf, type TermsAsked } from "./terms";
+
+const LIST = new ClassList(["ada", "bob"].map((submission) => ({ submission, students: [] })));
+const LATE = { due: "2026-12-07 23:59", latePenalty: 10 };
+const TABLE = "student,add,reason\nada,-1,No report\n";
+const rosterOf = (text: string): string => join(folderWith({ "class.csv": text }), "class.csv");
+
+let said = "";
+const hear = (sentence: string): void => void (said += `${sentence}\n`);
+const listener = { ...noListener, note: hear, result: hear };
+
+/** Leaves in `out` what a grading of one submission would. */
+function grade(out: string, labs: string, options: Partial<TermsAsked> = {}, submission = "ada") {
+  said = "";
+  const terms = termsOf({ out, env: {}, seeds: 1, ...(labs && { labs: labs.split(",") }), ...options }, listener);
+  const { adjustments, memory } = adjustmentsIn(terms.wanted, LIST, terms.check, listener);
+  const parts = terms.tests.labs.map(({ lab }) => labWith([testWith()], { lab }));
+  const grades = adjusted([gradeOf(submission, parts)], adjustments);
+  tellUnusedAdjustments(adjustments, grades, listener);
+  put(out, {
+    "grading.json": memoryText(memory, out),
+    "grades.json": JSON.stringify({ format: "raftlab/grades/1", grades }),
+  });
+  return {
+    penalty: terms.late.percentADay,
+    added: grades[0].adjustments?.[0].points,
+    students: terms.roster?.students.length,
+  };
+}
+
+function gradedFolder(options: Partial<TermsAsked>, files: Record<string, string> = {}): string {
+  const out = folderWith(files);
+  grade(out, "2a", options);
+  return out;
+}
+
+describe("another assignment", () => {
+  test.each([
+    [LATE, "due,late-penalty"],
+    [{ gradebookColumn: "Lab 2A" }, "gradebook-column"],
+    [{ match: ["x=ada"], roster: rosterOf("login,extension (2A)\nada,3") }, "match"],
+    [{ roster: rosterOf("login,extension\nada,3") }, "roster"],
+    [{ showHiddenRuns: true }, "show-hidden-runs"],
+  ])("gets option %# only if the command repeats it", (options, names) => {
+    const out = gradedFolder(options);
+    expect(() => grade(out, "2b")).toThrow(`--forget ${names}.`);
+    expect(() => grade(out, "2b", options)).not.toThrow();
+  });
+
+  test("may forget the deadline", () => {
+    expect(grade(gradedFolder(LATE), "2b", { forget: ["due"] }).penalty).toBe(0);
+  });
+
+  test("can't be reached by adding a part and removing the first", () => {
+    const out = gradedFolder(LATE, { "adjustments.csv": TABLE });
+    expect(grade(out, "2a,2b")).toEqual({ penalty: 10, added: -1 });
+    expect(() => grade(out, "2b", LATE)).toThrow("its adjustments may not be meant for Lab 2B");
+    expect(() => grade(out, "2a,2c")).toThrow("--due");
+    expect(grade(out, "2a")).toEqual({ penalty: 10, added: -1 });
+  });
+
+  test("may be a bug hunt in the same lab part", () => {
+    const check = new AssignmentCheck("out", pastOf(gradedFolder(LATE), listener), partsOf([{ lab: "2a" }], "key"));
+    expect(() => check.checkOptions(LATE, undefined)).toThrow("for the bug hunt in Lab 2A");
+  });
+});
+
+test("a total that was set for one part doesn't swallow the points of an added part", () => {
+  const out = gradedFolder({}, { "adjustments.csv": "student,total,reason\nada,15,Oral exam" });
+  expect(() => grade(out, "2a,2b")).toThrow("adjusted total for ada");
+  put(out, { "adjustments.csv": "student,total,reason\nada,35,Oral exam" });
+  expect(grade(out, "2a,2b").added).toBe(35);
+});
+
+describe("--compare", () => {
+  const oldFolder = (): string =>
+    gradedFolder({ ...LATE, roster: rosterOf("login\nada") }, { "adjustments.csv": TABLE });
+
+  test("gives a new folder the deadline, roster and adjustments to keep", () => {
+    const out = folderWith();
+    expect(grade(out, "", { compare: oldFolder() })).toEqual({ penalty: 10, added: -1, students: 1 });
+    expect(grade(out, "")).toEqual({ penalty: 10, added: -1, students: 1 });
+    expect(() => grade(out, "2b", LATE)).toThrow("--forget adjustments");
+    expect(grade(out, "", { forget: ["adjustments"] }).added).toBeUndefined();
+  });
+
+  test("yields to the command and to the new folder's table", () => {
+    const out = folderWith({ "adjustments.csv": TABLE.replace("-1", "2") });
+    expect(grade(out, "2a", { compare: oldFolder(), latePenalty: 5 })).toMatchObject({ penalty: 5, added: 2 });
+    expect(said).toContain(`replaces another folder's adjustments for "ada"`);
+  });
+
+  test("takes nothing from another assignment", () => {
+    expect(grade(folderWith(), "2a,2b", { compare: oldFolder() })).toEqual({ penalty: 0 });
+    expect(said).toContain("no deadline or adjustment is taken");
+  });
+});
+
+describe("a table in the folder", () => {
+  test("applies whatever the case of its name", () => {
+    expect(grade(folderWith({ "Adjustments.CSV": TABLE, "~$adjustments.xlsx": "" }), "2a").added).toBe(-1);
+  });
+
+  test.each(["adjustments (1).csv", "adjustments.ods", "adjustments.xls", "adjustments.csv.txt", "bonus.csv"])(
+    "stops the command if it has adjustments and is named %s",
+    (name) =>
+      expect(() => gradedFolder({}, { [name]: name === "bonus.csv" ? TABLE : "?" })).toThrow(`${name} seems to hold`),
+  );
+
+  test("is reported unless it is an input or an output", () => {
+    const out = folderWith({ "class.csv": "login\nada", "late.ods": "?", "grades.csv": "", "notes.txt": "" });
+    grade(out, "2a", { roster: join(out, "class.csv") });
+    expect(said).toMatch(/change no grade.*: "late\.ods"\.$/m);
+  });
+});
+
+test("merging applies a row in another shard's table, unless the submission's own shard has one", () => {
+  const folders = [folderWith(), folderWith({ "adjustments.csv": TABLE })];
+  grade(folders[0], "2a");
+  grade(folders[1], "2a", {}, "bob");
+  expect(said).toContain("have no effect, because the submission is in another shard");
+  const shards = folders.map((folder) => ({ folder, ...pastOf(folder, listener) }));
+  expect(adjustmentsOfShards(shards, LIST, listener).get("ada")).toMatchObject([{ points: -1 }]);
+  put(folders[0], { "adjustments.csv": TABLE.replace("-1", "2") });
+  expect(adjustmentsOfShards(shards, LIST, listener).get("ada")).toMatchObject([{ points: 2 }]);
+  expect(said).toContain(`another shard's replace them: "ada"`);
+});

@@ -1,0 +1,113 @@
+/** A graded folder is one assignment. These checks keep its options and adjustments from passing to another one. */
+import { isDeepStrictEqual } from "node:util";
+import { UsageError } from "../../base/usage-error";
+import type { GradesFile } from "../result";
+import type { Adjustments } from "./adjustments-file";
+import { optionOf, type Choice, type Choices } from "./choices";
+import type { Past } from "./graded-folder";
+
+/** Whether each option is chosen for one assignment or for the course. A roster depends on its columns. */
+const CHOSEN_FOR: Readonly<Record<Choice, "assignment" | "course">> = {
+  labs: "course",
+  seeds: "course",
+  credit: "course",
+  safetyCap: "course",
+  runAll: "course",
+  replica: "assignment",
+  hunt: "assignment",
+  shard: "course",
+  roster: "course",
+  match: "assignment",
+  due: "assignment",
+  timeZone: "course",
+  dateOrder: "course",
+  latePenalty: "assignment",
+  gradebook: "assignment",
+  gradebookColumn: "assignment",
+  gradebookStudent: "course",
+  gradebookMatch: "assignment",
+  format: "course",
+  hiddenTests: "course",
+  timelines: "course",
+  showHiddenRuns: "assignment",
+  anonymous: "course",
+};
+
+const HUNT = "hunt:";
+
+/** Returns the parts of an assignment. A bug hunt is a different part from the lab part that it uses. */
+export function partsOf(labs: readonly { lab: string }[], hunt: string | undefined): string[] {
+  return [...new Set(labs.map(({ lab }) => (hunt === undefined ? lab : `${HUNT}${lab}`)))].sort();
+}
+
+export function partsIn({ grades, provenance }: Pick<GradesFile, "grades" | "provenance">): string[] {
+  return partsOf(provenance?.labs ?? grades.at(0)?.labs ?? [], provenance?.hunt);
+}
+
+export function partsInWords(parts: readonly string[]): string {
+  const labs = parts.map((part) => part.replace(HUNT, "").toUpperCase()).join(", ");
+  return `${parts.at(0)?.startsWith(HUNT) ? "the bug hunt in " : ""}Lab ${labs}`;
+}
+
+/** Compares the parts that a command grades with those that its folder has. */
+export class AssignmentCheck {
+  /** The parts that the assignment began with. */
+  readonly firstParts: readonly string[];
+  private readonly old: readonly string[];
+  private readonly isSame: boolean;
+
+  constructor(
+    private readonly out: string,
+    private readonly past: Pick<Past, "before" | "memory">,
+    private readonly parts: readonly string[],
+  ) {
+    const old = past.before === undefined ? (past.memory?.firstParts ?? parts) : partsIn(past.before);
+    const first = past.memory?.firstParts ?? old;
+    const isKept = (part: string): boolean => parts.includes(part);
+    // One of the first parts must stay, or adding 2B and then removing 2A would hand everything over.
+    this.isSame = old.every(isKept) || (parts.every((part) => old.includes(part)) && first.some(isKept));
+    this.old = old;
+    this.firstParts = this.isSame ? first : parts;
+  }
+
+  /**
+   * @param reused the saved options that the command neither repeats nor forgets
+   * @throws UsageError if one of them was chosen for another assignment
+   */
+  checkOptions(reused: Choices, roster: { hasGeneralTimes: boolean } | undefined): void {
+    const isBound = (name: Choice): boolean =>
+      CHOSEN_FOR[name] === "assignment" || (name === "roster" && roster?.hasGeneralTimes === true);
+    const names = (Object.keys(reused) as Choice[]).filter((name) => reused[name] && isBound(name)).map(optionOf);
+    if (this.isSame || names.length === 0) return;
+    const options = names.map((name) => `--${name}`).join(", ");
+    throw this.refusal(
+      options,
+      `pass ${names.length === 1 ? "that option" : "those options"} again, or add --forget ${names.join()}`,
+    );
+  }
+
+  /**
+   * @param remedy how to get rid of these adjustments
+   * @throws UsageError if they may be for another assignment, or if one sets a total that was meant for other parts
+   */
+  checkAdjustments(adjustments: Adjustments, remedy: string): void {
+    if (!this.isSame && adjustments.size > 0) throw this.refusal("adjustments", `or ${remedy}`);
+    if (this.old.join() === this.parts.join()) return;
+    const fixed = this.past.before?.grades.find(
+      ({ submission, adjustments: old }) =>
+        old?.at(0)?.kind === "total" && isDeepStrictEqual({ ...old[0] }, { ...adjustments.get(submission)?.[0] }),
+    );
+    if (fixed !== undefined)
+      throw this.refusal(
+        `adjusted total for ${fixed.submission}`,
+        "or enter a new total or reason in the table of adjustments",
+      );
+  }
+
+  private refusal(what: string, advice: string): UsageError {
+    const [old, now] = [this.old, this.parts].map(partsInWords);
+    return new UsageError(
+      `${this.out} is the folder of ${old}, so its ${what} may not be meant for ${now}: grade into a new folder, ${advice}.`,
+    );
+  }
+}

@@ -1,0 +1,141 @@
+import { fillGradebook } from "../formats/gradebook";
+import { gradeOf } from "../grade.fixture";
+import { attribute, type Attributed } from "./attribution";
+import type { LateRule } from "./lateness";
+import { momentFrom } from "./parse-date";
+import { Roster } from "./roster";
+
+const RULE: LateRule = { dueMs: momentFrom("2026-12-07 23:59")!, percentADay: 10 };
+const on = (day: number): string => `2026-12-0${day} 10:00`;
+
+interface Options {
+  late?: LateRule;
+  platformDay?: number;
+  hashes?: Record<string, string>;
+  isIndividual?: boolean;
+}
+
+function graded(table: string, names: string[], options: Options = {}): Attributed {
+  const { late = RULE, platformDay, hashes = {}, isIndividual = false } = options;
+  const roster = new Roster(table, { ...late, isIndividual, labs: { graded: ["2a"], all: ["2a", "2b"] } });
+  const submittedAtMs = platformDay && momentFrom(on(platformDay));
+  const held = names.map((name) => ({ name, path: name, isLate: false, submittedAtMs }));
+  const grades = names.map((name) => gradeOf(name));
+  return attribute(grades, held, { late, roster, hashes: new Map(Object.entries(hashes)) });
+}
+
+const ownersIn = ({ grades }: Attributed) =>
+  grades.map(({ students = [] }) => students.map(({ login }) => login).join(""));
+
+test("a team shares a member's submission and another member's extension, in the gradebook too", () => {
+  const found = graded(`login,team,extension,submitted\na,Owls,3,\nb,owls,,${on(9)}\nc,,,`, ["b", "c"]);
+  expect(ownersIn(found)).toEqual(["ba", "c"]);
+  expect(found).toMatchObject({ absent: [], shared: ["b"], corrected: [], unused: [], untimed: ["c"] });
+  expect(fillGradebook("login,grade\na,\nb,\n", found.grades).csv).toBe("login,grade\na,20\nb,20\n");
+});
+
+test.each([
+  ["a placeholder is no team", "login,team\na,n/a\nb,n/a", ["a"], ["a"]],
+  ["Moodle's default group is no team", "login,group\na,Default group\nb,Default group", ["a"], ["a"]],
+  ["a group that submits once is a team", "login,group\na,x\nb,x", ["a"], ["ab"]],
+  [
+    "groups are tutorials if half of them submit separately",
+    "login,group\na,x\nb,x\nc,y\nd,y\ne,z",
+    [..."abce"],
+    [..."abce"],
+  ],
+  [
+    "groups are teams if most of them submit once",
+    "login,group\na,x\nb,x\nc,y\nd,y\ne,z\nf,z",
+    [..."abce"],
+    ["ab", "ba", "cd", "ef"],
+  ],
+  ["a team outranks a group", "login,group,team\na,x,y\nb,x,y\nc,x,\nd,x,", ["a", "c"], ["ab", "c"]],
+  ["authors from two teams share with no one", "login,team\na,x\nb,x\nc,y\nd,y", ["a + c"], ["ac"]],
+  ["an author without a team doesn't split one", "login,team\na,x\nb,x\nc,", ["c + a"], ["cab"]],
+])("%s", (_what, table, names, owners) => expect(ownersIn(graded(table, names))).toEqual(owners));
+
+const TRIO = "login,team\na,x\nb,x\nc,x";
+
+test("an individual assignment has no teams", () => {
+  expect(ownersIn(graded(TRIO, ["a"], { isIndividual: true }))).toEqual(["a"]);
+});
+
+test("a team with two submissions has no grade, unless they have the same files", () => {
+  const double = { submissions: ["a", "b"], isByTeam: true };
+  expect(graded(TRIO, ["a", "b"]).doubles).toMatchObject([double, double, double]);
+  const same = graded(TRIO, ["a", "b"], { hashes: { a: "1", b: "1" } });
+  expect([ownersIn(same), same.doubles]).toEqual([["ac", "b"], []]);
+  expect(graded("login,id\na,1", ["a", "1"]).doubles).toMatchObject([{ isByTeam: false }]);
+});
+
+test("a doubtful submission may belong to the teammates of its candidates", () => {
+  const table = "name,login,team\nKim Lee,a,x\nKim Lee,b,y\nAda Quill,c,x\nBo Marsh,d,y";
+  const waiting = (name: string) =>
+    graded(table, [name])
+      .undecided.get(name)!
+      .map(({ login }) => login)
+      .join("");
+  expect([waiting("Kim Lee"), waiting("c + Kim Lee")]).toEqual(["acbd", "bd"]);
+});
+
+test.each([
+  [on(7), "", 9, undefined, ["a"]],
+  [on(7), on(9), 9, undefined, ["a"]],
+  [on(9), on(8), 7, 2, ["a"]],
+  [on(9), "", 9, 2, []],
+  ["", "", 9, 2, []],
+])(
+  "the roster's times %j and %j, with the platform's on day %d, give %s late days",
+  (a, b, platformDay, days, corrected) => {
+    const found = graded(`login,team,submitted\na,x,${a}\nb,x,${b}`, ["a"], { platformDay });
+    expect([found.grades[0].lateness?.days, found.corrected]).toEqual([days, corrected]);
+  },
+);
+
+test("a punctual time on the roster counts as known", () => {
+  expect(graded(`login,submitted\na,${on(7)}`, ["a"]).untimed).toEqual([]);
+});
+
+test.each([
+  ["login,extension\na,3", ["a"], '"extension", because the submission time is unknown: a.'],
+  ["login,extension\na,0\nb,3", ["a"], '"extension", because no submission is matched to the student: b.'],
+  [`login,id,submitted\na,1,${on(9)}`, ["a", "1"], '"submitted", because the student has several submissions: a.'],
+  [`login,team,extension,submitted\na,x,1,${on(9)}\nb,x,3,`, ["a"], `"extension", because a teammate's is longer: a.`],
+  [`login,team,submitted\na,x,${on(7)}\nb,x,${on(9)}`, ["a"], `"submitted", because a teammate's time counts: a.`],
+  ["login,team,dialect\na,x,p\nb,x,q", ["b"], `"dialect", because a teammate's dialect counts: a.`],
+  ["login,group\na,x\nb,x", ["a", "b"], '"team", because the students submit separately: a; b.'],
+  [
+    "login,extension (2A),extension (2B)\na,,3",
+    ["a"],
+    '"extension (2B)", because the column is for another lab part: a.',
+  ],
+])("the unused cells of %j are reported", (table, names, sentence) => {
+  expect(graded(table, names).unused).toEqual([sentence]);
+});
+
+test("times without a deadline are reported", () => {
+  expect(graded(`login,extension,submitted\na,3,${on(9)}\nb,-,-`, ["a"], { late: { percentADay: 0 } }).unused).toEqual([
+    '"extension", because there is no deadline (--due): a.',
+    '"submitted", because there is no deadline (--due): a.',
+  ]);
+});
+
+test("overridden cells, cells without a student and other sheets are reported", () => {
+  const layout = { mark: "", separator: ",", lineEnd: "\n", closing: "" };
+  const cellsOf = (row: string) => row.split(",").map((text) => ({ text, quoted: false }));
+  const sheet = (name: string, ...rows: string[]) => ({
+    name,
+    layout,
+    rows: rows.map((row, i) => ({ number: i + 1, cells: cellsOf(row) })),
+  });
+  const students = sheet("Class", "login,extension,due,team", `a,1,${on(9)},`, `b,,${on(6)},`, ",,,owls");
+  expect(new Roster([students, sheet("Late", "a,3 days"), sheet("Empty")], RULE).account).toEqual(
+    expect.arrayContaining([
+      'Sheets ignored, because they have no column "name", "id" or "login": "Late".',
+      'Cells ignored, because their rows have no student: "owls".',
+      '"due" has no effect where an extension overrides it: row 2.',
+      `"due" has no effect where it is earlier than the class's deadline: row 3.`,
+    ]),
+  );
+});

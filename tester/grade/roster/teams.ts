@@ -1,0 +1,65 @@
+/** Decides who shares a submission. This is the only place where a roster's teams are resolved. */
+import { groupBy } from "../../base/group-by";
+import type { Clues } from "../intake/clues";
+import { NOBODY } from "./match/match";
+import { matchOf } from "./match/owners";
+import { handleOf } from "./match/spellings";
+import type { Enrolled, Roster } from "./roster";
+import { isNoTeam } from "./table/person";
+
+type Named = Clues & { name: string };
+
+export interface Ownership {
+  /** The students whom the submission's name, the platform or --match identifies. */
+  authors: readonly Enrolled[];
+  /** The authors, followed by their teammates. */
+  owners: readonly Enrolled[];
+  /** The students who may be owners too, once the instructor confirms a match. */
+  candidates: readonly Enrolled[];
+}
+
+export class Teams {
+  /** False if the students work alone, whatever groups the roster puts them in. */
+  readonly areShared: boolean;
+  private readonly members: ReadonlyMap<string, readonly Enrolled[]>;
+
+  /** @param held the whole class, even if only one shard is graded */
+  constructor(
+    private readonly roster: Roster | undefined,
+    held: readonly Named[],
+  ) {
+    const joined = roster?.students.filter(({ team }) => !isNoTeam(team));
+    this.members = joined === undefined ? new Map() : groupBy(joined, ({ team }) => handleOf(team));
+    this.areShared = roster?.grouping === "teams" || (roster?.grouping === "groups" && this.submitTogether(held));
+  }
+
+  ownershipOf(submission: Named): Ownership {
+    const { owners: authors, candidates } = this.matchOf(submission);
+    const owners = this.withTeammates(authors);
+    const possible = new Set(candidates.flatMap((student) => this.withTeammates([student])));
+    return { authors, owners, candidates: [...possible].filter((student) => !owners.includes(student)) };
+  }
+
+  /** Authors from several teams contradict the roster, so they share with no one. */
+  withTeammates(authors: readonly Enrolled[]): readonly Enrolled[] {
+    const teams = this.teamsOf(authors);
+    return this.areShared && teams.length === 1 ? [...new Set([...authors, ...teams[0]])] : authors;
+  }
+
+  /** Returns the members of each team that one of these students is on. */
+  teamsOf(students: readonly Enrolled[]): (readonly Enrolled[])[] {
+    const teams = new Set(students.map(({ team }) => this.members.get(handleOf(team))));
+    return [...teams].filter((team) => team !== undefined);
+  }
+
+  private matchOf(submission: Named): Pick<Ownership, "owners" | "candidates"> {
+    return this.roster === undefined ? NOBODY : matchOf(this.roster.directory, submission.name, submission);
+  }
+
+  /** A "group" may be a tutorial. Groups count as teams only if most of those that submitted did so once. */
+  private submitTogether(held: readonly Named[]): boolean {
+    const groups = held.flatMap((each) => this.teamsOf(this.matchOf(each).owners)).filter(({ length }) => length > 1);
+    const submissions = [...groupBy(groups, ([{ team }]) => team).values()];
+    return submissions.filter(({ length }) => length === 1).length > submissions.length / 2;
+  }
+}
