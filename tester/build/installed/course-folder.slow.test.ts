@@ -243,6 +243,21 @@ describe("in a course", () => {
     expect((await installed(course, "mutants")).stderr).toContain("a clone of raftlab's repository");
   });
 
+  test("the manual's commands upgrade a course, and its handout keeps its lab parts", async () => {
+    const [out, { version }] = [join(top, "raft-labs"), manifestIn(kitRoot())];
+    renameSync(join(top, "git-handout"), out);
+    const before = textOf(out, "SHA256SUMS");
+    folderWith({ "package-lock.json": lock() }, course);
+    rmSync(join(course, "node_modules", "raftlab"), { recursive: true });
+    symlinkSync(kitRoot(), join(top, "raftlab"), "junction");
+    const [, commands] = /^## Upgrade$[^]*?^```sh\n([^]*?)\n```/m.exec(textOf(kitRoot(), "docs/instructors/start.md"))!;
+    // The checkout is already built, and other suites are using that build.
+    for (const command of commands.split("\n"))
+      shell(course, command.replace("VERSION", version!), { npm_config_ignore_scripts: "true" });
+    expect(manifestIn(course).dependencies).toEqual({ raftlab: `file:vendor/raftlab-${version}.tgz` });
+    expect(textOf(out, "SHA256SUMS")).toBe(before);
+  });
+
   test("an error is reported with its file and line, and no grades are given", async () => {
     folderWith(
       { "labs/2a/hidden/wrong.ts": '\nimport { nothing } from "raftlab/kit";\nexport default nothing;\n' },

@@ -43,6 +43,14 @@ export function pathOfSpec(spec: string, from: string): string | undefined {
   return path === undefined ? undefined : resolve(from, path);
 }
 
+/** Since version 12, npm refuses git and tarball URLs. `root` allows only those in the course's own package.json. */
+const NPMRC = "# Lets npm install raftlab from the URL in package.json.\nallow-git=root\nallow-remote=root\n";
+
+/** Whether an npm specifier is a URL, or a short form such as `owner/repository`. */
+function isUrl(spec: string): boolean {
+  return !LOCAL.test(spec) && /[:/]/.test(spec);
+}
+
 /** Returns the files of a new course, keyed by path. `spec` is the npm specifier for its raftlab dependency. */
 export function newCourse(kit: string, spec: string, scope: Scope = "auto"): Map<string, string> {
   const manifest = { name: "raft-course", private: true, scripts: SCRIPTS, dependencies: { raftlab: spec } };
@@ -52,6 +60,7 @@ export function newCourse(kit: string, spec: string, scope: Scope = "auto"): Map
     ["package.json", jsonFile(manifest)],
     ["tsconfig.json", jsonFile(TSCONFIG)],
     [".gitignore", `node_modules/\n${BUILT}/\ngrades/\n`],
+    ...(isUrl(spec) ? [[".npmrc", NPMRC] as const] : []),
     ...Object.entries(TEMPLATES).map(([path, name]): [string, string] => [path, textOf(name)]),
   ]);
 }

@@ -7,6 +7,7 @@ import { UsageError } from "../../base/usage-error";
 import { folderWith } from "../../build/course/course.fixture";
 import { manifestIn } from "../../build/installed/find-course";
 import { carriedKit } from "../../build/installed/carried-kit";
+import { newCourse } from "../../build/installed/new-course";
 import { packedFiles } from "../../build/installed/packed-files";
 import { kitVersion } from "../../run/kit-identity";
 import { raftlab } from "../command.fixture";
@@ -44,6 +45,13 @@ test.each(["raftlab-1.tgz", "file:raftlab-1.tgz", "./raftlab-1.tgz"])("the cours
     spec: "file:vendor/raftlab-1.tgz",
     files: [["vendor/raftlab-1.tgz", Buffer.from("bytes")]],
   });
+});
+
+test("a course lets npm 12 install from a URL only if raftlab comes from one", () => {
+  const npmrcFor = (spec: string): string | undefined => newCourse(kitRoot(), spec).get(".npmrc");
+  expect(npmrcFor("git+https://example.org/raftlab.git#v1")).toMatch(/^allow-git=root$/m);
+  expect(npmrcFor("https://example.org/raftlab-1.tgz")).toMatch(/^allow-remote=root$/m);
+  expect(["file:vendor/raftlab-1.tgz", "^1.2.0"].map(npmrcFor)).toEqual([undefined, undefined]);
 });
 
 test.each(["git+ssh://git@example.org/raftlab.git#v1", "https://example.org/raftlab-1.tgz", "^1.2.0"])(

@@ -41,6 +41,7 @@ function filesFor(folder: string, options: InitOptions): { files: Map<string, st
   const files = new Map<string, string | Buffer>(newCourse(kitRoot(), carried.spec, options.scope));
   const isInstalled = options.kit === undefined && "raftlab" in wantedBy(manifestIn(folder));
   if (isInstalled) files.delete("package.json");
+  if (existsSync(join(folder, ".npmrc"))) files.delete(".npmrc");
   const isInside = pathOfSpec(...source)?.startsWith(resolve(folder) + sep) ?? true;
   if (isInstalled && isInside) return { files, install: "npm install" };
   const install = isInstalled ? `npm install ${carried.spec}` : "npm install";
