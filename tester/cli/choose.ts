@@ -1,7 +1,7 @@
 /** Parses the arguments that select runs: tokens, seeds and protocols. */
 import { existsSync, lstatSync } from "node:fs";
 import { join } from "node:path";
-import { isZip } from "../submission/file-name";
+import { isReadableArchive } from "../submission/file-name";
 import { projectRoot } from "../base/kit-root";
 import { TOKEN_FILE } from "../report/run-commands";
 import { protocols } from "../protocols/protocols";
@@ -77,7 +77,7 @@ export function protocolOfParts(parts: readonly string[]): string {
 
 export function checkSubmission(path: string): string {
   if (!existsSync(path)) throw new UsageError(`${path} doesn't exist. Name the folder or zip of a submission.`);
-  if (lstatSync(path).isFile() && !isZip(path))
+  if (lstatSync(path).isFile() && !isReadableArchive(path))
     throw new UsageError(
       `${path} is neither a folder nor a zip. Name the folder that contains raft.ts, or a zip of it.`,
     );

@@ -7,6 +7,7 @@ import { sumBy } from "../base/sum";
 import { LAB_POINTS } from "../course/added";
 import { problemSchema, thoroughnessSchema, violationSchema } from "../report/results-schema";
 import { adjustedTotal, adjustmentInWords, adjustmentSchema } from "./adjustment";
+import { ledgerRowSchema } from "./intake/ledger";
 import { latenessInWords, latenessSchema } from "./roster/lateness";
 import { provenanceSchema } from "./provenance";
 import { studentSchema } from "./roster/student";
@@ -90,6 +91,8 @@ const plainLabSchema = z.strictObject({
   hasHiddenTests: z.literal(true).optional(),
   /** Set on a fault if the kit can't test this lab part in this submission, so grading again won't help. */
   isUnsupported: z.literal(true).optional(),
+  /** Set on a fault if the submission is open in the ledger. `because` is for the instructor, and may name other students. */
+  isOpen: z.literal(true).optional(),
   problems: z.array(problemSchema),
   tests: z.array(testSchema),
   /** How much of the program's behavior the runs covered. Present only if all tests passed. */
@@ -166,14 +169,23 @@ const gradeSchema = z.strictObject({
 
 export type Grade = z.infer<typeof gradeSchema>;
 
+const absentSchema = studentSchema.extend({
+  /** Set if a submission may be this student's. It says which, and how to settle that. */
+  open: z.string().optional(),
+});
+
+export type Absent = z.infer<typeof absentSchema>;
+
 /** The schema of grades.json, which reports, formats and comparisons read. */
 export const gradesFileSchema = z.strictObject({
   format: z.literal("raftlab/grades/1"),
   /** Absent in files from an older kit. */
   provenance: provenanceSchema.optional(),
   grades: z.array(gradeSchema),
-  /** The students on the roster who submitted nothing. */
-  absent: z.array(studentSchema).optional(),
+  /** The students on the roster who have no submission. */
+  absent: z.array(absentSchema).optional(),
+  /** Each entry of the download, for the whole class. Absent in files from an older kit. */
+  ledger: z.array(ledgerRowSchema).optional(),
 });
 
 export type GradesFile = z.infer<typeof gradesFileSchema>;
@@ -181,6 +193,12 @@ export type GradesFile = z.infer<typeof gradesFileSchema>;
 /** Returns whether the submission has a grade. It has none after a fault, or if a test's verdict is unknown. */
 export function isGraded({ labs }: Pick<Grade, "labs">): boolean {
   return labs.every(({ status, tests }) => status !== "fault" && tests.every(({ verdict }) => verdict !== "unknown"));
+}
+
+/** Returns what the instructor must settle before the submission is graded, if anything. */
+export function whyOpen({ labs }: Pick<Grade, "labs">): string | undefined {
+  const open = labs.find(({ isOpen }) => isOpen);
+  return open && (open.because ?? "");
 }
 
 /** Returns the lab parts that the kit can't test in this submission, such as `2D`. */

@@ -39,15 +39,39 @@ export function showName(name: string): Shown {
   return shownLine(PLAIN.test(short) ? short : JSON.stringify(short));
 }
 
-const ARCHIVE = /(\.tar)?\.(zip|tar|tgz|gz|bz2|xz|7z|rar)$/i;
+const ARCHIVE = /(\.tar)?\.(zip|tar|tgz|gz|bz2|xz|zst|tbz2?|txz|zipx|7z|rar)$/i;
 
 /** Returns the extension of an archive, such as `.zip` or `.tar.gz`, or undefined for any other name. */
 export function archiveEnding(name: string): string | undefined {
   return ARCHIVE.exec(name)?.[0];
 }
 
+export function withoutArchiveEnding(name: string): string {
+  return name.replace(ARCHIVE, "");
+}
+
 export function isZip(name: string): boolean {
   return /\.zip$/i.test(name);
+}
+
+/** Whether a name is that of a zip or of a tarball that the grader can read. */
+export function isReadableArchive(name: string): boolean {
+  return /\.(zip|tar|tgz|gz)$/i.test(name);
+}
+
+const DOCUMENT =
+  /\.(pdf|docx?|od[tsp]|rtf|pages|pptx?|xlsx?|[ct]sv|md|tex|bib|sh|py|ipynb|toml|lock|txt|log|out|html?|jsonl?|ya?ml|xml|png|jpe?g|gif|svg|heic|webp|mp4|mov)$|^(readme|license|makefile)$/i;
+
+/** Whether a file is plainly not a lab's code, such as a report or a script. `raft.txt` and `lab.zip.txt` may be code. */
+export function isDocument(name: string): boolean {
+  return DOCUMENT.test(name) && !/(^raft|^replica|[._](ts|go|zip|gz))[-\d ()]*\.(txt|rtf)$/i.test(name);
+}
+
+/** Whether a name marks a draft or a backup. */
+export function isDraft(name: string): boolean {
+  return /(^|[^a-z])(back-?ups?|bak|old|copy|drafts?|archived?|orig|original|skeleton|te?mp|unused)([^a-z]|$)/i.test(
+    name,
+  );
 }
 
 /** The folder for a student's own tests, next to `starter/`. */

@@ -3,6 +3,7 @@ import { closeSync, constants, fstatSync, opendirSync, openSync, type Dirent } f
 import { join } from "node:path";
 import { systemCode, withFile } from "../base/machine-error";
 import { readAt } from "../base/read-part";
+import { nameFromDisk, pathOnDisk } from "./disk-name";
 import { Refusal, tooLarge, tooMany, Unreadable, type Bytes, type Item, type Path, type Tree } from "./tree";
 
 /** Flags that open a file for reading without following a link or blocking on a pipe. */
@@ -28,14 +29,11 @@ const SUBMISSION_ERRORS: ReadonlySet<string> = new Set([
   "EFBIG",
   "ETXTBSY",
 ]);
-/** The character that replaces invalid UTF-8 in a listed file name. Opening a file under such a name fails with ENOENT. */
-const UNREADABLE_NAME = "\ufffd";
 
 /** Whether an error from reading a submission is the machine's fault. */
 export function isMachineError(error: unknown): boolean {
   const code = systemCode(error);
-  if (code === undefined || SUBMISSION_ERRORS.has(code)) return false;
-  return code !== "ENOENT" || !String((error as NodeJS.ErrnoException).path).includes(UNREADABLE_NAME);
+  return code !== undefined && !SUBMISSION_ERRORS.has(code);
 }
 
 export class FolderTree implements Tree {
@@ -45,11 +43,11 @@ export class FolderTree implements Tree {
 
   list(folder: Path, max: number): Item[] {
     const path = join(this.top, ...folder);
-    const opened = withFile(path, () => opendirSync(path));
+    const opened = withFile(path, () => opendirSync(pathOnDisk(path), { encoding: "buffer" as BufferEncoding }));
     try {
       const items: Item[] = [];
       for (let entry = opened.readSync(); entry !== null; entry = opened.readSync()) {
-        items.push({ name: entry.name, kind: kindOf(entry) });
+        items.push({ name: nameFromDisk(Buffer.from(entry.name)), kind: kindOf(entry) });
         if (items.length > max) throw tooMany(max);
       }
       return items;
@@ -67,6 +65,10 @@ export class FolderTree implements Tree {
     }
   }
 
+  open(file: Path): Bytes {
+    return openBytes(join(this.top, ...file));
+  }
+
   close(): void {
     // There is nothing to close: each file is closed right after it is read.
   }
@@ -79,7 +81,7 @@ function kindOf(entry: Dirent): Item["kind"] {
 }
 
 function bytesOf(path: string, maxBytes: number): Buffer {
-  const file = openSync(path, PLAIN);
+  const file = openSync(pathOnDisk(path), PLAIN);
   try {
     if (!fstatSync(file).isFile()) throw new Unreadable("not a file");
     const bytes = readAt(file, 0, maxBytes + 1);
@@ -92,7 +94,7 @@ function bytesOf(path: string, maxBytes: number): Buffer {
 
 /** Opens a file for random access. @throws Refusal if it isn't a regular file */
 export function openBytes(path: string): Bytes {
-  const file = openSync(path, PLAIN);
+  const file = openSync(pathOnDisk(path), PLAIN);
   const found = fstatSync(file);
   const close = (): void => closeSync(file);
   if (found.isFile()) return { size: found.size, read: (position, length) => readAt(file, position, length), close };

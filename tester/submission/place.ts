@@ -1,11 +1,19 @@
 /** Finds the folder with the source files in a submission. Students often zip their whole repository, or a parent folder. */
-import { archiveEnding, folded, isSystemFile, isZip, OWN_FOLDER, showName } from "./file-name";
+import { few } from "../base/text/few";
+import { archiveEnding, folded, isSystemFile, OWN_FOLDER, showName } from "./file-name";
 import { languageOfFile, LANGUAGES } from "./languages";
-import { isEntryFile } from "./take";
+import { surveyOf } from "./survey";
+import { isEntryFile, isMainFile, takeFiles } from "./take";
 import type { Place } from "./taken";
-import { itemsOf, Refusal, type Item, type Tree } from "./tree";
+import { itemsOf, Refusal, type Item, type Path, type Tree } from "./tree";
 
-/** The maximum number of wrapper folders around the source files. */
+/** The maximum number of folders with an entry file that are compared. */
+const COMPARED_MAX = 5;
+
+/** Matches a folder that plainly holds an earlier version. */
+const BACKUP = /(^|[-_. ])(old|bak|backups?)$/i;
+
+/** The number of wrapper folders that are entered before the whole tree is searched. */
 const WRAPPINGS_MAX = 4;
 
 function folderNamed(items: readonly Item[], wanted: string): string | undefined {
@@ -51,28 +59,57 @@ function onlyCodeIn(items: readonly Item[]): Item | undefined {
   return others.length === 0 ? only : undefined;
 }
 
-/** Returns the zip at the top of a tree that has no other code. Course platforms wrap a submitted zip like that. */
-export function onlyZipIn(tree: Tree): string | undefined {
-  const only = onlyCodeIn(itemsOf(tree, []));
-  return only?.kind === "file" && isZip(only.name) ? only.name : undefined;
-}
-
 /**
  * Returns the folder with the source files: the top folder, or starter/ in a copy of the handout, either of which may be nested
- * in an archive's wrapper folders. Other languages have their own rules.
+ * in an archive's wrapper folders. Other languages have their own rules. Failing those, it searches for an entry file.
  * @param entries the files that the course's services load. A folder that contains one is part of the submission.
- * @throws Refusal if a folder on the way has too many entries
+ * @throws Refusal if a folder on the way has too many entries, or if several folders may be meant
  */
 export function placeOf(tree: Tree, protocol: string, entries: readonly string[] = []): Place {
   try {
     const place = placeOfTypeScript(tree, protocol, entries);
-    return itemsOf(tree, place.folder).some(({ name }) => isEntryFile(name)) ? place : (placeOfOther(tree) ?? place);
+    if (itemsOf(tree, place.folder).some(({ name }) => isEntryFile(name))) return place;
+    return placeOfOther(tree) ?? searched(tree, place, protocol, entries);
   } catch (error) {
     // A package in another language may contain thousands of log files.
     const place = error instanceof Refusal ? placeOfOther(tree) : undefined;
     if (place === undefined) throw error;
     return place;
   }
+}
+
+/** Returns the items that pass the test, or all of them if none does. */
+function preferring<T>(items: readonly T[], isBetter: (item: T) => boolean): readonly T[] {
+  return items.some(isBetter) ? items.filter(isBetter) : items;
+}
+
+/** Returns the outermost folders with an entry file. A main file beats a service's file, and any folder beats a backup. */
+function foldersWithCode(tree: Tree, entries: readonly string[]): readonly Path[] {
+  const found = surveyOf(tree).files.flatMap((file) => {
+    const depth = entries.includes(folded(file.slice(-2).join("/"))) ? 2 : Number(isEntryFile(file.at(-1)!));
+    return depth === 0 ? [] : [{ folder: file.slice(0, -depth), isMain: isMainFile(file.at(-1)!) }];
+  });
+  const outermost: Path[] = [];
+  for (const { folder } of preferring(found, ({ isMain }) => isMain))
+    if (!outermost.some((outer) => outer.every((name, i) => name === folder[i]))) outermost.push(folder);
+  return preferring(outermost, (folder) => !folder.some((name) => BACKUP.test(name)));
+}
+
+/** Returns the one folder with code, or `usual` if that has a service or there is no code. Identical folders count as one. */
+function searched(tree: Tree, usual: Place, protocol: string, entries: readonly string[]): Place {
+  const filesIn = (folder: Path): unknown[] => takeFiles(tree, folder, undefined, entries).files;
+  const found = filesIn(usual.folder).length > 0 ? [] : foldersWithCode(tree, entries);
+  if (found.length === 0) return usual;
+  if (found.length > COMPARED_MAX || new Set(found.map((folder) => JSON.stringify(filesIn(folder)))).size > 1) {
+    const names = few(
+      found.map((folder) => showName(`${folder.join("/")}/`)),
+      COMPARED_MAX,
+    );
+    throw new Refusal(`The submission has code in several folders: ${names.join(", ")}. Submit only one of them.`);
+  }
+  const own = found[0].at(-1) === "starter" ? folderNamed(itemsOf(tree, found[0]), protocol) : undefined;
+  const folder = own === undefined ? found[0] : [...found[0], own];
+  return { folder, notes: [`The submitted files are in the folder ${showName(folder.join("/"))}.`] };
 }
 
 function placeOfOther(tree: Tree): Place | undefined {

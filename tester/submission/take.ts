@@ -23,6 +23,11 @@ export function isEntryFile(name: string): boolean {
   return ENTRY_FILES.includes(folded(name));
 }
 
+/** Whether a file holds the replica, in any language. */
+export function isMainFile(name: string): boolean {
+  return ["raft.ts", "replica.ts", ...LANGUAGES.map(({ entryFile }) => entryFile)].includes(folded(name));
+}
+
 const NOT_TYPESCRIPT = "not a .ts file";
 
 /** Returns why a submission can't have a file with this name, or undefined if it can. */

@@ -1,4 +1,4 @@
-/** A submission as a tree of files and folders, backed by a folder on disk, a zip, or memory. */
+/** A submission as a tree of files and folders, backed by a folder on disk, an archive, or memory. */
 
 /** An entry in a folder. A link has the kind "link", regardless of what it points to. */
 export interface Item {
@@ -19,6 +19,8 @@ export interface Tree {
    * @throws Unreadable if the file can't be read, or is larger than `maxBytes`
    */
   read(file: Path, maxBytes: number): Uint8Array;
+  /** Opens a file of any size for random access, if the tree is on disk. */
+  open?(file: Path): Bytes;
   close(): void;
 }
 

@@ -34,7 +34,7 @@ const ENTRY_SIGNATURE = 0x02014b50;
 const ENTRY_BYTES = 46;
 
 /** The maximum size of the central directory. A zipped handout with its node_modules needs about 3 MB. */
-const LIST_BYTES_MAX = 16 * 1_048_576;
+export const LIST_BYTES_MAX = 16 * 1_048_576;
 
 /** The placeholder in a 32-bit field whose real value is in the zip64 extra field. */
 const IN_ZIP64 = 0xffffffff;

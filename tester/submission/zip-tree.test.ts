@@ -131,7 +131,9 @@ describe("a folder with a zip in it", () => {
       files: [{ text: "plain" }],
       ignored: ["old.zip (an archive: submit the .ts files inside it)"],
     });
-    expect(collectSubmission(folderWith({ "one.zip": zip, "two.zip": zip })).problem).toMatch(/^There is no raft\.ts/);
+    expect(collectSubmission(folderWith({ "one.zip": zip, "two.zip": zip.subarray(1) })).problem).toMatch(
+      /several archives .*: one\.zip, two\.zip/,
+    );
   });
 
   test("is rejected if the zip is invalid", () => {

@@ -1,17 +1,14 @@
 /** Reads the files of a zip. Uses no Node APIs, so that the playground can read a zip in the same way as the grader. */
 import { gzipSync, Inflate } from "fflate";
-import { showName } from "./file-name";
-import { Refusal, tooLarge, tooMany, Unreadable, type Bytes, type Item, type Path, type Tree } from "./tree";
+import { ArchiveIndex } from "./archive-index";
+import { tooLarge, Unreadable, type Bytes, type Item, type Path, type Tree } from "./tree";
 import { viewOf, zipEntries, type ZipEntry } from "./zip-directory";
-
-/** Path separators. Windows PowerShell writes backslashes. */
-const SEPARATOR = /[/\\]/;
 
 const HEADER_SIGNATURE = 0x04034b50;
 const HEADER_BYTES = 30;
 const STORED = 0;
 const DEFLATED = 8;
-/** The maximum overhead of compressing incompressible data, which grows by five bytes per block. */
+/** The maximum overhead of compressing incompressible data, which grows by five bytes per block, beyond 1%. */
 const PACKING_MAX = 1_024;
 
 /** The number of compressed bytes to inflate at a time. They can expand up to about a thousandfold. */
@@ -32,13 +29,16 @@ const KINDS: Readonly<Record<number, Item["kind"]>> = {
  */
 export class ZipTree implements Tree {
   readonly strays: readonly string[];
-  /** Keyed by slash-separated path. A folder's path ends in a slash. */
-  private readonly entries = new Map<string, ZipEntry>();
+  private readonly index: ArchiveIndex<ZipEntry & Item>;
 
   /** @throws Refusal if the file isn't a zip, or is damaged */
   constructor(private readonly zip: Bytes) {
     try {
-      this.strays = this.enterAll(zipEntries(zip));
+      this.index = new ArchiveIndex(
+        "zip",
+        zipEntries(zip).map((entry) => ({ ...entry, kind: kindOf(entry) })),
+      );
+      this.strays = this.index.strays;
     } catch (error) {
       this.close();
       throw error;
@@ -46,22 +46,12 @@ export class ZipTree implements Tree {
   }
 
   list(folder: Path, max: number): Item[] {
-    const above = folder.map((name) => `${name}/`).join("");
-    const items = new Map<string, Item>();
-    for (const [path, entry] of this.entries) {
-      if (path === above || !path.startsWith(above)) continue;
-      const name = path.slice(above.length).split("/", 1)[0];
-      const kind = path.length > above.length + name.length ? "folder" : kindOf(entry);
-      if ((items.get(name)?.kind ?? kind) !== kind) throw twice(above + name);
-      items.set(name, { name, kind });
-      if (items.size > max) throw tooMany(max);
-    }
-    return [...items.values()];
+    return this.index.list(folder, max);
   }
 
   read(file: Path, maxBytes: number): Uint8Array {
-    const entry = this.entries.get(file.join("/"));
-    if (entry === undefined || kindOf(entry) !== "file") throw new Unreadable("not a file");
+    const entry = this.index.at(file);
+    if (entry?.kind !== "file") throw new Unreadable("not a file");
     if (entry.isEncrypted) throw new Unreadable("it is encrypted: create the zip without a password");
     if (entry.bytes > maxBytes) throw tooLarge(maxBytes);
     const bytes = unpacked(this.packed(entry), entry);
@@ -73,29 +63,8 @@ export class ZipTree implements Tree {
     this.zip.close();
   }
 
-  /** Indexes the entries, and returns those whose paths are outside the zip. */
-  private enterAll(entries: readonly ZipEntry[]): string[] {
-    const strays: string[] = [];
-    for (const entry of entries) {
-      const why = whyStray(entry.name);
-      if (why === undefined) this.enter(entry);
-      else strays.push(`${showName(entry.name)} (${why})`);
-    }
-    return strays;
-  }
-
-  private enter(entry: ZipEntry): void {
-    const { name } = entry;
-    // Some tools write `./raft.ts` for raft.ts.
-    const names = name.split(SEPARATOR).filter((each) => each !== "" && each !== ".");
-    const path = names.join("/") + (/[/\\]$/.test(name) || kindOf(entry) === "folder" ? "/" : "");
-    const isKnown = this.entries.has(path);
-    if (isKnown && !path.endsWith("/")) throw twice(path);
-    this.entries.set(path, entry);
-  }
-
   private packed(entry: ZipEntry): Uint8Array {
-    if (entry.packedBytes > entry.bytes + PACKING_MAX || entry.offset > this.zip.size) throw damaged();
+    if (entry.packedBytes > entry.bytes * 1.01 + PACKING_MAX || entry.offset > this.zip.size) throw damaged();
     const header = viewOf(this.zip.read(entry.offset, HEADER_BYTES));
     if (header.byteLength < HEADER_BYTES || header.getUint32(0, true) !== HEADER_SIGNATURE) throw damaged();
     const begin = entry.offset + HEADER_BYTES + header.getUint16(26, true) + header.getUint16(28, true);
@@ -105,17 +74,6 @@ export class ZipTree implements Tree {
 
 function kindOf({ mode }: ZipEntry): Item["kind"] {
   return KINDS[mode & KIND_MASK] ?? "other";
-}
-
-/** Returns why this name is outside the zip's tree, or undefined if it is inside. */
-function whyStray(name: string): string | undefined {
-  if (/^([A-Za-z]:)?[/\\]/.test(name)) return "an absolute path";
-  return name.split(SEPARATOR).includes("..") ? "a path that points outside the zip" : undefined;
-}
-
-/** Returns the error for a duplicate entry. Different tools would disagree about which copy to unpack. */
-function twice(path: string): Refusal {
-  return new Refusal(`The zip contains ${showName(path)} twice, so it is unclear which one counts. Create a new zip.`);
 }
 
 function damaged(): Unreadable {

@@ -37,10 +37,10 @@ test("without hostile submissions, every student gets a grade, and the grades ar
 
 test("hostile submissions only add rows, whether graded into the same folder or a new one", async () => {
   const surroundings = all.surroundings();
-  expect((await all.grade("grades", ...CONFINED)).code).toBe(0);
+  expect((await all.grade("grades", ...CONFINED)).code).toBe(2);
   // The sandbox doesn't affect the grades either. Without a sandbox, the results of type checks are cached.
   const anew = await all.grade("anew", ...FEW, "--sandbox", "none", "--jobs", "1", "--verify", "3");
-  expect(anew).toMatchObject({ code: 0, stdout: expect.stringContaining("3 submissions graded again: 0 results") });
+  expect(anew).toMatchObject({ code: 2, stdout: expect.stringContaining("3 submissions graded again: 0 results") });
   for (const out of ["grades", "anew"]) {
     expect(NEIGHBOURS.map((name) => all.grades(out).get(name))).toEqual(NEIGHBOURS.map((name) => calm.get(name)));
     expect(all.rows(out, NEIGHBOURS)).toEqual(calmRows);
@@ -49,19 +49,20 @@ test("hostile submissions only add rows, whether graded into the same folder or 
   expect(all.surroundings()).toBe(surroundings);
 });
 
-test("the journal has exactly one line per submission and lab part", () => {
+test("the journal has exactly one line per tested submission and lab part", () => {
   const parts = all.units("anew").map(({ submission, result }) => `${submission}/${result.lab}`);
   expect(new Set(parts).size).toBe(parts.length);
   const names = new Set(all.units("anew").map(({ submission }) => submission));
-  expect(names.size).toBe(NEIGHBOURS.length + INTRUDERS.length + 1);
+  const open = [...all.grades("anew").values()].filter(({ labs }) => labs[0].isOpen);
+  expect(names.size + open.length).toBe(NEIGHBOURS.length + INTRUDERS.length + 1);
 });
 
 test.each(INTRUDERS.map((intruder) => [JSON.stringify(intruder.name).slice(0, 40), intruder] as const))(
-  "%s scores 0, with an explanation",
+  "%s earns nothing, with an explanation",
   (_shown, { name, says }) => {
     const { labs, notes } = all.grades("anew").get(name)!;
     expect(labs.map(({ earned }) => earned)).toEqual([0]);
-    expect([labs[0].status === "rejected" ? labs[0].because : "", ...notes].join(" ")).toMatch(says);
+    expect([labs[0].because, ...notes].join(" ")).toMatch(says);
   },
 );
 

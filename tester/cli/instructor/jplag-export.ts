@@ -26,8 +26,8 @@ export function jplagExport(submissions: string, out: string, options: { force?:
   const contents = new Map<string, Buffer>();
   addFiles(contents, BASE, collectSubmission(join(kitRoot(), "starter")).files);
   let count = 0;
-  for (const { name, path } of submissionsIn(submissions, printer).submissions) {
-    const { files, problem } = collectSubmission(path);
+  for (const { name, path, open } of submissionsIn(submissions, printer).submissions) {
+    const { files, problem = open } = collectSubmission(path);
     if (problem !== undefined) {
       sayAside(line`Left out: ${showName(name)}: ${shown(problem)}`);
       continue;

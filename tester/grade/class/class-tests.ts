@@ -25,7 +25,7 @@ export async function testClass(
   const { signal, listener } = testing;
   const means = meansFrom(all, plan, testing.options.out, again);
   const executor = await executorFor(all, testing);
-  const parts = all.length * plan.labs.length;
+  const parts = all.filter(({ open }) => open === undefined).length * plan.labs.length;
   const progress = listener.progress("lab parts");
   let count = 0;
   const done: Means["done"] = (unit, isOld) => {

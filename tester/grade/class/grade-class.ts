@@ -1,6 +1,7 @@
 /** Grades a class in six stages: download → ledger → plan → results → grades → outputs. */
 import { isWithin } from "../../base/real-path";
 import { shown } from "../../base/text/shown";
+import { protocolBuiltIn } from "../../course/registry";
 import { EXIT } from "../../run/outcome";
 import type { Confined } from "../../run/sandbox/choose-confinement";
 import type { ExecutorMeans, ExecutorOptions } from "../execute/executor";
@@ -49,12 +50,13 @@ export async function gradeClass(
   signal: AbortSignal = new AbortController().signal,
 ): Promise<GradedClass> {
   const { out, force, failed, only, compare, verify: sample } = options;
-  const download = downloadIn(folder, listener);
+  const download = downloadIn(folder);
   checkOut(folder, out);
   const compared = compare === undefined ? undefined : gradesFileIn(compare);
   const terms = termsOf(options, listener);
   const { past, assignment, tests, lent, shard, roster, matches, late, worth, timelines } = terms;
-  const ledger = ledgerOf(download, { roster, matches, gradebook: terms.wanted.gradebook }, listener);
+  const protocol = protocolBuiltIn(tests.labs.map(({ lab }) => lab));
+  const ledger = ledgerOf(download, { roster, matches, gradebook: terms.wanted.gradebook, protocol }, listener);
   const plan = planOf(ledger, { tests, shard, again: { force, failed, only } }, listener);
   const { adjustments, memory } = adjustmentsIn(terms.wanted, plan.list, terms.check, listener);
   const wanted = { ...terms.wanted, memory };

@@ -23,6 +23,7 @@ import type { Confined } from "../../run/sandbox/choose-confinement";
 import { contextFrom, writeWhole, type HiddenAsked } from "./format-options";
 import { planFrom, type PlanOptions } from "./plan-options";
 import { replicaFrom } from "./replica-option";
+import { withoutArchiveEnding } from "../../submission/file-name";
 import type { Listener } from "../listener";
 
 export interface GradeOneOptions extends PlanOptions, HiddenAsked {
@@ -72,7 +73,7 @@ export async function gradeOne(
 
 function nameOf(path: string): string {
   const name = basename(resolve(path));
-  return statSync(path).isFile() ? name.slice(0, -".zip".length) : name;
+  return statSync(path).isFile() ? withoutArchiveEnding(name) : name;
 }
 
 /** Grades one submission. Rewrites the result files after each test, because a platform may kill the process at any time. */

@@ -6,6 +6,7 @@ import { ClassList } from "../folder/class-list";
 import { gatherSubmissions, gatherTimelines, ungradedIn } from "../folder/gather-shards";
 import { graderKit } from "../execute/grader-kit";
 import { mergeGrades, namesOf, type Merged } from "../merge";
+import type { GradesFile } from "../result";
 import { Confirmed, latestOf } from "../roster/match/confirmed";
 import { wantedTimelines } from "../pages/timelines";
 import { line, shown, shownLine } from "../../base/text/shown";
@@ -32,7 +33,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const found = merged(folders, options, listener);
   if (folders.some((folder) => realPath(folder) === realPath(out)))
     throw new UsageError(`--out ${out} is one of the folders to merge. Choose a different output folder.`);
-  const { provenance, absent } = found;
+  const { provenance, absent, ledger } = found;
   const shards = folders.filter(hasGrades).map((folder) => ({ folder, ...pastOf(folder, listener) }));
   const list = classListOf(found);
   const fromShards = adjustmentsOfShards(shards, list, listener);
@@ -48,7 +49,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const held = new HeldFolder(out, listener);
   try {
     const publication = new Publication(
-      { graded: { format: "raftlab/grades/1", provenance, grades, absent }, timelines, held: named },
+      { graded: { format: "raftlab/grades/1", provenance, grades, absent, ledger }, timelines, held: named },
       wanted,
       pastOf(out, listener),
       listener,
@@ -102,7 +103,11 @@ function wantedBy(memory: Memory, options: MergeOptions, listener: Listener): Wa
 }
 
 /** @throws UsageError if the folders belong to different classes, or if a shard is missing */
-function merged(folders: readonly string[], { allowMissing = false }: MergeOptions, listener: Listener): Merged {
+function merged(
+  folders: readonly string[],
+  { allowMissing = false }: MergeOptions,
+  listener: Listener,
+): Merged & Pick<GradesFile, "ledger"> {
   const unfinished = folders.filter((folder) => !hasGrades(folder));
   if (unfinished.length === folders.length || (unfinished.length > 0 && !allowMissing))
     throw new UsageError(`There are no grades in ${unfinished.join(", ")}. Run that grade command again to finish it.`);
@@ -116,7 +121,7 @@ function merged(folders: readonly string[], { allowMissing = false }: MergeOptio
     );
   if (names !== "") listener.note(line`No grades for: ${shown(names)}.`);
   if (found.provenance === undefined) warnOfOlder(namesOf(ungradedIn(folders, found.grades)), listener);
-  return found;
+  return { ...found, ledger: shares[0].ledger };
 }
 
 /** Shards from version 0.1 can't be checked against each other. This is only a warning, so that they can still be merged. */

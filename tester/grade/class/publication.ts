@@ -9,11 +9,12 @@ import { Earlier } from "../folder/earlier";
 import { MEMORY_FILE, memoryText } from "../folder/memory-file";
 import { CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
 import { classFiles, type FormatContext, type FormatName } from "../formats/formats";
-import { gradesCsv } from "../formats/grades-csv";
+import { gradesCsv, isUnsettled } from "../formats/grades-csv";
+import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { waysToDiffer } from "../provenance";
 import { withoutNames } from "../pages/anonymous";
 import { reportFiles } from "../pages/reports";
-import type { GradesFile } from "../result";
+import { whyOpen, type GradesFile } from "../result";
 import { removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
 import { few } from "../../base/text/few";
 import { displayed } from "../../base/text/displayed";
@@ -75,6 +76,7 @@ export class Publication {
       [MEMORY_FILE, memoryText(memory, out)],
       [GRADES_FILE, jsonFile(graded)],
       ["grades.csv", gradesCsv(graded.grades, graded.absent)],
+      ...(graded.ledger === undefined ? [] : [[LEDGER_FILE, ledgerCsv(graded.ledger)] as const]),
       ...this.gradebookFiles(),
       ...this.formatFiles(),
       ...this.anonymousFiles(),
@@ -132,11 +134,10 @@ export class Publication {
 
   private formatFiles(): [string, string][] {
     const { format: formats = [], context } = this.wanted;
+    // Some platforms would show a missing grade as 0.
+    const settled = this.graded.grades.filter((grade) => whyOpen(grade) === undefined && !isUnsettled(grade));
     return formats.flatMap((format) =>
-      classFiles(format, this.graded.grades, context).map(({ name, text }): [string, string] => [
-        `${format}/${name}`,
-        text,
-      ]),
+      classFiles(format, settled, context).map(({ name, text }): [string, string] => [`${format}/${name}`, text]),
     );
   }
 

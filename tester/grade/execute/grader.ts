@@ -54,6 +54,7 @@ export function doneBefore(
   { kit, journal, counts }: Pick<Means, "kit" | "journal" | "counts">,
 ): number {
   const known = candidates.flatMap((candidate) => {
+    if (candidate.open !== undefined) return [];
     const key = { submission: candidate.name, submissionHash: candidate.hash };
     const grounds = labs.map((lab) => ({
       lab: lab.lab,
@@ -92,6 +93,8 @@ class Grading {
 
   private async lab(lab: LabPlan): Promise<LabGrade | undefined> {
     const { journal, counts, signal, done, kit } = this.means;
+    const { open } = this.candidate;
+    if (open !== undefined) return { ...ungraded(lab, "fault", open), isOpen: true };
     const needs = failedNeeds(lab.lab, this.plan, this.earned);
     const without = needs.filter((need) => this.faults.has(need));
     if (without.length > 0) {

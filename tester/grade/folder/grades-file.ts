@@ -8,6 +8,7 @@ import {
   isGraded,
   objectionIn,
   unsupportedLabs,
+  whyOpen,
   type Grade,
   type GradesFile,
 } from "../result";
@@ -45,12 +46,15 @@ export function tellGrades(grades: readonly Grade[], out: string, listener: List
     line`${counted(grades.length - ungraded.length, "submission")} graded, ${full.length} with full points: ${file}`,
   );
   for (const grade of ungraded) listener.result(whyUngraded(grade));
-  const hasFault = grades.some(({ labs }) => labs.some(({ status }) => status === "fault"));
-  return hasFault ? EXIT.testerError : ungraded.length > 0 ? EXIT.unknown : EXIT.pass;
+  const hasFault = grades.some(({ labs }) => labs.some(({ status, isOpen }) => status === "fault" && !isOpen));
+  const hasDouble = grades.some(({ students = [] }) => students.some(({ submissions }) => submissions !== undefined));
+  return hasFault ? EXIT.testerError : ungraded.length > 0 || hasDouble ? EXIT.unknown : EXIT.pass;
 }
 
 function whyUngraded(grade: Grade): Shown {
   const name = shownLine(grade.submission);
+  const open = whyOpen(grade);
+  if (open !== undefined) return line`${name} has no grade yet. ${shownLine(open)}`;
   const labs = shownLine(unsupportedLabs(grade).join(", "));
   const reason = grade.labs.flatMap(({ tests }) => tests).find(({ verdict }) => verdict === "unknown")?.reason;
   if (labs === "" && reason !== undefined)

@@ -5,6 +5,7 @@ import { realPath } from "../../base/real-path";
 import { counted } from "../../base/text/counted";
 import { line, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
+import { LEDGER_FILE } from "../intake/ledger";
 import type { Listener } from "../listener";
 import { readTable, tellAccount } from "../roster/roster-options";
 import { spreadsheetIn } from "../roster/spreadsheet";
@@ -19,7 +20,7 @@ import { isFile } from "./unlisted-outputs";
 const TABLE = /\.(csv|tsv|xls[xmb]?|f?ods|numbers|gsheet)(\.txt)?$|^adjustments?(\.txt)?$/i;
 /** Matches hidden files, and the lock file of an open workbook. */
 const HIDDEN = /^(\.|~\$)/;
-const OUTPUTS = ["grades.csv", GRADEBOOK_FILE, CANVAS_FILE];
+const OUTPUTS = ["grades.csv", LEDGER_FILE, GRADEBOOK_FILE, CANVAS_FILE];
 
 /**
  * Returns the path of the folder's table of adjustments, if it has one, and reports the tables that nothing reads.

@@ -117,6 +117,7 @@ test("the cell of a student with two submissions stays empty, and so does that o
     'Lovelace, Ada has two submissions, "al1", "Ada Lovelace", so the cell is unchanged.',
     "Turing, Alan is excused, so the cell is unchanged.",
   ]);
+  expect(expectFilled(book, [worth("al1", 0), worth("al1-1", 70)])[0]).toMatch(/may also have submitted "al1-1"/);
   expect(expectFilled(book, [worth("al1", 70, [{ ...ADA, submissions: 2 }])])[0]).toMatch(/has two submissions/);
 });
 

@@ -56,8 +56,8 @@ interface Entry extends Person {
   row: Row;
   label: string;
   grades: Grade[];
-  /** True if a grade may belong to this student, but the instructor must confirm it. */
-  isCandidate?: true;
+  /** The submissions that may belong to this student, but that the instructor must confirm. */
+  unconfirmed: string[];
   /** True if the grade matches no student on the roster, so its late penalty may be missing. */
   isUntimed?: boolean;
   /** The student's number of submissions, if there are several. Some may be in another shard. */
@@ -158,7 +158,7 @@ function entryIn(table: Table, row: Row, student: Column | undefined): Entry[] {
   if (person === undefined && hasIdentity) return [];
   const found = student === undefined ? person! : knownBy(student, table.text(row, student), person);
   const label = person?.name || person?.handles[0] || found.handles[0];
-  return label === "" ? [] : [{ ...found, row, label, grades: [] }];
+  return label === "" ? [] : [{ ...found, row, label, grades: [], unconfirmed: [] }];
 }
 
 /** Returns a student who is identified only by the chosen column, so that values in other columns can't match. */
@@ -202,7 +202,7 @@ function assign(
     const isUntimed =
       hasLateRoster && students.length === 0 && (known.submittedAtMs ?? grade.lateness?.days) === undefined;
     for (const entry of match.owners) entry.isUntimed = isUntimed && who === undefined;
-    for (const entry of match.candidates) entry.isCandidate = true;
+    for (const entry of match.candidates) entry.unconfirmed.push(submission);
     for (const entry of match.owners) entry.grades.push(grade);
     countSubmissions(directory, students, match.owners);
     if (match.owners.length + match.candidates.length === 0) strays.push(grade);
@@ -264,11 +264,14 @@ function matchIn(directory: Directory<Entry>, grade: Grade, clues: Clues, confir
 function whyLeft(table: Table, column: Column, entry: Entry): string | undefined {
   const { label, grades, row } = entry;
   const stays = (why: string): string => `${label} ${why}, so the cell is unchanged.`;
-  if (grades.length === 0) return stays(entry.isCandidate ? "has no confirmed submission" : "has no submission");
+  if (grades.length === 0)
+    return stays(entry.unconfirmed.length > 0 ? "has no confirmed submission" : "has no submission");
   if (grades.length > 1) {
     const names = grades.map(({ submission }) => submission);
     return stays(`has ${countOf(names.length)} submissions, ${listOf(names)}`);
   }
+  const copy = entry.unconfirmed.find((name) => name.startsWith(grades[0].submission));
+  if (copy !== undefined) return stays(`may also have submitted ${inQuotes(copy)}`);
   if (entry.submissions !== undefined) return stays(`has ${countOf(entry.submissions)} submissions`);
   if (table.peek(row, column) === "EX") return stays("is excused");
   if (entry.isUntimed)

@@ -3,18 +3,19 @@ import { stringify } from "csv-stringify/sync";
 import { problemLine } from "../../report/problems";
 import { shownLine } from "../../base/text/shown";
 import { TOGETHER } from "../intake/gradescope-export";
-import { isGraded, pointsOf, rounded, type Grade, type LabGrade } from "../result";
+import { isGraded, pointsOf, rounded, whyOpen, type Absent, type Grade, type LabGrade } from "../result";
 import type { Student } from "../roster/student";
 import { capInWords } from "../safety-cap";
 import { shortHash } from "../intake/submission";
 
-export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" {
+export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" | "open" {
+  if (whyOpen(grade) !== undefined) return "open";
   if (!isGraded(grade)) return "grade again";
   return grade.labs.some(({ status }) => status === "graded") ? "graded" : "rejected";
 }
 
 /** Whether each of the submission's students also has another submission, so that it is still unclear which one counts. */
-function isUnsettled({ students }: Grade): boolean {
+export function isUnsettled({ students }: Grade): boolean {
   return students?.every(({ submissions }) => submissions !== undefined) ?? false;
 }
 
@@ -67,7 +68,7 @@ function adjustmentCells(grade: Grade): (string | number)[] {
  * Returns grades.csv: a row for each submission in the given order, then one for each student who submitted nothing. The output
  * is deterministic. Cells that a spreadsheet would treat as formulas are escaped.
  */
-export function gradesCsv(grades: readonly Grade[], absent: readonly Student[] = []): string {
+export function gradesCsv(grades: readonly Grade[], absent: readonly Absent[] = []): string {
   const labs = grades[0]?.labs.map(({ lab }) => lab) ?? [];
   const hasStudents = absent.length > 0 || grades.some(({ students }) => students !== undefined);
   const isLate = grades.some(({ lateness }) => lateness !== undefined);
@@ -103,9 +104,16 @@ export function gradesCsv(grades: readonly Grade[], absent: readonly Student[] =
       ...(isAdjusted ? adjustmentCells(grade) : []),
     ]);
   });
-  const without = absent.map((student) =>
-    rowOf("", [student], "", ["nothing handed in", ...head.slice(1).map(() => "")]),
-  );
+  const without = absent.map(({ open, ...student }) => {
+    const cells: Partial<Record<string, string>> =
+      open === undefined ? { status: "nothing handed in" } : { status: "open", reason: shownLine(open) };
+    return rowOf(
+      "",
+      [student],
+      "",
+      head.map((column) => cells[column] ?? ""),
+    );
+  });
   const heads = ["submission", ...(hasStudents ? STUDENT : []), ...(isLate ? ["days late"] : []), ...head];
   return stringify([heads, ...rows, ...without], { escape_formulas: true });
 }

@@ -15,6 +15,8 @@ export interface Candidate extends ByLanguage<string> {
   keepsOwnReplica?: boolean | undefined;
   /** Why the whole submission is rejected, as a sentence. */
   problem?: string | undefined;
+  /** Set if the submission is open in the ledger, so that no test runs. It says why, and what to do. */
+  open?: string | undefined;
   /** Set if a machine error prevents grading. The sentence says what to do. */
   fault?: string | undefined;
 }

@@ -12,13 +12,16 @@ import { collectSubmission, hashOf, type SubmittedFile } from "./submission";
 
 /** Empties `staging`, copies each submission's graded files into its own folder there, and returns the candidates. */
 export function candidatesOf(
-  submissions: readonly Pick<HandedIn, "name" | "path">[],
+  submissions: readonly Pick<HandedIn, "name" | "path" | "open">[],
   staging: string,
   protocol?: string,
   lent?: Loan,
 ): Candidate[] {
   rmSync(staging, { recursive: true, force: true });
-  return submissions.map(({ name, path }) => candidateOf(name, path, join(staging, folderName(name)), protocol, lent));
+  return submissions.map(({ name, path, open }) => ({
+    ...candidateOf(name, path, join(staging, folderName(name)), protocol, lent),
+    open,
+  }));
 }
 
 const IGNORED_MAX = 50;

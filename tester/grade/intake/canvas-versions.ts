@@ -2,11 +2,12 @@
  * Restores the original names of files from Canvas. If a student uploads the same name again, Canvas appends `-1` to `-7`, and
  * after that a UUID. But a suffix may be part of the original name, as in `figure-8.ts`, so the student's imports decide.
  */
-import { decodeText } from "../../base/text/decode";
 import { LooseFiles } from "./loose-files";
-import { FILE_BYTES_MAX, isEntryFile } from "./submission";
+import { isEntryFile } from "./submission";
+import { isDraft } from "../../submission/file-name";
 import { languageOfFile } from "../../submission/languages";
-import { Unreadable } from "../../submission/tree";
+import { originalName } from "../../submission/restored-names";
+import { textAt } from "../../submission/source-text";
 
 const VERSION = /-(\d+|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})(?=(\.[a-z][a-z0-9]*)+$)/i;
 
@@ -20,13 +21,8 @@ function stemOf(file: string): string {
 
 /** Returns a file's imports, or none if it is unreadable. That error is reported later, when the submission is read. */
 function importsOf(path: string): string[] {
-  try {
-    const { text } = decodeText(new LooseFiles(new Map([["file", path]])).read(["file"], FILE_BYTES_MAX));
-    return [...text.matchAll(IMPORTED)].map(([, name]) => stemOf(name));
-  } catch (error) {
-    if (error instanceof Unreadable) return [];
-    throw error;
-  }
+  const text = textAt(new LooseFiles(new Map([["file", path]])), ["file"]);
+  return [...text.matchAll(IMPORTED)].map(([, name]) => stemOf(name));
 }
 
 /**
@@ -34,9 +30,9 @@ function importsOf(path: string): string[] {
  * @param uploads one student's files, oldest first
  */
 export function ownNames(uploads: readonly { file: string; path: string }[]): string[] {
-  const files = uploads.map(({ file }) => file);
-  if (!files.some((file) => VERSION.test(file))) return files;
-  const imported = new Set(uploads.filter(({ file }) => /\.ts$/i.test(file)).flatMap(({ path }) => importsOf(path)));
+  const sources = uploads.filter(({ file }) => /\.ts$/i.test(originalName(file)));
+  const imported = new Set(sources.flatMap(({ path }) => importsOf(path)));
+  const files = uploads.map(({ file }) => (imported.has(stemOf(file)) || isDraft(file) ? file : originalName(file)));
   const isWanted = (file: string): boolean => imported.has(stemOf(file)) || isEntryFile(`${stemOf(file)}.ts`);
   const plainOf = (file: string): string => file.replace(VERSION, "");
   return files.map((file) => {

@@ -1,12 +1,15 @@
 /** Information about a submission's author, besides the submission's name. */
 import type { Student } from "../roster/student";
+import type { PlatformName } from "./platform-name";
 
 /** A field is empty if the platform doesn't provide it. */
 export type Submitter = Pick<Student, "name" | "id" | "login">;
 
 export interface Clues {
-  /** The platform whose own user number appears in the submission's name. */
-  platform?: "Canvas" | "Moodle" | undefined;
+  /** The platform that named the submission. */
+  platform?: PlatformName["platform"] | undefined;
+  /** The login, name or team that Blackboard or Brightspace gives. */
+  author?: string | undefined;
   /** The authors, as Gradescope lists them. */
   submitters?: readonly Submitter[] | undefined;
   /** The gradebook's student whose id or login appears in the submission's name. */

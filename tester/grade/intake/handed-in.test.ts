@@ -1,7 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { handedIn } from "./handed-in";
+import { listDownload } from "./download";
+import { handedIn, isUnlisted, type Holdings } from "./handed-in";
 import { collectSubmission } from "./submission";
 
 let folder: string;
@@ -14,21 +15,25 @@ function put(...names: string[]): void {
     writeFileSync(join(folder, name), `// ${name}`);
   }
 }
+const held = (): Holdings => handedIn(listDownload(folder));
+const entriesThatAre = (wanted: string): string[] =>
+  held()
+    .rows.filter(({ state }) => state === wanted)
+    .map(({ entry }) => entry);
 /** Returns each submission's name, with the paths or file names that are used. */
 const counted = (): [string, string][] =>
-  handedIn(folder).submissions.map(({ name, path }) => [
+  held().submissions.map(({ name, path }) => [
     name,
     typeof path === "string" ? path.slice(folder.length + 1) : [...path.keys()].join(" "),
   ]);
 
-test("every entry except system files is a submission, and an unpacked folder wins over its archive", () => {
+test("every entry except system files and documents is a submission", () => {
   put("ada/raft.ts", "ada.tar.gz", "bob.tgz", "notes.txt", ".DS_Store", "Thumbs.db");
   expect(counted()).toEqual([
     ["ada", "ada"],
     ["bob", "bob.tgz"],
-    ["notes.txt", "notes.txt"],
   ]);
-  expect(handedIn(folder).strays).toEqual(["ada.tar.gz"]);
+  expect(entriesThatAre("not a submission")).toEqual([".DS_Store", "Thumbs.db", "notes.txt"]);
 });
 
 test("Canvas: uses the newest zip or individually submitted files, and marks late submissions", () => {
@@ -40,7 +45,7 @@ test("Canvas: uses the newest zip or individually submitted files, and marks lat
     ["lovelaceada_12", "lovelaceada_LATE_12_907_handin-2.zip"],
     ["o'neil-kimjo_14", "raft.js"],
   ]);
-  const [grace, ada, jo] = handedIn(folder).submissions;
+  const [grace, ada, jo] = held().submissions;
   expect([grace.isLate, ada.isLate]).toEqual([false, true]);
   expect(collectSubmission(grace.path).files.map(({ name }) => name)).toEqual(["raft.ts", "server.ts"]);
   expect(collectSubmission(jo.path).problem).toContain("raft.js (JavaScript: submit the .ts file)");
@@ -94,7 +99,7 @@ submission_903:
     ["submission_904", "submission_904"],
     ["علي حسن_902", "submission_902"],
   ]);
-  const [ada, grace] = handedIn(folder).submissions;
+  const [ada, grace] = held().submissions;
   expect(ada.submittedAtMs).toBe(Date.UTC(2026, 11, 8, 2, 12, 5));
   expect(grace.submittedAtMs).toBeUndefined();
 });
@@ -104,7 +109,6 @@ const UUID = "7d1f02aa-3c55-4e0b-9a41-5be2c8d90f13";
 test.each([
   [[`leekim_14_905_raft-${UUID}.ts`], [["leekim_14", "raft.ts"]]],
   [["leekim_14_905_raft.ts", "leekim_14_906_raft-12.ts"], [["leekim_14", "raft.ts"]]],
-  [["leekim_14_905_raft.ts", "leekim_14_906_logs.zip"], [["leekim_14", "raft.ts"]]],
   [["group_12_5014_90005_raft.ts"], [["group_12_5014", "raft.ts"]]],
   [["group_12_LATE_5014_90005_raft.ts"], [["group_12_5014", "raft.ts"]]],
   [["leekim_5014_90005_2026_12_raft.zip"], [["leekim_5014", "leekim_5014_90005_2026_12_raft.zip"]]],
@@ -144,7 +148,7 @@ test("online text isn't a submission, and Moodle's default team has no id", () =
   put(`${texts[0]}/onlinetext.html`, `${texts[1]}/onlinetext.html`, texts[2]);
   put("Kites_8_assignsubmission_file/raft.ts", "Default group_assignsubmission_file/raft.ts");
   expect(counted().map(([name]) => name)).toEqual(["Default group", "Kites_8"]);
-  expect(handedIn(folder)).toMatchObject({ texts, strays: [] });
+  expect(entriesThatAre("not a submission")).toEqual(texts);
 });
 
 const LIST = `---
@@ -172,7 +176,7 @@ submission_902:
 function listed(list: string | Buffer): unknown {
   put("submission_901/raft.ts", "submission_902/raft.ts");
   writeFileSync(join(folder, "submission_metadata.yml"), list);
-  return handedIn(folder).submissions.map(({ name, submittedAtMs }) => [name, submittedAtMs]);
+  return held().submissions.map(({ name, submittedAtMs }) => [name, submittedAtMs]);
 }
 
 test.each([
@@ -202,5 +206,9 @@ test.each([
 test("Gradescope: a folder missing from the metadata is reported", () => {
   put("submission_903/raft.ts");
   listed(LIST);
-  expect(handedIn(folder).unlisted).toEqual(["submission_903"]);
+  expect(
+    held()
+      .submissions.filter(isUnlisted)
+      .map(({ name }) => name),
+  ).toEqual(["submission_903"]);
 });

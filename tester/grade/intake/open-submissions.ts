@@ -2,7 +2,9 @@
 import { existsSync, statSync } from "node:fs";
 import { showName } from "../../submission/file-name";
 import { METADATA_FILE } from "./gradescope-export";
-import { handedIn, type Holdings } from "./handed-in";
+import { isHousekeeping, listDownload, type Download } from "./download";
+import type { LedgerRow } from "./ledger";
+import { handedIn, isUnlisted, type Holdings } from "./handed-in";
 import { realPath } from "../../base/real-path";
 import { few } from "../../base/text/few";
 import { joined, line, shownLine, type Shown } from "../../base/text/shown";
@@ -15,21 +17,31 @@ export function someNames(names: readonly string[]): Shown {
   return joined(few(names.map(showName), NAMES_SHOWN), ", ");
 }
 
-/**
- * Lists a folder of submissions, and reports the entries that are ignored or have no known author.
- * @throws UsageError if the folder is missing, if two submissions have the same name, or if a platform's metadata is unreadable
- */
-export function submissionsIn(folder: string, listener: Listener): Holdings {
+/** @throws UsageError if the folder is missing, or if a platform's metadata is unreadable */
+export function openDownload(folder: string): Download {
   if (!existsSync(folder) || !statSync(folder).isDirectory())
     throw new UsageError(`There is no folder ${folder}. Name a folder that has a folder or a zip for each submission.`);
-  const held = handedIn(realPath(folder));
-  if (held.texts.length > 0)
-    listener.note(
-      line`These entries were ignored, because they are typed text or links, not uploaded files: ${someNames(held.texts)}.`,
-    );
-  if (held.unlisted.length > 0)
-    listener.note(
-      line`These submissions have no entry in ${shownLine(METADATA_FILE)}, so their authors are unknown: ${someNames(held.unlisted)}.`,
-    );
+  return listDownload(realPath(folder));
+}
+
+/** Reports the entries that aren't graded although nothing is wrong, and those without a known author. */
+export function tellLeftOut({ rows, submissions }: Holdings, listener: Listener): void {
+  const entries = (wanted: LedgerRow["state"]): string[] =>
+    rows.filter(({ entry, state }) => state === wanted && !isHousekeeping(entry)).map(({ entry }) => entry);
+  const tell = (what: Shown, names: readonly string[]): void => {
+    if (names.length > 0) listener.note(line`${what}: ${someNames(names)}.`);
+  };
+  tell(line`These entries were ignored, because they have no uploaded code`, entries("not a submission"));
+  tell(line`These entries were replaced by a newer or identical attempt`, entries("replaced"));
+  tell(
+    line`These submissions have no entry in ${shownLine(METADATA_FILE)}, so their authors are unknown`,
+    submissions.filter(isUnlisted).map(({ name }) => name),
+  );
+}
+
+/** Lists a folder of submissions without a roster. @throws UsageError */
+export function submissionsIn(folder: string, listener: Listener): Holdings {
+  const held = handedIn(openDownload(folder));
+  tellLeftOut(held, listener);
   return held;
 }

@@ -1,13 +1,17 @@
 /** Parses the file names that Canvas and Moodle give to submissions. */
 
 export interface PlatformName {
-  platform: "Canvas" | "Moodle";
+  platform: "Canvas" | "Moodle" | "Blackboard" | "Brightspace";
+  /** The login or the name within `owner`, if the platform surrounds it with other text. */
+  author?: string;
+  /** The start that the names of one attempt share, if the platform marks attempts. */
+  attempt?: string;
   /** The student or the team, with a number: `lovelaceada_12345`. */
   owner: string;
   /** The file's name, possibly with a version suffix from Canvas. Empty for a folder. */
   file: string;
   isLate: boolean;
-  /** Increases with each upload. It is 0 if the platform gives no order. */
+  /** Increases with each upload. It is 0 or NaN if the platform gives no order. */
   order: number;
   /** True if the entry is text or a link that was typed into the platform, rather than an uploaded file. */
   isText: boolean;

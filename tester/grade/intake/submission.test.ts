@@ -99,14 +99,15 @@ describe("file selection", () => {
       `${none} Ignored: raft.js (JavaScript: submit the .ts file).`,
     );
     expect(collected({ "handin.rar": "", "a.txt": "" }).problem).toBe(
-      `${none} Ignored: handin.rar (an archive: submit the .ts files inside it).`,
+      "handin.rar: The file is a .rar archive, which raftlab can't read. Submit a zip.",
     );
-    expect(collected({ "one/raft.ts": "", "two/raft.ts": "" }).problem).toMatch(
-      / Ignored: one\/ \(a folder .*, two\/ /,
-    );
-    expect(collected({ "raft.ts.txt": "" }).problem).toContain(
-      "raft.ts.txt (its name ends in .txt: remove that extension)",
-    );
+  });
+
+  test("restores the names that a browser or an editor changed, if the code needs them", () => {
+    const submission = collected({ "raft.ts.txt": 'import "./log";', "log (1).ts": "", "spare (1).ts": "" });
+    expect(namesOf(submission)).toEqual(["log.ts", "raft.ts"]);
+    expect(submission.notes).toContain("raft.ts.txt is treated as raft.ts.");
+    expect(submission.folder).toBeUndefined();
   });
 
   test("ignores a folder named starter that has no lab files", () => {
@@ -137,8 +138,8 @@ describe("file selection", () => {
   });
 
   test("doesn't choose between two folders or search to unlimited depth", () => {
-    expect(collected({ "a/raft.ts": "", "b/raft.ts": "" }).problem).toContain("There is no raft.ts");
-    expect(collected({ "a/b/c/d/e/f/raft.ts": "" }).problem).toContain("There is no raft.ts");
+    expect(collected({ "a/raft.ts": "", "b/raft.ts": "b" }).problem).toContain("several folders: a/, b/");
+    expect(collected({ [`${"a/".repeat(17)}raft.ts`]: "" }).problem).toContain("There is no raft.ts");
   });
 });
 

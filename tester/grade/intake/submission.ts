@@ -1,4 +1,4 @@
-/** Collects the files to grade from a folder, a zip or separate uploads. tester/submission/ decides which files count. */
+/** Collects the files to grade from a folder, an archive or separate uploads. tester/submission/ decides which files count. */
 import { lstatSync } from "node:fs";
 import { join } from "node:path";
 import { few } from "../../base/text/few";
@@ -6,19 +6,24 @@ import { interfaceOf } from "../../run/gate/compile";
 import { machineSentence, systemCode } from "../../base/machine-error";
 import { defaultProtocol } from "../../course/registry";
 import { sealOf } from "../../run/gate/seal";
-import { archiveEnding, isZip, showName } from "../../submission/file-name";
+import { openArchive, openInnerArchive } from "../../submission/archive";
+import { pathOnDisk } from "../../submission/disk-name";
+import { archiveEnding, isDocument, isDraft, showName } from "../../submission/file-name";
 import { FolderTree, isMachineError, openBytes } from "../../submission/folder-tree";
-import { onlyZipIn, placeOf } from "../../submission/place";
-import { takeFiles, type SubmittedFile, type Taken } from "../../submission/take";
-import { Refusal, type Tree } from "../../submission/tree";
-import { ZipTree } from "../../submission/zip-tree";
+import { placeOf } from "../../submission/place";
+import { isMainFile, takeFiles, type SubmittedFile, type Taken } from "../../submission/take";
+import { Refusal, type Path, type Tree } from "../../submission/tree";
+import { originalName, RestoredNames } from "../../submission/restored-names";
+import { surveyOf, type Survey } from "../../submission/survey";
+import { rivalIn } from "./rivals";
 import { LooseFiles } from "./loose-files";
 import { serviceFiles } from "../../course/roles";
 
-export { FILE_BYTES_MAX } from "../../submission/source-text";
 export { isEntryFile, type SubmittedFile } from "../../submission/take";
 
 const STRAYS_MAX = 20;
+/** Limits on the archives inside one submission: how many are opened, and how many may enclose each other. */
+const [ARCHIVES_MAX, NESTING_MAX] = [8, 2];
 
 /** Returns the submission's hash: the SHA-256 of its files' names and contents, in hex. */
 export function hashOf(files: readonly SubmittedFile[]): string {
@@ -33,72 +38,169 @@ export function shortHash(hash: string): string {
 export interface Submission extends Taken {
   /** The one of the notes that states only the obvious, if any. */
   routineNote?: string | undefined;
-  /** The folder that holds the files. Absent for a zip. */
+  /** The folder that holds the files. Absent for an archive, and if a name on disk differs. */
   folder?: string | undefined;
   /** Set if the machine caused the problem, not the student. The sentence says what to do. */
   fault?: string | undefined;
+  /** Set with `problem` if every file was seen and none is in a language of the labs: what the submission has instead. */
+  instead?: "documents" | "other files" | undefined;
+  /** A sentence, if the student may have meant other files than the selected ones. */
+  doubt?: string | undefined;
 }
 
-interface Found {
-  tree: Tree;
-  notes: string[];
-  /** Absent unless the files are in a real folder. */
-  folder?: string | undefined;
-}
-
-/** @throws Refusal if the path is neither a folder nor a zip */
-function treeAt(path: string | ReadonlyMap<string, string>): Found {
-  if (typeof path !== "string") return { tree: new LooseFiles(path), notes: [] };
-  const found = lstatSync(path, { throwIfNoEntry: false });
-  if (found === undefined) throw new Refusal("The path doesn't exist.");
-  if (found.isSymbolicLink()) throw new Refusal("The path is a link, and links are not followed.");
-  if (found.isDirectory()) {
-    const zip = onlyZipIn(new FolderTree(path));
-    if (zip === undefined) return { tree: new FolderTree(path), notes: [], folder: path };
-    return { tree: new ZipTree(openBytes(join(path, zip))), notes: [`The files were read from ${showName(zip)}.`] };
-  }
-  if (found.isFile() && isZip(path)) return { tree: new ZipTree(openBytes(path)), notes: [] };
-  const ending = archiveEnding(path);
-  if (ending !== undefined)
-    throw new Refusal(`The file is a ${ending} archive, which raftlab can't read. Submit a zip.`);
-  throw new Refusal("The file isn't a zip. Submit a zip of the .ts files.");
-}
-
-function collectFrom({ tree, notes, folder }: Found, protocol: string): Submission {
+/** Returns a problem with a submission, rather than throwing it. */
+function caught(collect: () => Submission): Submission {
   try {
-    const place = placeOf(tree, protocol, serviceFiles());
-    const taken = takeFiles(tree, place.folder, interfaceOf(protocol).replica.file, serviceFiles());
-    return {
-      ...taken,
-      ignored: [...few(tree.strays, STRAYS_MAX, "more such names"), ...taken.ignored],
-      notes: [...notes, ...place.notes, ...taken.notes],
-      routineNote: place.routineNote,
-      folder: folder !== undefined && place.folder.length > 0 ? join(folder, ...place.folder) : folder,
-    };
-  } finally {
-    tree.close();
-  }
-}
-
-/**
- * Collects the files to grade from a folder or a zip. If all of a folder's code is in one zip, that zip is used. If the
- * submission is a copy of the handout, only starter/ is used. It runs nothing, writes nothing and never follows a link. Problems
- * with the submission are returned, not thrown.
- * @param path a folder or a zip, or the paths of separate files by their names
- * @param protocol the protocol of the labs that are being graded
- */
-export function collectSubmission(
-  path: string | ReadonlyMap<string, string>,
-  protocol: string = defaultProtocol(),
-): Submission {
-  const nothing = { files: [], ignored: [], notes: [] };
-  try {
-    return collectFrom(treeAt(path), protocol);
+    return collect();
   } catch (error) {
+    const nothing = { files: [], ignored: [], notes: [] };
     if (error instanceof Refusal) return { ...nothing, problem: error.message };
     const code = systemCode(error);
     if (code === undefined) throw error;
     const problem = `The submission can't be read: ${code}.`;
     return isMachineError(error) ? { ...nothing, problem, fault: machineSentence(error) } : { ...nothing, problem };
   }
+}
+
+function isArchive(file: Path): boolean {
+  const name = file.at(-1)!;
+  return archiveEnding(name) !== undefined && !isDocument(name.replace(/\.gz$/, ""));
+}
+
+function insteadOfCode({ files, isComplete }: Survey): Submission["instead"] {
+  const names = files
+    .filter((file) => !isArchive(file))
+    .map((file) => file.at(-1)!)
+    .filter((name) => !isDocument(name));
+  if (!isComplete || names.some((name) => /\.([cm]?tsx?|go|txt|rtf|patch|diff|bundle|zip)\b|^[^.]*$/i.test(name)))
+    return undefined;
+  return names.length === 0 ? "documents" : "other files";
+}
+
+/** The contents of an archive inside a submission. */
+type Packed = Submission & { archive: string };
+
+class Collector {
+  private opened = 0;
+
+  /** @param looksForRivals whether to look further once the rules have selected files */
+  constructor(
+    private readonly protocol: string,
+    private readonly looksForRivals: boolean,
+  ) {}
+
+  at(path: string | ReadonlyMap<string, string>): Submission {
+    if (typeof path !== "string") return this.from(new LooseFiles(path), 0);
+    const found = lstatSync(pathOnDisk(path), { throwIfNoEntry: false });
+    if (found === undefined) throw new Refusal("The path doesn't exist.");
+    if (found.isSymbolicLink()) throw new Refusal("The path is a link, and links are not followed.");
+    if (found.isDirectory()) return this.from(new FolderTree(path), 0, path);
+    if (archiveEnding(path) !== undefined) return this.from(openArchive(path, openBytes(path)), 1);
+    throw new Refusal("The file isn't a zip. Submit a zip of the .ts files.");
+  }
+
+  /** @param nesting the number of archives around the tree */
+  private from(tree: Tree, nesting: number, top?: string): Submission {
+    try {
+      const own = this.selected(tree, top);
+      if (own.problem !== undefined) return this.fromArchives(tree, nesting, own);
+      return this.looksForRivals ? { ...own, doubt: own.doubt ?? this.packedRival(tree, nesting, own) } : own;
+    } finally {
+      tree.close();
+    }
+  }
+
+  private selected(tree: Tree, top: string | undefined): Submission {
+    const restored = new RestoredNames(tree);
+    const place = placeOf(restored, this.protocol, serviceFiles());
+    const taken = takeFiles(restored, place.folder, interfaceOf(this.protocol).replica.file, serviceFiles());
+    const folder = top !== undefined && place.folder.length > 0 ? join(top, ...place.folder) : top;
+    const rival =
+      this.looksForRivals && taken.problem === undefined ? rivalIn(tree, place.folder, taken.files) : undefined;
+    return {
+      ...taken,
+      ignored: [...few(tree.strays, STRAYS_MAX, "more such names"), ...taken.ignored],
+      notes: [...place.notes, ...restored.notes, ...taken.notes],
+      routineNote: place.routineNote,
+      folder: folder !== undefined && restored.notes.size === 0 && pathOnDisk(folder) === folder ? folder : undefined,
+      doubt: rival && mayBeMeant(showName(rival.join("/"))),
+    };
+  }
+
+  /** Reads inner archives, and drops those that hold only documents. */
+  private unpacked(tree: Tree, nesting: number, files: readonly Path[]): Packed[] {
+    const all = files
+      .filter(isArchive)
+      .slice(0, ARCHIVES_MAX + 1)
+      .map((file) => ({
+        archive: showName(file.join("/")),
+        ...caught(() => {
+          if (nesting > NESTING_MAX || ++this.opened > ARCHIVES_MAX)
+            throw new Refusal("The submission has too many archives inside it. Submit one zip of the source files.");
+          return this.from(openInnerArchive(tree, file), nesting + 1);
+        }),
+      }));
+    return all.filter(({ instead }) => instead !== "documents");
+  }
+
+  /** Looks for the code in the archives of a tree that has no usable code of its own. */
+  private fromArchives(tree: Tree, nesting: number, own: Submission): Submission {
+    const survey = surveyOf(tree);
+    if (survey.files.some((file) => isMainFile(file.at(-1)!))) return own;
+    const instead = insteadOfCode(survey);
+    const packed = this.unpacked(tree, nesting, survey.files);
+    if (packed.length === 0) return { ...own, instead };
+    if (new Set(packed.map(({ files }) => hashOf(files))).size > 1) {
+      const names = packed.map(({ archive }) => archive).join(", ");
+      throw new Refusal(
+        `The submission has several archives that may hold its code: ${names}. Submit only one of them.`,
+      );
+    }
+    const { archive, ...inner } = packed.find((each) => each.instead === undefined) ?? packed[0];
+    return {
+      ...inner,
+      notes: [`The files were read from ${archive}.`, ...inner.notes],
+      problem: inner.problem && `${archive}: ${inner.problem}`,
+      instead: instead && inner.instead,
+      doubt: inner.doubt ?? (instead === undefined ? `There may be code outside ${archive} too.` : undefined),
+    };
+  }
+
+  /** Looks for other code in an archive that was uploaded beside the main file. One in a repository is a leftover. */
+  private packedRival(tree: Tree, nesting: number, own: Submission): string | undefined {
+    const names =
+      nesting > 0
+        ? []
+        : tree
+            .list([], Infinity)
+            .map(({ name }) => name)
+            .sort();
+    if (!names.some((name) => isMainFile(originalName(name)))) return undefined;
+    const packed = this.unpacked(
+      tree,
+      nesting,
+      names.filter((name) => !isDraft(name) && !name.startsWith(".")).map((name) => [name]),
+    );
+    const rival = packed.find(({ files, instead }) => instead === undefined && hashOf(files) !== hashOf(own.files));
+    return rival && mayBeMeant(rival.archive);
+  }
+}
+
+function mayBeMeant(name: string): string {
+  return `${name} may be the version that the student meant.`;
+}
+
+/**
+ * Collects the files to grade from a folder or an archive. If the code is only in an archive inside it, that archive is used. If
+ * the submission is a copy of the handout, only starter/ is used. It runs nothing, writes nothing and never follows a link.
+ * Problems with the submission are returned, not thrown.
+ * @param path a folder or an archive, or the paths of separate files by their names
+ * @param protocol the protocol of the labs that are being graded
+ */
+export function collectSubmission(
+  path: string | ReadonlyMap<string, string>,
+  protocol: string = defaultProtocol(),
+  { looksForRivals = false } = {},
+): Submission {
+  return caught(() => new Collector(protocol, looksForRivals).at(path));
 }

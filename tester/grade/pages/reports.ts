@@ -6,8 +6,7 @@ import type { OutputName } from "../../base/outputs";
 import { builtFile } from "../../run/kit-identity";
 import { withoutHiddenTests } from "../hidden-test";
 import { folderName } from "../intake/folder-name";
-import type { Grade, TestGrade } from "../result";
-import type { Student } from "../roster/student";
+import type { Absent, Grade, TestGrade } from "../result";
 import { classPage } from "./class-page";
 import { PAGE_FOLDERS, pageFolder } from "./student-folder";
 import { studentPage } from "./student-page";
@@ -18,7 +17,7 @@ export interface ReportOptions {
   /** True if the grades have no names. No page is then marked as instructor-only, and no command names a submission. */
   isAnonymous?: boolean;
   /** The students on the roster who submitted nothing. */
-  absent?: readonly Student[] | undefined;
+  absent?: readonly Absent[] | undefined;
 }
 
 /** The name of the folder that holds a submission's timelines, next to its page. */
@@ -38,7 +37,12 @@ export function reportFiles(
   const implOf = (submission: string) =>
     isAnonymous ? undefined : join(folder, "submissions", folderName(submission));
   const parts = { script: built("class-page.js"), style: built("class-page.css") };
-  const pages = new Map([["report.html", classPage(grades, { ...parts, implOf, isAnonymous, absent })]]);
+  const pages = new Map([
+    [
+      "report.html",
+      classPage(grades, { ...parts, implOf, isAnonymous, absent: absent?.filter(({ open }) => open === undefined) }),
+    ],
+  ]);
   const style = built("student-page.css");
   for (const reader of PAGE_FOLDERS) {
     const isInstructor = reader === "instructor";

@@ -75,7 +75,8 @@ const STATUS_WORDS = {
   fault: "No grade yet: the grader had an error.",
 };
 
-function statusWords({ status, because = "", isUnsupported }: LabGrade): string {
+function statusWords({ status, because = "", isUnsupported, isOpen }: LabGrade): string {
+  if (isOpen) return "No grade yet: the instructor must first settle which files to grade.";
   if (isUnsupported) return "No grade: raftlab can’t test this lab part in this submission.";
   // The details of a machine error are meant for the instructor, so leave them out.
   return status === "fault" ? STATUS_WORDS.fault : `${STATUS_WORDS[status]} ${because}`;

@@ -4,7 +4,7 @@ import type { Assignment } from "../hunt/assignment";
 import type { GradesFile } from "../result";
 import { attribute, type Attributed } from "../roster/attribution";
 import type { LateRule } from "../roster/lateness";
-import type { Ledger } from "./ledger";
+import { recordOf, type Ledger } from "./ledger";
 import type { Results } from "./results";
 
 export interface ClassGrades {
@@ -30,5 +30,9 @@ export function gradesOf(
   const hashes = new Map(provenance.submissions.map(({ name, hash }) => [name, hash]));
   const attributed = attribute(judged(tested, candidates, submissions), submissions, { late, roster, worth, hashes });
   const grades = adjusted(attributed.grades, adjustments);
-  return { ledger, attributed, graded: { format: "raftlab/grades/1", provenance, grades, absent: attributed.absent } };
+  return {
+    ledger,
+    attributed,
+    graded: { format: "raftlab/grades/1", provenance, grades, ...recordOf(ledger, attributed) },
+  };
 }

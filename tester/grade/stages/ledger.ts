@@ -1,30 +1,69 @@
 /** The second stage of grading a class: decides what the submissions are, and gathers the clues to their authors. */
 import { withGradebook, type GradebookAsked } from "../class/format-options";
 import { checkMatches, withMatches, type Matches } from "../class/match-options";
-import type { HandedIn } from "../intake/handed-in";
+import type { Download } from "../intake/download";
+import { handedIn, type HandedIn } from "../intake/handed-in";
+import { reopened, type LedgerRow } from "../intake/ledger";
+import { tellLeftOut } from "../intake/open-submissions";
+import { unclaimedIn, type Unclaimed } from "../intake/unclaimed";
 import type { Listener } from "../listener";
 import type { Roster } from "../roster/roster";
-import type { Download } from "./download";
+import { Confirmed } from "../roster/match/confirmed";
+import type { Attributed } from "../roster/attribution";
+import { labelOf } from "../roster/match/match";
+import { studentKey } from "../roster/student";
+import type { GradesFile } from "../result";
 
 export interface Ledger {
   /** The whole class, even if only one shard is graded. */
   submissions: readonly HandedIn[];
+  rows: readonly LedgerRow[];
+  waiting: Unclaimed["students"];
   roster: Roster | undefined;
 }
 
 interface LedgerOptions {
   roster: Roster | undefined;
   matches: Matches;
+  protocol: string | undefined;
   gradebook: GradebookAsked;
 }
 
 /** @throws UsageError if a match or the gradebook doesn't fit the class */
 export function ledgerOf(
   download: Download,
-  { roster, matches, gradebook }: LedgerOptions,
+  { roster, matches, gradebook, protocol }: LedgerOptions,
   listener: Listener,
 ): Ledger {
-  const submissions = withGradebook(withMatches(download.submissions, matches), gradebook, listener);
+  const held = handedIn(download, { roster: roster?.directory, protocol });
+  tellLeftOut(held, listener);
+  const submissions = withGradebook(withMatches(held.submissions, matches), gradebook, listener);
   checkMatches(submissions, matches.all, roster);
-  return { submissions, roster };
+  const settled = new Confirmed("--gradebook-match", gradebook.gradebookMatch);
+  const unclaimed = unclaimedIn(
+    submissions,
+    roster,
+    ({ name, inGradebook }) => (inGradebook ?? settled.of(name)) !== undefined,
+  );
+  return {
+    submissions: submissions.map((each) => ({ ...each, open: each.open ?? unclaimed.submissions.get(each.name) })),
+    rows: reopened(held.rows, unclaimed.submissions),
+    waiting: unclaimed.students,
+    roster,
+  };
+}
+
+/** Returns the ledger as grades.json stores it. The entries of a student with several submissions are open too. */
+export function recordOf(
+  { rows, waiting }: Ledger,
+  { absent, doubles }: Attributed,
+): Pick<GradesFile, "absent" | "ledger"> {
+  const reasons = doubles.flatMap(({ student, submissions }) => {
+    const reason = `${labelOf(student)} has several submissions. To settle this, keep only the one that counts.`;
+    return submissions.map((name): [string, string] => [name, reason]);
+  });
+  return {
+    absent: absent?.map((student) => ({ ...student, open: waiting.get(studentKey(student)) })),
+    ledger: reopened(rows, new Map(reasons)),
+  };
 }

@@ -84,7 +84,7 @@ beforeAll(async () => {
   writeTree(join(submissions, "clone"), clone);
   const contents = Object.entries(clone).map(([name, text]) => [`clone-main/${name}`, Buffer.from(text)]);
   writeFileSync(join(submissions, "packed.zip"), zipSync(Object.fromEntries(contents) as Zippable));
-  writeFileSync(join(submissions, "broken.zip"), "Rar!");
+  writeFileSync(join(submissions, "broken.zip"), zipSync({}));
   writeFileSync(join(submissions, "notes.txt"), "");
   writeFileSync(join(folder, "book.csv"), BOOK);
   first = await grade("--format", "gradescope,junit", "--gradebook", join(folder, "book.csv"));
@@ -94,7 +94,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 test("a folder, a handout clone and a zip grade the same; the clone's tester is ignored, with a note", () => {
   expect(first.code).toBe(0);
   const all = grades();
-  expect([...all.keys()]).toEqual(["broken", "clone", "notes.txt", "packed", "plain"]);
+  expect([...all.keys()]).toEqual(["broken", "clone", "packed", "plain"]);
   expect(all.get("plain")!.labs[0]).toMatchObject({ status: "graded", earned: 0 });
   for (const name of ["clone", "packed"]) {
     expect(all.get(name)!.labs).toEqual(all.get("plain")!.labs);
@@ -105,16 +105,16 @@ test("a folder, a handout clone and a zip grade the same; the clone's tester is 
   }
   expect(all.get("broken")!.labs[0]).toMatchObject({
     status: "rejected",
-    because: "The zip file can't be read: its table of contents is missing. Create a new zip.",
+    because: "There is no raft.ts, server.ts or client.ts in the submission.",
   });
   expect(existsSync(join(folder, "marker"))).toBe(false);
   expect(readdirSync(join(out, "submissions", "packed"))).toEqual(["raft.ts"]);
 });
 
 test("the platforms' result files are written, and the gradebook is filled in", () => {
-  expect(readdirSync(join(out, "gradescope"))).toHaveLength(5);
+  expect(readdirSync(join(out, "gradescope"))).toHaveLength(4);
   expect(readdirSync(join(out, "junit")).length).toBeGreaterThan(0);
-  expect(first.stdout).toContain("gradebook: 1 of 5 grades filled in");
+  expect(first.stdout).toContain("gradebook: 1 of 4 grades filled in");
   expect(readFileSync(join(out, "gradebook.csv"), "utf8")).toBe(BOOK.replace("plain,", "plain,0"));
 });
 
@@ -162,13 +162,18 @@ test.each([
   expect(existsSync(join(folder, "none", "journal.jsonl"))).toBe(false);
 });
 
-test("duplicate submission names and an empty class folder are rejected", async () => {
-  cpSync(join(submissions, "packed.zip"), join(submissions, "plain.zip"));
-  expect(await grade()).toMatchObject({
-    code: 1,
-    stderr: "raftlab: There are two submissions named plain, a folder and a zip: remove one of them.\n",
-  });
-  rmSync(join(submissions, "plain.zip"));
+test("an open entry has no points and no result file, and the ledger says why", async () => {
+  const [download, graded] = [join(folder, "unclear"), join(folder, "unclear-grades")];
+  mkdirSync(download);
+  writeFileSync(join(download, "ada.rar"), "Rar!");
+  const ended = await raftlab(["grade", download, "--out", graded, "--labs", "2a", "--format", "gradescope"]);
+  expect(ended).toMatchObject({ code: 2, stdout: expect.stringContaining("ada has no grade yet. ada.rar:") });
+  expect(readFileSync(join(graded, "grades.csv"), "utf8")).toContain("\nada,open,,100,,");
+  expect(readFileSync(join(graded, "ledger.csv"), "utf8")).toMatch(/\nada\.rar,open,ada,.*To settle this/);
+  expect(existsSync(join(graded, "gradescope", "ada.json"))).toBe(false);
+});
+
+test("an empty class folder is rejected", async () => {
   mkdirSync(join(folder, "empty"));
   expect(await raftlab(["grade", join(folder, "empty"), "--out", out])).toMatchObject({
     code: 1,

@@ -22,6 +22,7 @@ beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), "grade-"));
   submissions = join(folder, "class");
   for (const name of CLASS) cpSync(badSubmission(name), join(submissions, name), { recursive: true });
+  rmSync(join(submissions, "missing-file", "my-raft.ts"));
   mkdirSync(join(submissions, `=cmd|' &C calc'!A0, "x"`));
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -37,6 +37,7 @@ const gradeInto = (out: string, ...more: string[]): string[] => ["grade", submis
 beforeAll(async () => {
   for (const name of ["imports-fs", "missing-file"])
     cpSync(badSubmission(name), join(submissions, name), { recursive: true });
+  rmSync(join(submissions, "missing-file", "my-raft.ts"));
   expect((await raftlab(gradeInto(grades))).code).toBe(0);
 });
 afterAll(() => {

@@ -44,7 +44,7 @@ test("partial and ambiguous name matches get no gradebook score, and the command
   const late = ["--due", "2026-12-07 23:59", "--late-penalty", "10"];
   const tables = ["--roster", "../roster.csv", "--gradebook", "../book.csv"];
   const { stdout } = await grade("--labs", "2a/lone-server", "--seeds", "1", ...late, ...tables);
-  expect(stdout).toContain("2 submissions graded, 2 with full points");
+  expect(stdout).toContain("jo-lee has no grade yet. jo-lee may belong to Jo-Lee Hart or Lee Park.");
   expect(stdout).toContain("If it belongs to Jo-Lee Hart, add --match jo-lee=jhart\n");
   expect(stdout).toContain("To confirm it, add --match bergeva_61=eva\n");
   expect(stdout).toContain("because Berg, Eva has the same name but a different id and login.");

@@ -1,7 +1,7 @@
 /** The first section of the class report: the students who need the instructor's attention, and why. */
 import { isolated, table } from "../../../report/markup";
 import { dependsOnMachine } from "../../execute/repetition";
-import { isGraded, pointsOf, unsupportedLabs, type Grade } from "../../result";
+import { isGraded, pointsOf, unsupportedLabs, whyOpen, type Grade } from "../../result";
 import type { Student } from "../../roster/student";
 import { takenByCap } from "../../safety-cap";
 import { nameLink } from "../markup";
@@ -17,6 +17,11 @@ const DETAILS = '<a href="#left-out">Details</a>';
 
 /** The most urgent concern comes first. A submission is listed only under the first one that applies. */
 const CONCERNS: readonly Concern[] = [
+  {
+    title: "Open",
+    advice: `It is unclear which files count, or whose they are. ${DETAILS}`,
+    applies: (grade) => whyOpen(grade) !== undefined,
+  },
   {
     title: "No grade",
     advice: `raftlab can’t test a lab part, so grading again won’t help. ${DETAILS}`,

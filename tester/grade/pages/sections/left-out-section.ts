@@ -20,6 +20,7 @@ const RETRY = "Run the same command again to retry.";
 
 export function leftOutSection(grades: readonly Grade[]): string {
   const lists = [
+    list("No grade yet: an entry of the download is open", "Settle it, and grade again.", linesOf(grades, "open")),
     list("No grade: raftlab can’t test the lab part", "Grading again won’t help.", linesOf(grades, "unsupported")),
     list("No grade yet: the machine or the kit had an error", RETRY, linesOf(grades, "fault")),
     list("No grade yet: a test has no verdict", RETRY, unknownOf(grades)),
@@ -35,9 +36,11 @@ ${lists.join("\n")}
 }
 
 /** Returns a row for each submission's lab parts with this status. Parts with the same reason share a row. */
-function linesOf(grades: readonly Grade[], status: LabGrade["status"] | "unsupported"): Line[] {
+function linesOf(grades: readonly Grade[], status: LabGrade["status"] | "unsupported" | "open"): Line[] {
   return grades.flatMap(({ submission, labs }) => {
-    const own = labs.filter((each) => (each.isUnsupported ? "unsupported" : each.status) === status);
+    const own = labs.filter(
+      (each) => (each.isOpen ? "open" : each.isUnsupported ? "unsupported" : each.status) === status,
+    );
     return [...groupBy(own, reasonOf)].map(([because, same]) => ({
       submission,
       what: same.map(({ lab }) => lab).join(" "),

@@ -72,7 +72,7 @@ export function overruledInWords(submission: string, owners: readonly Known[], i
 const CANDIDATES_SHOWN = 3;
 
 /** Quotes a word for the shell. Students choose their folder names, so a name must not be able to run a command. */
-function shellWord(text: string): string {
+export function shellWord(text: string): string {
   if (/^[\p{L}\p{N}_./:@+,=-]+$/u.test(text)) return text;
   return /["$`\\!]/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : `"${text}"`;
 }

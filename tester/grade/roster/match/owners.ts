@@ -9,6 +9,13 @@ import { handleOf, isSameName, mayBeOne, wordsOf } from "./spellings";
 /** Matches the end of an assignment's name, such as `raft-labs`, `lab2` or `lab-2b`. */
 const ASSIGNMENT = /(^|[-_ ])(raft|paxos|(labs?|assignment|homework|hw|project|pset)([-_ ]?\d+[a-z]?)?|\d[a-z])$/i;
 
+export function isAssignmentName(text: string): boolean {
+  return ASSIGNMENT.test(text);
+}
+
+/** Matches what GitHub Classroom, a browser or a person appends to the name of a second copy. */
+const COPY = /( ?\(\d+\)|[-_ ]+(v?\d\d?|copy|new|final|late|main|master))$/i;
+
 /** @param clues additional information from the download and from the instructor */
 export function matchOf<T extends Known>(directory: Directory<T>, submission: string, clues: Clues = {}): Match<T> {
   if (clues.confirmed !== undefined) return exact(confirmedOwners(directory, clues.confirmed)) ?? NOBODY;
@@ -28,7 +35,8 @@ function throughGradebook<T extends Known>(directory: Directory<T>, student: Kno
 
 function matchOfName<T extends Known>(directory: Directory<T>, submission: string, clues: Clues): Match<T> {
   const search = new OwnerFinder(directory, clues);
-  const { submitters = [] } = clues;
+  const { submitters = [], author } = clues;
+  if (author !== undefined) return search.one(author);
   const parts = submission.split(TOGETHER);
   if (submitters.length > 0) return together(submitters.map((each, i) => search.submitter(each, parts[i] ?? "")));
   return search.whole(submission) ?? together(parts.map((part) => search.one(part)));
@@ -68,6 +76,8 @@ class OwnerFinder<T extends Known> {
       exact(this.directory.team(name)) ??
       this.numbered(name) ??
       this.afterAssignment(name) ??
+      this.byIdAndLogin(name) ??
+      this.copied(name) ??
       this.partial(name) ??
       NOBODY
     );
@@ -158,17 +168,38 @@ class OwnerFinder<T extends Known> {
       text !== "" &&
       `${start}-`.startsWith(`${text}-`) &&
       wordsOf(text).every((word) => this.directory.byWord(word).length === 0);
-    const end = cutsOf(name).find(
-      ([before, after]) => (ASSIGNMENT.test(before) || isShared(before)) && this.directory.byHandle(after).length > 0,
-    )?.[1];
-    return guess(this.directory.byHandle(end ?? ""), "a login or id follows the assignment's name");
+    const ends = cutsOf(name)
+      .filter(([before]) => isAssignmentName(before) || isShared(before))
+      .map(([, after]) => after);
+    const end = ends.find((after) => this.directory.byHandle(after).length > 0);
+    if (end !== undefined) return guess(this.directory.byHandle(end), "a login or id follows the assignment's name");
+    const team = ends
+      .filter((after) => /\D/.test(after))
+      .map((after) => this.directory.team(after))
+      .find(({ length }) => length > 0);
+    return team && { ...NOBODY, owners: team, reasons: ["a team's name follows the assignment's name"] };
+  }
+
+  /** Matches a course's own pattern, such as `lab_2_7001_ada`, if two of its words identify one student and none another. */
+  private byIdAndLogin(name: string): Match<T> | undefined {
+    const ends = cutsOf(name).map(([, after]) => after);
+    const found = [...new Set([...longWordsOf(name), ...ends])].flatMap(this.directory.byHandle);
+    return found.length > 1 && new Set(found).size === 1
+      ? guess([found[0]], "it has this student's id and login")
+      : undefined;
+  }
+
+  /** Suggests the owners of `raft-labs-ada` for `raft-labs-ada-1`. That is no proof, because `ada-1` may be another login. */
+  private copied(name: string): Match<T> | undefined {
+    if (!COPY.test(name) || this.clues.platform !== undefined) return undefined;
+    return doubt(this.one(name.replace(COPY, "")).owners, ONLY_PART);
   }
 
   /** Suggests students whose name or id matches only a part of the submission's name. None of them gets the grade. */
   private partial(name: string): Match<T> | undefined {
     const lists = wordsOf(name).map(this.directory.byWord);
     const [rarest = []] = lists.filter(({ length }) => length > 0).sort((a, b) => a.length - b.length);
-    const pieces = cutsOf(name).flatMap(([before, after]) => [after, before]);
+    const pieces = [...cutsOf(name).flatMap(([before, after]) => [after, before]), ...longWordsOf(name)];
     // A number from Canvas or Moodle may equal a student's id by chance, so it doesn't count.
     const isClue = (piece: string, person: T): boolean =>
       /\D/.test(piece) || (this.clues.platform === undefined && participantNumberOf(person) === "");
@@ -179,8 +210,15 @@ class OwnerFinder<T extends Known> {
         .filter((person) => isClue(piece, person)),
     );
     const candidates = new Set([...(rarest.length <= FEW ? rarest : []), ...withHandle]);
-    return doubt([...candidates], "only part of it matches a name, id or login");
+    return doubt([...candidates], ONLY_PART);
   }
+}
+
+const ONLY_PART = "only part of it matches a name, id or login";
+
+/** Returns the words of a submission's name that are too long to equal an id or a login by chance. */
+function longWordsOf(name: string): string[] {
+  return name.split(/[-_. ]/).filter(({ length }) => length > 2);
 }
 
 /** A word that appears in more than this many students' names is too common to suggest a match. */

@@ -1,0 +1,75 @@
+/** Groups the entries of one student or team into attempts, and reads each attempt. */
+import { groupBy } from "../../base/group-by";
+import { folded, isDocument, isTestFile, showName } from "../../submission/file-name";
+import { specifiersIn } from "../../submission/imports";
+import { textAt } from "../../submission/source-text";
+import { isMainFile } from "../../submission/take";
+import { ownNames } from "./canvas-versions";
+import type { Entry } from "./download";
+import { LooseFiles } from "./loose-files";
+import { declaresRaft, mainFileOf } from "./rivals";
+import { collectSubmission, type Submission } from "./submission";
+
+export interface Attempt {
+  /** A folder, an archive, or the newest upload of each separate file. Oldest first. */
+  entries: readonly Entry[];
+  /** A folder or a file, or the paths of separately uploaded files by their original names. */
+  path: string | ReadonlyMap<string, string>;
+  /** Greater for a newer attempt. NaN if unknown. */
+  order: number;
+  contents: Submission;
+}
+
+export function isLooseDocument({ isWhole, file }: Entry): boolean {
+  return !isWhole && isDocument(file);
+}
+
+function wholeAttempt(entry: Entry, protocol: string | undefined): Attempt {
+  const { path, order } = entry;
+  return { entries: [entry], path, order, contents: collectSubmission(path, protocol, { looksForRivals: true }) };
+}
+
+/** Returns the newest upload of each file, under the name that its student gave it. */
+function newestFiles(uploads: readonly Entry[]): readonly Entry[] {
+  if (uploads[0].platform !== "Canvas") return uploads;
+  const names = ownNames(uploads);
+  const newest = new Map(uploads.map((entry, i) => [folded(names[i]), { ...entry, file: names[i] }]));
+  return [...newest.values()].sort((a, b) => a.order - b.order);
+}
+
+/** Returns a doubt if an upload that nothing imports, such as `raft_final.ts`, may be a newer version of the main file. */
+function newerVersionIn(entries: readonly Entry[], tree: LooseFiles, { files }: Submission): string | undefined {
+  const main = entries.find(({ file }) => file === mainFileOf(files)?.name.split("/").at(-1));
+  if (main === undefined) return undefined;
+  const imported = files.flatMap(({ text }) => specifiersIn(text)).map((path) => path.replace(/\.[jt]s$/, ""));
+  const mainText = textAt(tree, [main.file]);
+  const rival = entries.find(({ file, order }) => {
+    if (file === main.file || order < main.order || isTestFile(file) || /\.(md|d\.ts)$/.test(file)) return false;
+    if (imported.includes(`./${file.replace(/\.[jt]s$/, "")}`) || (order === main.order && file.endsWith(".js")))
+      return false;
+    const text = textAt(tree, [file]);
+    const isVersion = /^raft[-\d ()]*\.(?!ts$)/i.test(file) && !isDocument(file);
+    const isHelper = file.endsWith(".go") && !isMainFile(file) && !declaresRaft(mainText);
+    return text !== mainText && (isVersion || (declaresRaft(text) && !isHelper));
+  });
+  return rival && `${showName(rival.file)} may be a newer version of ${showName(main.file)}.`;
+}
+
+function looseAttempt(uploads: readonly Entry[], protocol: string | undefined): Attempt {
+  const entries = newestFiles(uploads);
+  const path = new Map(entries.map((each) => [each.file, each.path]));
+  const contents = collectSubmission(path, protocol, { looksForRivals: true });
+  const doubt = contents.doubt ?? newerVersionIn(entries, new LooseFiles(path), contents);
+  return { entries, path, order: entries.at(-1)!.order, contents: { ...contents, doubt } };
+}
+
+/** Returns the attempts, newest first. Canvas doesn't say where an attempt ends, so only an archive with code ends one. */
+export function attemptsOf(entries: readonly Entry[], protocol: string | undefined): Attempt[] {
+  const wholes = entries.filter(({ isWhole }) => isWhole).map((entry) => wholeAttempt(entry, protocol));
+  const ends = wholes.filter(({ contents }) => contents.instead !== "documents");
+  const loose = entries.filter(({ isWhole }) => !isWhole).sort((a, b) => a.order - b.order);
+  const groups = groupBy(loose, ({ attempt, order }) => attempt ?? ends.filter((end) => end.order < order).length);
+  return [...wholes, ...[...groups.values()].map((uploads) => looseAttempt(uploads, protocol))].sort(
+    (a, b) => b.order - a.order,
+  );
+}

@@ -1,0 +1,65 @@
+/** Lists the files and folders of a download, and says who uploaded each one. */
+import { join } from "node:path";
+import { archiveEnding, isDocument, isSystemFile, withoutArchiveEnding } from "../../submission/file-name";
+import { FolderTree } from "../../submission/folder-tree";
+import { byName, type Item } from "../../submission/tree";
+import type { Directory, Known } from "../roster/match/directory";
+import { gradescopeExport, METADATA_FILE, type Exported } from "./gradescope-export";
+import { readNames } from "./platform";
+import type { PlatformName } from "./platform-name";
+
+export interface Download {
+  folder: string;
+  /** Sorted by name. */
+  items: readonly Item[];
+  exported: ReadonlyMap<string, Exported>;
+}
+
+export interface Entry extends Omit<PlatformName, "platform">, Partial<Omit<Exported, "owner">> {
+  platform?: PlatformName["platform"];
+  name: string;
+  path: string;
+  /** The entry is an attempt by itself, such as a folder or an archive, rather than one of several uploaded files. */
+  isWhole: boolean;
+  /** Why the entry is plainly not a submission, if its name shows that. */
+  dismissal: string | undefined;
+}
+
+/** @throws FileError if Gradescope's metadata is unreadable */
+export function listDownload(folder: string): Download {
+  return { folder, items: new FolderTree(folder).list([], Infinity).sort(byName), exported: gradescopeExport(folder) };
+}
+
+export function isHousekeeping(name: string): boolean {
+  return name.startsWith(".") || isSystemFile(name) || name === METADATA_FILE;
+}
+
+function dismissalOf({ name, kind }: Item, said: Partial<Entry> | undefined): string | undefined {
+  if (isHousekeeping(name)) return "It belongs to the platform or the operating system.";
+  if (said?.isText) return "It is typed text, a link or a receipt, not an uploaded file.";
+  return said === undefined && kind === "file" && isDocument(name) ? "It isn't code." : undefined;
+}
+
+/** Returns an entry for each item, and for each submission that Gradescope lists but the download lacks. */
+export function entriesOf({ folder, items, exported }: Download, roster: Directory<Known> | undefined): Entry[] {
+  const stemOf = ({ name, kind }: Item): string =>
+    kind === "file" ? withoutArchiveEnding(name).replace(/\.(ts|go)$/, "") : name;
+  const stems = new Set(items.map(stemOf));
+  const missing = [...exported.keys()]
+    .filter((name) => !stems.has(name))
+    .map((name): Item => ({ name, kind: "other" }));
+  const named = readNames(
+    items.map(({ name }) => name).filter((name) => !isHousekeeping(name)),
+    roster,
+  );
+  return [...items, ...missing].map((item) => {
+    const { name, kind } = item;
+    const listed = exported.get(stemOf(item));
+    const said: Partial<Entry> | undefined = listed
+      ? { ...listed, order: listed.submittedAtMs ?? NaN }
+      : named.get(name);
+    const plain = { owner: stemOf(item), file: "", isLate: false, order: NaN, isText: false };
+    const isWhole = kind !== "file" || archiveEnding(name) !== undefined || !said?.file;
+    return { ...plain, ...said, name, path: join(folder, name), isWhole, dismissal: dismissalOf(item, said) };
+  });
+}

@@ -1,0 +1,94 @@
+/** Decides which attempt of one student or team counts. An older attempt never stands in for a newer one that may hold code. */
+import { few } from "../../base/text/few";
+import { showName } from "../../submission/file-name";
+import { lookupAmong, meantBy, ownPath, specifiersIn } from "../../submission/imports";
+import { isEntryFile } from "../../submission/take";
+import { attemptsOf, isLooseDocument, type Attempt } from "./attempts";
+import type { Entry } from "./download";
+import type { LedgerRow } from "./ledger";
+import { mainFileOf } from "./rivals";
+import { hashOf } from "./submission";
+
+const NAMES_SHOWN = 6;
+
+export interface Choice {
+  attempt: Attempt;
+  /** Why the attempt can't be graded yet, and how to settle that. */
+  open: string | undefined;
+  /** One row for each entry. */
+  rows: Omit<LedgerRow, "submission">[];
+}
+
+function namesOf(attempts: readonly Attempt[]): string {
+  return few(
+    attempts.flatMap(({ entries }) => entries.map(({ name }) => showName(name))),
+    NAMES_SHOWN,
+  ).join(", ");
+}
+
+/** Returns a file of an older attempt that the newest one needs and lacks, as when a student uploads only what has changed. */
+function leftBehind({ path, contents: { files } }: Attempt, { contents: older }: Attempt): string | undefined {
+  if (mainFileOf(files) === undefined && mainFileOf(older.files) !== undefined) return mainFileOf(older.files)!.name;
+  if (typeof path === "string") return undefined;
+  const [own, earlier] = [lookupAmong(files), lookupAmong(older.files)];
+  const imported = files.flatMap(({ name, text }) => specifiersIn(text).flatMap((each) => ownPath(name, each) ?? []));
+  const services = older.files.map(({ name }) => name).filter(isEntryFile);
+  const lacking = [...imported, ...services].filter((each) => meantBy(each, "code", own).files.length === 0);
+  return lacking.flatMap((each) => meantBy(each, "code", earlier).files).at(0);
+}
+
+/** Returns why the newest attempt can't be graded. If it is the only one and plainly has no source file, it earns 0 instead. */
+function objectionTo(newest: Attempt, older: readonly Attempt[]): string | undefined {
+  const { problem, doubt, instead, fault } = newest.contents;
+  if (fault !== undefined) return undefined;
+  // Canvas's download has only the last attempt, so a report that was handed in afterward hides the code.
+  if (newest.entries.every(isLooseDocument)) return "It isn't code, but the platform may have an earlier attempt.";
+  if (problem !== undefined) return instead !== undefined && older.length === 0 ? undefined : problem;
+  const lacking = older.flatMap((each) => leftBehind(newest, each) ?? []).at(0);
+  return doubt ?? (lacking && `It lacks ${showName(lacking)}, which an earlier attempt has.`);
+}
+
+/** A folder with this name takes the place of the attempt: it has the same owner and the same position. */
+function folderFor({ entries }: Attempt): string {
+  const { name, owner, platform, submitters, file } = entries.at(-1)!;
+  if (platform === undefined && submitters === undefined) return owner;
+  return platform !== undefined && file === "" ? name : name.replace(/(?<![_ ])(\.\w+)+$/, "");
+}
+
+function question(newest: Attempt, objection: string): string {
+  const [names, folder] = [namesOf([newest]), showName(folderFor(newest))];
+  const remedy = names === folder ? "make it a folder that holds" : `replace it with a folder ${folder} that holds`;
+  // The advice for students doesn't help an instructor.
+  const cause = objection.replace(/\. (Submit|Create) .*$/, ".");
+  return `${names}: ${cause} To settle this, ${remedy} just the source files to grade, under their proper names.`;
+}
+
+/** Returns the attempts that may be as new as the first one, and have other contents. */
+function tiesWith(newest: Attempt, others: readonly Attempt[]): Attempt[] {
+  // Two entries have one path if their names differ only in encoding.
+  const differs = ({ path, contents }: Attempt): boolean =>
+    path === newest.path || hashOf(contents.files) !== hashOf(newest.contents.files);
+  return others.filter((other) => !(other.order < newest.order) && differs(other));
+}
+
+export function chooseAttempt(entries: readonly Entry[], protocol: string | undefined): Choice {
+  const all = attemptsOf(entries, protocol);
+  const [attempt = all[0], ...older] = all.filter(({ contents }) => contents.instead !== "documents");
+  const ties = tiesWith(attempt, older);
+  const objection = objectionTo(attempt, older);
+  const open =
+    ties.length > 0
+      ? `${namesOf([attempt, ...ties])}: Nothing says which is newer. To settle this, keep only the attempt that counts.`
+      : objection && question(attempt, objection);
+  const rowOf = (entry: Entry): Omit<LedgerRow, "entry" | "submission"> => {
+    const own = all.find((each) => each.entries.some(({ name }) => name === entry.name));
+    const isAllThereIs = own === attempt && attempt.contents.instead === "documents";
+    if (!isAllThereIs && (isLooseDocument(entry) || own?.contents.instead === "documents"))
+      return { state: "not a submission", reason: "It has no code." };
+    if (open !== undefined) return { state: "open", reason: open };
+    return own === attempt
+      ? { state: "graded", reason: "" }
+      : { state: "replaced", reason: `The grade is for ${namesOf([attempt])}.` };
+  };
+  return { attempt, open, rows: entries.map((entry) => ({ entry: entry.name, ...rowOf(entry) })) };
+}

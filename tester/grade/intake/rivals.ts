@@ -1,0 +1,56 @@
+/** Finds a second version of the main file, which the student may have meant instead of the one that the rules select. */
+import { kitRoot } from "../../base/kit-root";
+import { withPlainLineEnds } from "../../base/text/decode";
+import { folded, isDraft, isTestFile } from "../../submission/file-name";
+import { originalName } from "../../submission/restored-names";
+import { textAt } from "../../submission/source-text";
+import { filesIn } from "../../submission/sources";
+import { surveyOf } from "../../submission/survey";
+import { isMainFile, type SubmittedFile } from "../../submission/take";
+import type { Path, Tree } from "../../submission/tree";
+
+/** The maximum number of files that are compared with the main file. */
+const COMPARED_MAX = 50;
+
+let starter: readonly string[] | undefined;
+
+function isUntouched(text: string): boolean {
+  starter ??= filesIn(`${kitRoot()}/starter`).map((file) => withPlainLineEnds(file.text));
+  return starter.includes(withPlainLineEnds(text));
+}
+
+export function mainFileOf(files: readonly SubmittedFile[]): SubmittedFile | undefined {
+  return files.find(({ name }) => isMainFile(name.split("/").at(-1)!));
+}
+
+/** Whether a source file declares what a main file must. */
+export function declaresRaft(text: string): boolean {
+  return /^(export class Raft\b|func Make\()/m.test(text);
+}
+
+/**
+ * Returns a numbered copy beside the main file. If the main file is missing or still the starter's, returns any other Raft.
+ * @param files the files that were selected from `folder`
+ */
+export function rivalIn(tree: Tree, folder: Path, files: readonly SubmittedFile[]): Path | undefined {
+  const main = mainFileOf(files);
+  const isBlank = main === undefined || isUntouched(main.text);
+  // In a copy of the handout, the student's own tests ran the main file.
+  if (!isBlank && folder.includes("starter")) return undefined;
+  const isCopy = (path: Path): boolean => {
+    const name = path.at(-1)!;
+    const isBeside = path.slice(0, -1).join("/") === folder.join("/");
+    const isImported = (): boolean => files.some(({ text }) => text.includes(`./${name.replace(/\.ts$/, "")}`));
+    return isBeside && !isMainFile(name) && isMainFile(originalName(name)) && !isDraft(name) && !isImported();
+  };
+  const isSource = (name: string): boolean => /\.(ts|go)$/.test(folded(originalName(name))) && !isTestFile(name);
+  const mentionsRaft = (path: Path): number => Number(/raft/i.test(path.at(-1)!));
+  const suspects = surveyOf(tree).files.filter((path) => (isBlank ? isSource(path.at(-1)!) : isCopy(path)));
+  return suspects
+    .sort((a, b) => mentionsRaft(b) - mentionsRaft(a))
+    .slice(0, COMPARED_MAX)
+    .find((path) => {
+      const text = textAt(tree, path);
+      return text !== main?.text && !isUntouched(text) && (isCopy(path) || declaresRaft(text));
+    });
+}

@@ -1,0 +1,126 @@
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import fc from "fast-check";
+import { kitRoot } from "../../base/kit-root";
+import { shareOf } from "../../dev/sample.fixture";
+import { folderWith } from "../folder/files.fixture";
+import { listDownload } from "../intake/download";
+import { anyTruth, downloadOf, write, zipOf, type Files, type Truth } from "../intake/downloads.fixture";
+import type { HandedIn } from "../intake/handed-in";
+import { collectSubmission } from "../intake/submission";
+import { mainFileOf } from "../intake/rivals";
+import { noListener } from "../listener";
+import { Roster } from "../roster/roster";
+import { Teams } from "../roster/teams";
+import { ledgerOf, type Ledger } from "./ledger";
+
+const scratch = join(folderWith(), "class");
+
+function ledgerFor(files: Files, roster?: string, all?: string[]): Ledger {
+  rmSync(scratch, { recursive: true, force: true });
+  write(scratch, { ".keep": "", ...files });
+  const matches = { all, typed: all, typedForGradebook: undefined };
+  const options = {
+    roster: roster === undefined ? undefined : new Roster(roster),
+    matches,
+    gradebook: { file: undefined },
+    protocol: "raft",
+  };
+  return ledgerOf(listDownload(scratch), options, noListener);
+}
+
+/** Returns the text of the main file that would be graded. */
+function outcomeOf({ path, open }: HandedIn): string {
+  return open === undefined ? (mainFileOf(collectSubmission(path).files)?.text ?? "0 points") : "open";
+}
+
+function checkBooks(truth: Truth): void {
+  const { files, roster: table, owed } = downloadOf(truth);
+  const { rows, submissions, roster } = ledgerFor(files, table);
+  const teams = new Teams(roster, submissions);
+  const entries = new Set([".keep", ...Object.keys(files).map((path) => path.split("/")[0])]);
+  expect(rows.map(({ entry }) => entry)).toEqual([...entries].sort());
+  for (const { logins, text, isClear } of owed)
+    for (const login of logins) {
+      const own = submissions.filter((each) => teams.ownershipOf(each).owners.some((one) => one.login === login));
+      const right = text === undefined ? [] : [text];
+      expect(isClear ? [right] : [right, ["open"]]).toContainEqual(own.map(outcomeOf));
+    }
+  const open = rows.filter(({ state }) => state === "open");
+  for (const { reason } of open) expect(reason).toContain("To settle this");
+  if (owed.every(({ isClear }) => isClear)) expect(open).toEqual([]);
+}
+
+test("each student gets the newest attempt or a reason, and a clear download has no open entry", () => {
+  fc.assert(fc.property(anyTruth, checkBooks), { seed: 1, numRuns: shareOf(2_000, 50) });
+});
+
+const [OLD, NEW] = ["export class Raft {} // old", "export class Raft {} // new"];
+const STARTER = readFileSync(join(kitRoot(), "starter/raft.ts"), "utf8");
+const [FIRST, SECOND] = ["leekim_5014_90001_", "leekim_5014_90002_"];
+const DATED = "Lab 2_kim_attempt_2026-12-0";
+
+test.each<[string, Files]>([
+  ["a newer .rar", { [`${FIRST}raft.ts`]: OLD, [`${SECOND}lab.rar`]: "Rar!" }],
+  ["newer JavaScript", { [`${FIRST}raft.ts`]: OLD, [`${SECOND}lab.zip`]: zipOf({ "raft.js": NEW }) }],
+  ["a newer file of another name", { [`${FIRST}raft.ts`]: OLD, [`${SECOND}final.ts`]: NEW }],
+  ["a newer service alone", { [`${FIRST}lab.zip`]: zipOf({ "raft.ts": OLD }), [`${SECOND}server.ts`]: "" }],
+  [
+    "a helper left behind",
+    {
+      [`${DATED}1-10-00-00_a.zip`]: zipOf({ "raft.ts": OLD, "log.ts": "" }),
+      [`${DATED}2-10-00-00_raft.ts`]: 'import "./log";',
+    },
+  ],
+  ["a report alone", { [`${FIRST}report.pdf`]: "%PDF" }],
+  ["a source file named after its student", { "kim.ts": NEW }],
+  ["two folders", { "kim/a/raft.ts": OLD, "kim/b/raft.ts": NEW }],
+  ["a numbered copy beside the file", { "kim/raft.ts": OLD, "kim/raft (1).ts": NEW }],
+  ["an archive beside the file", { "kim/raft.ts": OLD, "kim/lab.zip": zipOf({ "raft.ts": NEW }) }],
+  ["work beside an untouched starter", { "kim/starter/raft.ts": STARTER, "kim/src/raft.ts": NEW }],
+])("%s is open until the advice is followed", (_what, files) => {
+  const [{ open = "" }] = ledgerFor(files).submissions;
+  const [, names, folder = names] = /^(.+?): .* a folder (?:(.+) )?that holds/.exec(open)!;
+  const kept = Object.entries(files).filter(([path]) => !names.split(", ").includes(path.split("/")[0]));
+  const settled = ledgerFor({ ...Object.fromEntries(kept), [`${folder}/raft.ts`]: NEW });
+  expect(settled.submissions.map(outcomeOf)).toEqual([NEW]);
+});
+
+test.each<[string, Files, string[]]>([
+  ["a folder and its zip", { "kim/raft.ts": NEW, "kim.zip": zipOf({ "raft.ts": NEW }) }, [NEW]],
+  ["a folder and another zip", { "kim/raft.ts": OLD, "kim.zip": zipOf({ "raft.ts": NEW }) }, ["open"]],
+  ["a backup", { "kim/old/raft.ts": OLD, "kim/src/raft.ts": NEW }, [NEW]],
+  ["no source file", { "kim/README.md": "" }, ["0 points"]],
+  ["a course's own names", { "ds_2026_7001_ines/raft.ts": OLD, "ds_2026_7002_omar/raft.ts": NEW }, [OLD, NEW]],
+  [
+    "dates in another language",
+    { "1-2 - Kim - 7 Dez 2026 1000/raft.ts": NEW, "1-2 - Kim - 7 Nov 2026 1000/raft.ts": OLD },
+    ["open"],
+  ],
+  [
+    "a folder that Gradescope lists but lacks",
+    { "submission_metadata.yml": "submission_1:\n  :submitters:\n  - :name: Kim" },
+    ["open"],
+  ],
+])("%s", (_what, files, outcomes) => {
+  expect(ledgerFor(files).submissions.map(outcomeOf)).toEqual(outcomes);
+});
+
+test("the roster shows that names aren't Canvas's", () => {
+  const files = { "cs_4510_7001_ines/raft.ts": OLD, "cs_4510_7002_omar/raft.ts": NEW };
+  const { submissions, roster } = ledgerFor(files, "id,login\n7001,ines\n7002,omar");
+  expect(submissions.map((each) => roster!.ownersOf(each.name, each)[0].login)).toEqual(["ines", "omar"]);
+});
+
+test("an unclaimed submission withholds the grade of a possible author's team", () => {
+  const ledger = ledgerFor({ "omar/raft.ts": OLD, "ines-final/raft.ts": NEW }, "login,team\nines,herons\nomar,herons");
+  expect(ledger.rows.slice(1).map(({ state }) => state)).toEqual(["open", "open"]);
+  expect([...ledger.waiting.keys()]).toEqual(["ines", "omar"]);
+});
+
+test("a second repository withholds its student's grade until it is matched", () => {
+  const files = { "raft-labs-ines/raft.ts": OLD, "raft-labs-ines-1/raft.ts": NEW };
+  expect(ledgerFor(files, "login\nines").submissions.map(outcomeOf)).toEqual(["open", "open"]);
+  const settled = ledgerFor(files, "login\nines", ["raft-labs-ines-1=ines", "raft-labs-ines="]);
+  expect(settled.submissions.map(outcomeOf)).toEqual([OLD, NEW]);
+});

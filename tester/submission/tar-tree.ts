@@ -1,0 +1,130 @@
+/** Reads the files of a tarball, with or without gzip. A tarball has no index, so it is unpacked whole, in memory. */
+import { gunzipSync } from "node:zlib";
+import { Header } from "tar/header";
+import { Pax } from "tar/pax";
+import { decodeText } from "../base/text/decode";
+import { ArchiveIndex } from "./archive-index";
+import { Refusal, tooLarge, Unreadable, type Bytes, type Item, type Path, type Tree } from "./tree";
+import { LIST_BYTES_MAX } from "./zip-directory";
+
+const MIB = 1_048_576;
+/** The maximum size of a tarball, packed or unpacked. */
+export const TAR_BYTES_MAX = 128 * MIB;
+/** A handout with its node_modules has about 30,000 entries. */
+const HEADERS_MAX = 100_000;
+const BLOCK_BYTES = 512;
+const NAME_BYTES = 100;
+
+const KINDS: Readonly<Partial<Record<Header["type"], Item["kind"]>>> = {
+  File: "file",
+  OldFile: "file",
+  ContiguousFile: "file",
+  Directory: "folder",
+  Link: "link",
+  SymbolicLink: "link",
+};
+
+interface TarEntry extends Item {
+  body: Buffer;
+}
+
+export class TarTree implements Tree {
+  readonly strays: readonly string[];
+  private readonly index: ArchiveIndex<TarEntry>;
+
+  /** @throws Refusal if the file isn't a tarball, is damaged, or exceeds a limit */
+  constructor(file: Bytes) {
+    try {
+      this.index = new ArchiveIndex("tarball", entriesOf(unpacked(file)));
+      this.strays = this.index.strays;
+    } finally {
+      file.close();
+    }
+  }
+
+  list(folder: Path, max: number): Item[] {
+    return this.index.list(folder, max);
+  }
+
+  read(file: Path, maxBytes: number): Uint8Array {
+    const entry = this.index.at(file);
+    if (entry?.kind !== "file") throw new Unreadable("not a file");
+    if (entry.body.length > maxBytes) throw tooLarge(maxBytes);
+    return entry.body;
+  }
+
+  close(): void {
+    // The constructor has closed the file.
+  }
+}
+
+function exceeds(limit: string): Refusal {
+  return new Refusal(`The tarball exceeds the limit of ${limit}: submit only your own files.`);
+}
+
+function damaged(): Refusal {
+  return new Refusal("The tarball can't be read: it is damaged or incomplete. Create a new one.");
+}
+
+export function isGzip(start: Uint8Array): boolean {
+  return start[0] === 0x1f && start[1] === 0x8b;
+}
+
+function unpacked(file: Bytes): Buffer {
+  const limit = `${TAR_BYTES_MAX / MIB} MiB unpacked`;
+  if (file.size > TAR_BYTES_MAX) throw exceeds(limit);
+  const bytes = file.read(0, file.size);
+  if (!isGzip(bytes)) return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  try {
+    return gunzipSync(bytes, { maxOutputLength: TAR_BYTES_MAX });
+  } catch (error) {
+    throw (error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE" ? exceeds(limit) : damaged();
+  }
+}
+
+function headerAt(tar: Buffer, at: number): Header {
+  try {
+    return new Header(tar, at);
+  } catch {
+    throw damaged();
+  }
+}
+
+function textOf(field: Buffer): string {
+  return decodeText(field.includes(0) ? field.subarray(0, field.indexOf(0)) : field).text;
+}
+
+/** Yields each header with its body. The library reads every name as UTF-8, so other names are decoded again. */
+function* recordsOf(tar: Buffer): Generator<{ type: Header["type"]; name: string; body: Buffer }> {
+  for (let at = 0, count = 0; at === 0 || at < tar.length; count++) {
+    const { nullBlock, cksumValid, type, path = "", size = 0 } = headerAt(tar, at);
+    if (nullBlock) return;
+    if (count === HEADERS_MAX) throw exceeds(`${HEADERS_MAX} entries`);
+    const body = tar.subarray(at + BLOCK_BYTES, at + BLOCK_BYTES + size);
+    if (!cksumValid || body.length !== size) throw damaged();
+    const isLegacy = path.includes("\ufffd") && path === tar.toString("utf8", at, at + NAME_BYTES).split("\0")[0];
+    yield { type, name: isLegacy ? textOf(tar.subarray(at, at + NAME_BYTES)) : path, body };
+    at += BLOCK_BYTES * (1 + Math.ceil(size / BLOCK_BYTES));
+  }
+}
+
+/** Returns the path in a pax record. The library skips a path that isn't UTF-8. */
+function paxPathIn(body: Buffer): string | undefined {
+  return Pax.parse(body.toString()).path ?? /^\d+ path=(.*)$/m.exec(textOf(body))?.[1];
+}
+
+/** Yields the files and folders. A long or accented name comes in a record of its own, before its entry. */
+function* entriesOf(tar: Buffer): Generator<TarEntry> {
+  let longName: string | undefined;
+  let listBytes = 0;
+  for (const { type, name, body } of recordsOf(tar)) {
+    if (type === "ExtendedHeader" || type === "NextFileHasLongPath") {
+      listBytes += body.length;
+      if (listBytes > LIST_BYTES_MAX) throw exceeds(`${LIST_BYTES_MAX / MIB} MiB of names`);
+      longName = type === "ExtendedHeader" ? paxPathIn(body) : textOf(body);
+    } else if (type !== "GlobalExtendedHeader" && type !== "NextFileHasLongLinkpath") {
+      yield { name: longName ?? name, kind: KINDS[type] ?? "other", body };
+      longName = undefined;
+    }
+  }
+}
