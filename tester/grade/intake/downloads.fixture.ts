@@ -15,7 +15,7 @@ export function zipOf(files: Files): Uint8Array {
   );
 }
 
-export function tarOf(files: Files): Uint8Array {
+function tarOf(files: Files): Uint8Array {
   return createTar(Object.entries(files).map(([name, data]) => ({ name, data })));
 }
 
