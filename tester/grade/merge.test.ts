@@ -35,6 +35,12 @@ test("shards must agree on the Go version, and a shard without Go is compatible 
   });
 });
 
+test("a student whom only one shard has matched isn't absent", () => {
+  const [kim, lou] = ["kim", "lou"].map((login) => ({ name: "", id: "", login, section: "" }));
+  const matched = { ...shareOf("2/2", "ben"), grades: [{ ...gradeOf("ben"), students: [kim] }], absent: [lou] };
+  expect(mergeGrades([{ ...shareOf("1/2", "ada"), absent: [kim, lou] }, matched])).toMatchObject({ absent: [lou] });
+});
+
 test("reports students who are in no shard", () => {
   expect(mergeGrades([shareOf("2/2", "ben")])).toMatchObject({ missing: ["ada"] });
 });

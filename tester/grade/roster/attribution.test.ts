@@ -53,7 +53,7 @@ test("each grade lists its students, and a group gets the latest deadline of its
 test("without a roster, the platform's submission time is used and nothing else changes", () => {
   const grades = CLASS.map(({ name }) => gradeOf(name));
   const found = attribute(grades, CLASS, { late: RULE });
-  expect(found).toMatchObject({ absent: undefined, strangers: [], guesses: [], untimed: ["mallory"] });
+  expect(found).toMatchObject({ absent: undefined, strangers: [], guesses: [], unused: [], untimed: ["mallory"] });
   expect(found.grades[2]).toStrictEqual(grades[2]);
   expect(found.grades[1].lateness).toEqual({ days: 2, percent: 20 });
 });

@@ -35,6 +35,7 @@ test("a team shares a member's submission and another member's extension, in the
 });
 
 test.each([
+  ["a team may be typed in several ways", "login,team\na,Team C\nb,teamＣ.\nc,Team C#", ["a"], ["ab"]],
   ["a placeholder is no team", "login,team\na,n/a\nb,n/a", ["a"], ["a"]],
   ["Moodle's default group is no team", "login,group\na,Default group\nb,Default group", ["a"], ["a"]],
   ["a group that submits once is a team", "login,group\na,x\nb,x", ["a"], ["ab"]],

@@ -3,9 +3,8 @@ import { groupBy } from "../../base/group-by";
 import type { Clues } from "../intake/clues";
 import { NOBODY } from "./match/match";
 import { matchOf } from "./match/owners";
-import { handleOf } from "./match/spellings";
 import type { Enrolled, Roster } from "./roster";
-import { isNoTeam } from "./table/person";
+import { isNoTeam, teamKey } from "./table/person";
 
 type Named = Clues & { name: string };
 
@@ -29,7 +28,7 @@ export class Teams {
     held: readonly Named[],
   ) {
     const joined = roster?.students.filter(({ team }) => !isNoTeam(team));
-    this.members = joined === undefined ? new Map() : groupBy(joined, ({ team }) => handleOf(team));
+    this.members = joined === undefined ? new Map() : groupBy(joined, ({ team }) => teamKey(team));
     this.areShared = roster?.grouping === "teams" || (roster?.grouping === "groups" && this.submitTogether(held));
   }
 
@@ -48,7 +47,7 @@ export class Teams {
 
   /** Returns the members of each team that one of these students is on. */
   teamsOf(students: readonly Enrolled[]): (readonly Enrolled[])[] {
-    const teams = new Set(students.map(({ team }) => this.members.get(handleOf(team))));
+    const teams = new Set(students.map(({ team }) => this.members.get(teamKey(team))));
     return [...teams].filter((team) => team !== undefined);
   }
 

@@ -1,4 +1,5 @@
 /** Reads the person in a row of a roster or a gradebook. */
+import { handleOf } from "../match/spellings";
 import { keyOf, type Meaning } from "./columns";
 import type { Row } from "./sheet";
 import type { Column, Table } from "./table";
@@ -41,8 +42,13 @@ const TEST_STUDENT = "Test Student";
 const NO_TEAM =
   /^([-–—?]*|n\/?a|none|null|nan|false|no|tb[ad]|solo|alone|individual|unassigned|(no|default) (team|group)s?|(not a )?member of .*|keine( gruppe)?|standardgruppe|groupe par défaut|grupo por defecto)$/i;
 
+/** Ignores the slips of typing one name in several rows. Other punctuation counts, because `C++` and `C#` may be two teams. */
+export function teamKey(team: string): string {
+  return handleOf(team.normalize("NFKC").replace(/\s|\.$/g, ""));
+}
+
 export function isNoTeam(team: string): boolean {
-  return NO_TEAM.test(team);
+  return NO_TEAM.test(team.replace(/\.$/, ""));
 }
 
 /** Returns the columns that surely list teams. A column such as "Group" may list tutorials instead. */
