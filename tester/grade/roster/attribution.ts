@@ -106,6 +106,8 @@ function submissionsByStudent(all: readonly Owned[], hashes: ReadonlyMap<string,
   for (const each of all)
     for (const owner of each.owners) byStudent.set(owner, [...(byStudent.get(owner) ?? []), each]);
   for (const [student, submissions] of byStudent) {
+    // An open submission may hold newer work than its hash shows.
+    if (submissions.some(({ open }) => open !== undefined)) continue;
     if (new Set(submissions.map(({ name }) => hashes.get(name) ?? name)).size > 1) continue;
     const own = submissions.filter(({ authors }) => authors.includes(student));
     byStudent.set(student, own.length > 0 ? own : submissions.slice(0, 1));

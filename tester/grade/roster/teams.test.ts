@@ -70,6 +70,15 @@ test("a team with two submissions has no grade, unless they have the same files"
   expect(graded("login,id\na,1", ["a", "1"]).doubles).toMatchObject([{ isByTeam: false }]);
 });
 
+test("a teammate's open submission withholds the grade, even if its files look the same", () => {
+  const held = [
+    { name: "a", path: "a", isLate: false },
+    { name: "b", path: "b", isLate: false, open: "A newer upload is damaged." },
+  ];
+  const hashes = new Map(held.map(({ name }) => [name, "1"]));
+  expect(attribute([], held, { late: RULE, roster: new Roster(TRIO), hashes }).doubles).toHaveLength(3);
+});
+
 test("a doubtful submission may belong to the teammates of its candidates", () => {
   const table = "name,login,team\nKim Lee,a,x\nKim Lee,b,y\nAda Quill,c,x\nBo Marsh,d,y";
   const waiting = (name: string) =>
