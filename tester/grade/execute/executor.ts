@@ -6,7 +6,7 @@ import type { Candidate } from "../intake/candidate";
 import { graderKit, type GraderKit } from "./grader-kit";
 import { LocalExecutor } from "./local";
 import { queueAddress } from "./queue/address";
-import { QueueExecutor } from "./queue/executor";
+import { patienceFor, QueueExecutor } from "./queue/executor";
 import type { Confinement } from "../../run/sandbox/sandbox";
 import { shownLine } from "../../base/text/shown";
 import type { Listener } from "../listener";
@@ -46,13 +46,14 @@ export async function executorFor(
 
 async function queueExecutor(
   url: string,
-  { out, env }: ExecutorOptions,
+  { out, env, timeoutMs }: ExecutorOptions,
   kit: GraderKit,
   signal: AbortSignal,
   listener: Listener,
 ): Promise<Executor> {
   const address = queueAddress(url, env.RAFTLAB_QUEUE_PASSWORD);
-  const queue = await QueueExecutor.open(address, kit, signal, (sentence) => listener.note(shownLine(sentence)));
+  const tell = (sentence: string): void => listener.note(shownLine(sentence));
+  const queue = await QueueExecutor.open(address, kit, signal, tell, patienceFor(timeoutMs));
   // Collecting a result removes it, so two graders must not share a job. Job keys therefore include the hostname and folder.
   const grader = `${hostname()}\n${resolve(out)}`;
   const execute: Means["execute"] = (candidate, lab, key, earlier) =>

@@ -16,7 +16,7 @@ import { doneSchema } from "../../result";
 import { faultGrade, withoutGrade } from "../unit";
 import type { QueueAddress } from "./address";
 import { queueName, type GradingJob } from "./job";
-import { briefly, connect, packages, refusalReporter, type Tell } from "./redis";
+import { briefly, connect, inMinutes, packages, PATIENCE_MS, refusalReporter, type Tell } from "./redis";
 import { versionsIn, type GraderKit } from "../grader-kit";
 
 const POLL_EVERY_MS = 250;
@@ -26,6 +26,9 @@ const COUNT_EVERY_MS = 10_000;
 const KEPT_S = 7 * 24 * 3_600;
 /** The limit on earlier results in a job. Only this submission's results are sent: those of a class would be too large. */
 const EARLIER_MAX = 3;
+const PATIENCE_MIN_MS = 120_000;
+/** Node fires a longer timer at once. */
+const TIMER_MAX_MS = 2 ** 31 - 1;
 
 const JOB_OPTIONS: JobsOptions = {
   // A job is retried if it fails because of the machine or the kit.
@@ -44,10 +47,21 @@ interface Waiter {
   settle(done: Done | undefined): void;
 }
 
+/** Returns how long to wait for progress: time for every attempt at a lab part, and for replacing a dead worker. */
+export function patienceFor(timeoutMs: number): number {
+  return Math.min(Math.max(4 * timeoutMs, PATIENCE_MIN_MS), TIMER_MAX_MS);
+}
+
 export class QueueExecutor {
   private readonly waiting = new Map<string, Waiter>();
   private readonly timers: NodeJS.Timeout[];
   private readonly refused: (error: unknown) => void;
+  /** Fires when the queue has made no progress for too long. It is independent of polling, which hangs while Redis does. */
+  private readonly watchdog: NodeJS.Timeout;
+  /** The jobs that workers have started, including those of other graders, which may be ahead in the queue. */
+  private readonly started = new Set<string>();
+  /** Why the grader stopped waiting, if it has. */
+  private fault: string | undefined;
   private isPolling = false;
   private isAlone = false;
 
@@ -58,22 +72,35 @@ export class QueueExecutor {
     private readonly kit: GraderKit,
     private readonly signal: AbortSignal,
     private readonly tell: Tell,
+    patienceMs: number,
   ) {
     this.refused = refusalReporter(address, tell);
     // The connection already reports its errors.
     queue.on("error", () => undefined);
+    const stalled = `The queue at ${address.shown} made no progress for ${inMinutes(patienceMs)}. Check Redis and the workers, and run the same command again.`;
+    this.watchdog = setTimeout(() => this.failAll(stalled), patienceMs);
     this.timers = [
+      this.watchdog,
       setInterval(() => void this.poll(), POLL_EVERY_MS),
       setInterval(() => void this.countWorkers(), COUNT_EVERY_MS),
     ];
     signal.addEventListener("abort", () => this.giveUp());
   }
 
-  /** @throws UsageError if it can't connect to Redis */
-  static async open(address: QueueAddress, kit: GraderKit, signal: AbortSignal, tell: Tell): Promise<QueueExecutor> {
+  /**
+   * @param patienceMs how long to wait while no job starts and no result arrives
+   * @throws UsageError if it can't connect to Redis
+   */
+  static async open(
+    address: QueueAddress,
+    kit: GraderKit,
+    signal: AbortSignal,
+    tell: Tell,
+    patienceMs = PATIENCE_MS,
+  ): Promise<QueueExecutor> {
     const redis = await connect(address, tell);
     const queue = new (packages().bull.Queue)<GradingJob, Done>(queueName(kit), { connection: redis });
-    const executor = new QueueExecutor(queue, redis, address, kit, signal, tell);
+    const executor = new QueueExecutor(queue, redis, address, kit, signal, tell, patienceMs);
     await executor.countWorkers();
     return executor;
   }
@@ -91,11 +118,13 @@ export class QueueExecutor {
   ): Promise<Done | undefined> {
     const { name: submission, hash, problem } = candidate;
     if (this.signal.aborted) return undefined;
+    if (this.fault !== undefined) return withoutGrade(lab, this.fault);
     const read = readStaged(candidate);
     if ("fault" in read) return withoutGrade(lab, read.fault);
     const own = earlier.filter(({ isOwn }) => isOwn).slice(0, EARLIER_MAX);
     const job: GradingJob = { submission, hash, files: read.files, problem, lab, earlier: own };
     const id = sha256([key]);
+    this.watchdog.refresh();
     return new Promise((settle) => this.waiting.set(id, { job, isHandedOut: false, settle }));
   }
 
@@ -108,6 +137,21 @@ export class QueueExecutor {
   private giveUp(): void {
     for (const { settle } of this.waiting.values()) settle(undefined);
     this.waiting.clear();
+  }
+
+  /** Ends every wait without a grade. The jobs stay in the queue, so the next grader can collect their results. */
+  private failAll(fault: string): void {
+    if (this.waiting.size === 0) return;
+    this.fault = fault;
+    this.tell(fault);
+    for (const { job, settle } of this.waiting.values()) settle(withoutGrade(job.lab, fault));
+    this.waiting.clear();
+  }
+
+  private async noteStarted(): Promise<void> {
+    const before = this.started.size;
+    for (const id of await this.queue.getRanges(["active"], 0, -1)) this.started.add(id);
+    if (this.started.size > before) this.watchdog.refresh();
   }
 
   private async countWorkers(): Promise<void> {
@@ -130,6 +174,7 @@ export class QueueExecutor {
     try {
       await this.takeEnded();
       await this.addMissing();
+      await this.noteStarted();
     } catch (error) {
       // No job is lost, because the next poll works from the grader's own list of pending jobs.
       this.refused(error);
@@ -143,10 +188,11 @@ export class QueueExecutor {
     for (const id of await this.queue.getRanges(ENDED, 0, -1)) {
       const waiter = this.waiting.get(id);
       const job = waiter && (await this.queue.getJob(id));
-      if (waiter === undefined || job?.finishedOn === undefined) continue;
-      // If the job failed under an earlier grader, just remove it, so that `addMissing` queues it again.
-      if (waiter.isHandedOut || job.returnvalue !== null) {
+      if (waiter === undefined) continue;
+      // If the job has lost its record, or failed under an earlier grader, just remove it, so that `addMissing` queues it again.
+      if (job?.finishedOn !== undefined && (waiter.isHandedOut || job.returnvalue !== null)) {
         this.waiting.delete(id);
+        this.watchdog.refresh();
         waiter.settle(resultOf(job, waiter.job.lab));
       }
       await this.queue.remove(id);
@@ -158,6 +204,8 @@ export class QueueExecutor {
     const waiters = [...this.waiting];
     const there = new Set(await this.queue.getRanges(ANYWHERE, 0, -1));
     for (const [jobId, waiter] of waiters.filter(([id]) => !there.has(id))) {
+      // A record that is in no list would make `add` do nothing.
+      await this.queue.remove(jobId);
       await this.queue.add("lab part", waiter.job, { ...JOB_OPTIONS, jobId });
       waiter.isHandedOut = true;
     }

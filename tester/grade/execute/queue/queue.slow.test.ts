@@ -42,9 +42,9 @@ interface Grader {
   stop(): void;
 }
 
-async function startGrader(go?: string): Promise<Grader> {
+async function startGrader(go?: string, patienceMs?: number): Promise<Grader> {
   const stopped = new AbortController();
-  const queue = await QueueExecutor.open(address(), { ...KIT, go }, stopped.signal, tell);
+  const queue = await QueueExecutor.open(address(), { ...KIT, go }, stopped.signal, tell, patienceMs);
   cleanups.push(() => queue.close());
   return {
     grade: (name) => queue.execute({ ...candidate, name }, LAB, name),
@@ -57,7 +57,12 @@ type Grade = (name: string, signal: AbortSignal, earlier?: readonly Earlier[]) =
 
 function startWorker(
   grade: Grade = async (name) => doneFor(name),
-  { atOnce = 1, go = undefined as string | undefined, check = (): Promise<void> => Promise.resolve() } = {},
+  {
+    atOnce = 1,
+    patienceMs = undefined as number | undefined,
+    go = undefined as string | undefined,
+    check = (): Promise<void> => Promise.resolve(),
+  } = {},
 ): { end: Promise<void>; stop(): void } {
   const stopped = new AbortController();
   const executorFor = (signal: AbortSignal) => ({
@@ -65,7 +70,7 @@ function startWorker(
     check,
     close: () => undefined,
   });
-  const end = work(address(), { kit: { ...KIT, go }, atOnce, executorFor, signal: stopped.signal, tell });
+  const end = work(address(), { kit: { ...KIT, go }, atOnce, executorFor, signal: stopped.signal, tell, patienceMs });
   cleanups.push(() => (stopped.abort(), end.catch(() => undefined)));
   return { end, stop: () => stopped.abort() };
 }
@@ -99,6 +104,14 @@ afterEach(async () => {
   expect(told.filter((sentence) => sentence.includes(PASSWORD))).toEqual([]);
 });
 afterAll(() => rmSync(folder, { recursive: true }));
+
+// This test comes first, because bullmq keeps a timer for six seconds after it.
+withRedis("a worker exits if Redis stays away", async () => {
+  const end = startWorker(undefined, { patienceMs: 50 }).end.catch((error: Error) => error.message);
+  await (await startGrader()).grade("ada");
+  await ended(server, "SIGKILL");
+  expect(await end).toContain("has been unreachable");
+});
 
 withRedis("every result arrives even if Redis loses its data three times with jobs running and queued", async () => {
   const names = ["ada", "bob", "cyd", "dan"];
@@ -225,4 +238,28 @@ withRedis("a class that uses Go waits for a worker with that Go version, which a
   );
   startWorker(async () => doneFor("the same Go"), { go: "go1.26.3" });
   expect(await inGo).toEqual(doneFor("the same Go"));
+});
+
+withRedis.each(["is in no list", "is listed as completed, but has no record"])(
+  "a job that %s is queued again",
+  async (how) => {
+    const graded = (await startGrader(undefined, 10_000)).grade("ada");
+    await untilThere("llen", "wait", 1);
+    const id = (await ask("lindex", keyOf("wait"), "0")) as string;
+    if (how === "is in no list") await ask("del", keyOf("wait"));
+    else {
+      await ask("zadd", keyOf("completed"), "1", id);
+      await ask("del", keyOf("wait"), keyOf(id));
+    }
+    startWorker();
+    expect(await graded).toEqual(doneFor("ada"));
+  },
+);
+
+withRedis.each(["no worker comes", "Redis is gone"])("the grader gives up without a grade if %s", async (how) => {
+  const grader = await startGrader(undefined, 50);
+  if (how === "Redis is gone") await ended(server, "SIGKILL");
+  const result = { status: "fault", because: expect.stringContaining("made no progress") };
+  expect(await grader.grade("ada")).toMatchObject({ result });
+  expect(await grader.grade("bob")).toMatchObject({ result });
 });

@@ -1,6 +1,7 @@
 /** The connection to a queue's Redis, and the optional packages that talk to it. */
 import type { Redis, RedisOptions } from "ioredis";
 import { withoutPassword, type QueueAddress } from "./address";
+import { counted } from "../../../base/text/counted";
 import { UsageError } from "../../../base/usage-error";
 
 const CONNECT_MS = 5_000;
@@ -9,6 +10,9 @@ const RETRY_MS = 500;
 const DISCONNECT_MS = 200;
 /** How long to wait for a nonessential reply from Redis. */
 const ANSWER_MS = 2_000;
+
+/** How long a worker waits for Redis to come back, and by default how long a grader waits for progress. */
+export const PATIENCE_MS = 3_600_000;
 
 export type Tell = (sentence: string) => void;
 
@@ -23,7 +27,7 @@ export function packages(): { bull: typeof import("bullmq"); redis: typeof impor
 }
 
 /**
- * Returns a connection that reconnects forever, and reports when Redis goes down or comes back.
+ * Returns a connection that reconnects until it is closed, and reports when Redis goes down or comes back.
  * @throws UsageError if the first attempt fails
  */
 export async function connect(address: QueueAddress, tell: Tell): Promise<Redis> {
@@ -41,6 +45,20 @@ export async function connect(address: QueueAddress, tell: Tell): Promise<Redis>
     isAway = false;
   });
   return redis;
+}
+
+/** Calls `giveUp` if the connection stays down for `limitMs`. */
+export function limitOutages(redis: Redis, limitMs: number, giveUp: () => void): void {
+  let timer: NodeJS.Timeout | undefined;
+  redis.on("reconnecting", () => (timer ??= setTimeout(giveUp, limitMs).unref()));
+  redis.on("ready", () => {
+    clearTimeout(timer);
+    timer = undefined;
+  });
+}
+
+export function inMinutes(ms: number): string {
+  return counted(Math.ceil(ms / 60_000), "minute");
 }
 
 /** Returns a listener that reports each kind of Redis error once, such as running out of memory. */

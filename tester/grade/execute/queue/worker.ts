@@ -3,13 +3,14 @@ import type { Job } from "bullmq";
 import pLimit from "p-limit";
 import { once } from "node:events";
 import { inScratchFolder } from "../../../base/platform/scratch-folder";
+import { MachineFault } from "../../../base/fault";
 import { machineSentence } from "../../../base/machine-error";
 import type { Done } from "../grader";
 import type { LocalExecutor } from "../local";
 import { stage } from "../../intake/staging";
 import type { QueueAddress } from "./address";
 import { queuesOf, type GradingJob } from "./job";
-import { briefly, connect, packages, refusalReporter, type Tell } from "./redis";
+import { briefly, connect, inMinutes, limitOutages, packages, PATIENCE_MS, refusalReporter, type Tell } from "./redis";
 import type { GraderKit } from "../grader-kit";
 
 /** A worker that is silent for this long is presumed dead, and another worker gets its job. */
@@ -26,16 +27,21 @@ export interface WorkerMeans {
   executorFor(signal: AbortSignal): Executor;
   signal: AbortSignal;
   tell: Tell;
+  /** How long to wait for Redis to come back. */
+  patienceMs?: number | undefined;
 }
 
 /**
  * Grades lab parts from the queue until the signal aborts. It starts only after the control run has passed.
  * @throws UsageError if it can't connect to Redis
- * @throws MachineFault if a control run fails, or a system error such as a full disk; its jobs return to the queue first
+ * @throws MachineFault if a control run fails or Redis stays away, or a system error; its jobs return to the queue
  */
 export async function work(address: QueueAddress, means: WorkerMeans): Promise<void> {
   const redis = await connect(address, means.tell);
   const runner = new JobRunner(means);
+  const { patienceMs = PATIENCE_MS } = means;
+  const outage = `Redis at ${address.shown} has been unreachable for ${inMinutes(patienceMs)}. Start the worker again when it is back.`;
+  limitOutages(redis, patienceMs, () => runner.broken.abort(new MachineFault(outage)));
   try {
     await runner.executor.check();
     const options = {
@@ -53,7 +59,8 @@ export async function work(address: QueueAddress, means: WorkerMeans): Promise<v
     means.tell(`Waiting for lab parts from ${address.shown}, ${means.atOnce} at a time. Press Ctrl-C to stop.`);
     if (!runner.signal.aborted) await once(runner.signal, "abort");
     // A job that isn't released in time goes back to the queue when its lock expires.
-    await briefly(Promise.all(workers.map((worker) => worker.close())));
+    const isAway = redis.status !== "ready";
+    await briefly(Promise.all(workers.map((worker) => worker.close(isAway))));
   } finally {
     runner.executor.close();
     redis.disconnect();
