@@ -55,7 +55,7 @@ test("output visible to students reveals nothing about hidden seeds while they a
   const { score, tests, output } = JSON.parse(gradescope(grade, { hidden: HIDDEN }));
   const seen = tests.filter(({ visibility }: { visibility: string }) => visibility === "visible");
   expect(seen.map(({ status }: { status: string }) => status)).toEqual(["passed", "passed"]);
-  expect(JSON.stringify([seen, output, score])).not.toMatch(/3000000000|threw|of \d+ points|"score"/);
+  expect(JSON.stringify([seen, output, score])).not.toMatch(/3000000000|threw|of \d+ points|score":[^0]/);
   expect(tests.filter(({ visibility }: { visibility: string }) => visibility === "after_due_date")).toHaveLength(2);
 });
 

@@ -85,7 +85,8 @@ function splitTest(number: string, item: Item, hidden: Hidden) {
 function openTests(number: string, { name, lab, open }: Item): object[] {
   if (open === undefined) return [];
   const status = open.status === "passed" ? "passed" : "failed";
-  const shown = { output: open.message, output_format: "text", visibility: "visible" };
+  // Without a top-level score, the specification requires a score on every test.
+  const shown = { score: 0, max_score: 0, output: open.message, output_format: "text", visibility: "visible" };
   return [{ name: `${name} (public seeds)`, number: `${number}.1`, status, ...shown, tags: [lab] }];
 }
 
