@@ -18,6 +18,8 @@ interface Finding {
   place(tree: Tree): Place | undefined;
   /** @throws Refusal if nothing can be graded */
   take(tree: Tree, folder: Path): Taken | undefined;
+  /** Whether a taken file is the course's tester. The build uses only what the student has added to it. */
+  isCourseFile(file: SubmittedFile): boolean;
   /** Returns the folder of the whole submission, if the given folder is only its main package. */
   folderAround(folder: string): string | undefined;
   /** Reads the file or folder of `--replica`. Returns undefined if it isn't in this language. @throws UsageError */

@@ -1,4 +1,5 @@
 /** Detects the language of a file, a submission or a program. Each function returns undefined for TypeScript. */
+import type { SubmittedFile } from "./taken";
 import type { Language } from "./language";
 import { LANGUAGE_LIST } from "./language-list";
 
@@ -21,4 +22,10 @@ export function languageOfFiles(files: readonly { name: string }[]): Language<La
 
 export function languageOf(program: { protocol: string } & ByLanguage<object>): Language | undefined {
   return LANGUAGES.find(({ id }) => program[id] !== undefined);
+}
+
+/** Returns a submission's files without the course's tester. */
+export function studentsFiles(files: readonly SubmittedFile[]): SubmittedFile[] {
+  const language = languageOfFiles(files);
+  return files.filter((file) => !language?.isCourseFile(file));
 }

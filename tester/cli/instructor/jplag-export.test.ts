@@ -59,3 +59,15 @@ test("with fewer than two submissions there is nothing to compare, and nothing i
     stderr: expect.stringContaining("There is no folder nowhere"),
   });
 });
+
+test("each language gets its own folder and command, without the course's tester", async () => {
+  for (const name of ["eve", "finn"]) {
+    handIn(`${name}/raft/raft.go`, "package raft\nfunc Make() {}\n");
+    handIn(`${name}/raft/config.go`, 'package raft\nimport "testing"\n');
+  }
+  const out = join(scratch, "mixed");
+  const { stdout } = await raftlab(["jplag-export", group, out]);
+  expect(readdirSync(join(out, "submissions")).sort()).toEqual(["anna", "ben"]);
+  expect(readdirSync(join(out, "submissions-go/eve/raft"))).toEqual(["raft.go"]);
+  expect(stdout).toContain(`-l go -r ${join(out, "result-go")} --mode run ${join(out, "submissions-go")}\n`);
+});

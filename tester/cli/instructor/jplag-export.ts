@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { showName } from "../../submission/file-name";
 import { collectSubmission, type SubmittedFile } from "../../grade/intake/submission";
+import { languageOfFiles, studentsFiles } from "../../submission/languages";
 import { kitRoot } from "../../base/kit-root";
 import { EXIT } from "../../run/outcome";
 import { line, shown } from "../../base/text/shown";
@@ -16,30 +17,56 @@ import { quoted } from "../../report/run-commands";
 const ROOT = "submissions";
 /** The folder of the starter code, which JPlag ignores in matches. It may be outside the root folder. */
 const BASE = "base-code";
+/** JPlag's name for the starter's language. It knows the other languages by their ids. */
+const TYPESCRIPT = "typescript";
+
+interface Exported {
+  name: string;
+  language: string;
+  files: SubmittedFile[];
+}
 
 function addFiles(contents: Map<string, Buffer>, folder: string, files: readonly SubmittedFile[]): void {
   for (const { name, text } of files) contents.set(`${folder}/${name}`, Buffer.from(text));
 }
 
-/** @throws UsageError if there are fewer than two submissions */
-export function jplagExport(submissions: string, out: string, options: { force?: boolean }): number {
-  const contents = new Map<string, Buffer>();
-  addFiles(contents, BASE, collectSubmission(join(kitRoot(), "starter")).files);
-  let count = 0;
+function readableIn(submissions: string): Exported[] {
+  const all: Exported[] = [];
   for (const { name, path, open } of submissionsIn(submissions, printer).submissions) {
     const { files, problem = open } = collectSubmission(path);
     if (problem !== undefined) {
       sayAside(line`Left out: ${showName(name)}: ${shown(problem)}`);
       continue;
     }
-    addFiles(contents, `${ROOT}/${name}`, files);
-    count++;
+    all.push({ name, language: languageOfFiles(files)?.id ?? TYPESCRIPT, files: studentsFiles(files) });
   }
-  if (count < 2)
+  return all;
+}
+
+function printCommand(out: string, language: string, suffix: string, count: number): void {
+  const [root, base, result] = [ROOT + suffix, BASE, `result${suffix}`].map((folder) => quoted(join(out, folder)));
+  if (count < 2) return say(line`  ${root} has the only submission in its language, so there is nothing to compare.`);
+  const baseCode = language === TYPESCRIPT ? line` -bc ${base}` : "";
+  say(line`  java -jar jplag.jar -l ${shown(language)}${baseCode} -r ${result} --mode run ${root}`);
+  if (language !== TYPESCRIPT)
+    say(line`    Add -bc with the folder of your course's skeleton, or its code will match.`);
+}
+
+/** @throws UsageError if there are fewer than two submissions */
+export function jplagExport(submissions: string, out: string, options: { force?: boolean }): number {
+  const all = readableIn(submissions);
+  if (all.length < 2)
     throw new UsageError(`${submissions} has fewer than two readable submissions, so there is nothing to compare.`);
+  const languages = new Set(all.map(({ language }) => language));
+  // Each command compares one language, so a mixed class gets a folder for each.
+  const suffixOf = (language: string): string =>
+    languages.size === 1 || language === TYPESCRIPT ? "" : `-${language}`;
+  const contents = new Map<string, Buffer>();
+  if (languages.has(TYPESCRIPT)) addFiles(contents, BASE, collectSubmission(join(kitRoot(), "starter")).files);
+  for (const { name, language, files } of all) addFiles(contents, `${ROOT}${suffixOf(language)}/${name}`, files);
   writeFolder(out, contents, options);
-  const [root, base, result] = [ROOT, BASE, "result"].map((folder) => quoted(join(out, folder)));
-  say(line`${count} submissions for JPlag (https://github.com/jplag/JPlag):\n`);
-  say(line`  java -jar jplag.jar -l typescript -bc ${base} -r ${result} --mode run ${root}`);
+  say(line`${all.length} submissions for JPlag (https://github.com/jplag/JPlag):\n`);
+  for (const language of languages)
+    printCommand(out, language, suffixOf(language), all.filter((each) => each.language === language).length);
   return EXIT.pass;
 }

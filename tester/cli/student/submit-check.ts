@@ -12,6 +12,7 @@ import { line, padded, paragraph, shown, shownLine, type Shown } from "../../bas
 import { labNames } from "../../course/registry";
 import { checkSubmission, chooseProtocol, labsFor, protocolOfParts } from "../choose";
 import { partsNamed } from "../../course/choose-tests";
+import { studentsFiles } from "../../submission/languages";
 import { starterFor } from "../submission";
 import { writeJson } from "../output";
 import { paintOfOutput, print, widthOfOutput } from "../say";
@@ -32,13 +33,23 @@ function section(heading: Shown, lines: readonly Shown[]): Shown[] {
   return lines.length === 0 ? [] : [heading, ...few(lines, SHOWN_MAX).map((each) => line`  ${each}`), line``];
 }
 
-function filesText({ files, ignored, notes }: Submission): Shown[] {
+/** Moves the course's tester to the ignored files. The hash still covers it, as a grade's does. */
+function listingOf({ files: all, ignored, ...rest }: Submission): Submission & { hash: string } {
+  const files = studentsFiles(all);
+  const testers = all
+    .filter((file) => !files.includes(file))
+    .map(({ name }) => `${name} (a course file: only your additions are used)`);
+  return { ...rest, files, ignored: [...ignored, ...testers], hash: hashOf(all) };
+}
+
+function filesText(submission: Submission): Shown[] {
+  const { files, ignored, notes, hash } = listingOf(submission);
   const column = Math.max(24, ...files.map(({ name }) => name.length));
   const taken = files.map(
     ({ name, text }) => line`${padded(shownLine(name), column)} ${counted(Buffer.byteLength(text), "byte")}`,
   );
   return [
-    ...section(line`Accepted files (hash ${shownLine(shortHash(hashOf(files)))}):`, taken),
+    ...section(line`Accepted files (hash ${shownLine(shortHash(hash))}):`, taken),
     ...section(line`Ignored files:`, ignored.map(shown)),
     ...notes.flatMap((note) => [shown(note), line``]),
   ];
@@ -80,11 +91,11 @@ function textOf({ submission, parts, warnings }: Acceptance, impl: string, paint
 
 /** The format is described in docs/reference/json.md. */
 function jsonOf({ submission, parts, warnings }: Acceptance): object {
-  const files = submission.files.map(({ name, text }) => ({ name, bytes: Buffer.byteLength(text) }));
-  const { ignored, notes, problem } = submission;
+  const { files: own, ignored, notes, problem, hash } = listingOf(submission);
+  const files = own.map(({ name, text }) => ({ name, bytes: Buffer.byteLength(text) }));
   return {
     format: "raftlab/submit-check/1",
-    hash: hashOf(submission.files),
+    hash,
     files,
     ignored,
     notes,

@@ -10,6 +10,7 @@ import { courseEditionOf } from "./course-edition";
 import { findGo, moduleAround, RAFT_FILE } from "./find";
 import { gapInLab } from "./gaps";
 import { loanAt } from "./loan";
+import { isCourseFile } from "./packages";
 import { placeOfGo } from "./place";
 import { GO_PROGRAMS, releaseAt } from "./release";
 import { takeGo } from "./take";
@@ -27,6 +28,7 @@ export const go: Language<"go"> = {
     const place = findGo(tree, folder);
     return place && takeGo(tree, place);
   },
+  isCourseFile,
   folderAround: moduleAround,
   loanAt,
 
