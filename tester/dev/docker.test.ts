@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { OUTPUTS, outputsOf } from "../base/outputs";
 import { closureOf } from "../build/sources";
+import { MINOR_MIN } from "../submission/go/constraints";
 
 const textOf = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
 
@@ -40,4 +41,9 @@ test("the build context includes everything needed to build the kit", () => {
 test("the Classroom 50 image has the commands that its job calls", () => {
   const installed = /apt-get install (.*)/.exec(textOf("tester/build/classroom50/Dockerfile"))![1].split(" ");
   expect(installed).toEqual(expect.arrayContaining(["ca-certificates", "curl", "gh", "git", "python3"]));
+});
+
+test.each(["docs/instructors/recipes", "tester/build/classroom50"])("the image in %s has a usable Go", (folder) => {
+  const minor = /^COPY --from=golang:1\.(\d+)/m.exec(textOf(`${folder}/Dockerfile`))?.[1];
+  expect(Number(minor)).toBeGreaterThanOrEqual(MINOR_MIN);
 });

@@ -286,22 +286,34 @@ describe("on platforms that grade one submission", () => {
   const platforms: [title: string, check: () => Promise<void>][] = [];
   const platform = (title: string, check: () => Promise<void>): number => platforms.push([title, check]);
 
-  platform("PrairieLearn: its question names the script, which reads and writes where PrairieLearn does", async () => {
-    const { externalGradingOptions: options } = JSON.parse(textOf("prairielearn-info.json"));
-    expect(options.entrypoint).toBe(`/grade/serverFilesCourse/${options.serverFilesCourse[0]}prairielearn-run.sh`);
-    const grade = place("grade");
-    writeFileSync(join(place("grade", "student"), "raft.ts"), raft);
-    await runIn(grade, "bash", ["-c", script("prairielearn-run.sh")], { GRADE_ROOT: grade });
-    const results = JSON.parse(readFileSync(join(grade, "results", "results.json"), "utf8"));
-    expect(results).toMatchObject({ gradable: true, score: 1 });
-  });
-
   platform("Autolab: make, in a folder with the hand-in, prints the scores last", async () => {
     const job = place("autolab");
     writeFileSync(join(job, "Makefile"), script("autolab-Makefile"));
     writeFileSync(join(job, "handin.zip"), zipSync({ "raft.ts": raft }));
     const { stdout } = await runIn(job, "make", [], {});
     expect(JSON.parse(stdout.trimEnd().split("\n").at(-1)!)).toEqual({ scores: { "2a": expect.any(Number) } });
+  });
+
+  platform("PrairieLearn: its question names the script, which reads and writes where PrairieLearn does", async () => {
+    const { externalGradingOptions: options } = JSON.parse(textOf("prairielearn-info.json"));
+    expect(options.entrypoint).toBe(`/grade/serverFilesCourse/${options.serverFilesCourse[0]}prairielearn-run.sh`);
+    const grade = place("grade");
+    writeFileSync(join(place("grade", "student"), "raft.ts"), raft);
+    const bundle = ["bundle", "prairielearn", "grader.zip", "--labs", "2a/lone-server", "--sandbox", "none"];
+    await runIn(grade, process.execPath, [join(kit, ".raftlab", "cli.js"), ...bundle], {});
+    await runIn(grade, "python3", ["-m", "zipfile", "-e", "grader.zip", "."], {});
+    const image = join(grade, "image", "kit");
+    symlinkSync(join(kit, "node_modules"), join(image, "node_modules"));
+    const results = async (): Promise<unknown> => {
+      await runIn(grade, "bash", [options.entrypoint.replace("/grade/", "")], { GRADE_ROOT: grade, KIT: image });
+      return JSON.parse(readFileSync(join(grade, "results", "results.json"), "utf8"));
+    };
+    const hashesOf = (root: string): string => readFileSync(join(root, ".raftlab", "hashes.json"), "utf8");
+    expect(hashesOf(image)).not.toBe(hashesOf(kit));
+    expect(await results()).toMatchObject({ gradable: true, score: 1 });
+    expect(hashesOf(image)).toBe(hashesOf(kit));
+    writeFileSync(join(image, "package-lock.json"), "{}");
+    expect(await results()).toMatchObject({ gradable: false });
   });
 
   platform("Classroom 50: python, in the student's repository, writes result.json", async () => {

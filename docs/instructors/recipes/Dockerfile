@@ -1,4 +1,4 @@
-# An image that grades submissions, for PrairieLearn and for your own machines. autolab.Dockerfile builds on it.
+# An image that grades submissions on your own machines. autolab.Dockerfile builds on it.
 # It contains your hidden tests, so keep it private. The kit's .dockerignore keeps the solutions out.
 #
 # In the kit's folder: docker build --file docs/instructors/recipes/Dockerfile --tag raftlab .
@@ -9,10 +9,18 @@ RUN apt-get update \
   && apt-get install --yes --no-install-recommends bubblewrap ca-certificates curl gh git make python3 unzip util-linux \
   && rm -rf /var/lib/apt/lists/*
 
+# Go, with its standard library compiled, so that no submission waits for that. A course without Go can delete this block.
+COPY --from=golang:1.26-bookworm /usr/local/go /usr/local/go
+ENV GOCACHE=/var/cache/go
+RUN ln -s /usr/local/go/bin/go /usr/local/bin/go \
+  && CGO_ENABLED=0 GOOS=wasip1 GOARCH=wasm go list -e -export -trimpath std > /dev/null
+
 WORKDIR /kit
 COPY . .
 # This builds the kit, too.
 RUN npm ci --no-audit --no-fund
+# An image that can't grade fails here. This also compiles the kit's own Go code.
+RUN node .raftlab/cli.js doctor
 
 ENTRYPOINT ["node", "/kit/.raftlab/cli.js"]
 CMD ["--help"]

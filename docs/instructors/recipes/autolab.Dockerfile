@@ -21,6 +21,10 @@ RUN chmod +s /usr/bin/autodriver \
   && install --directory --owner autolab --group autolab /home/autolab /home/output \
   && install --directory --owner autograde --group autograde /home/autograde
 
+# Go writes to its cache, and starts a thread per core, while Tango limits a job's threads.
+RUN mkdir -p /var/cache/go && chown -R autograde:autograde /var/cache/go
+ENV GOMAXPROCS=2
+
 # Tango's command is `sh -c …`, with paths relative to /home.
 WORKDIR /home
 ENTRYPOINT []

@@ -41,7 +41,7 @@ jobs:
             --shard '${{ matrix.shard }}/${{ strategy.job-total }}'
       - name: Keep the grades
         if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: shard-${{ matrix.shard }}
           path: grades
@@ -63,7 +63,7 @@ jobs:
       - name: Install the kit
         working-directory: kit
         run: npm ci
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: shard-*
           path: shards
@@ -71,7 +71,7 @@ jobs:
         run: node kit/.raftlab/cli.js merge shards/* --out grades
       - name: Keep the grades
         if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: grades
           path: grades

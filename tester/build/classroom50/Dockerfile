@@ -1,4 +1,4 @@
-# The grader for Classroom 50. It has no hidden tests, so the image may be public.
+# The grader for Classroom 50 and PrairieLearn. It has no hidden tests, so the image may be public.
 #
 #   docker build --tag YOUR-REGISTRY/raftlab .
 FROM node:24-bookworm-slim
@@ -8,6 +8,14 @@ RUN apt-get update \
   && apt-get install --yes --no-install-recommends bubblewrap ca-certificates curl gh git python3 unzip util-linux \
   && rm -rf /var/lib/apt/lists/*
 
+# Go, with its standard library compiled, so that no submission waits for that. A course without Go can delete this block.
+COPY --from=golang:1.26-bookworm /usr/local/go /usr/local/go
+ENV GOCACHE=/var/cache/go
+RUN ln -s /usr/local/go/bin/go /usr/local/bin/go \
+  && CGO_ENABLED=0 GOOS=wasip1 GOARCH=wasm go list -e -export -trimpath std > /dev/null
+
 WORKDIR /kit
 COPY kit/ ./
 RUN npm ci --ignore-scripts --no-audit --no-fund
+# An image that can't grade fails here. This also compiles the kit's own Go code.
+RUN node .raftlab/cli.js doctor

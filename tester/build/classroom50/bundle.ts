@@ -12,12 +12,13 @@ import { kitLock, manifestFiles, runtimeManifests } from "../runtime-lock";
 const DOCKERFILE = "tester/build/classroom50/Dockerfile";
 const AUTOGRADER = "docs/instructors/recipes/classroom50-autograder.py";
 
-/**
- * Returns the files of the Docker build context, and the assignment's script.
- * @param args the arguments of `raftlab grade-one`, without the submission's folder and the output files
- */
-export async function classroom50Files(release: Release, args: readonly string[]): Promise<Map<string, Buffer>> {
-  const textOf = (path: string): string => readFileSync(join(release.root, path), "utf8").replaceAll("\r\n", "\n");
+export function unixText(root: string, path: string): string {
+  return readFileSync(join(root, path), "utf8").replaceAll("\r\n", "\n");
+}
+
+/** Returns the Docker build context of an image without hidden tests. */
+export async function publicImageFiles(release: Release): Promise<Map<string, Buffer>> {
+  const textOf = (path: string): string => unixText(release.root, path);
   // Build again, because the kit's own build includes all lab parts and the hidden tests.
   const built = await bundled(release.root, outputsOf("gradescope"), { plugins: [release.plugin] }, release.parts);
   const runtime = runtimeManifests(kitVersion(), packagesFor("gradescope"), kitLock(release.root));
@@ -26,11 +27,16 @@ export async function classroom50Files(release: Release, args: readonly string[]
     ...["LICENSE", ...DECLARATIONS, ...insideFiles(release.root)].map((path) => [path, textOf(path)]),
     ...Object.entries(manifestFiles(runtime)),
   ];
-  const options = [...args, "--write", "classroom50=result.json"].map((word) => JSON.stringify(word)).join(", ");
-  const texts = [
-    ...kit.map(([path, text]) => [`kit/${path}`, text]),
-    ["Dockerfile", textOf(DOCKERFILE)],
-    ["autograder.py", textOf(AUTOGRADER).replace(/^options = .*$/m, () => `options = [${options}]`)],
-  ];
+  const texts = [...kit.map(([path, text]) => [`kit/${path}`, text]), ["Dockerfile", textOf(DOCKERFILE)]];
   return new Map(texts.map(([path, text]) => [path, Buffer.from(text)]));
+}
+
+/**
+ * Returns the files of the Docker build context, and the assignment's script.
+ * @param args the arguments of `raftlab grade-one`, without the submission's folder and the output files
+ */
+export async function classroom50Files(release: Release, args: readonly string[]): Promise<Map<string, Buffer>> {
+  const options = [...args, "--write", "classroom50=result.json"].map((word) => JSON.stringify(word)).join(", ");
+  const script = unixText(release.root, AUTOGRADER).replace(/^options = .*$/m, () => `options = [${options}]`);
+  return (await publicImageFiles(release)).set("autograder.py", Buffer.from(script));
 }

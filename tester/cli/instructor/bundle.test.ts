@@ -21,7 +21,10 @@ test("the grader in a bundle uses the chosen sandbox and memory limit", async ()
   expect(options.match(/--(sandbox|memory) \S+/g)).toEqual(["--sandbox strict", "--memory 2048"]);
 });
 
-test.each(["gradescope", "classroom50"])("invalid limits are rejected before they reach %s", async (platform) => {
-  await expect(graderOptions(platform, { sandbox: "tight" })).rejects.toThrow("--sandbox takes strict");
-  await expect(graderOptions(platform, { sandbox: "auto", memory: "2G" })).rejects.toThrow("--memory takes a number");
-});
+test.each(["gradescope", "classroom50", "prairielearn"])(
+  "invalid limits are rejected before they reach %s",
+  async (platform) => {
+    await expect(graderOptions(platform, { sandbox: "tight" })).rejects.toThrow("--sandbox takes strict");
+    await expect(graderOptions(platform, { sandbox: "auto", memory: "2G" })).rejects.toThrow("--memory takes a number");
+  },
+);

@@ -6,6 +6,7 @@ import { releaseOf } from "../../build/course/release";
 import { droppedOptions } from "../../build/earlier-bundle";
 import { gradescopeBundle, zipOf } from "../../build/gradescope/bundle";
 import { BUNDLED_NODE } from "../../build/gradescope/node";
+import { prairielearnFiles } from "../../build/prairielearn/bundle";
 import { EXIT } from "../../run/outcome";
 import { checkSandboxKind, memoryFrom } from "../../run/sandbox/choose-confinement";
 import { joined, line, shown, shownLine } from "../../base/text/shown";
@@ -39,7 +40,26 @@ export async function bundle(platform: string, zip: string, asked: BundleAsked):
   const options = withSettings(withValues(asked));
   if (platform === "gradescope") return forGradescope(zip, options);
   if (platform === "classroom50") return forClassroom50(zip, options);
-  throw new UsageError(`There is no bundle for "${platform}". Use gradescope or classroom50.`);
+  if (platform === "prairielearn") return forPrairieLearn(zip, options);
+  throw new UsageError(`There is no bundle for "${platform}". Use gradescope, classroom50 or prairielearn.`);
+}
+
+function checkNoCompilers(options: BundleOptions): void {
+  for (const { id, name } of LANGUAGES)
+    if (options[id] !== undefined) throw new UsageError(`--${id} is for Gradescope. This image already has ${name}.`);
+}
+
+async function forPrairieLearn(zip: string, options: BundleOptions): Promise<number> {
+  const secret = (["salt", "replica"] as const).find((name) => options[name] !== undefined);
+  if (secret !== undefined) throw new UsageError(`Only the bundle for Gradescope takes --${secret}.`);
+  checkNoCompilers(options);
+  const labs = planFrom(options, printer).labs.map(({ lab }) => lab);
+  const args = [...planArgs(options), ...limitArgs(options), ...(options.showHiddenRuns ? ["--show-hidden-runs"] : [])];
+  writeWhole(zip, zipOf(await prairielearnFiles(releaseOf(kitRoot(), labs), args)));
+  say(line`${shownLine(zip)}: labs ${joined(labs.map(shown), ", ")}, with no hidden seeds.`);
+  say(line`Unzip it, run docker build in image/, and publish the image on Docker Hub.`);
+  say(line`Copy serverFilesCourse/ into your course, and keep it private: it has any hidden tests.`);
+  return EXIT.pass;
 }
 
 function writeBundle(zip: string, bytes: Uint8Array): void {
@@ -53,9 +73,7 @@ function writeBundle(zip: string, bytes: Uint8Array): void {
 async function forClassroom50(zip: string, options: BundleOptions): Promise<number> {
   const secret = (["salt", "replica"] as const).find((name) => options[name] !== undefined);
   if (secret !== undefined) throw new UsageError(`The image for Classroom 50 is public, so you can't use --${secret}.`);
-  for (const { id, name } of LANGUAGES)
-    if (options[id] !== undefined)
-      throw new UsageError(`--${id} is for Gradescope. Install ${name} in the image's Dockerfile.`);
+  checkNoCompilers(options);
   const plan = planFrom(options, printer);
   const labs = plan.labs.map(({ lab }) => lab);
   const hidden = plan.labs.flatMap(({ tests }) => tests.filter(({ isHidden }) => isHidden)).length;

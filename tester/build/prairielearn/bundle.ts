@@ -1,0 +1,33 @@
+/** Generates the grader for PrairieLearn. Its image must be public, so the hidden tests go into the course's own files. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { builtPath, outputsOf } from "../../base/outputs";
+import { shippedPath } from "../bundling";
+import { publicImageFiles, unixText } from "../classroom50/bundle";
+import type { Release } from "../course/release";
+import { zipOf } from "../gradescope/bundle";
+
+const RECIPES = "docs/instructors/recipes";
+const SCRIPT = "prairielearn-run.sh";
+const COURSE_FILES = "serverFilesCourse/raftlab";
+
+/**
+ * Returns the Docker build context in image/, the course's files, and a question's info.json.
+ * @param args the arguments of `raftlab grade-one`, without the submission's folder and the output files
+ */
+export async function prairielearnFiles(release: Release, args: readonly string[]): Promise<Map<string, Buffer>> {
+  const { root } = release;
+  const image = [...(await publicImageFiles(release))];
+  const wholeKit = new Map([
+    ...image.flatMap(([path, content]) => (path.startsWith("kit/") ? [[path.slice(4), content] as const] : [])),
+    ...outputsOf("gradescope").map((name) => [shippedPath(name), readFileSync(join(root, builtPath(name)))] as const),
+  ]);
+  const options = args.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(" ");
+  const script = unixText(root, `${RECIPES}/${SCRIPT}`).replace(/^options=.*$/m, () => `options=(${options})`);
+  return new Map<string, Buffer>([
+    ...image.map(([path, content]) => [`image/${path}`, content] as const),
+    [`${COURSE_FILES}/kit.zip`, Buffer.from(zipOf(wholeKit))],
+    [`${COURSE_FILES}/${SCRIPT}`, Buffer.from(script)],
+    ["info.json", Buffer.from(unixText(root, `${RECIPES}/prairielearn-info.json`))],
+  ]);
+}
