@@ -103,7 +103,7 @@ const RUNNERS = ["test", "replay", "export", "link", "shrink", "fixed", "explore
 interface Instructors {
   addInstructors(raftlab: Command): void;
   replayInQuickJS(token: string, options: SubmissionAsked): Promise<number>;
-  submissionCalled(grades: string, name: string): string;
+  useGradedRun(command: Command): Promise<void>;
 }
 
 /** Adds the options that only instructors get, since a handout has no grades folder and no second JavaScript engine. */
@@ -113,9 +113,8 @@ function addInstructorsOptions(raftlab: Command, load: () => Instructors): void 
       "--grades <dir name...>",
       "use a graded submission: give the grades folder, then the name of a submission or a student",
     );
-    command.hook("preAction", () => {
-      const { grades } = command.opts<SubmissionAsked>();
-      if (grades?.length === 2) grades[1] = load().submissionCalled(grades[0], grades[1]);
+    command.hook("preAction", async () => {
+      if (command.opts<SubmissionAsked>().grades !== undefined) await load().useGradedRun(command);
     });
   }
   const engine = new Option(
@@ -126,7 +125,7 @@ function addInstructorsOptions(raftlab: Command, load: () => Instructors): void 
   replay.addOption(engine.choices(["quickjs"])).hook("postAction", async (command) => {
     const { engine: name, ...options } = command.opts<SubmissionAsked & { engine?: string }>();
     if (name === undefined) return;
-    const code = await load().replayInQuickJS(command.args[0], options);
+    const code = await load().replayInQuickJS(command.processedArgs[0] as string, options);
     process.exitCode ||= code;
   });
 }

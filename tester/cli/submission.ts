@@ -2,16 +2,15 @@
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join, relative } from "node:path";
 import { BUILT } from "../base/outputs";
-import { showName } from "../submission/file-name";
-import { folderWithin } from "../grade/folder/older-folders";
 import { stage } from "../grade/intake/staging";
 import { collectSubmission, hashOf } from "../grade/intake/submission";
 import { kitRoot, projectRoot } from "../base/kit-root";
 import { DEFAULT_IMPL } from "../report/run-commands";
 import { defaultProtocol } from "../course/registry";
+import type { RunOutcome } from "../run/outcome";
 import type { SuiteResult } from "../run/result";
 import { Sources } from "../submission/sources";
-import { nearest, UsageError } from "../base/usage-error";
+import { UsageError } from "../base/usage-error";
 import { serviceFiles } from "../course/roles";
 import { line, shown } from "../base/text/shown";
 import { fitted } from "../report/terminal/fitted";
@@ -22,12 +21,15 @@ import { sayAside } from "./say";
 /** The options that name a submission: `--impl PATH`, or `--grades DIR NAME`. */
 export interface SubmissionAsked {
   impl: string;
+  /** If this is given, `useGradedRun` has set `impl` to the graded copy. */
   grades?: string[];
+  /** Set with `grades`. A command passes it each test's runs, and it reports those that disagree with the grade. */
+  compareWithGrade?(tests: readonly { runs: readonly RunOutcome[] }[]): void;
 }
 
 /** Returns a folder with the submission's files, ready to run. @throws UsageError */
 export function submissionFolder({ impl, grades }: SubmissionAsked, protocol?: string): string {
-  return grades === undefined ? checkImpl(impl, protocol) : gradedFolder(grades);
+  return grades === undefined ? checkImpl(impl, protocol) : impl;
 }
 
 /** Returns the default starter folder. If a course's starter/ is missing or incomplete, the kit's is used. */
@@ -87,21 +89,6 @@ function unpacked(files: ReturnType<typeof collectSubmission>["files"]): string 
   const folder = join(projectRoot(), BUILT, "submissions", hashOf(files).slice(0, 16));
   stage(files, folder);
   return relative(process.cwd(), folder);
-}
-
-/** Returns the folder of the submission that `raftlab grade` graded under this name. */
-function gradedFolder(words: readonly string[]): string {
-  const [grades, name, ...more] = words;
-  if (name === undefined || more.length > 0)
-    throw new UsageError("--grades takes two arguments: the grades folder and the submission's name.");
-  const all = join(grades, "submissions");
-  if (!existsSync(all))
-    throw new UsageError(`${all} doesn't exist. --grades takes the output folder of raftlab grade.`);
-  const folder = folderWithin(all, name);
-  if (folder !== undefined) return folder;
-  throw new UsageError(
-    `${all} has no submission named ${showName(name)}. Did you mean ${nearest(name, readdirSync(all))}?`,
-  );
 }
 
 /** Sets `submissionHash` to the hash of all files that the grader accepts, so that it matches grades and `submit-check`. */

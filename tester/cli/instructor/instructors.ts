@@ -27,7 +27,7 @@ const load = {
   site: () => require("./site") as typeof import("./site"),
   hunt: () => require("./hunt") as typeof import("./hunt"),
   jplagExport: () => require("./jplag-export") as typeof import("./jplag-export"),
-  studentName: () => require("./student-name") as typeof import("./student-name"),
+  gradedRun: () => require("./graded-run/graded-run") as typeof import("./graded-run/graded-run"),
   secondEngine: () => require("./second-engine") as typeof import("./second-engine"),
 };
 /* oxlint-enable typescript/no-require-imports */
@@ -225,7 +225,7 @@ function addBundleCommand(raftlab: Command): void {
   const bundle = raftlab
     .command("bundle")
     .description("build an autograder for a grading platform")
-    .argument("<platform>", "gradescope, or classroom50 for a public image without hidden tests")
+    .argument("<platform>", "gradescope, prairielearn, or classroom50 for a public image without hidden tests")
     .argument("<zip>", "file to write")
     .option("--labs <labs>", LABS)
     .option("--salt <text>", SALT)
@@ -369,9 +369,9 @@ export function replayInQuickJS(token: string, options: SubmissionAsked): Promis
   return load.secondEngine().replayInQuickJS(token, options);
 }
 
-/** Returns the submission that NAME refers to in `--grades DIR NAME`. */
-export function submissionCalled(grades: string, name: string): string {
-  return load.studentName().submissionCalled(grades, name);
+/** Prepares a command that was given `--grades DIR NAME`. */
+export function useGradedRun(command: Command): Promise<void> {
+  return load.gradedRun().useGradedRun(command);
 }
 
 /** Adds the instructor commands to `raftlab`, ordered and grouped as they appear in the help. */

@@ -22,6 +22,7 @@ import { sayAside } from "../say";
 import { endOf } from "../../run/order/early-stop";
 import { submissionFolder, withSubmissionHash, type SubmissionAsked } from "../submission";
 import { UsageError } from "../../base/usage-error";
+import type { SuiteOutput } from "../suite-output";
 import { runHere } from "../rerun";
 
 /** The raw command-line options of `raftlab test`. */
@@ -109,13 +110,18 @@ export async function test(what: readonly string[], options: TestOptions, watche
     report.abandon();
     return EXIT.unknown;
   }
-  if (options.inProcess) report.all(suite);
-  report.end(suite);
-  if (options.marks) printMarks(suite);
+  finishReport(report, suite, options);
   keepLatest(suite);
   if (options.json !== undefined) writeResults(options.json, withSubmissionHash(suite), seeds, base);
   if (options.lcov !== undefined) writeAsked(options.lcov, lcovText(impl, suite.coverage ?? []));
   return exitCodeOf(suite);
+}
+
+function finishReport(report: SuiteOutput, suite: SuiteResult, options: TestOptions): void {
+  if (options.inProcess) report.all(suite);
+  report.end(suite);
+  if (options.marks) printMarks(suite);
+  options.compareWithGrade?.(suite.scenarios);
 }
 
 async function inProcess(

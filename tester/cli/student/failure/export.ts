@@ -109,6 +109,7 @@ export async function exportRun(token: string, options: ExportOptions): Promise<
   const topics = chooseTopics(format, options);
   const between = chooseInstants(format, options);
   const suite = isLiveRecord(token) ? suiteOfRecord(token, options.impl) : await simulatedRun(token, options);
+  options.compareWithGrade?.(suite.scenarios);
   const { shown, trace, states } = suite.scenarios[0] ?? {};
   if (shown === undefined || trace === undefined) return reportNoTrace(suite);
   const text =

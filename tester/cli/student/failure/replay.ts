@@ -44,6 +44,7 @@ export async function replay(token: string, options: ReplayOptions): Promise<num
   printRuns(suite, options.verbose);
   writeRun(suite, impl, options);
   printHashes(suite, expected, options.verbose ?? false);
+  options.compareWithGrade?.(suite.scenarios);
   if (options.json !== undefined) writeResults(options.json, suite, seedsOf(chosen), run.seed);
   return exitCodeOf(suite);
 }

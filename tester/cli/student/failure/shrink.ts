@@ -60,7 +60,9 @@ export async function shrink(token: string, options: ShrinkOptions): Promise<num
     say(line`Stopped before the original run finished.`);
     return EXIT.unknown;
   }
-  return report(shrunk, { impl, options, spentMs: budget.spent, isInterrupted: signal.aborted });
+  const code = report(shrunk, { impl, options, spentMs: budget.spent, isInterrupted: signal.aborted });
+  options.compareWithGrade?.([{ runs: [shrunk.reply.outcome] }]);
+  return code;
 }
 
 interface ReportContext {

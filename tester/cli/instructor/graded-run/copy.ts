@@ -1,0 +1,59 @@
+/** Finds the files that were graded, by the hash in their grade. */
+import { existsSync, readdirSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
+import { nearest, UsageError } from "../../../base/usage-error";
+import { protocolBuiltIn, isLab } from "../../../course/registry";
+import { folderWithin } from "../../../grade/folder/older-folders";
+import { collectSubmission, hashOf, shortHash } from "../../../grade/intake/submission";
+import type { Grade } from "../../../grade/result";
+import { breachOf } from "../../../submission/compiler/seal";
+import { showName } from "../../../submission/file-name";
+
+interface Copy {
+  impl: string;
+  /** Says how the folder's own copy differs from the graded files, if it does. */
+  warning?: string;
+}
+
+function namesIn(folder: string): string[] {
+  return existsSync(folder) ? readdirSync(folder) : [];
+}
+
+/** Lists the folders with copies. A backup holds only those that changed next, and an unfinished grading sets all aside. */
+function storesAround(folder: string): string[] {
+  const root = basename(dirname(resolve(folder))) === "earlier" ? join(folder, "..", "..") : folder;
+  const backups = namesIn(join(root, "earlier")).map((number) => join(root, "earlier", number));
+  return [...[folder, root, ...backups].map((each) => join(each, "submissions")), join(root, "submissions.before")];
+}
+
+/** Hashes the whole folder first, since an older kit may have taken other files. The second hash skips an editor's leftovers. */
+function isIntact(copy: string, { submissionHash, labs }: Grade): boolean {
+  if (breachOf(copy, submissionHash) === undefined) return true;
+  const protocol = protocolBuiltIn(labs.map(({ lab }) => lab).filter(isLab));
+  return hashOf(collectSubmission(copy, protocol).files) === submissionHash;
+}
+
+/** Returns an intact copy if there is one, or else the changed one. @throws UsageError if there is neither */
+export function gradedCopy(folder: string, grade: Grade): Copy {
+  const copies = storesAround(folder).map((store) => folderWithin(store, grade.submission));
+  const [own] = copies;
+  const intact = copies.find((copy) => copy !== undefined && isIntact(copy, grade));
+  const changed = `The files in ${own} have changed since they were graded`;
+  if (intact !== undefined && (own === undefined || own === intact)) return { impl: intact };
+  if (intact !== undefined) return { impl: intact, warning: `${changed}. Using the graded files in ${intact}.` };
+  const remedy = `To restore the graded files (hash ${shortHash(grade.submissionHash)}), run the same grade command on the original submission.`;
+  if (own !== undefined) return { impl: own, warning: `${changed}, so this is not the graded run. ${remedy}` };
+  throw new UsageError(`The graded copy of ${showName(grade.submission)} is missing from ${folder}. ${remedy}`);
+}
+
+/** Returns the copy of a submission that has no grade to check it against. @throws UsageError */
+export function ungradedCopy(folder: string, name: string, graded: readonly Grade[]): Copy {
+  const all = join(folder, "submissions");
+  const impl = folderWithin(all, name);
+  const warning = `${folder} has no readable grade for ${showName(name)}, so this may not be a graded run. Run the grade command again, or name the folder that has the grade.`;
+  if (impl !== undefined) return { impl, warning };
+  const names = [...graded.map(({ submission }) => submission), ...namesIn(all)];
+  if (names.length === 0)
+    throw new UsageError(`${folder} has no submissions. --grades takes the output folder of raftlab grade.`);
+  throw new UsageError(`${all} has no submission named ${showName(name)}. Did you mean ${nearest(name, names)}?`);
+}

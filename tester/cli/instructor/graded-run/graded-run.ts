@@ -1,0 +1,110 @@
+/** `--grades DIR NAME`: points a command at the graded run, and first says whatever differs from the record. */
+import { createRequire } from "node:module";
+import type { Command } from "commander";
+import { MachineFault } from "../../../base/fault";
+import { few } from "../../../base/text/few";
+import { line, shown } from "../../../base/text/shown";
+import { isUsageError, UsageError } from "../../../base/usage-error";
+import { chooseScenarios } from "../../../course/choose-tests";
+import { defaultProtocol, isLab, protocolOfLab } from "../../../course/registry";
+import { parseToken } from "../../../course/token";
+import { graderKit } from "../../../grade/execute/grader-kit";
+import { installed } from "../../../grade/execute/language-versions";
+import { gradesFileIn, hasGrades } from "../../../grade/folder/grades-file";
+import { folderName } from "../../../grade/intake/folder-name";
+import type { Provenance } from "../../../grade/provenance";
+import type { Grade, GradesFile } from "../../../grade/result";
+import { builtFilePath } from "../../../run/kit-identity";
+import { languageOfFiles } from "../../../submission/languages";
+import { isLent } from "../../../submission/lent";
+import { chooseRun } from "../../choose";
+import { filesAt } from "../../course-numbers";
+import { say, sayAside } from "../../say";
+import type { SubmissionAsked } from "../../submission";
+import { gradedCopy, ungradedCopy } from "./copy";
+import { differences } from "./differences";
+import { submissionCalled } from "./student-name";
+import { disagreement, recordsOf, type TestName } from "./verdicts";
+
+const RECORDS_MAX = 8;
+
+const LENT =
+  "The graded files have the course's replica in place of the student's own. Don't give students these files, or a link made from them.";
+
+function tell(messages: readonly (string | undefined)[], write = sayAside): void {
+  for (const message of new Set(messages)) if (message !== undefined) write(line`raftlab: ${shown(message)}`);
+}
+
+/** Sets the command's `impl` and `compareWithGrade` options. Call it before the command's action. @throws UsageError */
+export async function useGradedRun(command: Command): Promise<void> {
+  const [folder, called, ...more] = command.opts<SubmissionAsked>().grades!;
+  if (called === undefined || more.length > 0)
+    throw new UsageError("--grades takes two arguments: the grades folder and the submission's name.");
+  if (command.getOptionValueSource("impl") === "cli") tell(["--grades chooses the files, so --impl is ignored."]);
+  const name = submissionCalled(folder, called);
+  const { grades = [], provenance } = readableGrades(folder) ?? {};
+  const grade = grades.find(({ submission }) => submission === name || folderName(submission) === name);
+  const { impl, warning } = grade === undefined ? ungradedCopy(folder, name, grades) : gradedCopy(folder, grade);
+  command.setOptionValue("impl", impl);
+  tell([warning]);
+  if (grade === undefined) return;
+
+  const tests = testsOf(command);
+  const labs = [...new Set((tests.length > 0 ? tests : grade.labs).map(({ lab }) => lab))];
+  tell(await notesOnConditions(provenance, impl, labs));
+  useDialect(command, provenance?.submissions.find((each) => each.name === grade.submission)?.dialect, labs);
+  tell(few(recordsOf(grade, tests), RECORDS_MAX));
+  command.setOptionValue("compareWithGrade", comparerFor(command, grade));
+}
+
+function readableGrades(folder: string): GradesFile | undefined {
+  try {
+    return hasGrades(folder) ? gradesFileIn(folder) : undefined;
+  } catch (error) {
+    if (error instanceof MachineFault) return undefined;
+    throw error;
+  }
+}
+
+/** Returns the tests that the command's argument names. The command itself reports an invalid argument. */
+function testsOf(command: Command): TestName[] {
+  const words = [command.processedArgs[0] as string | string[]].flat();
+  try {
+    if (command.registeredArguments[0].name() === "token") return [parseToken(words[0]) ?? chooseRun(words[0]).run];
+    return chooseScenarios(words).map(({ lab, name }) => ({ lab, scenario: name }));
+  } catch (error) {
+    if (isUsageError(error)) return [];
+    throw error;
+  }
+}
+
+async function notesOnConditions(then: Provenance | undefined, impl: string, labs: string[]): Promise<string[]> {
+  const files = filesAt(impl);
+  const language = languageOfFiles(files);
+  const kit = graderKit(language === undefined ? [] : [await installed(language)]);
+  // Runs use the built settings, even if their source has changed since.
+  const built = builtFilePath("settings.js");
+  const settings: unknown = createRequire(built)(built);
+  return [...differences(then, { kit, settings }, labs), ...(files.some(({ text }) => isLent(text)) ? [LENT] : [])];
+}
+
+/** Selects the student's dialect, unless the command names a protocol or can't take one. */
+function useDialect(command: Command, dialect: string | undefined, labs: readonly string[]): void {
+  if (dialect === undefined || !labs.every((lab) => isLab(lab) && protocolOfLab(lab) === defaultProtocol())) return;
+  const token = String(command.processedArgs[0]);
+  const run = parseToken(token);
+  const named = run?.protocol ?? (command.getOptionValue("protocol") as string | undefined);
+  if (named === undefined && run !== undefined) command.processedArgs[0] = `${dialect}:${token}`;
+  else if (named === undefined && command.name() === "test") command.setOptionValue("protocol", dialect);
+  else if (named !== dialect)
+    tell([`This submission was graded in the dialect ${dialect}. A graded run's token starts with "${dialect}:".`]);
+}
+
+/** A disagreement goes to standard output, beside the verdict, unless that output is data. */
+function comparerFor(command: Command, grade: Grade): SubmissionAsked["compareWithGrade"] {
+  const write = command.name() === "export" ? sayAside : say;
+  return (tests) => {
+    const messages = tests.map(({ runs }) => disagreement(grade, runs));
+    tell(messages, write);
+  };
+}

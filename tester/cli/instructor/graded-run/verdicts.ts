@@ -1,0 +1,64 @@
+/** Says what a grade records about a test, and where new runs disagree with it. */
+import { parseToken } from "../../../course/token";
+import type { Grade, TestGrade } from "../../../grade/result";
+import type { RunOutcome } from "../../../run/outcome";
+
+export interface TestName {
+  lab: string;
+  scenario: string;
+}
+
+type Run = Pick<RunOutcome, "token" | "verdict" | "violation">;
+
+/** A token with a long schedule would fill the screen. */
+const TOKEN_MAX = 200;
+
+function testIn({ labs }: Grade, { lab, scenario }: TestName): TestGrade | undefined {
+  return labs.find((each) => each.lab === lab)?.tests.find((each) => each.scenario === scenario);
+}
+
+/** Returns the recorded results of the tests that didn't pass. It mentions ungraded tests only if all are ungraded. */
+export function recordsOf(grade: Grade, names: readonly TestName[]): string[] {
+  const graded = names.filter((name) => isRecorded(grade, name));
+  return [...new Set((graded.length > 0 ? graded : names).flatMap((name) => recordOf(grade, name) ?? []))];
+}
+
+function isRecorded(grade: Grade, name: TestName): boolean {
+  const isUntested = grade.labs.some(({ lab, status }) => lab === name.lab && status !== "graded");
+  return isUntested || testIn(grade, name) !== undefined;
+}
+
+/** Returns a test's recorded result in words, or undefined if it passed. */
+function recordOf(grade: Grade, name: TestName): string | undefined {
+  const part = grade.labs.find(({ lab }) => lab === name.lab);
+  const [lab, title] = [`Lab ${name.lab.toUpperCase()}`, `${name.lab}/${name.scenario}`];
+  if (part === undefined) return `${lab} wasn't graded in this folder.`;
+  if (part.status !== "graded") return `In the grading, no test of ${lab} counted. ${part.because ?? ""}`.trim();
+  const test = testIn(grade, name);
+  if (test === undefined) return `${title} wasn't graded in this folder.`;
+  return test.verdict === "pass" ? undefined : `In the grading, ${title} ${resultOf(test)}`;
+}
+
+function resultOf({ verdict, failure, note = "" }: TestGrade): string {
+  if (verdict === "not-started") return "reached code that isn't written yet.";
+  if (verdict !== "fail") return "got no verdict.";
+  if (failure === undefined) return `failed. ${note}`.trim();
+  const token = failure.token.length > TOKEN_MAX ? "the failure's token in grades.json" : failure.token;
+  return `failed (${failure.violation.title}). The graded run is ${token}. ${note}`.trim();
+}
+
+/** Returns a message if these runs of one test give another result than the grade has. */
+export function disagreement(grade: Grade, runs: readonly Run[]): string | undefined {
+  const name = runs.length === 0 ? undefined : parseToken(runs[0].token);
+  if (name === undefined || !isRecorded(grade, name)) return undefined;
+  const test = testIn(grade, name);
+  if (test?.verdict === "pass")
+    return runs.some(({ verdict }) => verdict === "fail" || verdict === "not-started")
+      ? `This result differs from the grade. In the grading, ${name.lab}/${name.scenario} passed on all its seeds.`
+      : undefined;
+  const same = runs.find(({ token }) => token === test?.failure?.token);
+  if (same !== undefined && same.violation?.law !== test!.failure!.violation.law)
+    return `This result differs from the grade, although the token is the same. ${recordOf(grade, name)} The student's report page has its message.`;
+  const hasPassed = runs.every(({ verdict }) => verdict === "pass");
+  return hasPassed ? `This pass is not the graded result. ${recordOf(grade, name)}` : undefined;
+}
