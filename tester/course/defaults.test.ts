@@ -25,3 +25,13 @@ test("the manual lists every new default with its release", () => {
   const rows = [...page.matchAll(/^\| (\d+\.\d+) +\| `(.+?)`/gm)].map(([, release, name]) => [name, release]);
   expect(rows).toEqual(Object.entries(NEW_DEFAULTS));
 });
+
+test.each([
+  [{}, true],
+  [{ defaults: "0.4" }, false],
+  [{ scope: "go-labs" }, false],
+  [{ continuations: false }, false],
+] as const)("with the settings %j, whether stalls cost points is %s", (settings, counts) => {
+  useCourse(() => ({ ...checkout, ...settings }));
+  expect(scenariosOf("2a")[0].abilities?.stallsCount).toBe(counts);
+});

@@ -15,6 +15,7 @@ export const LAST_UNRECORDED: DefaultsRelease = "0.4";
 export const NEW_DEFAULTS = {
   "safety-cap": "0.4",
   continuations: "0.5",
+  stalls: "0.5",
 } as const satisfies Record<string, DefaultsRelease>;
 
 type NewDefault = keyof typeof NEW_DEFAULTS;

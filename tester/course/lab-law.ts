@@ -110,7 +110,13 @@ export function law(title: string, data: LawData, watch: (run: LawContext) => Ru
     if (!contexts.has(run))
       contexts.set(run, { ...contextOf(run.servers, groupsIn(run)), hasOwnMessages: run.facts.hasOwnMessages });
     const handlers = checked(owner, watch(contexts.get(run)!));
-    return (event) => callHandler(owner, handlers, event);
+    // After a stall, a server may act late, and its reported state may be outdated.
+    const endsAtStall = isSafety === false || handlers.state !== undefined;
+    let hasEnded = false;
+    return (event) => {
+      hasEnded ||= endsAtStall && event.kind === "stall";
+      return hasEnded ? undefined : callHandler(owner, handlers, event);
+    };
   };
   return { name: id, title, source, often, isSafety, fold };
 }

@@ -152,15 +152,20 @@ interface ScenarioPlacement {
   name?: string;
   scope?: LabScope;
   continuations?: boolean | undefined;
+  stallsCount?: boolean | undefined;
 }
 
-function abilitiesIn(part: LabPart, { name = "", scope = {}, continuations }: ScenarioPlacement): Abilities {
+function abilitiesIn(
+  part: LabPart,
+  { name = "", scope = {}, continuations, stallsCount }: ScenarioPlacement,
+): Abilities {
   const { service, search, isAudited = false, sequels = 1, walks = {} } = part;
   return {
     isAudited,
     mayStart: service === undefined && search?.mayStart === true,
     mayCrash: search?.mayCrash === true,
     sequels: continuations ? sequels : 0,
+    stallsCount,
     walkEvents: Object.hasOwn(walks, name) ? walks[name] : 0,
     servers: scope.servers,
     repeatsRequests: service?.outlastsFaults === true && !scope.walksGoBeyond,

@@ -101,8 +101,10 @@ export function allowsServers(lab: string, servers: number): boolean {
 
 /** Returns everything that a scenario inherits from its lab part, the scope and the course. A run needs nothing else. */
 export function inheritedFields(lab: string, name: string, part = labPart(lab)) {
-  const { continuations = hasDefault("continuations") } = currentCourse();
-  const placing = { name, scope: scopeIn(lab), continuations };
+  const { continuations = hasDefault("continuations"), scope } = currentCourse();
+  // This uses the setting, not the active scope. With "auto", grades count stalls, so students' own tests must too.
+  const stallsCount = continuations && hasDefault("stalls") && scope !== "go-labs";
+  const placing = { name, scope: scopeIn(lab), continuations, stallsCount };
   return { ...fieldsFromPart(part, placing), lab, name, labProtocol: protocolOfLab(lab) };
 }
 

@@ -62,6 +62,8 @@ export interface Abilities {
   mayCrash: boolean;
   /** How many times each audited run is entered in the draw for a continuation, or 0 if the course disables continuations. */
   sequels: number;
+  /** Whether a failed audit with stalls counts. If not, it is only reported. */
+  stallsCount?: boolean | undefined;
   /** The budget of the test's walks on each seed, in events. It is 0 if the test has no walks. */
   walkEvents: number;
   /** The cluster sizes that the scope allows in a walk. Undefined allows any size. */

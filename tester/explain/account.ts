@@ -87,6 +87,7 @@ export function accountOf(run: RunOutcome, diagnosis?: Diagnosis): Account {
       logs,
       ...explained(found, origin, diagnosis, stats.servers),
       often: found.often === "" || origin?.isNews === true ? line`` : line`Often: ${shown(found.often)}`,
+      ...(run.stalls && { rule: line``, facts: run.stalls.map(shown), often: line`` }),
     },
   };
 }

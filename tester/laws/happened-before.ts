@@ -118,6 +118,7 @@ export class HappenedBefore {
       case "boot":
       case "fire":
       case "noreply":
+      case "unstall":
         return this.beginTurn(event.server);
       case "start":
       case "invoke":

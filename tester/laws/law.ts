@@ -18,6 +18,8 @@ export interface Law {
   often?: string | undefined;
   /** False for a law about progress or efficiency. Any other law is a safety law, and violating it caps the lab part's score. */
   isSafety?: boolean | undefined;
+  /** @internal True if the law applies only until the first stall, for example because it needs `getState` to be current. */
+  endsAtStall?: boolean | undefined;
   /** @internal The kinds of events that `fold` receives. By default it receives all of them. */
   kinds?: readonly TraceEvent["kind"][] | undefined;
   /**
@@ -41,7 +43,7 @@ export function judge(
 ): (event: TraceEvent) => Breach | undefined {
   const before = new HappenedBefore(run);
   const majority = new Majority(run.servers, voting);
-  const folds = laws
+  let folds = laws
     .filter(({ name }) => name !== without)
     .map((law) => ({ law, fold: law.fold(run, before, majority) }));
   const hasGroups = run.facts.groups !== undefined;
@@ -55,6 +57,10 @@ export function judge(
     const { kind } = event;
     // Tracking happened-before costs more with more nodes, so a run with groups tracks it separately for each group.
     if (!hasGroups) before.see(event);
+    if (kind === "stall") {
+      folds = folds.filter(({ law }) => !law.endsAtStall);
+      ofKind.clear();
+    }
     if (kind === "unmet" && event.demand === without) return undefined;
     for (const { law, fold } of ofKind.get(kind) ?? foldsOf(kind)) {
       const finding = fold(event);

@@ -138,3 +138,9 @@ test("another server's crash excuses no broken promise", () => {
 test("the leader of term 0 begins at index 1", () => {
   expect(broken(state(0, 0, true), start(0, "1"), started(0, 1, 0))).toBeUndefined();
 });
+
+test("after a stall, start may be ahead of getState, but can't claim another leader's term", () => {
+  const stall: TimedHappening = { kind: "stall", server: 0, stall: 1, place: "raft.go:1", did: [], next: "" };
+  expect(broken(state(0, 3, false), stall, start(0, '"a"'), started(0, 1, 3))).toBeUndefined();
+  expect(broken(state(1, 3, true), start(0, '"a"'), stall, started(0, 1, 3))).toMatchObject({ law, servers: [0, 1] });
+});

@@ -42,7 +42,7 @@ export const startKeepsItsPromise: Law = {
     // A turn's effects are recorded before its final state, and a leader may step down and then apply another leader's entry. So
     // a violation counts only if the server is still the leader when its turn ends.
     let pending: Finding | undefined;
-    return (event) => {
+    return untilStall(new Claims(servers), (event) => {
       if (pending !== undefined) {
         const isItsOwn = "server" in event && event.server === pending.servers[0];
         const stepsDown = isItsOwn && event.kind === "state";
@@ -78,9 +78,41 @@ export const startKeepsItsPromise: Law = {
         default:
           return undefined;
       }
-    };
+    });
   },
 };
+
+type Check = ReturnType<Law["fold"]>;
+
+function untilStall(afterward: Claims, check: Check): Check {
+  let hasStalls = false;
+  return (event) => {
+    const falseClaim = afterward.see(event);
+    hasStalls ||= event.kind === "stall";
+    return hasStalls ? falseClaim : check(event);
+  };
+}
+
+/** Checks `start` in a run with stalls, where the latest result of `getState` may be outdated. */
+class Claims {
+  private readonly leaders = new Map<number, NodeId>();
+
+  constructor(private readonly servers: number) {}
+
+  see(event: TraceEvent): Finding | undefined {
+    if (event.kind === "state" && event.isLeader) this.leaders.set(event.term, event.server);
+    if (event.kind !== "started" || !event.isLeader) return undefined;
+    const { server, index, term } = event;
+    const leader = this.leaders.get(term) ?? server;
+    if (leader === server) return undefined;
+    return {
+      servers: [server, leader],
+      what: `${nameOf(server, this.servers)}'s start() reports that it leads term ${term}, but ${nameOf(leader, this.servers)} is the leader of that term.`,
+      expected: "isLeader: false",
+      got: `isLeader: true, index ${index}, term ${term}`,
+    };
+  }
+}
 
 function leads(known: ServerRecord, term: number): boolean {
   return known.isLeader && known.term === term;

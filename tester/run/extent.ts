@@ -35,6 +35,7 @@ export function extentOf({ events }: Trace, edits: Edits): Extent {
         break;
       case "crash":
       case "pause":
+      case "stall":
         extent.faults++;
         break;
       case "start":

@@ -30,9 +30,26 @@ export async function followUp(loaded: Bootable, scenario: Scenario, passed: Run
   const before = cpuMs();
   const audits = isAudited ? await audit(loaded, scenario, passed, options) : NONE;
   const walks = hasWalks && audits.failed === undefined ? await searchByWalks(loaded, scenario, seed, options) : NONE;
-  const shown = audits.failed ?? walks.failed ?? passed;
+  const failed = audits.failed ?? walks.failed;
+  // Stalls come last. They may cost no points, and must then hide no failure that does.
+  const stalls = isAudited && failed === undefined ? await stall(loaded, scenario, passed, options) : NONE;
+  const shown =
+    failed ?? (scenario.abilities?.stallsCount ? stalls.failed : undefined) ?? noting(passed, stalls.failed);
   const spentMs = passed.outcome.cpuMs + cpuMs() - before;
-  return { ...shown, outcome: { ...shown.outcome, followUps: audits.runs + walks.runs, cpuMs: spentMs } };
+  return { ...shown, outcome: { ...shown.outcome, followUps: audits.runs + walks.runs + stalls.runs, cpuMs: spentMs } };
+}
+
+async function stall(loaded: Bootable, scenario: Scenario, passed: Run, options: RunOptions): Promise<FurtherRuns> {
+  if (passed.edited.all.some(isAudit)) return NONE;
+  const auditor = new Auditor(loaded, scenario, passed.outcome.seed, options);
+  return { failed: await auditor.stall(passed.trace.events, passed.edited.all), runs: auditor.count };
+}
+
+/** Adds a failure that costs no points to a passing run. */
+function noting(passed: Run, failed: Run | undefined): Run {
+  if (failed?.outcome.verdict !== "fail") return passed;
+  const { token, violation, stalls = [] } = failed.outcome;
+  return { ...passed, outcome: { ...passed.outcome, uncounted: { token, what: violation!.what, stalls } } };
 }
 
 /** Audits the run, after removing any audit from its edits. If that audit named continuations, the same ones are played. */

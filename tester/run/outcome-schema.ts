@@ -46,6 +46,10 @@ export const outcomeSchema = z.object({
   storm: z.object({ server: count, second: count, timers: count, calls: count, frames: texts }).optional(),
   /** The virtual time at which an audit took over from the scenario. */
   auditedAtUs: count.optional(),
+  /** For a failed run with stalls: where the goroutines were delayed, and whether the run passes without that. */
+  stalls: texts.optional(),
+  /** For a passing run: its failed audit with stalls, in a course where that costs no points. */
+  uncounted: z.object({ token: text(), what: text(), stalls: texts }).optional(),
   /** The number of follow-up runs after this seed passed. If one of them didn't pass, this outcome describes that follow-up. */
   followUps: count.optional(),
   /** Set if a server printed a source position, as in a stack trace. The trace then changes when that line moves. */

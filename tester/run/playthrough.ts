@@ -7,7 +7,14 @@ import { crashesAfter, remainsOf, type Remains } from "../engine/cluster/remains
 import type { Bootable, Mailbox } from "../engine/realm/mailbox";
 import { ofKind, parseEdits, type Audit, type Sequel } from "../engine/trace/edit";
 import { Edits } from "../engine/trace/edits";
-import { TRACE_FORMAT, type EventOf, type Happening, type Role, type TraceEvent } from "../engine/trace/event";
+import {
+  isEndless,
+  TRACE_FORMAT,
+  type EventOf,
+  type Happening,
+  type Role,
+  type TraceEvent,
+} from "../engine/trace/event";
 import type { Inspected } from "../engine/trace/inspected";
 import { Trace } from "../engine/trace/trace";
 import type { Breach } from "../laws/violation";
@@ -190,6 +197,11 @@ export class Playthrough {
 
   private readonly record = (happening: Happening): void => {
     if (this.isOver) return;
+    if (isRunaway(happening) && this.cluster.stalls!.servers.length > 0) {
+      // The program may be waiting busily for a stalled thread. That is no failure, but the run can't continue.
+      this.record({ kind: "end" });
+      return this.cluster.stop();
+    }
     const event = this.trace.record(this.cluster.sim.nowUs, happening);
     this.violation = this.judged(event);
     const { kind } = event;
@@ -227,6 +239,10 @@ export class Playthrough {
       inspected: states && ((seen) => states.push({ n: trace.events.length - 1, ...seen })),
     });
   }
+}
+
+function isRunaway(happening: Happening): boolean {
+  return happening.kind === "overrun" || (happening.kind === "throw" && isEndless(happening.error));
 }
 
 /** An audit can't continue past the end of a run or a `kill`. */

@@ -4,6 +4,7 @@ import { tokenIn, type Scenario } from "../course/scenario";
 import { STORM_PER_SECOND } from "../engine/cluster/budget";
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import type { Bootable } from "../engine/realm/mailbox";
+import { printEdits } from "../engine/trace/edit";
 import type { Edits } from "../engine/trace/edits";
 import type { TraceEvent } from "../engine/trace/event";
 import type { Trace } from "../engine/trace/trace";
@@ -14,6 +15,7 @@ import type { Language } from "../submission/language";
 import { languageOf } from "../submission/languages";
 import type { RunOutcome, RunStats } from "./outcome";
 import { Playthrough, type RunOptions } from "./playthrough";
+import { stallStory } from "./continuation/stalls/story";
 import { storyOf, printedBefore } from "./story";
 import { verdictOfBreach } from "./verdict";
 
@@ -66,6 +68,13 @@ export async function runOnce(
     traceHash: trace.hash(),
     cpuMs: spentMs,
   };
+  if (outcome.verdict === "fail" && trace.events.some(({ kind }) => kind === "stall")) {
+    const unstalled = first.edited.all.map((edit) => (edit.kind === "sequel" ? { ...edit, only: [] } : edit));
+    const { watch, without, begins } = options;
+    const control = await runOnce(loaded, scenario, seed, printEdits(unstalled), { watch, without, begins });
+    outcome.stalls = stallStory(trace.events, control.outcome.verdict === "pass");
+    outcome.cpuMs += control.outcome.cpuMs;
+  }
   return { outcome, trace, edited: first.edited };
 }
 

@@ -85,6 +85,8 @@ interface Running {
   polls: boolean;
   /** Whether a replica blocks until its service receives an entry. If so, a slow service matters even without snapshots. */
   waitsForService: boolean;
+  /** Whether its realms can stall a thread (`Mailbox.chooseStall`). */
+  hasThreads?: boolean;
 }
 
 interface Inspecting {

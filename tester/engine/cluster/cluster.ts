@@ -24,6 +24,7 @@ import { Recoveries } from "./recovery";
 import type { Remains } from "./remains";
 import type { Server } from "./server";
 import { Snapshotter, type SnapshotterHost } from "./snapshotter";
+import type { Stalls } from "./stalls";
 import type { Storm } from "./busy-server";
 import type { Capture, Cluster, Hold, Redelivery } from "./verbs";
 import { Waiting } from "./waiting";
@@ -473,7 +474,14 @@ export class ClusterEngine implements Cluster {
     for (;;) {
       const own = await this.asEvent(begin);
       const open = own ?? server.starting;
-      const isOver = await this.waiting.until(() => open === undefined || server.starting !== open, START_WAIT_US);
+      const hasReturned = (): boolean => open === undefined || server.starting !== open;
+      const isStalled = (): boolean => this.stalls?.servers.includes(id) === true;
+      const isOver = await this.waiting.until(() => hasReturned() || isStalled(), START_WAIT_US);
+      if (isStalled() && !hasReturned()) {
+        // The call may last as long as the stall. The server may still accept the command, so deadlines must allow for it.
+        this.accepted++;
+        return undefined;
+      }
       if (own !== undefined || !isOver) return this.noted(id, command, own?.answer);
     }
   }
@@ -696,6 +704,11 @@ export class ClusterEngine implements Cluster {
 
   pause(id: NodeId): void {
     if (this.server(id).isRunning) this.injectFault(() => this.host.pause(id));
+  }
+
+  /** Undefined if the servers are real processes. */
+  get stalls(): Stalls | undefined {
+    return this.host instanceof Host ? this.host.stalls : undefined;
   }
 
   /** Makes the service on this server lag: it reads no applied entries for `forMs`, and only then calls `snapshot`. */

@@ -22,6 +22,7 @@ import type { Remains } from "./remains";
 import { violationOf, type Position } from "./allowed-effects";
 import { Server } from "./server";
 import type { Snapshotter } from "./snapshotter";
+import { Stalls } from "./stalls";
 import { stormIn, type Storm } from "./busy-server";
 
 /** The maximum random delay that is added to a timer (docs/students/interface.md#time). */
@@ -67,7 +68,7 @@ interface Operation {
 }
 
 /** The interface through which a cluster runs its servers, either as realms in this process or as separate processes. */
-export type Hosting = Omit<Host, "incarnation" | "request" | "settle" | "held" | "process">;
+export type Hosting = Omit<Host, "incarnation" | "request" | "settle" | "held" | "process" | "stalls">;
 
 /** The start of the error message for an effect that no code can cause through the interface. */
 const FORGED_EFFECT = "this server bypassed the raftlab interface";
@@ -76,6 +77,7 @@ const FORGED_EFFECT = "this server bypassed the raftlab interface";
 export class Host implements Nodes {
   readonly servers: readonly Server[];
   readonly calls: Calls;
+  readonly stalls: Stalls;
   /** The clerks' ids follow the servers' ids. */
   private readonly clerks: Process[] = [];
   private readonly budgets: Budget[];
@@ -92,6 +94,13 @@ export class Host implements Nodes {
     this.budgets = this.servers.map(({ id }) => new Budget(id, record));
     this.lateness = randomness.stream("late", 0, 0, 0);
     this.calls = new Calls(sim, record, this, randomness, network, unreachableMaxMs * 1_000, edits);
+    this.stalls = new Stalls({
+      sim,
+      record,
+      dice: randomness.stream("stalls", 0, 0, 0),
+      only: edits.last("sequel")?.only,
+      turn: (server, event) => this.turn(server, event),
+    });
     if (options.remains !== undefined) this.inherit(options.remains);
   }
 
@@ -189,6 +198,7 @@ export class Host implements Nodes {
     const { incarnation } = server;
     server.clear();
     this.calls.forget(id);
+    this.stalls.forget(server);
     this.options.record({ kind: "crash", server: id, incarnation, kept, cut });
   }
 
@@ -296,6 +306,7 @@ export class Host implements Nodes {
     this.budgets[server.id].events.spend(1, sim.nowUs);
     if (this.stopped) return;
     if (event[0] !== "fire") server.loop!.beforeInput();
+    if (this.stalls.isOn) realm.chooseStall ??= this.stalls.choose.bind(this.stalls, server);
     if (server.slowUntilUs > sim.nowUs)
       realm.deliver(sim.nowUs + server.aheadUs, ["slow", server.slowUntilUs - sim.nowUs]);
     realm.deliver(sim.nowUs + server.aheadUs, event);
@@ -314,6 +325,7 @@ export class Host implements Nodes {
     const ran = this.options.inspected && realm.ran?.();
     if (this.isIdle(server, effects)) this.effect(server, effects[0]);
     else if (effects.length > 0) this.perform(server, event, effects);
+    if (this.stalls.isOn) this.stalls.afterTurn(server, event, effects);
     if (this.options.inspected !== undefined) this.inspect(server.id, server.realm === realm ? realm : undefined, ran);
     return this.options.afterEvent();
   }

@@ -6,7 +6,7 @@
  */
 
 import type { Dice } from "../sim/random";
-import type { Group, JsonText, Thrown } from "../trace/event";
+import type { EventOf, Group, JsonText, Thrown } from "../trace/event";
 import type { MethodCall } from "../trace/replica-methods";
 
 /** The parameters of a new realm, passed as JSON in the `boot` event. */
@@ -55,6 +55,8 @@ export type EventIn =
   | MethodCall
   /** Tells the realm that its slow service won't read for another `leftUs`. It precedes each event, and isn't a separate turn. */
   | [kind: "slow", leftUs: number]
+  /** Releases a stalled thread. */
+  | [kind: "unstall", stall: number]
   /** The two forms of a clerk's operation (trace/operations.ts). */
   | [kind: "operation", id: number, op: string, key: string, value: string | undefined]
   | [kind: "ask", id: number, op: string, args: JsonText, isWrite: boolean];
@@ -83,6 +85,16 @@ export type Effect =
   /** A clerk's operation has returned. `value` is its result, as JSON if an `ask` event started the operation. */
   | [kind: "done", operation: number, value: string | undefined];
 
+/** The code between two scheduling points of a thread, such as an unlock and the next lock. The thread is at its end. */
+export interface Window {
+  /** `key` identifies the pair of points within the program, and `point` the second one. */
+  key: number;
+  point: number;
+  holdsLock: boolean;
+  isInReplica: boolean;
+  describe(): Pick<EventOf<"stall">, "place" | "did" | "next">;
+}
+
 /** One booted realm, as its host sees it. */
 export interface Mailbox {
   /** True if all microtasks have run when `deliver` returns, so the host doesn't need to wait for them. */
@@ -109,6 +121,8 @@ export interface Mailbox {
   ran?(): string;
   /** Called when the realm's server crashes, just before the host discards the realm. */
   ended?: (() => void) | undefined;
+  /** Set by the host. A realm with threads calls it in each window, and holds the thread if it returns a stall's number, not 0. */
+  chooseStall?: ((window: Window) => number) | undefined;
   /** True if `start` may block and return in a later event. */
   readonly mayWait?: true;
   /** True if the realm orders its timers itself, and arms one only to be woken. Node's rules then don't apply. */

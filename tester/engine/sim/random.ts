@@ -37,6 +37,8 @@ export interface Streams {
   audits: [];
   /** The choice of continuations to run after a run, and of their starting points. */
   sequels: [];
+  /** Whether a thread is stalled, and until when: trap, window, and the number of the pass through that window. */
+  stalls: [number, number, number];
   /** Random edits for testing the kit. */
   edits: [];
 }

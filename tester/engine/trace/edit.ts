@@ -18,6 +18,7 @@ const EDITS_FORM = [
   "a412.2-0     crash all servers after event 412, and restart S2, S0",
   "i412.2-0     let only S2 and S0 continue after event 412",
   "q412.7.loss  run version 7 of the named continuations after event 412",
+  "q9.7.stalls.5-8  allow only stalls 5 and 8 in that audit (0: none)",
   "u…           repeat the moves that the playground recorded",
   "Numbers can be at most 1000000000, and depths at most 9",
 ].join("\n");
@@ -41,6 +42,7 @@ export const CONTINUATION_NAMES = [
   "slow-service",
   "late-rival",
   "late-answers",
+  "stalls",
 ] as const;
 export type ContinuationName = (typeof CONTINUATION_NAMES)[number];
 
@@ -68,6 +70,8 @@ export interface Sequel {
   /** Seeds all random choices of the continuations. */
   draw: number;
   names: readonly ContinuationName[];
+  /** The numbers of the stalls that may happen. By default all may. */
+  only?: readonly number[] | undefined;
 }
 
 /**
@@ -121,7 +125,7 @@ const FORMS: Readonly<Record<Edit["kind"], string>> = {
   moves: "u{moves}",
   powerCut: "a{n}.{members}",
   isolation: "i{n}.{members}",
-  sequel: "q{n}.{draw}.{names}",
+  sequel: "q{n}.{draw}.{names}{only}",
 };
 
 interface Field {
@@ -142,6 +146,11 @@ const FIELDS: Readonly<Record<string, Field | undefined>> = {
     pattern: new RegExp(`${NAME}(?:\\.${NAME}){0,19}`),
     read: (text) => text.split("."),
     write: (names: string[]) => names.join("."),
+  },
+  only: {
+    pattern: /(?:\.\d+(?:-\d+)*)?/,
+    read: (text) => (text === "" ? undefined : NUMBERS.read(text.slice(1)).filter((stall) => stall > 0)),
+    write: (only: number[] | undefined) => (only === undefined ? "" : `.${NUMBERS.write(only) || 0}`),
   },
   moves: { pattern: /[^]*/, read: readMoves, write: textOfMoves },
 };
@@ -203,6 +212,10 @@ export function ofKind<Kind extends Edit["kind"]>(edits: readonly Edit[], ...kin
 
 export function isAudit(edit: Edit): edit is Audit | Sequel {
   return edit.kind === "powerCut" || edit.kind === "isolation" || edit.kind === "sequel";
+}
+
+export function hasStalls(edit: Edit): boolean {
+  return edit.kind === "sequel" && edit.names.includes("stalls");
 }
 
 export function isSameEdit(a: Edit, b: Edit): boolean {

@@ -97,6 +97,16 @@ const VOCABULARY: Vocabulary = {
     line: () => "is resumed",
     sentence: ({ server }, { name }) => `tester: resume ${name(server)}`,
   },
+  stall: {
+    label: ({ place }) => `‖ delayed at ${place.split("/").at(-1)}`,
+    line: ({ stall, next }) => `delay ${stall} holds a goroutine before it ${next}`,
+    sentence: ({ server, place }, { name }) => `tester: delay a goroutine of ${name(server)} at ${place}`,
+  },
+  unstall: {
+    label: () => "▸ goroutine continues",
+    line: ({ stall }) => `delay ${stall} ends`,
+    sentence: ({ server }, { name }) => `tester: let a delayed goroutine of ${name(server)} continue`,
+  },
   kill: { ...METHOD_CALL, sentence: ({ server }, { name }) => `tester: kill ${name(server)}` },
   throw: {
     label: ({ error }) => `✕ ${isEndless(error) ? "stuck in" : "throws"} ${brief(error.text, 60)}`,

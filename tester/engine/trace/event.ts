@@ -174,6 +174,12 @@ export type Happening =
   | { kind: "crash"; server: NodeId; incarnation: number; kept: number; cut: number }
   | { kind: "pause"; server: NodeId }
   | { kind: "resume"; server: NodeId }
+  /**
+   * The tester holds one thread at `place`, such as `raft.go:230`. `did` and `next` describe the thread's last steps and its next
+   * one. The event precedes all effects of its turn, even those that came first.
+   */
+  | { kind: "stall"; server: NodeId; stall: number; place: string; did: string[]; next: string }
+  | { kind: "unstall"; server: NodeId; stall: number }
   | FaultHappening
   /** The caller sends a request. */
   | { kind: "send"; server: NodeId; to: NodeId; call: number; method: string; args: JsonText }

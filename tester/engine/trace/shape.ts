@@ -78,6 +78,8 @@ const FIELDS: { readonly [K in Happening["kind"]]: Readonly<Record<string, Fits>
   crash: { server: node, incarnation: count, kept: count, cut: count },
   pause: { server: node },
   resume: { server: node },
+  stall: { server: node, stall: serial, place: text, did: listOf(text), next: text },
+  unstall: { server: node, stall: serial },
   fault: { verb, fault: count, text },
   send: { server: node, to: node, call: serial, method: text, args: text },
   lose: { ...message, why: oneOf("lost", "cut", "down", "late") },

@@ -12,6 +12,8 @@ const PARTS = {
   ...perMethod(() => "trigger"),
   invoke: "trigger",
   resume: "trigger",
+  unstall: "trigger",
+  stall: "effect",
   send: "effect",
   answer: "effect",
   arm: "effect",

@@ -21,6 +21,8 @@ const ATTEMPTS_MAX = 2;
 const LIMIT_DEMANDS: readonly string[] = ["state-size", "snapshot-size", "no-snapshot", "operation-speed"];
 
 export function explainRun(events: readonly TraceEvent[], violation: Violation): Explanation {
+  // The outcome describes the stalls, and the facts below assume that there are none.
+  if (events.some(({ kind }) => kind === "stall")) return { broken: [], story: [], waiting: [], hidden: [] };
   const below = (hasLayers(events) ? diagnoseLayers : diagnose)(events, violation);
   if (!events.some(({ kind }) => kind === "invoke")) return below;
   const run = new ServiceRun(viewOf(events));

@@ -81,7 +81,8 @@ export class TraceConverter {
       case "ask":
         return this.invoke(server, event[1], { op: event[2], key: "", args: event[3], isWrite: event[4] });
       case "slow":
-        throw new Error("only the simulator can slow a service down");
+      case "unstall":
+        throw new Error("only the simulator can slow a service down or stall a thread");
       default:
         return recordOf(server, event);
     }

@@ -59,7 +59,10 @@ function capitalized(text: string): string {
 function isTurningPoint(event: TraceEvent): boolean {
   if (event.kind === "boot") return event.incarnation > 1;
   if (event.kind === "fault") return !isIdle(event);
-  return ["step", "crash", "pause", "resume"].includes(event.kind) || (event.kind === "state" && event.isLeader);
+  return (
+    ["step", "crash", "pause", "resume", "stall", "unstall"].includes(event.kind) ||
+    (event.kind === "state" && event.isLeader)
+  );
 }
 
 function isProgress(event: TraceEvent): boolean {

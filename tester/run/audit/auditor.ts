@@ -2,15 +2,17 @@
 import type { Scenario } from "../../course/scenario";
 import type { Bootable } from "../../engine/realm/mailbox";
 import { Randomness, type Stream } from "../../engine/sim/random";
-import { printEdits, type Audit, type Edit, type Sequel } from "../../engine/trace/edit";
+import { hasStalls, printEdits, type Audit, type Edit, type Sequel } from "../../engine/trace/edit";
 import type { TraceEvent } from "../../engine/trace/event";
+import { stallsIn } from "../../engine/trace/stalls";
 import { protocolOf } from "../../protocols/protocols";
 import { languageOf } from "../../submission/languages";
 import { sequelOf } from "../continuation/choose";
-import { begunIn } from "../continuation/continuations";
+import { begunIn, CONTINUATIONS } from "../continuation/continuations";
 import { Playthrough, type RunOptions } from "../playthrough";
 import { confirmFailure, type Run } from "../run";
 import { auditsOf, type AuditOptions } from "./choose";
+import { withFewestStalls } from "./fewest-stalls";
 import { auditsOfGroups } from "./group-audit";
 
 /** The fraction of runs that are audited at a random event. If `powerFails` is "anywhere", every run is. */
@@ -27,6 +29,9 @@ const SEQUELS_PPM = {
   groups: 100_000,
   groupsWithSnapshots: 500_000,
 };
+
+/** The fraction of runs that get an audit with stalls. In a small cluster, it is cheaper and one goroutine can do more harm. */
+const STALLS_PPM = { small: 1_000_000, large: 400_000, groups: 500_000 };
 
 /** The audits of one seed of one test. They are a pure function of the submission, the test and the seed. */
 export class Auditor {
@@ -69,17 +74,42 @@ export class Auditor {
    * this tries `sample` random starting events.
    */
   async continueLike(
-    { draw, names }: Sequel,
+    { draw, names, only }: Sequel,
     events: readonly TraceEvent[],
     edits: readonly Edit[],
   ): Promise<Run | undefined> {
     for (let i = 0; i < (this.sample ?? 1); i++) {
       const drawn = sequelOf(events, this.scenario, this.dice, names);
       const failed =
-        drawn && (await this.make(i % 2 === 0 ? { ...drawn, draw } : drawn, events, edits, this.powerFails(events)));
+        drawn &&
+        (await this.make(i % 2 === 0 ? { ...drawn, draw, only } : drawn, events, edits, this.powerFails(events)));
       if (failed !== undefined) return failed;
     }
     return undefined;
+  }
+
+  /** Audits a run with stalls, if the program has threads. Returns that audit if it doesn't pass. */
+  async stall(events: readonly TraceEvent[], edits: readonly Edit[]): Promise<Run | undefined> {
+    const { scenario, loaded, seed } = this;
+    if (!languageOf(loaded.program)?.hasThreads) return undefined;
+    const dice = new Randomness(seed).stream("sequels").restart(events.length, 1);
+    const size = scenario.groups !== undefined ? "groups" : scenario.servers > 3 ? "large" : "small";
+    if (!dice.chance(STALLS_PPM[size])) return undefined;
+    const sequel = sequelOf(events, scenario, dice, ["stalls", dice.pick(CONTINUATIONS.stalls.next)]);
+    return sequel && this.makeWithStalls(sequel, edits);
+  }
+
+  /** Plays a sequel with stalls. If it fails, returns a run with as few of them as possible. */
+  private async makeWithStalls(sequel: Sequel, before: readonly Edit[]): Promise<Run | undefined> {
+    const { loaded, scenario, seed, options } = this;
+    const failing = await withFewestStalls(sequel, async (tried) => {
+      const played = new Playthrough(loaded, scenario, seed, printEdits([...before, tried]), options);
+      this.count++;
+      await played.fromTheStart();
+      const { events } = played.trace;
+      return played.violation && { ...begunIn(events, tried), only: stallsIn(events).map(({ stall }) => stall.stall) };
+    });
+    return failing && confirmFailure(loaded, scenario, seed, printEdits([...before, failing]), options);
   }
 
   private sequels(events: readonly TraceEvent[], powerFails: AuditOptions["powerFails"]): Sequel[] {
@@ -124,6 +154,7 @@ export class Auditor {
     before: readonly Edit[],
     powerFails: AuditOptions["powerFails"],
   ): Promise<Run | undefined> {
+    if (audit.kind === "sequel" && hasStalls(audit)) return this.makeWithStalls(audit, before);
     const { loaded, scenario, seed, options } = this;
     const played = new Playthrough(loaded, scenario, seed, printEdits([...before, audit]), options);
     this.count++;

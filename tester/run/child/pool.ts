@@ -1,6 +1,7 @@
 /** A pool of child processes. It also decides the outcome of a run that exceeds a limit or gets no reply. */
 import pLimit from "p-limit";
 import type { Program } from "../../engine/realm/program";
+import { hasStalls, parseEdits } from "../../engine/trace/edit";
 import { kitRoot } from "../../base/kit-root";
 import { Positions } from "../../engine/realm/source-map";
 import { languageOf } from "../../submission/languages";
@@ -33,6 +34,10 @@ function withoutFollowUps(request: RunRequest): RunRequest {
 /** Returns a request that repeats only the run that was executing when the original request ended. */
 function runOf(request: RunRequest, { followUp }: Ending): RunRequest {
   return withoutFollowUps({ ...request, edits: followUp?.edits ?? request.edits });
+}
+
+function wasStalling({ edits }: RunRequest, { followUp }: Ending): boolean {
+  return parseEdits(followUp?.edits ?? "").some(hasStalls) && !parseEdits(edits).some(hasStalls);
 }
 
 /** If the request ended during a follow-up run, records that run's number in the outcome. */
@@ -99,6 +104,8 @@ export class Pool implements Runner {
 
   /** Repeats only the run that exceeded a limit: the requested run, or the audit or walk that followed it. */
   private async repeatAlone(request: RunRequest, ending: OverLimit, failed?: Failed): Promise<RunReply> {
+    // Stalls are the last follow-up, so all others have passed. A limit proves nothing, since a goroutine may have been stalled.
+    if (wasStalling(request, ending)) return this.alone(withoutFollowUps(request));
     return endedIn(ending, await this.alone(runOf(request, ending), ending, failed));
   }
 

@@ -86,12 +86,17 @@ async function loseReplies({ cluster }: Stage, leader: NodeId, sent: Capture): P
 /**
  * Commits a series of entries. If the service takes snapshots, continues until the leader has taken two new snapshots, since the
  * first may cover too few entries.
+ * @param counts the numbers of entries to choose from otherwise
  */
-export async function stretch({ cluster, dice, workload, past }: Stage, leader: NodeId): Promise<void> {
+export async function stretch(
+  { cluster, dice, workload, past }: Stage,
+  leader: NodeId,
+  counts = cluster.hasService ? [1, 4] : [1, 4, 4, LONG],
+): Promise<void> {
   const { disk } = cluster.server(leader);
   const snapshots = new Set([disk.snapshot]);
   const compacts = (past.scenario.maxRaftState ?? -1) >= 0;
-  const count = compacts ? LONG : dice.pick(cluster.hasService ? [1, 4] : [1, 4, 4, LONG]);
+  const count = compacts ? LONG : dice.pick(counts);
   await workload.fill(leader, count, () => snapshots.add(disk.snapshot).size > 2);
 }
 

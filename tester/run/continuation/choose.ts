@@ -80,6 +80,9 @@ function ofReplicas(servers: number, hasLog: boolean, waitsForService: boolean):
   };
 }
 
+/** A sequel starts at the earliest of a few random events. Stalls create their own situations, so they need little history. */
+const EARLIEST_OF: Weights = { silence: 1, stalls: 30 };
+
 type Place = Pick<Sequel, "n" | "draw">;
 
 /**
@@ -91,7 +94,7 @@ function placeInCluster(events: readonly TraceEvent[], dice: Stream, first: Cont
   const moments = events.filter(({ n, kind }) => n > booted && (kind === "state" || kind === "apply"));
   if (moments.length === 0) return undefined;
   return {
-    n: Math.min(...dice.sample(moments, first === "silence" ? 1 : 4).map(({ n }) => n)),
+    n: Math.min(...dice.sample(moments, EARLIEST_OF[first] ?? 4).map(({ n }) => n)),
     draw: dice.int(1, DRAW_MAX),
   };
 }

@@ -16,6 +16,7 @@ import { Operations } from "./operations";
 import { secondReign } from "./second-reign";
 import { silence } from "./silence";
 import { slowService } from "./slow-service";
+import { stalls } from "./stalls/stalls";
 import { Stage, type Past } from "./stage";
 
 interface Continuation {
@@ -89,6 +90,12 @@ export const CONTINUATIONS: Readonly<Record<ContinuationName, Continuation>> = {
     title: "the service on one server falls behind",
     summary: "let the service on one server fall behind",
     play: slowService,
+    next: ["silence", "silence", "loss"],
+  },
+  stalls: {
+    title: "goroutines may be delayed",
+    summary: "caused elections and other changes while it could delay goroutines",
+    play: stalls,
     next: ["silence", "silence", "loss"],
   },
 };

@@ -25,6 +25,8 @@ export interface Workload {
   readRecentKeys(): Promise<void>;
   /** Sends a clerk's read to this server, without requiring a result. */
   readAt(server: NodeId): Promise<void>;
+  /** Whether a leader with a healthy majority must complete this operation, whatever other clients do. */
+  isOwed(invoke: EventOf<"invoke">): boolean;
   /** Requires a reply to every pending operation. */
   demandAnswers(): Promise<void>;
   /** Requires a new command or operation to succeed. */
@@ -91,6 +93,10 @@ class CommandWorkload implements Workload {
   async readRecentKeys(): Promise<void> {}
 
   async readAt(): Promise<void> {}
+
+  isOwed(): boolean {
+    return false;
+  }
 
   async demandAnswers(): Promise<void> {}
 
@@ -160,6 +166,14 @@ class ClerkWorkload implements Workload {
     if (clerk !== undefined) await leadTo(this.cluster, clerk, server, this.servers);
   }
 
+  isOwed({ op }: EventOf<"invoke">): boolean {
+    return this.owesAnswers && (this.cluster.groups?.length ?? 1) === 1 && this.isPlain(op);
+  }
+
+  private isPlain(op: string): boolean {
+    return [this.read, this.walk?.read[0], this.walk?.write("")[0]].includes(op);
+  }
+
   async demandAnswers(): Promise<void> {
     const { cluster } = this;
     await cluster.waitUpTo(1, () => false);
@@ -197,8 +211,7 @@ class ClerkWorkload implements Workload {
 
   /** Returns the clerks' pending plain reads and writes. Other operations, such as taking a lock, may block legitimately. */
   private waiting(): EventOf<"invoke">[] {
-    const plain = [this.read, this.walk?.read[0], this.walk?.write("")[0]];
-    return this.operations.open("clerks").filter(({ op, server }) => plain.includes(op) && this.cluster.isUp(server));
+    return this.operations.open("clerks").filter(({ op, server }) => this.isPlain(op) && this.cluster.isUp(server));
   }
 
   /** Returns the pending operations that a clerk may have to wait for, such as a controller's move of a shard. */

@@ -26,6 +26,7 @@ const WORDS: Readonly<Record<Trigger["kind"], EventIn[0] | undefined>> = {
   return: "reply",
   noreply: "noreply",
   fire: "fire",
+  unstall: "unstall",
   invoke: "operation",
   ...perMethod((name) => name),
 };

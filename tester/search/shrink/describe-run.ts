@@ -32,6 +32,8 @@ function actionText(event: TraceEvent, servers: number): string | undefined {
     case "resume":
     case "kill":
       return `${event.kind} ${nameOf(event.server, servers)}`;
+    case "stall":
+      return `delay a goroutine of ${nameOf(event.server, servers)} at ${event.place}`;
     case "boot":
       return event.incarnation === 1 ? undefined : `restart ${nameOf(event.server, servers)}`;
     case "start":

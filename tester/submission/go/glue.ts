@@ -10,6 +10,8 @@ type raftlabNumber = float64
 func raftlabCount(value float64) float64 { return raftlabRealm.Count(value) }
 func raftlabOwnCopy(global string) { raftlabRealm.OwnCopy(global) }
 func raftlabBegin() { raftlabRealm.Begin() }
+func raftlabPass(point int) { raftlabRealm.Pass(point) }
+var raftlabWait = raftlabRealm.Wait
 func raftlabTurn() { raftlabRealm.Turn() }
 func raftlabCompute(loop *raftlabLoop) { raftlabRealm.Compute(loop) }
 func raftlabPoll(loop *raftlabLoop) { raftlabRealm.Poll(loop) }

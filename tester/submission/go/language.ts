@@ -52,6 +52,7 @@ export const go: Language<"go"> = {
   polls: true,
   // A send on applyCh blocks until the service receives it.
   waitsForService: true,
+  hasThreads: true,
 
   inspectsEachRun: true,
   functionsOf: ({ go }: GoProgram) => go.functions,

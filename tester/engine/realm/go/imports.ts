@@ -29,6 +29,8 @@ export interface World {
   /** Called when the module sleeps outside an event, such as in an `init` function. */
   sleep(delayNs: number): void;
   effect(kind: number, raw: RawEffect): void;
+  /** Called at a scheduling point. Returns the number of a stall, or 0 if the goroutine may continue. */
+  pass(point: number, goroutine: number): number;
 }
 
 /** The WebAssembly instance that calls the imports. */
@@ -159,6 +161,7 @@ function mailbox(served: Served): Functions {
     ) {
       served.world.effect(kind, [a, b, c, text(at, length), text(nextAt, nextLength)]);
     },
+    pass: (point: number, goroutine: number) => served.world.pass(point, goroutine),
     textSize: (position: number) => Buffer.byteLength(given(position)),
     readText: (position: number, at: number) => void served.bytes.write(given(position), at),
     gobSize: (at: number, length: number) => gobSize(text(at, length)),

@@ -13,7 +13,7 @@ const KEPT_MAX = 24;
 interface Exports {
   memory: { buffer: ArrayBuffer };
   _initialize(): void;
-  step(kind: number, a: number, b: number, c: number): number;
+  step(kind: number, a: number, b: number, c: number, withStalls: number): number;
 }
 
 /** One instance of the module, which runs one server or clerk at a time. */
@@ -57,9 +57,9 @@ export class Instance implements Served {
   }
 
   /** Delivers one event. Returns the id of the oldest call from the tester that is still blocked, or 0 if there is none. */
-  step({ kind, numbers, texts }: Step): number {
+  step({ kind, numbers, texts }: Step, withStalls: boolean): number {
     this.world.texts = texts;
-    return this.exports.step(kind, numbers[0] ?? 0, numbers[1] ?? 0, numbers[2] ?? 0);
+    return this.exports.step(kind, numbers[0] ?? 0, numbers[1] ?? 0, numbers[2] ?? 0, Number(withStalls));
   }
 }
 

@@ -24,6 +24,7 @@ const EVENTS = [
   "method",
   "node",
   "ask",
+  "unstall",
 ] as const;
 
 /** One call of the module's `step`. */
@@ -94,6 +95,8 @@ export function stepOf(event: Exclude<EventIn, ["boot", ...unknown[]]>): Step {
       return step("snapshot", [event[1]], event[2]);
     case "slow":
       return step("slow", [event[1]]);
+    case "unstall":
+      return step("unstall", [event[1]]);
     case "kill":
       return step("kill");
     case "operation":

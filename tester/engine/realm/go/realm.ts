@@ -11,6 +11,7 @@ import { gobSize } from "./gob-size";
 import { Exit, type World } from "./imports";
 import { Inspection, type Layout } from "./inspection";
 import { Instances, type Instance } from "./instances";
+import { Goroutines } from "./points";
 import { LoggedLines, PrintAllowance } from "./prints";
 import type { GoProgram } from "./program";
 import { bootStep, DUMP, EFFECTS, GO_KILL_GRACE_US, nodeStep, stepOf, type Step, type RawEffect } from "./protocol";
@@ -61,6 +62,7 @@ class GoRealm implements Mailbox, World {
   readonly limitsPrints = true;
   readonly sizeOf = gobSize;
   ended = (): void => this.release();
+  chooseStall: Mailbox["chooseStall"];
   texts: readonly string[] = [];
   skewNs = 0;
   readonly files = new Descriptors();
@@ -91,19 +93,25 @@ class GoRealm implements Mailbox, World {
   private waitedNs = 0;
   private killedAtUs = -Infinity;
   private isInKillGrace = false;
+  private goroutines: Goroutines | undefined;
+  /** The number of stalled goroutines. */
+  private stalled = 0;
 
   constructor(private readonly loaded: LoadedGo) {}
 
   deliver(nowUs: number, event: EventIn): void {
     this.nowUs = nowUs;
     this.waitedNs += Math.min(this.clock.advanceTo(nowUs), CHECK_EVERY_NS);
+    // A call may be waiting for a stalled goroutine, so its time starts when the last one is released.
+    if (this.stalled > 0) this.waitedNs = 0;
+    if (event[0] === "unstall") this.stalled--;
     if (event[0] === "kill") this.killedAtUs = nowUs;
     this.isInKillGrace = nowUs - this.killedAtUs < GO_KILL_GRACE_US;
     const isNeedless = event[0] === "fire" && !this.clock.fired(event[1]);
     try {
       if (event[0] === "boot") this.boot(JSON.parse(event[1]) as Boot);
       else if (!isNeedless) this.run(stepOf(event));
-      if (this.waiting !== 0 && this.waitedNs >= DEADLOCK_S * 1e9) this.run(DUMP);
+      if (this.waiting !== 0 && this.stalled === 0 && this.waitedNs >= DEADLOCK_S * 1e9) this.run(DUMP);
     } catch (error) {
       this.instance = undefined;
       this.failure = this.failureOf(error);
@@ -151,7 +159,7 @@ class GoRealm implements Mailbox, World {
 
   private run(step: Step): void {
     this.clock.idle(Infinity);
-    const waiting = this.instance?.step(step) ?? 0;
+    const waiting = this.instance?.step(step, this.chooseStall !== undefined) ?? 0;
     if (waiting !== this.waiting) this.waitedNs = 0;
     this.waiting = waiting;
   }
@@ -166,6 +174,14 @@ class GoRealm implements Mailbox, World {
     if (/call stack size/.test(message)) return stackOverflow();
     if (!(error instanceof Exit) && !/^(Runtime|Range|Link)Error$/.test(name)) throw error;
     return crashOf(report, message, this.loaded.program.go.loops);
+  }
+
+  pass(point: number, goroutine: number): number {
+    this.goroutines ??= new Goroutines(this.loaded.program.go.points ?? []);
+    const window = this.goroutines.pass(goroutine, point);
+    const stall = (window && this.chooseStall?.(window)) ?? 0;
+    if (stall !== 0) this.stalled++;
+    return stall;
   }
 
   readClockNs(): number {

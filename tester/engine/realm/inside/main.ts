@@ -43,6 +43,9 @@ function deliver(nowUs: number, kind: EventIn[0], a: Field, b: Field, c: Field, 
         return ask(a as number, b as string, c as string);
       case "slow":
         return slowDown(a as number);
+      case "unstall":
+        // JavaScript has no threads to stall.
+        return;
       case "kill":
         return kill();
       case "boot":

@@ -14,6 +14,7 @@ const termsGrowByThree: Law = {
   title: "Terms grow by three",
   source: "specific to this course",
   often: "your code still adds 1 to a candidate's term, as in the paper.",
+  endsAtStall: true,
   kinds: ["state", "crash"],
   fold: ({ servers }) => {
     let highest = 0;

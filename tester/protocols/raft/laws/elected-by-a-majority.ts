@@ -80,6 +80,7 @@ export const electedByAMajority: Law = {
   name: "elected-by-a-majority",
   title: "A leader is elected by a majority",
   source: "Raft §5.2",
+  endsAtStall: true,
   kinds: ["boot", "send", "state", "crash", "end"],
   fold: ({ servers }, before, majority) => {
     const standings = new Map<NodeId, Standing>();

@@ -26,13 +26,16 @@ export const termsNeverGoBack: Law = {
   name: "terms-never-go-back",
   title: "A server's term never goes back",
   source: "Raft §5.1",
-  kinds: ["send", "answer", "return", "crash", "boot", "state"],
+  kinds: ["send", "answer", "return", "crash", "boot", "state", "stall"],
   fold: ({ servers }) => {
     const shown = new Map<NodeId, Shown>();
     const told = new ToldTerms(servers);
+    /** The servers on which a stall may have delayed a save. */
+    const stalled = new Set<NodeId>();
     return (event) => {
       told.see(event);
-      if (event.kind === "send" || event.kind === "answer") {
+      if (event.kind === "stall") stalled.add(event.server);
+      if ((event.kind === "send" || event.kind === "answer") && !stalled.has(event.server)) {
         const known = shown.get(event.server);
         if (known !== undefined && event.atUs >= known.sinceUs + SAVED_WITHIN_US) known.lasting = known.term;
       }

@@ -142,19 +142,20 @@ export class Painter {
     return this.hatch ?? colours.shade;
   }
 
-  private operation({ node, fromTurn, toTurn, isOpen }: Operation, colours: Palette): void {
+  private operation({ node, fromTurn, toTurn, isOpen, column }: Operation, colours: Palette): void {
     const { pen, view } = this;
     const x = view.x(node);
     const [from, to] = [view.y(fromTurn), view.y(toTurn)];
     if (x === undefined || to < -20 || from > view.heightPx + 20) return;
     const top = Math.max(from, -10);
     const high = Math.max(2, Math.min(to, view.heightPx + 10) - top);
-    pen.fillStyle = colours.panel;
+    const [left, wide] = column === undefined ? [x - 6, 12] : [x - 12 - 10 * column, 7];
+    pen.fillStyle = column === undefined ? colours.panel : colours.focus;
     pen.strokeStyle = colours.ink;
     pen.lineWidth = 1.5;
     if (isOpen) pen.setLineDash([4, 3]);
-    pen.fillRect(x - 6, top, 12, high);
-    pen.strokeRect(x - 6, top, 12, high);
+    pen.fillRect(left, top, wide, high);
+    pen.strokeRect(left, top, wide, high);
     pen.setLineDash([]);
   }
 

@@ -2,6 +2,7 @@ import type { Fact } from "../../../explain/picture";
 import type { ServerState } from "../../../explain/server-state";
 import { methodName, nameOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
 import { EventDescriber } from "../../../engine/trace/event-describer";
+import { stallsIn } from "../../../engine/trace/stalls";
 import { spansOf, type Span } from "../../../engine/trace/turns";
 import type { ListedLine } from "../../branches/ran-line";
 import type { Message } from "../../cluster-view/messages";
@@ -12,7 +13,7 @@ import { stepsOf } from "../steps";
 import type { Mark, TimelineData } from "../timeline-data";
 import { formatCall } from "../../../engine/trace/operations";
 
-/** A clerk's operation, from the turn in which it started to the turn in which it returned. */
+/** A clerk's operation or a goroutine's stall, from the turn in which it started to the turn in which it ended. */
 export interface Operation {
   node: NodeId;
   fromTurn: number;
@@ -20,6 +21,8 @@ export interface Operation {
   /** True if the operation never returned. */
   isOpen: boolean;
   label: string;
+  /** For a stall, its column beside the lane, from 1. */
+  column?: number;
 }
 
 /** The selection in the timeline: an event's index, and optionally one of its messages. */
@@ -60,7 +63,7 @@ export class Run {
       this.flights.add({ from, until: to + 1, message });
     }
     this.history = this.film.states;
-    this.operations = this.operationsOf();
+    this.operations = [...this.operationsOf(), ...this.stallsOf()];
     const most = this.events.reduce((max, event) => (event.kind === "boot" ? Math.max(max, event.server) : max), 0);
     this.nodes = Array.from({ length: Math.max(this.servers, most + 1) }, (_, node) => node);
   }
@@ -117,6 +120,19 @@ export class Run {
 
   methods(): string[] {
     return [...new Set(this.film.tracker.found.map(({ method }) => methodName(method)))].sort();
+  }
+
+  private stallsOf(): Operation[] {
+    const found: Operation[] = [];
+    for (const { stall, end } of stallsIn(this.events)) {
+      const [fromTurn, toTurn] = [stall.n, end?.n ?? Infinity].map((n) => this.turnOf[this.placeOf(n)]);
+      const beside = found.filter((each) => each.node === stall.server && each.toTurn >= fromTurn);
+      let column = 1;
+      while (beside.some((each) => each.column === column)) column++;
+      const label = stall.place.split("/").at(-1)!;
+      found.push({ node: stall.server, fromTurn, toTurn, isOpen: end?.kind !== "unstall", label, column });
+    }
+    return found;
   }
 
   private operationsOf(): Operation[] {

@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { MachineFault } from "../../../base/fault";
+import type { Point } from "../../../engine/realm/go/points";
 import { asLent, isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
 import { courseNamesIn } from "../course-names";
@@ -21,6 +22,7 @@ export interface Rewritten {
   /** The new text of each file, by name. A file that the build doesn't need is absent. */
   texts: Record<string, string>;
   loops: Line[];
+  points: Point[];
   /** The names that this Go's standard library lacks, each with the members that its package or type does have. */
   unknown: (Line & { name: string; known: string[] })[];
 }
@@ -47,7 +49,8 @@ export async function outlinesOf(files: readonly SubmittedFile[], site: Site): P
  */
 export function rewrite(plan: GoPlan, compiled: string, how: "full" | "plain", site: Site): Promise<Rewritten> {
   const { packages, isService } = plan;
-  return ask("rewrite", { packages, compiled, isService, isPlain: how === "plain" }, site);
+  const lent = plan.sources.filter(({ text }) => isLent(text)).map(({ name }) => name);
+  return ask("rewrite", { packages, lent, compiled, isService, isPlain: how === "plain" }, site);
 }
 
 /** @throws MachineFault if the adapter fails. It tolerates errors in the code, so the cause may be a full disk. */

@@ -104,6 +104,7 @@ async function buildPlan(
   const inGo = {
     version: go.version,
     loops: quotedLoops(rewritten, own),
+    points: rewritten.points,
     lacksSnapshots: plan.lacksSnapshots,
     environment,
   };

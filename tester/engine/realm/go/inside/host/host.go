@@ -45,6 +45,14 @@ func readText(position int32, into unsafe.Pointer)
 //go:noescape
 func gobSize(text string) int32
 
+//go:wasmimport raftlab pass
+func pass(point, goroutine int32) int32
+
+// Pass reports that a goroutine is at a scheduling point. It returns the number of a stall, or 0 if the goroutine may continue.
+func Pass(point int, goroutine uintptr) int {
+	return int(pass(int32(point), int32(goroutine)))
+}
+
 // Emitted counts the effects so far.
 var Emitted int
 

@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
+	"time"
 
 	"raftlab/codec"
 	"raftlab/host"
@@ -44,11 +45,16 @@ func adopt(made any) {
 	}
 	go func() {
 		for range asks {
+			Pass(testerCalls)
+			before := latest
 			term, isLeader := raft.GetState()
 			if term < 0 {
 				host.Tell(host.Breach, "GetState's term must be at least 0, but is "+strconv.Itoa(term))
 			}
-			latest = state{term, isLeader}
+			// If the call was blocked, a peek may have seen a later term in the meantime.
+			if latest == before || term >= latest.term {
+				latest = state{term, isLeader}
+			}
 			end(asking)
 			asking = 0
 		}
@@ -60,14 +66,13 @@ func adopt(made any) {
 const asksMax = 4
 
 // reportState calls GetState after an event, and reports the result if it has changed.
-func reportState() {
-	for tries, emitted := 0, -1; asking == 0 && emitted != host.Emitted && tries < asksMax; tries++ {
-		emitted, asking = host.Emitted, begin()
-		asks <- struct{}{}
+func reportState(mayBeReleased bool) {
+	if mayBeReleased && asking == 0 {
+		// The laws must see the result of a stalled call. It may be outdated, so this timer causes another event and another call.
+		time.AfterFunc(time.Millisecond, func() {})
 		host.Idle()
-	}
-	if asking != 0 {
-		peek()
+	} else {
+		askForState()
 	}
 	if latest != reported {
 		reported = latest
@@ -75,10 +80,24 @@ func reportState() {
 	}
 }
 
+func askForState() {
+	for tries, emitted := 0, -1; asking == 0 && emitted != host.Emitted && tries < asksMax; tries++ {
+		emitted, asking = host.Emitted, begin()
+		asks <- struct{}{}
+		host.Idle()
+	}
+	// A stalled goroutine may be anywhere in its critical section, so a peek could see any state.
+	if asking != 0 && len(stalled) == 0 {
+		mayStall = false
+		peek()
+	}
+}
+
 // startCommand calls Start. The host waits for the result before it submits the next command.
 func startCommand(json string) {
 	spawn(func() {
 		<-ready
+		Pass(testerCalls)
 		index, term, isLeader := raft.Start(commandOf(json))
 		if isLeader && index < 1 {
 			host.Tell(host.Breach, "Start's index must be at least 1, but is "+strconv.Itoa(index))

@@ -29,6 +29,7 @@ const (
 	method
 	bootNode
 	ask
+	unstall
 )
 
 // stackMax is the stack size at which endless recursion is stopped, in bytes.
@@ -58,7 +59,8 @@ var (
 
 var (
 	// Closed when the submission's constructor has returned.
-	ready = make(chan struct{})
+	ready         = make(chan struct{})
+	isConstructed bool
 	// The receiver of Kill: the key/value server if there is one, and otherwise the Raft.
 	server any
 	// The numbers of the tester's calls that haven't returned, oldest first.
@@ -80,15 +82,17 @@ func Expect(values []any) {
 // It returns the number of the tester's oldest pending call, or 0.
 //
 //go:wasmexport step
-func step(kind int32, a, b, c float64) int32 {
+func step(kind int32, a, b, c float64, withStalls bool) int32 {
 	if isGone {
 		return 0
 	}
+	mayStall = withStalls
+	wasAsking := asking != 0
 	wakeSpinners()
 	handle(kind, int(a), int(b), int(c))
 	host.Idle()
 	if raft != nil && !isKilled {
-		reportState()
+		reportState(kind == unstall && wasAsking)
 	}
 	if len(pending) == 0 {
 		return 0
@@ -115,6 +119,7 @@ func handle(kind int32, a, b, c int) {
 		name, args := host.Text(0), host.Text(1)
 		go func() {
 			<-ready
+			Pass(testerCalls)
 			labrpc.Serve(a, name, args)
 		}()
 	case reply:
@@ -123,6 +128,8 @@ func handle(kind int32, a, b, c int) {
 		startCommand(host.Text(0))
 	case snapshot:
 		giveSnapshot(a, host.Text(0))
+	case unstall:
+		endStall(a)
 	case slow:
 		slowDown(a)
 	case kill:
@@ -142,6 +149,7 @@ func boot(construct func()) {
 	startingStackSize = stackAtFirst
 	spawn(func() {
 		construct()
+		isConstructed = true
 		close(ready)
 	})
 }

@@ -89,6 +89,7 @@ func install(m applyMsg) {
 	<-ready
 	if asked, is := raft.(condInstaller); is {
 		defer end(begin())
+		Pass(serviceCalls)
 		if !asked.CondInstallSnapshot(m.term, m.snapshotIndex, m.snapshot) {
 			return
 		}
@@ -117,6 +118,7 @@ func takeSnapshot(due applyMsg) {
 	} else if due.index > max(restored, snapshotted) {
 		snapshotted = due.index
 		defer end(begin())
+		Pass(serviceCalls)
 		compacting.Snapshot(due.index, due.snapshot)
 	}
 }

@@ -4,18 +4,28 @@ import "go/ast"
 
 // shuffleGoroutines lets each function that a go statement starts yield first (realm/order.go).
 func (p *program) shuffleGoroutines() {
-	started := map[*ast.BlockStmt]bool{}
+	var functions []ast.Expr
 	for _, statement := range all[*ast.GoStmt](p) {
-		if literal, is := ast.Unparen(statement.Call.Fun).(*ast.FuncLit); is {
-			started[literal.Body] = true
-		}
-		for _, function := range p.declarations(statement.Call.Fun) {
-			started[function.Body] = true
-		}
+		functions = append(functions, statement.Call.Fun)
 	}
+	started := p.bodiesOf(functions)
 	for file, body := range all[*ast.BlockStmt](p) {
 		if started[body] {
 			file.prepend(body, "raftlabBegin()")
 		}
 	}
+}
+
+// bodiesOf returns the bodies of the submission's functions that these expressions may refer to.
+func (p *program) bodiesOf(functions []ast.Expr) map[*ast.BlockStmt]bool {
+	bodies := map[*ast.BlockStmt]bool{}
+	for _, each := range functions {
+		if literal, is := ast.Unparen(each).(*ast.FuncLit); is {
+			bodies[literal.Body] = true
+		}
+		for _, function := range p.declarations(each) {
+			bodies[function.Body] = true
+		}
+	}
+	return bodies
 }

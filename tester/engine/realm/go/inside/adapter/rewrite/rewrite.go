@@ -15,6 +15,8 @@ type Request struct {
 	IsService bool
 	// If true, the submission's files change only in their imports.
 	IsPlain bool
+	// The names of the files that the course has lent to the submission.
+	Lent []string
 }
 
 // Package is one package of a build.
@@ -44,6 +46,7 @@ type Answer struct {
 	Texts   map[string]string `json:"texts"`
 	Loops   []Place           `json:"loops"`
 	Unknown []Unknown         `json:"unknown"`
+	Points  []Point           `json:"points"`
 }
 
 // Place is a line of a file.
@@ -54,10 +57,11 @@ type Place struct {
 
 // Program rewrites all files. It tolerates errors in them, which the compiler reports afterward.
 func Program(request Request) Answer {
-	answer := Answer{map[string]string{}, []Place{}, []Unknown{}}
+	answer := Answer{map[string]string{}, []Place{}, []Unknown{}, []Point{}}
 	parse(request.Packages)
 	if !request.IsPlain {
 		p := check(request)
+		answer.Points = p.markPoints(request.Lent)
 		answer.Loops = p.countLoops()
 		answer.Unknown = p.unknownNames()
 		p.shuffleGoroutines()

@@ -1,0 +1,82 @@
+import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
+import { findScenario, labPart } from "../../tester/course/registry";
+import type { GoProgram } from "../../tester/engine/realm/go/program";
+import type { Bootable } from "../../tester/engine/realm/mailbox";
+import { Trace } from "../../tester/engine/trace/trace";
+import { stage } from "../../tester/grade/intake/staging";
+import { followUp } from "../../tester/run/follow-up";
+import { compileIn } from "../../tester/run/gate/compile-in-child";
+import { runOnce, type Run } from "../../tester/run/run";
+import { asLent } from "../../tester/submission/lent";
+import { loadProgram } from "../../tester/submission/load";
+import { changedReference, HAS_GO } from "./forms.fixture";
+
+const withGo = HAS_GO ? test : test.skip;
+
+function loaded(files: { name: string; text: string }[], lab: string): Promise<Bootable> {
+  return inScratchFolder(async (folder) => {
+    stage(files, folder);
+    const compiled = await compileIn({ kind: "none" }, folder, labPart(lab).role);
+    if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
+    return loadProgram(compiled.program);
+  });
+}
+
+/** Schedules depend on Go's version, so the tests search instead of naming tokens. */
+async function firstFailure(tries: number, run: (attempt: number) => Promise<Run>): Promise<Run | undefined> {
+  for (let attempt = 1; attempt <= tries; attempt++) {
+    const found = await run(attempt);
+    if (found.outcome.verdict !== "pass") return found;
+  }
+  return undefined;
+}
+
+const GET_STATE = "\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n\treturn rf.currentTerm, rf.role == leader";
+
+withGo("a bug between two critical sections is found, replayed and explained, and may cost nothing", async () => {
+  const torn =
+    "rf.mu.Lock()\nis := rf.role == leader\nrf.mu.Unlock()\nrf.mu.Lock()\ndefer rf.mu.Unlock()\nreturn rf.currentTerm, is";
+  const program = await loaded(changedReference([["raft/raft.go", GET_STATE, torn]]), "2a");
+  const scenario = findScenario("2a", "initial-election")!;
+  const audited = async (seed: number, test = scenario): Promise<Run> =>
+    followUp(program, test, await runOnce(program, test, seed, ""), {});
+  const { outcome, trace } = (await firstFailure(20, audited))!;
+  expect(outcome.violation!.law).toBe("one-leader-a-term");
+  expect(outcome.stalls!.join()).toMatch(
+    /released rf.mu at raft\/raft.go:89 .* locked rf.mu at raft\/raft.go:90 .* Without (this delay|these delays), the run passes\.$/,
+  );
+  const again = await runOnce(program, scenario, outcome.seed, outcome.edits, { states: [] });
+  expect(again.outcome.traceHash).toBe(Trace.parse(trace.jsonl()).hash());
+  const free = await audited(outcome.seed, { ...scenario, abilities: { ...scenario.abilities!, stallsCount: false } });
+  expect(free.outcome.verdict).toBe("pass");
+  expect(JSON.stringify(free.outcome)).toContain(outcome.token);
+});
+
+withGo("a correct program passes although the tester's calls wait for a stalled goroutine", async () => {
+  const relay = "func relay() { done := make(chan bool); go func() { done <- true }(); <-done }\n";
+  const files = changedReference([
+    ["raft/raft.go", GET_STATE, `defer relay()\n${GET_STATE}`],
+    ["raft/raft.go", "(int, int, bool) {", "(int, int, bool) {\ndefer relay()"],
+    ["raft/relay.go", "", `package raft\n${relay}`],
+  ]);
+  const [program, scenario] = [await loaded(files, "2b"), findScenario("2b", "basic-agreement")!];
+  const places = new Set<string>();
+  const failed = await firstFailure(12, async (draw) => {
+    const run = await runOnce(program, scenario, 1, `q20.${draw}.stalls`);
+    for (const event of run.trace.events) if (event.kind === "stall") places.add(event.place);
+    return run;
+  });
+  expect(failed?.outcome.violation).toBeUndefined();
+  expect(places).toContain("raft/relay.go:2");
+});
+
+withGo("a service's lost wake-up is found without a stall in the lent Raft", async () => {
+  const files = changedReference([
+    ["kvraft/server.go", "\town := waiter", "kv.mu.Unlock()\nkv.mu.Lock()\nown := waiter"],
+    ["kvraft/server.go", "500 * time.Millisecond", "time.Hour"],
+  ]).map(({ name, text }) => ({ name, text: name.startsWith("raft/") ? asLent(text) : text }));
+  const [program, scenario] = [await loaded(files, "3a"), findScenario("3a", "speed")!];
+  expect((program.program as GoProgram).go.points!.filter(({ isInRaft }) => isInRaft)).toEqual([]);
+  const failed = await firstFailure(20, (draw) => runOnce(program, scenario, 1, `q20.${draw}.stalls`));
+  expect(failed!.outcome.violation!.got).toContain("its handler hasn't returned");
+});

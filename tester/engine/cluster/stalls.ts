@@ -1,0 +1,156 @@
+/**
+ * Stalls: a thread is held at a scheduling point while the rest of its server keeps running (docs/internals/audits.md#stalls).
+ * This file decides which threads are held, and when they are released.
+ */
+import type { Effect, EventIn, Window } from "../realm/mailbox";
+import type { Stream } from "../sim/random";
+import type { RunClock } from "../sim/simulator";
+import type { NodeId } from "../trace/event";
+import type { Recorder } from "../trace/trace";
+import type { Process } from "./process";
+
+type Cue = (event: EventIn, effects: readonly Effect[]) => boolean;
+
+function anEffect(matches: (effect: Effect) => boolean): Cue {
+  return (_, effects) => effects.some(matches);
+}
+
+/** The later turns of its server that can end a stall. */
+const CUES = {
+  request: ([kind]) => kind === "request" || kind === "start",
+  reply: ([kind]) => kind === "reply",
+  save: anEffect(([kind]) => kind === "save"),
+  apply: anEffect(([kind]) => kind === "apply" || kind === "applySnapshot"),
+  snapshot: anEffect((effect) => effect[0] === "applySnapshot" || (effect[0] === "save" && effect[2] !== undefined)),
+  term: anEffect((effect) => effect[0] === "state" && !effect[2]),
+  elected: anEffect((effect) => effect[0] === "state" && effect[2]),
+} satisfies Record<string, Cue>;
+
+/**
+ * What a stall waits for. With `idle`, it ends when the server's other threads are blocked. With `overtaken`, it ends when
+ * another thread has passed the same point. With `end`, only {@link Stalls.releaseAll} ends it.
+ */
+export type Until = keyof typeof CUES | "idle" | "overtaken" | "end";
+
+/** The rule that chooses stalls for a while. */
+export interface Trap {
+  /** Seeds the choices. */
+  draw: number;
+  servers: readonly NodeId[];
+  chancePpm: (window: Window) => number;
+  /** Each stall waits for a random one of these. */
+  untils: readonly Until[];
+}
+
+/** A trap considers only the first few passes through each window, so that a busy window is no likelier than a rare one. */
+const PASSES_MAX = 3;
+
+/** A thread that holds a lock may block its whole server, so it is released after a few heartbeats at the latest. */
+const WITH_LOCK_MAX_US = 250_000;
+
+const NUMBER_MAX = 999_999;
+
+interface Stall {
+  number: number;
+  server: Process;
+  point: number;
+  until: Until;
+  /** True until the end of the turn in which it began. */
+  isNew: boolean;
+  isDue: boolean;
+}
+
+interface StallsOptions {
+  sim: RunClock;
+  record: Recorder;
+  dice: Stream;
+  /** The numbers of the stalls that may happen. By default all may. */
+  only: readonly number[] | undefined;
+  turn: (server: Process, event: EventIn) => void | Promise<void>;
+}
+
+export class Stalls {
+  /** Whether a trap has ever been set. From then on, realms report their scheduling points. */
+  isOn = false;
+  private trap: Trap | undefined;
+  private readonly passes = new Map<number, number>();
+  private readonly current = new Set<Stall>();
+  private readonly used = new Set<number>();
+
+  constructor(private readonly options: StallsOptions) {}
+
+  /** The servers that have a stalled thread. */
+  get servers(): NodeId[] {
+    return [...this.current].map(({ server }) => server.id);
+  }
+
+  /** Replaces the trap, or removes it. Threads that are already stalled stay so. */
+  setTrap(trap: Trap | undefined): void {
+    this.isOn = true;
+    this.trap = trap;
+    this.passes.clear();
+  }
+
+  /** Returns the number of a new stall for the thread that is in this window, or 0 if the thread may continue. */
+  choose(server: Process, window: Window): number {
+    const drawn = this.draw(server.id, window);
+    if (drawn !== undefined) return this.begin({ ...drawn, server, point: window.point }, window);
+    for (const stall of this.current)
+      stall.isDue ||= stall.until === "overtaken" && stall.server === server && stall.point === window.point;
+    return 0;
+  }
+
+  /** A stall's number depends only on the trap, the window and the pass. So it stays the same if other stalls are left out. */
+  private draw(id: NodeId, window: Window): Pick<Stall, "number" | "until"> | undefined {
+    const { trap, options } = this;
+    if (!trap?.servers.includes(id)) return undefined;
+    const pass = (this.passes.get(window.key) ?? 0) + 1;
+    if (pass > PASSES_MAX) return undefined;
+    this.passes.set(window.key, pass);
+    const dice = options.dice.restart(trap.draw, window.key, pass);
+    const [number, until] = [dice.int(1, NUMBER_MAX), dice.pick(trap.untils)];
+    const isChosen = dice.chance(trap.chancePpm(window)) && (options.only?.includes(number) ?? true);
+    return isChosen && !this.used.has(number) ? { number, until } : undefined;
+  }
+
+  private begin(drawn: Omit<Stall, "isNew" | "isDue">, window: Window): number {
+    const { sim, record } = this.options;
+    const stall = { ...drawn, isNew: true, isDue: drawn.until === "idle" };
+    this.current.add(stall);
+    this.used.add(stall.number);
+    record({ kind: "stall", server: stall.server.id, stall: stall.number, ...window.describe() });
+    if (window.holdsLock) sim.after(WITH_LOCK_MAX_US, () => this.release(stall));
+    return stall.number;
+  }
+
+  /** Releases the threads that were waiting for such a turn. */
+  afterTurn(server: Process, event: EventIn, effects: readonly Effect[]): void {
+    const cues: Partial<Record<Until, Cue>> = CUES;
+    for (const stall of this.current) {
+      if (stall.server !== server) continue;
+      if (stall.isDue || (!stall.isNew && cues[stall.until]?.(event, effects))) this.release(stall);
+      stall.isNew = false;
+    }
+  }
+
+  /** Releases all threads, the latest first. */
+  releaseAll(): void {
+    for (const stall of [...this.current].reverse()) this.release(stall);
+  }
+
+  /** Releases a thread in a turn of its own. On a paused server, that waits for the next turn or {@link releaseAll}. */
+  private release(stall: Stall): void {
+    const { sim, record, turn } = this.options;
+    stall.isDue = true;
+    sim.after(0, () => {
+      if (stall.server.paused || !this.current.delete(stall)) return;
+      record({ kind: "unstall", server: stall.server.id, stall: stall.number });
+      return turn(stall.server, ["unstall", stall.number]);
+    });
+  }
+
+  /** Drops the stalls of a server that has crashed. */
+  forget(server: Process): void {
+    for (const stall of this.current) if (stall.server === server) this.current.delete(stall);
+  }
+}

@@ -1,0 +1,30 @@
+import { Goroutines, type Point } from "./points";
+
+const KINDS = ["lock", "access", "unlock", "lock", "start"] as const;
+const POINTS = KINDS.map((kind, line): Point => ({
+  file: "a.go",
+  line,
+  kind,
+  subject: "x",
+  function: "f",
+  isInRaft: true,
+}));
+
+test("a handler's first window is between its unlock and its next lock, whatever other goroutines do", () => {
+  const goroutines = new Goroutines(POINTS);
+  expect([-1, 0, 1, 2].flatMap((point) => goroutines.pass(1, point) ?? [])).toEqual([]);
+  goroutines.pass(2, 0);
+  const window = goroutines.pass(1, 3)!;
+  expect([window.holdsLock, window.describe()]).toEqual([
+    false,
+    { place: "a.go:3", did: ["released x at a.go:2 (in f)"], next: "locked x at a.go:3 (in f)" },
+  ]);
+  expect(goroutines.pass(2, 3)!.holdsLock).toBe(true);
+});
+
+test("a new goroutine doesn't inherit the history of one with the same id", () => {
+  const goroutines = new Goroutines(POINTS);
+  for (const point of [0, 2]) goroutines.pass(1, point);
+  expect(goroutines.pass(1, 4)!.describe().did).toEqual([]);
+  expect(goroutines.pass(1, 1)!.describe().did).toEqual(["began at a.go:4 (in f)"]);
+});
