@@ -1,6 +1,6 @@
 import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { onSave } from "./saves";
 
@@ -91,4 +91,34 @@ test("saves are still noticed after the folder is replaced", async () => {
   const seen = new Promise((resolve) => (noticed = () => resolve(readFileSync(file, "utf8"))));
   writeFileSync(file, "in the new folder");
   expect(await seen).toBe("in the new folder");
+});
+
+const RAFT = "package raft\n";
+
+test.each([
+  ["a loose raft.go", "raft.go", { "raft.go": RAFT }],
+  ["a file beside a loose raft.go", "log.go", { "raft.go": RAFT, "log.go": RAFT }],
+  ["a module in a subfolder", "src/raft/raft.go", { "src/raft/raft.go": RAFT }],
+  ["a refused file", "raft/raft.go", { "raft/raft.go": "package main\n" }],
+  ["go.mod", "go.mod", { "raft/raft.go": RAFT, "go.mod": "module 6.5840\n" }],
+  [
+    "an embedded file",
+    "a.txt",
+    { "raft.go": `${RAFT}import _ "embed"\n//go:embed a.txt\nvar a string\n`, "a.txt": "" },
+  ],
+])("a save of %s is noticed without polling", (_, name, files) => {
+  const impl = mkdtempSync(join(folder, "go-"));
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(impl, path)), { recursive: true });
+    writeFileSync(join(impl, path), text);
+  }
+  jest.useFakeTimers();
+  const saved = jest.fn();
+  const watcher = onSave(impl, saved);
+  watchers.push(watcher);
+  appendFileSync(join(impl, name), "\n");
+  watcher.emit("all", "change", join(impl, name));
+  jest.advanceTimersByTime(1_000);
+  jest.useRealTimers();
+  expect(saved).toHaveBeenCalledTimes(1);
 });

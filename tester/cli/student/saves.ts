@@ -2,9 +2,11 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { watch, type FSWatcher } from "chokidar";
+import { FolderTree } from "../../submission/folder-tree";
 import { IMPORTABLE } from "../../submission/imports";
 import { languageOfFile } from "../../submission/languages";
-import { Sources } from "../../submission/sources";
+import { takeFiles } from "../../submission/take";
+import type { Path } from "../../submission/tree";
 import { serviceFiles } from "../../course/roles";
 
 /** The debounce delay. Editors write a file in several steps. */
@@ -17,10 +19,23 @@ const POLL_MS = 2_000;
 /** Folders with thousands of files and no sources. */
 const UNWATCHED = /(^|[/\\])(node_modules|\.git|\.raftlab)([/\\]|$)/;
 
+/** A folder that records which of its files are read. */
+class RecordingTree extends FolderTree {
+  readonly names = new Set<string>();
+
+  override read(file: Path, maxBytes: number): Buffer {
+    this.names.add(join(...file));
+    return super.read(file, maxBytes);
+  }
+}
+
+/** Returns the files that decide what the submission is. The selected files won't do: they may be renamed, or all refused. */
 function sourcesIn(folder: string): string[] {
   // Also watch top-level files that aren't part of the submission, since a stray file can get the submission rejected.
   const beside = readdirSync(folder).filter((name) => name.endsWith(".ts"));
-  return [...beside, ...new Sources(folder, undefined, serviceFiles()).files.map(({ name }) => name)];
+  const tree = new RecordingTree(folder);
+  takeFiles(tree, [], undefined, serviceFiles());
+  return [...beside, ...tree.names];
 }
 
 /** Returns a fingerprint of the files' times and sizes, which changes only when a file is saved. */
@@ -56,6 +71,7 @@ export function onSave(folder: string, saved: () => void, namesIn = sourcesIn): 
   const watcher = watch(folder, { ignoreInitial: true, ignored }).on("ready", recheck);
   const poll: NodeJS.Timeout = setInterval(() => (watcher.closed ? clearInterval(poll) : recheck()), POLL_MS).unref();
   return watcher.on("all", (_, file) => {
-    if (IMPORTABLE.test(file) || languageOfFile(file) !== undefined) changed();
+    const isKnown = `\n${signature}`.includes(`\n${relative(folder, file)} `);
+    if (isKnown || IMPORTABLE.test(file) || languageOfFile(file) !== undefined) changed();
   });
 }
