@@ -1,5 +1,6 @@
 /** The definition of Lab 4A: its service, laws and tests. */
 import { lab, service } from "raftlab/kit";
+import { COUNTER } from "../shared/counter/classes";
 import { allGetResults, allReturn, oneOrder, ownResults, SUBMIT } from "../shared/counter/laws";
 import { COUNTER_IN_GO } from "../shared/go/counter";
 import { BEYOND, GO_LABS_SERVERS } from "../shared/go-labs";
@@ -19,14 +20,7 @@ import randomFaults from "./scenarios/random-faults";
 
 const counter = service({
   name: "rsm-counter",
-  server: { file: "versioned/counter.ts", className: "CounterServer" },
-  clerk: { file: "versioned/counter.ts", className: "CounterClerk" },
-  operations: {
-    increment: { takes: { label: "string" }, returns: "number", isWrite: true },
-    submitAt: { takes: { server: "number", ids: "string[]" } },
-    awaitCount: { takes: { server: "number", count: "number" } },
-    look: {},
-  },
+  ...COUNTER,
   neverTwice: [SUBMIT],
   tellsLayers: true,
   model: oneOrder,

@@ -1,7 +1,8 @@
 /** The definition of Lab 4C: its service, settings and tests. */
-import { lab } from "raftlab/kit";
+import { lab, worth } from "raftlab/kit";
 import { GO_LABS_SERVICE } from "../shared/go-labs";
-import { REPLICATED } from "../shared/replicated/service";
+import { layerRestores, REPLICATED, WITH_COUNTER } from "../shared/replicated/service";
+import counter from "./scenarios/counter";
 import restart from "./scenarios/restart";
 import snapshotRpc from "./scenarios/snapshot-rpc";
 import snapshotSize from "./scenarios/snapshot-size";
@@ -38,6 +39,8 @@ export default lab({
     "unreliable-recover-partition-linearizable": unreliableRecoverPartitionLinearizable,
     "crashes-around-saves": crashesAroundSaves,
   },
+  laws: [...REPLICATED.laws, layerRestores],
+  additions: [{ ...WITH_COUNTER, scenarios: { restart: worth(4, restart), counter } }],
   scopes: {
     "go-labs": {
       ...GO_LABS_SERVICE,

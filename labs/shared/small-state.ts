@@ -14,10 +14,10 @@ const SLACK = 8;
 const QUIET_MS = 2_500;
 
 /** Waits until the cluster is idle, and checks that every server's log is short. */
-export async function smallStateAtRest({ cluster, demands }: ScenarioContext): Promise<void> {
+export async function smallStateAtRest({ cluster, demands }: ScenarioContext, slack = SLACK): Promise<void> {
   await cluster.sleep(QUIET_MS);
-  const why = `${SLACK} times maxRaftState, after ${QUIET_MS} ms without requests`;
-  demands.smallState(SLACK * MAX_RAFT_STATE, why);
+  const why = `${slack} times maxRaftState, after ${QUIET_MS} ms without requests`;
+  demands.smallState(slack * MAX_RAFT_STATE, why);
 }
 
 /** Enough appends to make any service save a snapshot. */

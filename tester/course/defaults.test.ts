@@ -20,6 +20,17 @@ test.each([
   expect([courseSafetyCap(), scenariosOf("2a")[0].abilities?.sequels]).toEqual([cap, sequels]);
 });
 
+test.each([
+  ["0.4", 8, undefined, []],
+  ["0.5", 4, 4, ["counter"]],
+] as const)("the defaults of %s give 4c/restart %d points and 4c/counter %s", (defaults, restart, counter, classes) => {
+  useCourse(() => ({ ...checkout, defaults }));
+  const tests = scenariosOf("4c");
+  const points = ["restart", "counter"].map((name) => tests.find((each) => each.name === name)?.points);
+  expect(points).toEqual([restart, counter]);
+  expect(Object.keys(tests[0].service!.otherServers ?? {})).toEqual(classes);
+});
+
 test("the manual lists every new default with its release", () => {
   const page = readFileSync(join(kitRoot(), "docs/instructors/settings.md"), "utf8");
   const rows = [...page.matchAll(/^\| (\d+\.\d+) +\| `(.+?)`/gm)].map(([, release, name]) => [name, release]);

@@ -14,11 +14,12 @@ export const LAST_UNRECORDED: DefaultsRelease = "0.4";
 /** The release that introduced each default. docs/instructors/settings.md describes every row. */
 export const NEW_DEFAULTS = {
   "safety-cap": "0.4",
+  "rsm-snapshots": "0.5",
   continuations: "0.5",
   stalls: "0.5",
 } as const satisfies Record<string, DefaultsRelease>;
 
-type NewDefault = keyof typeof NEW_DEFAULTS;
+export type NewDefault = keyof typeof NEW_DEFAULTS;
 
 /** Whether a default applies under a release's defaults. Without `release`, it answers for the current course. */
 export function hasDefault(

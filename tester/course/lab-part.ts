@@ -69,6 +69,14 @@ export interface LabDefinition {
   targetCpuMs?: number;
   /** Where the handout teaches each rule of the diagnosis: `"build"` for the section "What to build", or a hint's number. */
   teaches?: Readonly<Record<string, "build" | number>>;
+  /** @internal What a row of defaults.ts changes in this part. A course with older defaults doesn't get it. */
+  additions?: readonly Addition[];
+}
+
+/** @internal A service that replaces a lab part's own, and tests that are added to it or replace those of the same name. */
+export interface Addition extends Pick<LabDefinition, "service" | "scenarios"> {
+  /** The row's name. */
+  since: string;
 }
 
 /** The fields of a lab part that have no default. */
@@ -84,7 +92,10 @@ type WithoutDefault =
   | "scopes";
 
 /** A lab part with its defaults filled in. */
-export interface LabPart extends Required<Omit<LabDefinition, WithoutDefault>>, Pick<LabDefinition, WithoutDefault> {
+export interface LabPart
+  extends Required<Omit<LabDefinition, WithoutDefault | "additions">>, Pick<LabDefinition, WithoutDefault> {
+  /** @internal */
+  additions?: readonly Addition[];
   /** The name of its service, or `raft` if it has none. */
   role: Role;
 }
@@ -114,6 +125,7 @@ const FIELDS: Readonly<Record<keyof LabDefinition, Rule>> = {
   gaps: optional(listOf("paths", TEXT.fits)),
   targetCpuMs: optional(COUNT),
   teaches: optional(OBJECT),
+  additions: optional(listOf("objects", isObject)),
 };
 
 /** Defines a lab part. It needs only a title and scenarios, which may also be files in its folder. */
@@ -160,8 +172,10 @@ function abilitiesIn(
   { name = "", scope = {}, continuations, stallsCount }: ScenarioPlacement,
 ): Abilities {
   const { service, search, isAudited = false, sequels = 1, walks = {} } = part;
+  // Audits use the service's clerk, so they need its server.
+  const lacksServer = !service?.interface.hasGroups && part.scenarios[name]?.groups !== undefined;
   return {
-    isAudited,
+    isAudited: isAudited && !lacksServer,
     mayStart: service === undefined && search?.mayStart === true,
     mayCrash: search?.mayCrash === true,
     sequels: continuations ? sequels : 0,

@@ -60,9 +60,9 @@ test("every scenario that has a file is in a lab part's list, under its file's n
   );
   expect(files.length).toBeGreaterThan(100);
   const unlisted = files.filter((file) => {
-    const { default: story } = jest.requireActual<{ default: object }>(join(LABS, file));
+    const { default: story } = jest.requireActual<{ default: { body: unknown } }>(join(LABS, file));
     const lists = labNames().flatMap((lab) => [labPart(lab), ...Object.values(labPart(lab).scopes ?? {})]);
-    return !lists.some(({ scenarios }) => scenarios?.[basename(file, ".ts")] === story);
+    return !lists.some(({ scenarios }) => scenarios?.[basename(file, ".ts")]?.body === story.body);
   });
   expect(unlisted).toEqual([]);
 });

@@ -1,11 +1,11 @@
 /** Looks up the lab parts and the tests of the current course by name. */
 import { familyOf } from "../protocols/family";
 import type { TestSettings } from "../settings";
-import { fieldsFromPart, type LabPart } from "./lab-part";
+import { fieldsFromPart, type Addition, type LabPart } from "./lab-part";
 import { LAB_POINTS, withSharedPoints } from "./added";
 import { byHandIn } from "./by-hand";
 import { currentCourse, type Course } from "./course";
-import { hasDefault } from "./defaults";
+import { hasDefault, type NewDefault } from "./defaults";
 import { explored } from "./explored";
 import { ownTest } from "./own-scenario";
 import type { Scenario } from "./scenario";
@@ -30,11 +30,18 @@ export function isLab(name: string): boolean {
   return Object.hasOwn(currentCourse().parts, name);
 }
 
+/** Applies an addition if the course has its default. A test that the course added under the same name stays. */
+function withAddition(part: LabPart, { since, service = part.service, scenarios }: Addition): LabPart {
+  if (!hasDefault(since as NewDefault)) return part;
+  const own = Object.fromEntries(Object.entries(part.scenarios).filter(([, { isAdded }]) => isAdded));
+  return { ...part, ...(service && { service }), scenarios: { ...part.scenarios, ...scenarios, ...own } };
+}
+
 /** @throws Error if there is no such lab part */
 export function labPart(name: string): LabPart {
   if (!isLab(name)) throw new Error(`there is no lab part "${name}"`);
   const { parts } = currentCourse();
-  const part = parts[name];
+  const part = (parts[name].additions ?? []).reduce(withAddition, parts[name]);
   if (part.role === "raft" || part.service !== undefined) return part;
   // A version 0.2 lab part has a role but no `service`. Borrow the service named after that role from another lab part.
   const service = Object.values(parts).find((each) => each.service?.interface.name === part.role)?.service;

@@ -53,7 +53,7 @@ test.each(["auto", "all", undefined] as const)(
   (scope) => {
     set({ scope });
     for (const part of labNames()) {
-      const listed = Object.entries(whole.parts[part].scenarios).map(([name, { points }]) => ({ name, points }));
+      const listed = Object.entries(labPart(part).scenarios).map(([name, { points }]) => ({ name, points }));
       expect(scenariosOf(part)).toMatchObject(listed);
       expect([testsBeyond(part), allowsServers(part, 4)]).toEqual([[], true]);
     }

@@ -5,6 +5,7 @@ const SERVER = `
 import (
 	"encoding/json"
 	"slices"
+	"strconv"
 	"raftlab/labrpc"
 	"raftlab/realm"
 	"raftlab/service"
@@ -57,7 +58,12 @@ func (s *CounterServer) Snapshot() []byte {
 	return snapshot
 }
 
-func (s *CounterServer) Restore(snapshot []byte) { json.Unmarshal(snapshot, &s.ids) }
+// MIT's counter also ends the test if it can't decode a snapshot. Here, only the lab part with snapshots checks that.
+func (s *CounterServer) Restore(snapshot []byte) {
+	if json.Unmarshal(snapshot, &s.ids) != nil && service.Self.Limit > 0 {
+		panic("the tester's counter got " + strconv.Itoa(len(snapshot)) + " bytes in Restore that its Snapshot never returned")
+	}
+}
 
 // MIT's tester treats every error as a rejection.
 func (s *CounterServer) Submit(request *Increment, reply *SubmitReply) {

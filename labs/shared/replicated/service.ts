@@ -1,5 +1,7 @@
 /** The replicated store of Labs 4B and 4C, and its laws. */
 import { service, type LabDefinition } from "raftlab/kit";
+import { COUNTER } from "../counter/classes";
+import { COUNTER_IN_GO } from "../go/counter";
 import { REPLICATED_STORE_IN_GO } from "../go/store";
 import { LOCK_OPERATIONS, oneHolder, onlyGetAndPut } from "../lock/laws";
 import { clerksReportTheReply, formsOf, messagesKeepTheirForm, versionsAreLinearizable } from "../versioned/laws";
@@ -15,7 +17,13 @@ export const clerksPause = lawForFailedCheck({
   what: "A clerk sent too many requests while there was no leader.",
 });
 
-const replicated = service({
+export const layerRestores = lawForFailedCheck({
+  id: "the-layer-restores-any-service",
+  title: "The state machine layer restores any service after a restart",
+  what: "The tester's counter runs on your state machine layer in this test, and its count was wrong after all servers restarted.",
+});
+
+const STORE = {
   name: "replicated-store",
   server: { file: "versioned/replicated-store.ts", className: SERVER },
   clerk: { file: "versioned/replicated-clerk.ts", className: "ReplicatedClerk" },
@@ -29,11 +37,25 @@ const replicated = service({
   // A random workload doesn't track versions, so each of its writes creates a new key.
   walk: { read: ["get", "k0"], write: (unique) => ["put", unique, unique, 0] },
   languages: { go: REPLICATED_STORE_IN_GO },
-});
+} satisfies Parameters<typeof service>[0];
+
+/** The store, with the counter of Lab 4A as a second service on the same state machine layer. */
+export const WITH_COUNTER = {
+  since: "rsm-snapshots",
+  service: service({
+    ...STORE,
+    otherServers: { counter: COUNTER.server },
+    otherClients: { ...STORE.otherClients, counter: { ...COUNTER.clerk, operations: COUNTER.operations } },
+    languages: {
+      go: { ...REPLICATED_STORE_IN_GO, classes: { ...REPLICATED_STORE_IN_GO.classes, ...COUNTER_IN_GO.classes } },
+    },
+  }),
+};
 
 /** The settings that Labs 4B and 4C share. */
 export const REPLICATED = {
-  service: replicated,
+  service: service(STORE),
+  additions: [WITH_COUNTER],
   isElective: true,
   isAudited: true,
   laws: [

@@ -154,6 +154,29 @@ const OF_SNAPSHOTS: readonly ExplainedForm[] = [
     changes: [replica("maxraftstate, kv)\n", "maxraftstate, kv)\n\tkv.keys.Rows = map[string]table.Row{}\n")],
   },
   {
+    name: "store-restores-itself",
+    lab: "4c",
+    sin: "The server reads the snapshot at boot and MakeRSM doesn't, so any other service restarts empty.",
+    caughtBy: { token: "4c/counter/1", law: "the-layer-restores-any-service" },
+    changes: [
+      rsm("\t\tsm.Restore(snapshot)\n", ""),
+      replica(
+        "&KVServer{}\n",
+        "&KVServer{}\n\tif persister.SnapshotSize() > 0 {\n\t\tkv.Restore(persister.ReadSnapshot())\n\t}\n",
+      ),
+    ],
+  },
+  {
+    name: "layer-restores-an-empty-snapshot",
+    lab: "4c",
+    sin: "MakeRSM calls Restore even if nothing is saved, which only the student's own server tolerates.",
+    caughtBy: { token: "4c/counter/1", law: "submission" },
+    changes: [
+      rsm("len(snapshot) > 0", "snapshot != nil"),
+      replica("(data []byte) {\n", "(data []byte) {\n\tif len(data) == 0 {\n\t\treturn\n\t}\n"),
+    ],
+  },
+  {
     name: "only-the-leader-takes-snapshots",
     lab: "4c",
     sin: "Only a leader takes snapshots, so the log of a follower that keeps up grows forever.",

@@ -173,6 +173,24 @@ const RESTORE = "this.table = new Table(JSON.parse(snapshot) as Row[]);";
 
 const ofSnapshots: Mutant[] = [
   wrong({
+    name: "store-restores-itself",
+    lab: "4c",
+    sin: "The store reads the snapshot at boot and the RSM doesn't, so any other service restarts empty.",
+    changes: [
+      rsm(AT_BOOT, "void snapshot;"),
+      store(
+        "this.raft = this.rsm.raft;",
+        `this.raft = this.rsm.raft;\nthis.machine.restore(persister.readSnapshot() ?? "[]");`,
+      ),
+    ],
+  }),
+  wrong({
+    name: "snapshot-far-above-the-limit",
+    lab: "4c",
+    sin: "The RSM takes a snapshot only when Raft's saved state reaches six times the limit.",
+    changes: [rsm(">= this.maxRaftState", ">= 6 * this.maxRaftState")],
+  }),
+  wrong({
     name: "store-is-emptied-after-the-restore",
     lab: "4c",
     source: `${COMMITS}, 4792d18`,

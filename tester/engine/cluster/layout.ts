@@ -22,7 +22,9 @@ interface LayoutOptions {
  * @throws Error if the scenario's groups don't fit its service
  */
 export function layoutOf({ servers, groups, service }: LayoutOptions): Group[] | undefined {
-  if (groups !== undefined && service?.hasGroups !== true)
+  // A single group that runs another class is an ordinary cluster, so any service may have one.
+  const isSubstitute = service !== undefined && groups?.length === 1 && groups[0].runs !== undefined;
+  if (groups !== undefined && service?.hasGroups !== true && !isSubstitute)
     throw new Error("this scenario has groups, but its lab part has no service with hasGroups");
   if (groups === undefined)
     return service?.server.isPlain && [{ name: service.name, servers: from(0, servers), isPlain: true }];

@@ -1,0 +1,38 @@
+import { reliable, scenario } from "raftlab/kit";
+import { increment } from "../../shared/counter/stories";
+import { layerRestores } from "../../shared/replicated/service";
+import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+import { restartAll } from "../../shared/versioned/restart";
+
+/** MIT's test has the same number of increments, and allows the same multiple of `maxRaftState`. */
+const [INCREMENTS, SLACK] = [100, 2];
+
+/**
+ * The counter of Lab 4A replaces the store. It never touches the persister, so the state machine layer alone must take and
+ * restore the snapshots. Corresponds to MIT's TestSnapshot4C.
+ */
+export default scenario(
+  "the counter restarts from a snapshot",
+  {
+    points: 4,
+    shows: ["compaction"],
+    servers: 3,
+    groups: [{ name: "counter", size: 3, runs: "counter" }],
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    classic: true,
+    quick: 1,
+    grade: 4,
+    promises: ["crash", "restart"],
+  },
+  async (stage) => {
+    const { cluster, clients } = stage;
+    const clerk = await clients.other("counter");
+    const before = await increment(stage, clerk, INCREMENTS);
+    await smallStateAtRest(stage, SLACK);
+    await restartAll(cluster);
+    // An attempt that the client repeats may count too, so the count can grow by more than one.
+    const after = await increment(stage, clerk);
+    stage.demands.that(after > before, `a count above ${before} from the next increment`, `${after}`, layerRestores);
+  },
+);
