@@ -54,6 +54,8 @@ export const outcomeSchema = z.object({
   followUps: count.optional(),
   /** Set if a server printed a source position, as in a stack trace. The trace then changes when that line moves. */
   logsLines: z.literal(true).optional(),
+  /** Likely mistakes that a passing run showed, such as leaked goroutines. They cost no points. */
+  warnings: list(z.object({ file: text(500), line: count, text: text(500) }), 20).optional(),
   /** The hex SHA-256 of the trace's JSONL. */
   traceHash: z.string(),
   /** The run's CPU time. This is the only field that isn't deterministic. */

@@ -4,7 +4,7 @@ import type { Scenario, ScenarioContext } from "../course/scenario";
 import { ClusterEngine } from "../engine/cluster/cluster";
 import { layoutOf } from "../engine/cluster/layout";
 import { crashesAfter, remainsOf, type Remains } from "../engine/cluster/remains";
-import type { Bootable, Mailbox } from "../engine/realm/mailbox";
+import type { Bootable, Mailbox, RunWarning } from "../engine/realm/mailbox";
 import { ofKind, parseEdits, type Audit, type Sequel } from "../engine/trace/edit";
 import { Edits } from "../engine/trace/edits";
 import {
@@ -97,6 +97,8 @@ export class Playthrough {
   violation: Breach | undefined;
   /** The virtual time at which an audit took over, if one did. */
   auditedAtUs: number | undefined;
+  /** Only a passing run without edits is reviewed, because any other may end in the middle of its work. */
+  warnings: RunWarning[] = [];
   /** Set when the run starts. */
   cluster!: ClusterEngine;
   private readonly scenario: Scenario;
@@ -162,6 +164,8 @@ export class Playthrough {
 
   private async play(body: (stage: ScenarioContext) => Promise<unknown>): Promise<void> {
     await play(this.cluster, { ...this.scenario, body: body as Scenario["body"] }, this.record, () => this.isBroken);
+    if (!this.isBroken && this.edited.all.length === 0)
+      this.warnings = this.borrowing.flatMap((realm) => realm.review?.() ?? []);
     for (const realm of this.borrowing.splice(0)) realm.release!();
   }
 

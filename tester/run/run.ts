@@ -65,6 +65,7 @@ export async function runOnce(
     storm: verdictOfBreach(violation) === "fail" ? stormOf(cluster, language) : undefined,
     auditedAtUs: first.auditedAtUs ?? last.auditedAtUs,
     ...(trace.events.some(logsLine) && { logsLines: true }),
+    ...(last.warnings.length > 0 && { warnings: last.warnings }),
     traceHash: trace.hash(),
     cpuMs: spentMs,
   };

@@ -129,10 +129,19 @@ export interface Mailbox {
   readonly hasOwnTimers?: true;
   /** True if the realm drops excess output itself, so prints don't count against a budget. */
   readonly limitsPrints?: true;
+  /** Looks for likely mistakes. It may run the submission, so only `release` may follow it. */
+  review?(): RunWarning[];
   /** Called when the run is over, so that another realm can reuse this one's resources. */
   release?(): void;
   /** Returns the size in bytes of saved data, as size limits count it. The default is its size in UTF-8. */
   readonly sizeOf?: ((saved: string) => number) | undefined;
+}
+
+/** A likely mistake at a line of the submission. It changes neither the verdict nor the trace. */
+export interface RunWarning {
+  file: string;
+  line: number;
+  text: string;
 }
 
 /** A program that an engine has loaded, and from which it creates the realms of many runs. `Program` documents the fields. */

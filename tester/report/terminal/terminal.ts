@@ -12,6 +12,7 @@ import { notStartedText, type Gap } from "./not-started";
 import { paintFor } from "./paint";
 import { printedIn } from "./server-logs";
 import { problemsText, warningsText } from "../problems";
+import { runWarnings } from "../run-warnings";
 import { noProgress, type Progress } from "./progress";
 import { clipped, rowsOf, SCREEN_ROWS } from "./rows";
 import { BRIEF_SUMMARY_ROWS, briefSummary, summaryText, type SummaryOptions } from "./summary";
@@ -115,7 +116,8 @@ export class TerminalReport {
     const options = { ...this.options, first: this.first };
     const isAfterFailure = this.isBrief && this.first !== undefined;
     const summary = suite.scenarios.length === 0 || isAfterFailure ? [] : [summaryText(suite, options)];
-    const below = [...(note === undefined ? [] : [note]), ...summary];
+    const warnings = isAfterFailure ? [] : runWarnings(suite, options.impl, this.width).map(options.paint.doubt);
+    const below = [...warnings, ...(note === undefined ? [] : [note]), ...summary];
     this.closePart(below);
     for (const text of below) this.paragraph(text);
     if (suite.scenarios.length > 0 && isAfterFailure) this.print(briefSummary(suite, options));

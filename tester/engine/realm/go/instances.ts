@@ -14,6 +14,7 @@ interface Exports {
   memory: { buffer: ArrayBuffer };
   _initialize(): void;
   step(kind: number, a: number, b: number, c: number, withStalls: number): number;
+  review(): number;
 }
 
 /** One instance of the module, which runs one server or clerk at a time. */
@@ -49,6 +50,11 @@ export class Instance implements Served {
   /** Starts Go's runtime with this boot's random seed, and runs each package's `init`. */
   initialize(): void {
     this.exports._initialize();
+  }
+
+  /** See inside/realm/review.go. */
+  review(): number {
+    return this.exports.review();
   }
 
   /** See {@link takeNotes}. */

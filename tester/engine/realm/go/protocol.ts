@@ -38,7 +38,7 @@ function step(kind: (typeof EVENTS)[number], numbers: readonly number[] = [], ..
   return { kind: EVENTS.indexOf(kind), numbers, texts };
 }
 
-const WAKE = step("wake");
+export const WAKE = step("wake");
 
 /** Asks for the stacks of all goroutines. */
 export const DUMP = step("dump");

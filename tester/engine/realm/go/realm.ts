@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { StringDecoder } from "node:string_decoder";
 import { EffectChecker } from "../effects";
-import { misuse, type Boot, type Bootable, type Effect, type EventIn, type Mailbox } from "../mailbox";
+import { misuse, type Boot, type Bootable, type Effect, type EventIn, type Mailbox, type RunWarning } from "../mailbox";
 import { EFFECT_COUNT_MAX, EFFECTS_MAX, type Field } from "../wire";
 import { GoClock } from "./clock";
 import { Descriptors } from "./descriptors";
@@ -15,6 +15,7 @@ import { Goroutines } from "./points";
 import { LoggedLines, PrintAllowance } from "./prints";
 import type { GoProgram } from "./program";
 import { bootStep, DUMP, EFFECTS, GO_KILL_GRACE_US, nodeStep, stepOf, type Step, type RawEffect } from "./protocol";
+import { review } from "./review";
 import { crashOf, deadlockOf, stackOverflow } from "./stacks";
 import { wasm } from "./web-assembly";
 
@@ -141,6 +142,17 @@ class GoRealm implements Mailbox, World {
 
   ran(): string {
     return this.instance?.ran() ?? "";
+  }
+
+  review(): RunWarning[] {
+    try {
+      return this.instance === undefined ? [] : review(this.instance);
+    } catch (error) {
+      // The run is over, so the program's crash doesn't count. An error of the kit is rethrown.
+      this.instance = undefined;
+      this.failureOf(error);
+      return [];
+    }
   }
 
   release(): void {

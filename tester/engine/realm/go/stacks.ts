@@ -17,7 +17,7 @@ interface Goroutine {
 /** Matches a frame in the submission, with its function, file and line. Generated files (raftlab.go) are excluded. */
 const FRAME = /^submission\/\S*?[\w-]\.(\S+)\(.*\)\n\t(?!\S*raftlab\.go)(.+\.go:\d+)/gm;
 
-function goroutinesIn(printed: string): Goroutine[] {
+export function goroutinesIn(printed: string): Goroutine[] {
   const parts = printed.split(/^(?=goroutine \d+ )/m).filter((part) => part.startsWith("goroutine "));
   return parts.map((text) => ({
     status: /\[([^\],]*)/.exec(text)?.[1] ?? "",

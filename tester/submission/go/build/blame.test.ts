@@ -41,3 +41,8 @@ test("the student is to blame for a method that their own persister lacks", () =
   const build = { files: [{ name: "raft/raft.go", text: SOURCE }], hasOwnPersister: true, isOnLinux: () => false };
   expect(gapAmong(errorsIn(`raft/raft.go:7:2: ${error}`), build)).toBeUndefined();
 });
+
+test("an error quotes a Call as the student wrote it", () => {
+  const [{ text }] = errorsIn('raft/raft.go:7:2: cannot use end.RaftlabCall("raft/raft.go", 7, name, a, b) as int');
+  expect(text).toBe("cannot use end.Call(name, a, b) as int");
+});

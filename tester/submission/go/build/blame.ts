@@ -22,7 +22,7 @@ export function errorsIn(printed: string): Problem[] {
     .map((error) => {
       const [, path, line, column = "1", words] =
         /^[/\\]?(.+?\.go):(\d+)(?::(\d+))?(?:\[.*?\])?: ([^]*)/.exec(error) ?? [];
-      const text = (words ?? error).replace(/\s*\n\s*/g, "; ");
+      const text = (words ?? error).replace(/\s*\n\s*/g, "; ").replace(/RaftlabCall(?:(\()".*?", \d+, )?/g, "Call$1");
       if (path === undefined) return { text };
       return { file: path.replaceAll("\\", "/"), line: Number(line), column: Number(column), text };
     });

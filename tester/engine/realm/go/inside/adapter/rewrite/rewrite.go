@@ -62,6 +62,7 @@ func Program(request Request) Answer {
 	if !request.IsPlain {
 		p := check(request)
 		answer.Points = p.markPoints(request.Lent)
+		p.watchArguments()
 		answer.Loops = p.countLoops()
 		answer.Unknown = p.unknownNames()
 		p.shuffleGoroutines()

@@ -1,0 +1,34 @@
+import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
+import { findScenario } from "../../tester/course/registry";
+import { compileIn } from "../../tester/run/gate/compile-in-child";
+import { runOnce } from "../../tester/run/run";
+import { loadProgram } from "../../tester/submission/load";
+import { changedReference, HAS_GO, writeForm } from "./forms.fixture";
+import type { GoChange } from "./wrong-forms";
+
+const FILE = "raft/replication.go";
+const FOLLOW = "\tisCurrent := ";
+const LEAK = "go func() { time.Sleep(time.Minute); make(chan int) <- 1 }()";
+const NO_LEAK = "go func() { <-time.After(time.Minute) }()";
+
+const CHANGES: GoChange[] = [
+  [FILE, "append([]LogEntry(nil), rf.log[prev+1-rf.lastIncludedIndex:]...)", "rf.log[prev+1-rf.lastIncludedIndex:]"],
+  [FILE, FOLLOW, `for i := 0; i < 5; i++ {\n${LEAK}\n${NO_LEAK}\n}\n${FOLLOW}`],
+];
+
+if (!HAS_GO) process.stdout.write("skipped: no Go\n");
+
+(HAS_GO ? test : test.skip)("a leak and entries that share the log's memory get warnings at their lines", async () => {
+  const compiled = await inScratchFolder((folder) => compileIn({ kind: "none" }, writeForm(CHANGES, folder), "raft"));
+  if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
+  const loaded = loadProgram(compiled.program);
+  const texts = new Map(changedReference(CHANGES).map(({ name, text }) => [name, text.split("\n")]));
+  const named = new Set<string>();
+  // Not every seed overwrites an entry while a call is open.
+  for (let seed = 1; seed <= 10 && named.size < 2; seed++) {
+    const { outcome, trace } = await runOnce(loaded, findScenario("2b", "follower-failure")!, seed, "");
+    expect([outcome.verdict, trace.events.filter(({ kind }) => kind === "log")]).toEqual(["pass", []]);
+    for (const { file, line } of outcome.warnings ?? []) named.add(texts.get(file)![line - 1].trim());
+  }
+  expect([...named].sort()).toEqual([LEAK, expect.stringContaining('Call("Raft.AppendEntries"')]);
+});

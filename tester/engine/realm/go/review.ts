@@ -1,0 +1,36 @@
+/** Examines a Go server or client after its run, for likely mistakes that cost no points. Nothing here reaches the trace. */
+import type { RunWarning } from "../mailbox";
+import type { World } from "./imports";
+import type { Instance } from "./instances";
+import { LEAKED_MIN, leaksIn } from "./leaks";
+import { DUMP, EFFECTS, WAKE, type RawEffect } from "./protocol";
+
+/** The clock jumps ahead this often and this far, so that goroutines that only wait for a timeout can end. */
+const [JUMPS, JUMP_NS] = [3, 600e9];
+
+/** @throws Error if the program crashes, which makes the instance unusable */
+export function review(instance: Instance): RunWarning[] {
+  const { world } = instance;
+  const warnings: RunWarning[] = [];
+  const listen = (effect: World["effect"]): void => {
+    instance.world = Object.assign(Object.create(world) as World, { effect });
+  };
+  listen((_, raw) => warnings.push(changedArguments(raw)));
+  if (instance.review() < LEAKED_MIN) return warnings;
+  listen((kind, raw) => {
+    if (EFFECTS[kind]?.(...raw)[0] === "goroutines") warnings.push(...leaksIn(raw[3]));
+  });
+  for (let jump = 0; jump < JUMPS; jump++) {
+    world.sleep(JUMP_NS);
+    instance.step(WAKE);
+  }
+  if (instance.review() >= LEAKED_MIN) instance.step(DUMP);
+  return warnings;
+}
+
+function changedArguments([line, , , file, field]: RawEffect): RunWarning {
+  const text =
+    `the field ${field} of this Call's arguments was overwritten before the Call returned. ` +
+    "With real threads, that can happen while Call is still reading it. Give each Call its own copy.";
+  return { file, line, text };
+}
