@@ -8,7 +8,7 @@ import { NEVER } from "../run/branch-log";
 import type { RunReply, RunRequest } from "../run/child/child-messages";
 import { Budget } from "../run/search/budget";
 import { search, type Strategy } from "../run/search/search";
-import { labPart, scenariosOf } from "../course/registry";
+import { findScenario, scenariosOf } from "../course/registry";
 import type { Thoroughness } from "../run/thoroughness";
 import type { RunName } from "../course/run-name";
 import { Randomness, type Stream } from "../engine/sim/random";
@@ -115,7 +115,7 @@ class Guided {
     });
     for (const { rule, words, source, what } of breaches)
       if (!this.suspicions.has(rule)) this.suspicions.set(rule, { rule, words, source, what, token: outcome.token });
-    if (!labPart(lab).isAudited) return [];
+    if (!findScenario(lab, scenario)?.abilities?.isAudited) return [];
     return breaches.map((each) => ({ ...name, edits: auditAt(each, events!, this.dice), trace: "unless passed" }));
   }
 }

@@ -21,13 +21,15 @@ function ownTable(file: string): Change[] {
   ];
 }
 
+const REAL_LAYER = { "4c/counter": "The test runs only the state machine layer, which is correct." };
+
 const fakes: readonly Fake[] = [
   {
     name: "clerk-is-the-store",
     does: "Each clerk keeps the keys in its own memory.",
     labs: ["1a", "4b", "4c"],
     changes: [...ownTable("clerk.ts"), ...ownTable("replicated-clerk.ts")],
-    right: {},
+    right: REAL_LAYER,
   },
   {
     name: "store-accepts-everything",
@@ -36,7 +38,7 @@ const fakes: readonly Fake[] = [
     changes: [
       inFile("table.ts", `if (row !== undefined && version !== row.version) return { status: "ErrVersion" };`, ""),
     ],
-    right: {},
+    right: REAL_LAYER,
   },
   {
     name: "always-maybe",
@@ -99,7 +101,7 @@ const fakes: readonly Fake[] = [
     does: "The log gets shorter, but the snapshots hold nothing.",
     labs: ["4c"],
     changes: [inFile("replicated-store.ts", "JSON.stringify(this.table.rows())", `"[]"`)],
-    right: {},
+    right: REAL_LAYER,
   },
 ];
 
