@@ -17,7 +17,7 @@ var Change struct {
 func (e *ClientEnd) RaftlabCall(file string, line int, method string, args any, reply any) bool {
 	var before codec.Fingerprint
 	// If both have one type, the reply may be decoded into the arguments.
-	if Change.Field == "" && reflect.TypeOf(args) != reflect.TypeOf(reply) {
+	if reflect.TypeOf(args) != reflect.TypeOf(reply) {
 		before.Take(args)
 	}
 	isAnswered := e.Call(method, args, reply)
