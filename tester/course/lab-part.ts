@@ -167,15 +167,18 @@ interface ScenarioPlacement {
   stallsCount?: boolean | undefined;
 }
 
+/** Audits use the service's clerk, so a test that replaces the service's server has none. */
+function isAuditedIn({ isAudited = false, service, scenarios }: LabPart, name: string): boolean {
+  return isAudited && (service?.interface.hasGroups === true || scenarios[name]?.groups === undefined);
+}
+
 function abilitiesIn(
   part: LabPart,
   { name = "", scope = {}, continuations, stallsCount }: ScenarioPlacement,
 ): Abilities {
-  const { service, search, isAudited = false, sequels = 1, walks = {} } = part;
-  // Audits use the service's clerk, so they need its server.
-  const lacksServer = !service?.interface.hasGroups && part.scenarios[name]?.groups !== undefined;
+  const { service, search, sequels = 1, walks = {} } = part;
   return {
-    isAudited: isAudited && !lacksServer,
+    isAudited: isAuditedIn(part, name),
     mayStart: service === undefined && search?.mayStart === true,
     mayCrash: search?.mayCrash === true,
     sequels: continuations ? sequels : 0,

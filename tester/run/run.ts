@@ -65,7 +65,7 @@ export async function runOnce(
     storm: verdictOfBreach(violation) === "fail" ? stormOf(cluster, language) : undefined,
     auditedAtUs: first.auditedAtUs ?? last.auditedAtUs,
     ...(trace.events.some(logsLine) && { logsLines: true }),
-    ...(last.warnings.length > 0 && { warnings: last.warnings }),
+    ...warningsOf(last),
     traceHash: trace.hash(),
     cpuMs: spentMs,
   };
@@ -77,6 +77,10 @@ export async function runOnce(
     outcome.cpuMs += control.outcome.cpuMs;
   }
   return { outcome, trace, edited: first.edited };
+}
+
+function warningsOf({ warnings }: Playthrough): Pick<RunOutcome, "warnings"> {
+  return warnings.length === 0 ? {} : { warnings };
 }
 
 /** Matches a position such as `raft.ts:12:3`. */

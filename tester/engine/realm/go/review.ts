@@ -8,6 +8,8 @@ import { DUMP, EFFECTS, WAKE, type RawEffect } from "./protocol";
 /** The clock jumps ahead this often and this far, so that goroutines that only wait for a timeout can end. */
 const [JUMPS, JUMP_NS] = [3, 600e9];
 
+const WITH_STALLS = false;
+
 /** @throws Error if the program crashes, which makes the instance unusable */
 export function review(instance: Instance): RunWarning[] {
   const { world } = instance;
@@ -22,9 +24,9 @@ export function review(instance: Instance): RunWarning[] {
   });
   for (let jump = 0; jump < JUMPS; jump++) {
     world.sleep(JUMP_NS);
-    instance.step(WAKE);
+    instance.step(WAKE, WITH_STALLS);
   }
-  if (instance.review() >= LEAKED_MIN) instance.step(DUMP);
+  if (instance.review() >= LEAKED_MIN) instance.step(DUMP, WITH_STALLS);
   return warnings;
 }
 
