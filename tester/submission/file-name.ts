@@ -60,11 +60,12 @@ export function isReadableArchive(name: string): boolean {
 }
 
 const DOCUMENT =
-  /\.(pdf|docx?|od[tsp]|rtf|pages|pptx?|xlsx?|[ct]sv|md|tex|bib|sh|py|ipynb|toml|lock|txt|log|out|html?|jsonl?|ya?ml|xml|png|jpe?g|gif|svg|heic|webp|mp4|mov)$|^(readme|license|makefile)$/i;
+  /\.(pdf|docx?|od[tsp]|rtf|pages|pptx?|xlsx?|[ct]sv|md|tex|bib|sh|py|ipynb|toml|lock|txt|log|out|html?|jsonl?|ya?ml|xml|png|jpe?g|gif|svg|heic|webp|mp4|mov)$|^(readme|license|makefile)(-\d)?$/i;
 
 /** Whether a file is plainly not a lab's code, such as a report or a script. `raft.txt` and `lab.zip.txt` may be code. */
 export function isDocument(name: string): boolean {
-  return DOCUMENT.test(name) && !/(^raft|^replica|[._](ts|go|zip|gz))[-\d ()]*\.(txt|rtf)$/i.test(name);
+  const plain = name.replace(/\.gz$/, "");
+  return DOCUMENT.test(plain) && !/(^raft|^replica|[._](ts|go|zip|gz))[-\d ()]*\.(txt|rtf)$/i.test(plain);
 }
 
 /** Whether a name marks a draft or a backup. */

@@ -20,8 +20,9 @@ export interface Attempt {
   contents: Submission;
 }
 
+/** Whether an entry is a separately uploaded report, log or test. */
 export function isLooseDocument({ isWhole, file }: Entry): boolean {
-  return !isWhole && isDocument(file);
+  return !isWhole && (isDocument(file) || isTestFile(file));
 }
 
 function wholeAttempt(entry: Entry, protocol: string | undefined): Attempt {

@@ -59,7 +59,7 @@ export function entriesOf({ folder, items, exported }: Download, roster: Directo
       ? { ...listed, order: listed.submittedAtMs ?? NaN }
       : named.get(name);
     const plain = { owner: stemOf(item), file: "", isLate: false, order: NaN, isText: false };
-    const isWhole = kind !== "file" || archiveEnding(name) !== undefined || !said?.file;
+    const isWhole = kind !== "file" || (archiveEnding(name) !== undefined && !isDocument(name)) || !said?.file;
     return { ...plain, ...said, name, path: join(folder, name), isWhole, dismissal: dismissalOf(item, said) };
   });
 }

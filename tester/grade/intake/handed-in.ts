@@ -6,7 +6,7 @@ import type { Directory, Known } from "../roster/match/directory";
 import { isLooseDocument, type Attempt } from "./attempts";
 import { sharedStart, type Clues } from "./clues";
 import { entriesOf, type Download } from "./download";
-import type { LedgerRow } from "./ledger";
+import { byEntry, type LedgerRow } from "./ledger";
 import { chooseAttempt, type Choice } from "./newest-attempt";
 
 export interface HandedIn extends Clues {
@@ -53,7 +53,7 @@ export function handedIn(download: Download, { roster, protocol }: IntakeOptions
       ...choice.rows.map(({ entry, state, reason }) => ({ entry, state, submission: submission.name, reason })),
     );
   }
-  return { submissions: submissions.sort(byName), rows: rows.sort((a, b) => (a.entry < b.entry ? -1 : 1)) };
+  return { submissions: submissions.sort(byName), rows: rows.sort(byEntry) };
 }
 
 /** Whether a folder from Gradescope is missing from its metadata, so that its author is unknown. */

@@ -17,6 +17,10 @@ export const ledgerRowSchema = z.strictObject({
 
 export type LedgerRow = z.infer<typeof ledgerRowSchema>;
 
+export function byEntry(a: LedgerRow, b: LedgerRow): number {
+  return a.entry < b.entry ? -1 : 1;
+}
+
 /** Opens the graded rows of some submissions. @param reasons by submission */
 export function reopened(rows: readonly LedgerRow[], reasons: ReadonlyMap<string, string>): LedgerRow[] {
   return rows.map((row) => {

@@ -42,7 +42,8 @@ function objectionTo(newest: Attempt, older: readonly Attempt[]): string | undef
   const { problem, doubt, instead, fault } = newest.contents;
   if (fault !== undefined) return undefined;
   // Canvas's download has only the last attempt, so a report that was handed in afterward hides the code.
-  if (newest.entries.every(isLooseDocument)) return "It isn't code, but the platform may have an earlier attempt.";
+  if (instead === "documents" && newest.entries.every(isLooseDocument))
+    return "It isn't code, but the platform may have an earlier attempt.";
   if (problem !== undefined) return instead !== undefined && older.length === 0 ? undefined : problem;
   const lacking = older.flatMap((each) => leftBehind(newest, each) ?? []).at(0);
   return doubt ?? (lacking && `It lacks ${showName(lacking)}, which an earlier attempt has.`);
@@ -82,7 +83,8 @@ export function chooseAttempt(entries: readonly Entry[], protocol: string | unde
       : objection && question(attempt, objection);
   const rowOf = (entry: Entry): Omit<LedgerRow, "entry" | "submission"> => {
     const own = all.find((each) => each.entries.some(({ name }) => name === entry.name));
-    const isAllThereIs = own === attempt && attempt.contents.instead === "documents";
+    const isAllThereIs =
+      own === attempt && (attempt.contents.instead === "documents" || attempt.entries.every(isLooseDocument));
     if (!isAllThereIs && (isLooseDocument(entry) || own?.contents.instead === "documents"))
       return { state: "not a submission", reason: "It has no code." };
     if (open !== undefined) return { state: "open", reason: open };

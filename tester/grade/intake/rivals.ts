@@ -23,18 +23,24 @@ export function mainFileOf(files: readonly SubmittedFile[]): SubmittedFile | und
   return files.find(({ name }) => isMainFile(name.split("/").at(-1)!));
 }
 
+/** Whether the main file is missing, empty or still the starter's. */
+export function hasNoWork(files: readonly SubmittedFile[]): boolean {
+  const text = mainFileOf(files)?.text ?? "";
+  return text.trim() === "" || isUntouched(text);
+}
+
 /** Whether a source file declares what a main file must. */
 export function declaresRaft(text: string): boolean {
   return /^(export class Raft\b|func Make\()/m.test(text);
 }
 
 /**
- * Returns a numbered copy beside the main file. If the main file is missing or still the starter's, returns any other Raft.
+ * Returns a numbered copy beside the main file, or a Raft outside its folder. If the main file has no work, returns any other Raft.
  * @param files the files that were selected from `folder`
  */
 export function rivalIn(tree: Tree, folder: Path, files: readonly SubmittedFile[]): Path | undefined {
   const main = mainFileOf(files);
-  const isBlank = main === undefined || isUntouched(main.text);
+  const isBlank = hasNoWork(files);
   // In a copy of the handout, the student's own tests ran the main file.
   if (!isBlank && folder.includes("starter")) return undefined;
   const isCopy = (path: Path): boolean => {
@@ -45,7 +51,11 @@ export function rivalIn(tree: Tree, folder: Path, files: readonly SubmittedFile[
   };
   const isSource = (name: string): boolean => /\.(ts|go)$/.test(folded(originalName(name))) && !isTestFile(name);
   const mentionsRaft = (path: Path): number => Number(/raft/i.test(path.at(-1)!));
-  const suspects = surveyOf(tree).files.filter((path) => (isBlank ? isSource(path.at(-1)!) : isCopy(path)));
+  const isOutside = (path: Path): boolean =>
+    path.at(-1)!.endsWith(".ts") && folder.some((name, i) => name !== path[i]) && !path.some(isDraft);
+  const suspects = surveyOf(tree).files.filter(
+    (path) => isCopy(path) || (isSource(path.at(-1)!) && (isBlank || isOutside(path))),
+  );
   return suspects
     .sort((a, b) => mentionsRaft(b) - mentionsRaft(a))
     .slice(0, COMPARED_MAX)

@@ -8,22 +8,27 @@ import { defaultProtocol } from "../../course/registry";
 import { sealOf } from "../../run/gate/seal";
 import { openArchive, openInnerArchive } from "../../submission/archive";
 import { pathOnDisk } from "../../submission/disk-name";
-import { archiveEnding, isDocument, isDraft, showName } from "../../submission/file-name";
+import { archiveEnding, isDocument, isDraft, isTestFile, showName } from "../../submission/file-name";
 import { FolderTree, isMachineError, openBytes } from "../../submission/folder-tree";
 import { placeOf } from "../../submission/place";
 import { isMainFile, takeFiles, type SubmittedFile, type Taken } from "../../submission/take";
 import { Refusal, type Path, type Tree } from "../../submission/tree";
 import { originalName, RestoredNames } from "../../submission/restored-names";
 import { surveyOf, type Survey } from "../../submission/survey";
-import { rivalIn } from "./rivals";
+import { textAt } from "../../submission/source-text";
+import { declaresRaft, hasNoWork, rivalIn } from "./rivals";
 import { LooseFiles } from "./loose-files";
 import { serviceFiles } from "../../course/roles";
 
 export { isEntryFile, type SubmittedFile } from "../../submission/take";
 
 const STRAYS_MAX = 20;
+/** The maximum number of text files that are searched for code. */
+const TEXTS_MAX = 20;
 /** Limits on the archives inside one submission: how many are opened, and how many may enclose each other. */
 const [ARCHIVES_MAX, NESTING_MAX] = [8, 2];
+/** Matches names that mark the top folder of a repository. */
+const IN_REPOSITORY = /^(\.git.*|makefile|package\.json|starter)$/i;
 
 /** Returns the submission's hash: the SHA-256 of its files' names and contents, in hex. */
 export function hashOf(files: readonly SubmittedFile[]): string {
@@ -64,14 +69,16 @@ function caught(collect: () => Submission): Submission {
 
 function isArchive(file: Path): boolean {
   const name = file.at(-1)!;
-  return archiveEnding(name) !== undefined && !isDocument(name.replace(/\.gz$/, ""));
+  return archiveEnding(name) !== undefined && !isDocument(name);
 }
 
-function insteadOfCode({ files, isComplete }: Survey): Submission["instead"] {
+function insteadOfCode(tree: Tree, { files, isComplete }: Survey): Submission["instead"] {
+  const texts = files.filter((file) => /\.txt$/i.test(file.at(-1)!)).slice(0, TEXTS_MAX);
+  if (texts.some((file) => declaresRaft(textAt(tree, file)))) return undefined;
   const names = files
     .filter((file) => !isArchive(file))
     .map((file) => file.at(-1)!)
-    .filter((name) => !isDocument(name));
+    .filter((name) => !isDocument(name) && !isTestFile(name));
   if (!isComplete || names.some((name) => /\.([cm]?tsx?|go|txt|rtf|patch|diff|bundle|zip)\b|^[^.]*$/i.test(name)))
     return undefined;
   return names.length === 0 ? "documents" : "other files";
@@ -147,7 +154,7 @@ class Collector {
   private fromArchives(tree: Tree, nesting: number, own: Submission): Submission {
     const survey = surveyOf(tree);
     if (survey.files.some((file) => isMainFile(file.at(-1)!))) return own;
-    const instead = insteadOfCode(survey);
+    const instead = insteadOfCode(tree, survey);
     const packed = this.unpacked(tree, nesting, survey.files);
     if (packed.length === 0) return { ...own, instead };
     if (new Set(packed.map(({ files }) => hashOf(files))).size > 1) {
@@ -166,16 +173,14 @@ class Collector {
     };
   }
 
-  /** Looks for other code in an archive that was uploaded beside the main file. One in a repository is a leftover. */
+  /** Looks for other code in an archive beside the code. One in a repository is a leftover, unless the work is nowhere else. */
   private packedRival(tree: Tree, nesting: number, own: Submission): string | undefined {
-    const names =
-      nesting > 0
-        ? []
-        : tree
-            .list([], Infinity)
-            .map(({ name }) => name)
-            .sort();
-    if (!names.some((name) => isMainFile(originalName(name)))) return undefined;
+    const names = tree
+      .list([], Infinity)
+      .map(({ name }) => name)
+      .sort();
+    const isRepository = names.some((name) => IN_REPOSITORY.test(name)) && !names.map(originalName).some(isMainFile);
+    if ((nesting > 0 || isRepository) && !hasNoWork(own.files)) return undefined;
     const packed = this.unpacked(
       tree,
       nesting,

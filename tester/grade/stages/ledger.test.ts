@@ -78,6 +78,14 @@ test.each<[string, Files]>([
   ["a numbered copy beside the file", { "kim/raft.ts": OLD, "kim/raft (1).ts": NEW }],
   ["an archive beside the file", { "kim/raft.ts": OLD, "kim/lab.zip": zipOf({ "raft.ts": NEW }) }],
   ["work beside an untouched starter", { "kim/starter/raft.ts": STARTER, "kim/src/raft.ts": NEW }],
+  [
+    "an archive beside an untouched starter",
+    { "kim.zip": zipOf({ "starter/raft.ts": STARTER, "mine.zip": zipOf({ "raft.ts": NEW }) }) },
+  ],
+  ["work beside an empty file", { "kim/raft.ts": "", "kim/src/raft.ts": NEW }],
+  ["an archive beside the folder", { "kim/old/raft.ts": OLD, "kim/lab.zip": zipOf({ "raft.ts": NEW }) }],
+  ["a file of another name beside the folder", { "kim/2a/raft.ts": OLD, "kim/final.ts": NEW }],
+  ["newer code in a text file", { [`${FIRST}lab.zip`]: zipOf({ "raft.ts": OLD }), [`${SECOND}code.txt`]: NEW }],
 ])("%s is open until the advice is followed", (_what, files) => {
   const [{ open = "" }] = ledgerFor(files).submissions;
   const [, names, folder = names] = /^(.+?): .* a folder (?:(.+) )?that holds/.exec(open)!;
@@ -90,6 +98,11 @@ test.each<[string, Files, string[]]>([
   ["a folder and its zip", { "kim/raft.ts": NEW, "kim.zip": zipOf({ "raft.ts": NEW }) }, [NEW]],
   ["a folder and another zip", { "kim/raft.ts": OLD, "kim.zip": zipOf({ "raft.ts": NEW }) }, ["open"]],
   ["a backup", { "kim/old/raft.ts": OLD, "kim/src/raft.ts": NEW }, [NEW]],
+  [
+    "a leftover archive in a repository",
+    { "kim/Makefile": "", "kim/src/raft.ts": NEW, "kim/a.zip": zipOf({ "raft.ts": OLD }) },
+    [NEW],
+  ],
   ["no source file", { "kim/README.md": "" }, ["0 points"]],
   ["a course's own names", { "ds_2026_7001_ines/raft.ts": OLD, "ds_2026_7002_omar/raft.ts": NEW }, [OLD, NEW]],
   [
@@ -104,6 +117,20 @@ test.each<[string, Files, string[]]>([
   ],
 ])("%s", (_what, files, outcomes) => {
   expect(ledgerFor(files).submissions.map(outcomeOf)).toEqual(outcomes);
+});
+
+test.each(["raft.test.ts", "run.log.gz", "README-1"])("a later upload of %s is no attempt", (name) => {
+  const { rows } = ledgerFor({ [`${FIRST}lab.zip`]: zipOf({ "raft.ts": NEW }), [`${SECOND}${name}`]: "text" });
+  expect(rows.slice(1).map(({ state }) => state)).toEqual(["graded", "not a submission"]);
+});
+
+test("a finished Raft is no rival of another protocol's untouched starter", () => {
+  const replica = readFileSync(join(kitRoot(), "starter/vr/replica.ts"), "utf8");
+  const handout = folderWith({ "starter/raft.ts": NEW, "starter/vr/replica.ts": replica });
+  expect(collectSubmission(handout, "vr", { looksForRivals: true })).toMatchObject({
+    files: [{ name: "replica.ts" }],
+    doubt: undefined,
+  });
 });
 
 test("the roster shows that names aren't Canvas's", () => {
