@@ -51,6 +51,12 @@ test.each([
     [..."abce"],
     ["ab", "ba", "cd", "ef"],
   ],
+  [
+    "a large group is a tutorial, even with one submission",
+    `login,group\n${[..."abcdefg"].join(",x\n")},x`,
+    ["a"],
+    ["a"],
+  ],
   ["a team outranks a group", "login,group,team\na,x,y\nb,x,y\nc,x,\nd,x,", ["a", "c"], ["ab", "c"]],
   ["authors from two teams share with no one", "login,team\na,x\nb,x\nc,y\nd,y", ["a + c"], ["ac"]],
   ["an author without a team doesn't split one", "login,team\na,x\nb,x\nc,", ["c + a"], ["cab"]],

@@ -8,6 +8,9 @@ import { isNoTeam, teamKey } from "./table/person";
 
 type Named = Clues & { name: string };
 
+/** A "group" with more members is a tutorial, however few of them have submitted. */
+const TEAM_SIZE_MAX = 6;
+
 export interface Ownership {
   /** The students whom the submission's name, the platform or --match identifies. */
   authors: readonly Enrolled[];
@@ -55,10 +58,11 @@ export class Teams {
     return this.roster === undefined ? NOBODY : matchOf(this.roster.directory, submission.name, submission);
   }
 
-  /** A "group" may be a tutorial. Groups count as teams only if most of those that submitted did so once. */
+  /** A "group" may be a tutorial. Groups count as teams only if most of those that submitted are small and did so once. */
   private submitTogether(held: readonly Named[]): boolean {
     const groups = held.flatMap((each) => this.teamsOf(this.matchOf(each).owners)).filter(({ length }) => length > 1);
     const submissions = [...groupBy(groups, ([{ team }]) => team).values()];
-    return submissions.filter(({ length }) => length === 1).length > submissions.length / 2;
+    const teams = submissions.filter(([members, ...more]) => more.length === 0 && members.length <= TEAM_SIZE_MAX);
+    return teams.length > submissions.length / 2;
   }
 }
