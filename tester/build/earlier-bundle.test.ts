@@ -5,6 +5,7 @@ function zipped(files: Record<string, string>): Uint8Array {
   return zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])));
 }
 
+const SCRIPT = "serverFilesCourse/raftlab/prairielearn-run.sh";
 const SALTED = { options: "--labs\n2a\n--salt-file\n-\n--seeds\n3\n", salt: "secret" };
 
 test.each([
@@ -13,6 +14,7 @@ test.each([
   [SALTED, { ...SALTED, salt: "another" }, ["--salt"]],
   [{ ...SALTED, "go/VERSION": "" }, SALTED, ["--go"]],
   [{ "autograder.py": 'options = ["--labs", "2a"]' }, { "autograder.py": 'options = ["--labs", "2b"]' }, ["--labs 2a"]],
+  [{ [SCRIPT]: "options=('--labs' '2a' '--seeds' '3')" }, { [SCRIPT]: "options=('--labs' '2a')" }, ["--seeds 3"]],
 ])("replacing %j with %j drops %j", (earlier, bundle, dropped) =>
   expect(droppedOptions(zipped(earlier), zipped(bundle))).toEqual(dropped),
 );

@@ -2,7 +2,7 @@
 import { strFromU8, unzipSync } from "fflate";
 import { LANGUAGES } from "../submission/languages";
 
-const RECORDS = ["options", "autograder.py", "salt"];
+const RECORDS = ["options", "autograder.py", "serverFilesCourse/raftlab/prairielearn-run.sh", "salt"];
 
 /** Returns a bundle's options with their values. A file that isn't a bundle has none. */
 function optionsIn(zip: Uint8Array): string[] {
@@ -13,9 +13,10 @@ function optionsIn(zip: Uint8Array): string[] {
   };
   try {
     const files = unzipSync(zip, { filter });
-    const [listed, script, salt] = RECORDS.map((name) => (name in files ? strFromU8(files[name]) : ""));
+    const [listed, script, shell, salt] = RECORDS.map((name) => (name in files ? strFromU8(files[name]) : ""));
     const inScript = JSON.parse(/^options = (.*)$/m.exec(script)?.[1] ?? "[]") as string[];
-    const options = [...listed.split("\n"), ...inScript].join(" ").match(/--.+?(?= --| *$)/g) ?? [];
+    const inShell = /^options=\((.*)\)$/m.exec(shell)?.[1].replaceAll("'", "") ?? "";
+    const options = [...listed.split("\n"), ...inScript, inShell].join(" ").match(/--.+?(?= --| *$)/g) ?? [];
     return [
       ...options.map((option) => (option === "--salt-file -" ? `--salt ${salt}` : option)),
       ...LANGUAGES.filter(({ id }) => folders.has(id)).map(({ id }) => `--${id}`),

@@ -55,7 +55,7 @@ async function forPrairieLearn(zip: string, options: BundleOptions): Promise<num
   checkNoCompilers(options);
   const labs = planFrom(options, printer).labs.map(({ lab }) => lab);
   const args = [...planArgs(options), ...limitArgs(options), ...(options.showHiddenRuns ? ["--show-hidden-runs"] : [])];
-  writeWhole(zip, zipOf(await prairielearnFiles(releaseOf(kitRoot(), labs), args)));
+  writeBundle(zip, zipOf(await prairielearnFiles(releaseOf(kitRoot(), labs), args)));
   say(line`${shownLine(zip)}: labs ${joined(labs.map(shown), ", ")}, with no hidden seeds.`);
   say(line`Unzip it, run docker build in image/, and publish the image on Docker Hub.`);
   say(line`Copy serverFilesCourse/ into your course, and keep it private: it has any hidden tests.`);
