@@ -67,9 +67,13 @@ export function wholeSettings(kit: string, course: string, note?: (text: string)
       `The export "${strange}" is not a setting. The settings are ${SETTING_NAMES.join(", ")}`,
     );
   const release = given.defaults ?? inferredRelease(course, given);
+  // A course from 0.3 looks the same after it has run under 0.4.
+  const caution = hasDefault("safety-cap", release)
+    ? ""
+    : ' They have no safety cap: if you have graded with the cap, write "0.4" as the release.';
   if (given.defaults === undefined)
     note?.(
-      `This course seems to be from raftlab ${release}, so it keeps that release's defaults. To confirm, add this line to ${SETTINGS_FILE}: export const defaults = "${release}";`,
+      `This course seems to be from raftlab ${release}, so it keeps that release's defaults.${caution} To confirm, add this line to ${SETTINGS_FILE}: export const defaults = "${release}";`,
     );
   return settingsText(completed(given, defaultSettings(kit, release)) as Settings);
 }
