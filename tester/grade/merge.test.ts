@@ -41,6 +41,15 @@ test("a student whom only one shard has matched isn't absent", () => {
   expect(mergeGrades([{ ...shareOf("1/2", "ada"), absent: [kim, lou] }, matched])).toMatchObject({ absent: [lou] });
 });
 
+test("a ledger row comes from the shard that has its submission", () => {
+  const rows = (...states: ("graded" | "open")[]) =>
+    states.map((state, i) => ({ entry: `${CLASS[i]}.zip`, submission: CLASS[i], state, reason: "" }));
+  const first = { ...shareOf("1/2", "ada"), ledger: rows("graded", "open") };
+  const second = { ...shareOf("2/2", "ben"), ledger: rows("open", "graded") };
+  expect(mergeGrades([first, second])).toMatchObject({ ledger: rows("graded", "graded") });
+  expect(mergeGrades([first])).toMatchObject({ ledger: first.ledger });
+});
+
 test("reports students who are in no shard", () => {
   expect(mergeGrades([shareOf("2/2", "ben")])).toMatchObject({ missing: ["ada"] });
 });

@@ -1,5 +1,6 @@
 import { few } from "../base/text/few";
 import { versionsIn } from "./execute/grader-kit";
+import { byEntry } from "./intake/ledger";
 import { differenceBetween, type Provenance } from "./provenance";
 import { type GradesFile, type Grade } from "./result";
 import { studentKey, type Student } from "./roster/student";
@@ -14,6 +15,7 @@ export interface Merged {
   /** Absent if the shards have no provenance data. */
   provenance?: Provenance | undefined;
   absent: Student[] | undefined;
+  ledger?: GradesFile["ledger"];
   /** The submissions that no shard has graded. Empty without provenance data, which holds the only list of the whole class. */
   missing: string[];
 }
@@ -38,7 +40,18 @@ export function mergeGrades(shares: readonly Share[]): Merged | { conflict: stri
   }
   const { shard, ...provenance } = first.provenance;
   const missing = provenance.submissions.map(({ name }) => name).filter((name) => !known.has(name));
-  return { grades, provenance, absent, missing };
+  return { grades, provenance, absent, missing, ledger: ledgerIn(shares) };
+}
+
+/** Every shard lists the whole download, but an entry may be settled only in the shard that grades it. */
+function ledgerIn(shares: readonly Share[]): GradesFile["ledger"] {
+  if (shares.some(({ ledger }) => ledger === undefined)) return undefined;
+  const graders = new Map(
+    shares.flatMap((share) => share.grades.map(({ submission }) => [submission, share] as const)),
+  );
+  return shares
+    .flatMap((share) => share.ledger!.filter(({ submission }) => (graders.get(submission) ?? shares[0]) === share))
+    .sort(byEntry);
 }
 
 /** One shard may have a --match that the others lack, so a student with a grade in any shard isn't absent. */

@@ -6,7 +6,7 @@ import { ClassList } from "../folder/class-list";
 import { gatherSubmissions, gatherTimelines, ungradedIn } from "../folder/gather-shards";
 import { graderKit } from "../execute/grader-kit";
 import { mergeGrades, namesOf, type Merged } from "../merge";
-import type { GradesFile } from "../result";
+import { withHandGrades } from "../hand-graded";
 import { Confirmed, latestOf } from "../roster/match/confirmed";
 import { wantedTimelines } from "../pages/timelines";
 import { line, shown, shownLine } from "../../base/text/shown";
@@ -39,7 +39,14 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const fromShards = adjustmentsOfShards(shards, list, listener);
   const check = new AssignmentCheck(out, pastOf(out, noListener), partsIn(found));
   const { adjustments, memory } = adjustmentsIn({ out, memory: memoryOf(shards), fromShards }, list, check, listener);
-  const grades = adjusted(found.grades, adjustments);
+  const graded = withHandGrades({
+    format: "raftlab/grades/1",
+    provenance,
+    grades: adjusted(found.grades, adjustments),
+    absent,
+    ledger,
+  });
+  const { grades } = graded;
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = wantedTimelines(grades, provenance?.kit ?? graderKit(), { choice: "all", showHidden });
   const wanted = wantedBy(memory, options, listener);
@@ -48,12 +55,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   makeOut(out);
   const held = new HeldFolder(out, listener);
   try {
-    const publication = new Publication(
-      { graded: { format: "raftlab/grades/1", provenance, grades, absent, ledger }, timelines, held: named },
-      wanted,
-      pastOf(out, listener),
-      listener,
-    );
+    const publication = new Publication({ graded, timelines, held: named }, wanted, pastOf(out, listener), listener);
     gatherSubmissions(folders, held.copies.path, grades);
     publication.write(held.copies);
     const code = tellGrades(grades, out, listener);
@@ -103,11 +105,7 @@ function wantedBy(memory: Memory, options: MergeOptions, listener: Listener): Wa
 }
 
 /** @throws UsageError if the folders belong to different classes, or if a shard is missing */
-function merged(
-  folders: readonly string[],
-  { allowMissing = false }: MergeOptions,
-  listener: Listener,
-): Merged & Pick<GradesFile, "ledger"> {
+function merged(folders: readonly string[], { allowMissing = false }: MergeOptions, listener: Listener): Merged {
   const unfinished = folders.filter((folder) => !hasGrades(folder));
   if (unfinished.length === folders.length || (unfinished.length > 0 && !allowMissing))
     throw new UsageError(`There are no grades in ${unfinished.join(", ")}. Run that grade command again to finish it.`);
@@ -121,7 +119,7 @@ function merged(
     );
   if (names !== "") listener.note(line`No grades for: ${shown(names)}.`);
   if (found.provenance === undefined) warnOfOlder(namesOf(ungradedIn(folders, found.grades)), listener);
-  return { ...found, ledger: shares[0].ledger };
+  return found;
 }
 
 /** Shards from version 0.1 can't be checked against each other. This is only a warning, so that they can still be merged. */

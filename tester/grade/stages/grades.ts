@@ -1,5 +1,6 @@
 /** The fifth stage of grading a class: gives the results their students, weights, late penalties and adjustments. */
 import { adjusted, type Adjustments } from "../folder/adjustments-file";
+import { withHandGrades } from "../hand-graded";
 import type { Assignment } from "../hunt/assignment";
 import type { GradesFile } from "../result";
 import { attribute, type Attributed } from "../roster/attribution";
@@ -33,6 +34,6 @@ export function gradesOf(
   return {
     ledger,
     attributed,
-    graded: { format: "raftlab/grades/1", provenance, grades, ...recordOf(ledger, attributed) },
+    graded: withHandGrades({ format: "raftlab/grades/1", provenance, grades, ...recordOf(ledger, attributed) }),
   };
 }

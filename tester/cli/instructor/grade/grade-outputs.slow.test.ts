@@ -162,7 +162,7 @@ test.each([
   expect(existsSync(join(folder, "none", "journal.jsonl"))).toBe(false);
 });
 
-test("an open entry has no points and no result file, and the ledger says why", async () => {
+test("an open entry has no points and no result file until the instructor sets its total", async () => {
   const [download, graded] = [join(folder, "unclear"), join(folder, "unclear-grades")];
   mkdirSync(download);
   writeFileSync(join(download, "ada.rar"), "Rar!");
@@ -171,6 +171,10 @@ test("an open entry has no points and no result file, and the ledger says why", 
   expect(readFileSync(join(graded, "grades.csv"), "utf8")).toContain("\nada,open,,100,,");
   expect(readFileSync(join(graded, "ledger.csv"), "utf8")).toMatch(/\nada\.rar,open,ada,.*To settle this/);
   expect(existsSync(join(graded, "gradescope", "ada.json"))).toBe(false);
+  writeFileSync(join(graded, "adjustments.csv"), "submission,total,reason\nada,70,Read by hand\n");
+  expect((await raftlab(["grade", download, "--out", graded])).code).toBe(0);
+  expect(readFileSync(join(graded, "grades.csv"), "utf8")).toContain("\nada,rejected,70,100,");
+  expect(JSON.parse(readFileSync(join(graded, "gradescope", "ada.json"), "utf8"))).toMatchObject({ score: 70 });
 });
 
 test("an empty class folder is rejected", async () => {

@@ -1,0 +1,34 @@
+import type { Adjustment } from "./adjustment";
+import { adjusted } from "./folder/adjustments-file";
+import { gradeOf, labWith } from "./grade.fixture";
+import { withHandGrades } from "./hand-graded";
+import { isGraded, pointsOf, type GradesFile } from "./result";
+
+const WHY = "It is unclear.";
+const OPEN: GradesFile = {
+  format: "raftlab/grades/1",
+  grades: [gradeOf("ada", [labWith([], { status: "fault", because: WHY, isOpen: true })])],
+  ledger: [{ entry: "ada.rar", submission: "ada", state: "open", reason: WHY }],
+};
+
+function after(file: GradesFile, kind: Adjustment["kind"], points: number): GradesFile {
+  return withHandGrades({ ...file, grades: adjusted(file.grades, new Map([["ada", [{ kind, points, reason: "" }]]])) });
+}
+
+function outcomeOf({ grades: [grade], ledger }: GradesFile): unknown[] {
+  return [ledger![0].state, isGraded(grade) ? pointsOf(grade).earned : "no grade"];
+}
+
+test.each([0, 70])("a total of %d settles an open submission", (points) => {
+  expect(outcomeOf(after(OPEN, "total", points))).toEqual(["graded", points]);
+});
+
+test("added points settle nothing, even in place of a shard's total", () => {
+  for (const file of [OPEN, after(OPEN, "total", 70)])
+    expect(outcomeOf(after(file, "add", 5))).toEqual(["open", "no grade"]);
+});
+
+test("a total doesn't settle who the author is", () => {
+  const absent = [{ name: "Ada Quill", id: "", login: "", section: "", open: WHY }];
+  expect(outcomeOf(after({ ...OPEN, absent }, "total", 70))).toEqual(["open", "no grade"]);
+});

@@ -1,0 +1,29 @@
+/** An adjusted total settles an open submission, because it no longer matters which files count. */
+import type { LedgerRow } from "./intake/ledger";
+import { whyOpen, type Grade, type GradesFile } from "./result";
+
+const BY_HAND = "The instructor graded this submission by hand.";
+const WITHDRAWN = "Only its shard has a total for it. To settle this, enter a total in this folder's adjustments too.";
+
+/** Settles each open submission that has a total, and reopens one whose total a merged folder has withdrawn. */
+export function withHandGrades(file: GradesFile): GradesFile {
+  // A total doesn't say whose the submission is.
+  const unclaimed = new Set(file.absent?.flatMap(({ open }) => open ?? []));
+  const changes = new Map<string, Pick<LedgerRow, "state" | "reason">>();
+  const grades = file.grades.map((grade): Grade => {
+    const { submission, labs, adjustments = [], students } = grade;
+    const hasTotal = adjustments.some(({ kind }) => kind === "total");
+    const open = whyOpen(grade);
+    if (hasTotal && open !== undefined && (students !== undefined || !unclaimed.has(open))) {
+      changes.set(submission, { state: "graded", reason: BY_HAND });
+      return { ...grade, labs: labs.map(({ isOpen, ...lab }) => ({ ...lab, status: "rejected", because: BY_HAND })) };
+    }
+    if (hasTotal || labs.at(0)?.because !== BY_HAND) return grade;
+    changes.set(submission, { state: "open", reason: WITHDRAWN });
+    return { ...grade, labs: labs.map((lab) => ({ ...lab, status: "fault", because: WITHDRAWN, isOpen: true })) };
+  });
+  const ledger = file.ledger?.map((row) =>
+    row.state === "open" || row.state === "graded" ? { ...row, ...changes.get(row.submission) } : row,
+  );
+  return { ...file, grades, ledger };
+}
