@@ -31,7 +31,13 @@ const SEQUELS_PPM = {
 };
 
 /** The fraction of runs that get an audit with stalls. In a small cluster, it is cheaper and one goroutine can do more harm. */
-const STALLS_PPM = { small: 1_000_000, large: 400_000, groups: 500_000 };
+const STALLS_PPM = { small: 1_000_000, large: 350_000, withSnapshots: 700_000, groups: 500_000 };
+
+function stallsPpm({ groups, servers, maxRaftState = -1 }: Scenario): number {
+  if (groups !== undefined) return STALLS_PPM.groups;
+  if (servers <= 3) return STALLS_PPM.small;
+  return maxRaftState >= 0 ? STALLS_PPM.withSnapshots : STALLS_PPM.large;
+}
 
 /** The audits of one seed of one test. They are a pure function of the submission, the test and the seed. */
 export class Auditor {
@@ -93,8 +99,7 @@ export class Auditor {
     const { scenario, loaded, seed } = this;
     if (!languageOf(loaded.program)?.hasThreads) return undefined;
     const dice = new Randomness(seed).stream("sequels").restart(events.length, 1);
-    const size = scenario.groups !== undefined ? "groups" : scenario.servers > 3 ? "large" : "small";
-    if (!dice.chance(STALLS_PPM[size])) return undefined;
+    if (!dice.chance(stallsPpm(scenario))) return undefined;
     const sequel = sequelOf(events, scenario, dice, ["stalls", dice.pick(CONTINUATIONS.stalls.next)]);
     return sequel && this.makeWithStalls(sequel, edits);
   }

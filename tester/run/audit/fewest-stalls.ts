@@ -10,15 +10,13 @@ type Play = (sequel: Sequel) => Promise<Failing | undefined>;
 /** The maximum number of runs for removing chunks of stalls. */
 const TRIES_MAX = 30;
 
-/** The last few stalls are also tried alone, in a sequel that starts this many events later. */
-const [ALONE_MAX, SHIFTS] = [4, [0, 20, 40, 60]];
+/** The last few stalls are also tried alone and in pairs, from this many starting points that are this many events apart. */
+const [SHIFTS, SHIFT_EVENTS] = [9, 20];
 
 /** Returns undefined if the sequel passes. */
 export async function withFewestStalls(sequel: Sequel, play: Play): Promise<Failing | undefined> {
   const first = await play(sequel);
-  if (first === undefined) return undefined;
-  const best = await withoutChunks(first, play);
-  return best.only.length > 1 ? ((await withOneStall(best, play)) ?? best) : best;
+  return first && withOtherTiming(await withoutChunks(first, play), play);
 }
 
 /** Removes chunks of decreasing size, the earliest stalls first. */
@@ -38,12 +36,16 @@ async function withoutChunks(first: Failing, play: Play): Promise<Failing> {
 }
 
 /** A harmless stall may be needed only for its effect on the timing. Another starting point can have the same effect. */
-async function withOneStall(best: Failing, play: Play): Promise<Failing | undefined> {
-  for (const shift of SHIFTS) {
-    for (const stall of best.only.slice(-ALONE_MAX).reverse()) {
-      const failing = await play({ ...best, n: best.n + shift, only: [stall] });
-      if (failing !== undefined) return failing;
+async function withOtherTiming(first: Failing, play: Play): Promise<Failing> {
+  let best = first;
+  for (let shift = 0; shift < SHIFTS && best.only.length > 1; shift++) {
+    const last = best.only.slice(-3).reverse();
+    const pairs = last.length < 3 ? [] : [last.filter((_, i) => i !== shift % 3)];
+    for (const only of [...last.map((stall) => [stall]), ...pairs]) {
+      const failing = await play({ ...best, n: first.n + shift * SHIFT_EVENTS, only });
+      best = failing ?? best;
+      if (failing !== undefined) break;
     }
   }
-  return undefined;
+  return best;
 }

@@ -2,7 +2,7 @@
 import { allowsServers } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import { tokenOf } from "../../course/token";
-import { isAudit, isSameEdit, ofKind, parseEdits, type Edit } from "../../engine/trace/edit";
+import { hasStalls, isAudit, isSameEdit, ofKind, parseEdits, type Edit } from "../../engine/trace/edit";
 import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import type { Extent } from "../../run/extent";
 import { search, type SearchPlan, type Strategy } from "../../run/search/search";
@@ -78,8 +78,14 @@ function failingOf(reply: RunReply | undefined, asked: readonly Edit[]): Failing
   return { edits: [...asked.filter((edit) => !isAudit(edit)), ...audits], extent: reply.extent, reply };
 }
 
+/** A reader must think through every stall, so fewer stalls matter more than a shorter run. */
+function stallCount({ edits }: Failing): number {
+  const sequel = ofKind(edits, "sequel").find(hasStalls);
+  return sequel === undefined ? 0 : (sequel.only?.length ?? Number.MAX_SAFE_INTEGER);
+}
+
 function isSmaller(one: Failing, other: Failing): boolean {
-  const difference = weightOf(one.extent) - weightOf(other.extent);
+  const difference = stallCount(one) - stallCount(other) || weightOf(one.extent) - weightOf(other.extent);
   return difference < 0 || (difference === 0 && one.edits.length < other.edits.length);
 }
 

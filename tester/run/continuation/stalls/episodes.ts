@@ -1,16 +1,13 @@
 /** The episodes of a round with stalls. Each makes goroutines run into a trap, and then causes what their stalls wait for. */
-import type { Until } from "../../../engine/cluster/stalls";
 import { isUnasked } from "../../../engine/faults/steering";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "../../../engine/faults/walk-moves";
 import type { NodeId } from "../../../engine/trace/event";
 import { stretch } from "../caught-up";
 import type { Stage } from "../stage";
-
-/** Stalls some of the goroutines that run on these servers from now on. Each waits for a random one of `untils`. */
-export type SetTrap = (servers: readonly NodeId[], ...untils: Until[]) => void;
+import type { Traps } from "./traps";
 
 /** An episode demands nothing, and holds no messages at its end. It returns the server that it was about. */
-type Episode = (stage: Stage, leader: NodeId, setTrap: SetTrap) => Promise<NodeId>;
+type Episode = (stage: Stage, leader: NodeId, traps: Traps) => Promise<NodeId>;
 
 /** Slightly more than the usual timeouts of a service's handlers. */
 const TIMEOUTS_MS = [600, 1_100, 1_100, 2_100];
@@ -18,17 +15,18 @@ const TIMEOUTS_MS = [600, 1_100, 1_100, 2_100];
 /** Returns the episodes that suit a test, each repeated according to its weight. */
 export function episodesFor({ cluster, past }: Stage): Episode[] {
   const { abilities, snapshotEvery, maxRaftState = -1 } = past.scenario;
-  if (snapshotEvery !== undefined || maxRaftState >= 0) return [laggard, laggard, laggard, traffic, newLeader];
+  if (maxRaftState >= 0) return [laggard, laggard, compaction, compaction, compaction, traffic];
+  if (snapshotEvery !== undefined) return [laggard, laggard, laggard, compaction, compaction, traffic, newLeader];
   if (cluster.hasService) return [traffic, traffic, timeouts, newLeader];
   return abilities?.mayStart ? [traffic, newLeader, newLeader, rivals] : [newLeader, rivals, rivals];
 }
 
 /** Commands overlap, so a goroutine is overtaken by the next request, commit or snapshot. */
-async function traffic(stage: Stage, leader: NodeId, setTrap: SetTrap): Promise<NodeId> {
+async function traffic(stage: Stage, leader: NodeId, traps: Traps): Promise<NodeId> {
   const { cluster, dice } = stage;
   const target = dice.pick([leader, leader, dice.pick(stage.except(leader))]);
   for (let batches = dice.int(2, 3); batches > 0; batches--) {
-    setTrap([target], "idle", "overtaken", "request", "reply", "save", "apply", "apply", "snapshot");
+    traps.set([target], "idle", "overtaken", "request", "reply", "save", "apply", "apply", "snapshot");
     await stage.commit(leader, dice.int(1, 2));
     if (target !== leader) await cluster.sleep(HEARTBEAT_MS);
   }
@@ -36,12 +34,12 @@ async function traffic(stage: Stage, leader: NodeId, setTrap: SetTrap): Promise<
 }
 
 /** A commit or its result is so late that the service's handler times out, and the clerk asks again. */
-async function timeouts(stage: Stage, leader: NodeId, setTrap: SetTrap): Promise<NodeId> {
+async function timeouts(stage: Stage, leader: NodeId, traps: Traps): Promise<NodeId> {
   const { cluster, dice, workload } = stage;
   const replies = dice.chance(500_000) ? cluster.hold({ from: stage.servers, to: leader, part: "answer" }) : undefined;
-  if (replies === undefined) setTrap([leader], "request", "end");
+  if (replies === undefined) traps.set([leader], "request", "end");
   await workload.offer(leader, 1);
-  if (replies !== undefined) setTrap([leader], "request", "apply", "apply");
+  if (replies !== undefined) traps.set([leader], "request", "apply", "apply");
   await cluster.sleep(dice.pick(TIMEOUTS_MS));
   if (replies !== undefined) cluster.release(replies);
   await cluster.sleep(2 * ROUND_TRIP_MS);
@@ -49,21 +47,21 @@ async function timeouts(stage: Stage, leader: NodeId, setTrap: SetTrap): Promise
 }
 
 /** A leader is replaced and loses its last entries. It may then be elected again. */
-async function newLeader(stage: Stage, leader: NodeId, setTrap: SetTrap): Promise<NodeId> {
+async function newLeader(stage: Stage, leader: NodeId, traps: Traps): Promise<NodeId> {
   const { cluster, dice, workload } = stage;
   const rest = dice.shuffle(stage.except(leader));
   const target = dice.chance(800_000) ? leader : dice.pick(rest);
   const [isCutFirst, learnsByReply, returns] = [500_000, 500_000, 250_000].map((ppm) => dice.chance(ppm));
   if (isCutFirst) stage.split(rest);
   if (isCutFirst) await workload.offer(leader, 1);
-  setTrap([target], "term", "term", "end", returns ? "elected" : "apply");
+  traps.set([target], "term", "term", "end", returns ? "elected" : "apply");
   await workload.offer(leader, 1);
   await cluster.sleep(HEARTBEAT_MS);
   stage.split(rest);
   if (!isCutFirst) await workload.offer(leader, dice.int(0, 2));
   const next = await stage.elect(rest);
   await stage.commit(next, dice.int(1, 2));
-  if (dice.chance(300_000)) setTrap([target], "idle", "request", "reply", "save");
+  if (dice.chance(300_000)) traps.set([target], "idle", "request", "reply", "save");
   // A reply tells the old leader the new term, but doesn't repair its log.
   const requests = learnsByReply ? cluster.hold({ from: rest, to: leader, part: "request" }) : undefined;
   cluster.heal();
@@ -75,18 +73,18 @@ async function newLeader(stage: Stage, leader: NodeId, setTrap: SetTrap): Promis
 }
 
 /** Two servers start elections one after the other. The second can reach only a bare majority, which includes the first. */
-async function rivals(stage: Stage, leader: NodeId, setTrap: SetTrap): Promise<NodeId> {
+async function rivals(stage: Stage, leader: NodeId, traps: Traps): Promise<NodeId> {
   const { cluster, dice } = stage;
   const [first, second] = dice.shuffle(stage.except(leader));
   const target = dice.chance(750_000) ? first : leader;
   const votes = dice.chance(650_000) ? cluster.hold({ to: first, part: "answer" }) : undefined;
-  setTrap([target], "term", "term", "term", "overtaken", "end");
+  traps.set([target], "term", "term", "term", "overtaken", "end");
   await (dice.chance(850_000)
     ? insistOnElection(stage, first)
     : stage.triggerElection([first, ...stage.except(first)]));
   await cluster.sleep(2 * ROUND_TRIP_MS);
   votes?.drop();
-  setTrap(dice.chance(300_000) ? [target] : [], "idle", "request", "reply");
+  traps.set(dice.chance(300_000) ? [target] : [], "idle", "request", "reply");
   for (const id of stage.except(...stage.majorityWith([second, target]))) cluster.cut(second, id);
   await stage.triggerElection([second, ...stage.except(second)]);
   await cluster.sleep(2 * ROUND_TRIP_MS);
@@ -109,26 +107,50 @@ async function insistOnElection(stage: Stage, id: NodeId): Promise<void> {
 }
 
 /** A follower misses entries, gets a snapshot instead, and then gets more entries or another snapshot. */
-async function laggard(stage: Stage, leader: NodeId, setTrap: SetTrap): Promise<NodeId> {
+async function laggard(stage: Stage, leader: NodeId, traps: Traps): Promise<NodeId> {
   const { cluster, dice } = stage;
   const absent = dice.pick(stage.except(leader));
   const target = dice.chance(700_000) ? absent : leader;
-  const isEarly = dice.chance(500_000);
+  const isEarly = dice.chance(600_000);
   if (isEarly) {
-    setTrap([target], "snapshot", "snapshot", "end");
+    if (cluster.hasService || dice.chance(650_000)) traps.set([target], "snapshot", "snapshot", "end");
     await stage.commit(leader, 2);
     await cluster.sleep(HEARTBEAT_MS);
+    traps.set([target], "snapshot", "snapshot", "end");
     await cluster.snapshot(target);
   }
   for (let absences = isEarly ? 1 : dice.pick([1, 1, 2]); absences > 0; absences--) {
     stage.split(stage.except(absent));
     cluster.pause(absent);
     await stretch(stage, leader, [2, 4]);
-    if (!isEarly) setTrap([target], "idle", "overtaken", "request", "apply", "snapshot", "end");
+    if (!isEarly) traps.set([target], "idle", "overtaken", "request", "apply", "snapshot", "end");
     cluster.heal();
     await stage.wakeBy(absent, leader);
     await stage.commit(leader, dice.int(1, 2));
     await cluster.sleep(HEARTBEAT_MS);
   }
   return target;
+}
+
+/** A leader applies more entries while it takes or sends a snapshot. A follower then depends on that snapshot. */
+async function compaction(stage: Stage, leader: NodeId, traps: Traps): Promise<NodeId> {
+  const { cluster, dice, workload } = stage;
+  const absent = dice.pick(stage.except(leader));
+  stage.split(stage.except(absent));
+  cluster.pause(absent);
+  const usual = traps.observe(leader);
+  await stage.commit(leader, 1);
+  await cluster.sleep(HEARTBEAT_MS);
+  traps.setOutside(usual, leader, "apply", cluster.hasService ? "apply" : "end", "overtaken", "end", "end");
+  await stretch(stage, leader, [2]);
+  await cluster.sleep(HEARTBEAT_MS);
+  await workload.fill(leader, 1, () => false);
+  // A delayed request must arrive before the leader's next one makes it obsolete.
+  cluster.stalls!.setTrap(undefined);
+  cluster.heal();
+  cluster.stalls!.releaseAll();
+  await stage.wakeBy(absent, leader);
+  await cluster.sleep(HEARTBEAT_MS);
+  if (cluster.hasService) await workload.readAt(await stage.elect(stage.majorityWith([absent], leader)));
+  return leader;
 }
