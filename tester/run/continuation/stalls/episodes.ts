@@ -18,7 +18,9 @@ export function episodesFor({ cluster, past }: Stage): Episode[] {
   if (maxRaftState >= 0) return [laggard, laggard, compaction, compaction, compaction, traffic];
   if (snapshotEvery !== undefined) return [laggard, laggard, laggard, compaction, compaction, traffic, newLeader];
   if (cluster.hasService) return [traffic, traffic, timeouts, newLeader];
-  return abilities?.mayStart ? [traffic, newLeader, newLeader, rivals] : [newLeader, rivals, rivals];
+  return abilities?.mayStart
+    ? [traffic, traffic, newLeader, newLeader, newLeader, newLeader, rivals]
+    : [newLeader, rivals, rivals];
 }
 
 /** Commands overlap, so a goroutine is overtaken by the next request, commit or snapshot. */
@@ -50,8 +52,8 @@ async function timeouts(stage: Stage, leader: NodeId, traps: Traps): Promise<Nod
 async function newLeader(stage: Stage, leader: NodeId, traps: Traps): Promise<NodeId> {
   const { cluster, dice, workload } = stage;
   const rest = dice.shuffle(stage.except(leader));
-  const target = dice.chance(800_000) ? leader : dice.pick(rest);
-  const [isCutFirst, learnsByReply, returns] = [500_000, 500_000, 250_000].map((ppm) => dice.chance(ppm));
+  const target = dice.chance(850_000) ? leader : dice.pick(rest);
+  const [isCutFirst, learnsByReply, returns] = [600_000, 700_000, 250_000].map((ppm) => dice.chance(ppm));
   if (isCutFirst) stage.split(rest);
   if (isCutFirst) await workload.offer(leader, 1);
   traps.set([target], "term", "term", "end", returns ? "elected" : "apply");
@@ -66,6 +68,10 @@ async function newLeader(stage: Stage, leader: NodeId, traps: Traps): Promise<No
   const requests = learnsByReply ? cluster.hold({ from: rest, to: leader, part: "request" }) : undefined;
   cluster.heal();
   await cluster.sleep(HEARTBEAT_MS);
+  if (!returns && dice.chance(500_000)) {
+    cluster.stalls!.releaseAll();
+    await cluster.sleep(ROUND_TRIP_MS);
+  }
   if (requests !== undefined) cluster.release(requests);
   await cluster.sleep(2 * ROUND_TRIP_MS);
   if (returns) await stage.commit(await stage.elect(stage.majorityWith([leader], next)), 1);
@@ -113,10 +119,10 @@ async function laggard(stage: Stage, leader: NodeId, traps: Traps): Promise<Node
   const target = dice.chance(700_000) ? absent : leader;
   const isEarly = dice.chance(600_000);
   if (isEarly) {
-    if (cluster.hasService || dice.chance(650_000)) traps.set([target], "snapshot", "snapshot", "end");
+    if (cluster.hasService || dice.chance(550_000)) traps.set([target], "snapshot", "snapshot", "end");
     await stage.commit(leader, 2);
     await cluster.sleep(HEARTBEAT_MS);
-    traps.set([target], "snapshot", "snapshot", "end");
+    traps.setOutside(new Set(), target, "snapshot", "snapshot", "end");
     await cluster.snapshot(target);
   }
   for (let absences = isEarly ? 1 : dice.pick([1, 1, 2]); absences > 0; absences--) {
@@ -141,8 +147,10 @@ async function compaction(stage: Stage, leader: NodeId, traps: Traps): Promise<N
   const usual = traps.observe(leader);
   await stage.commit(leader, 1);
   await cluster.sleep(HEARTBEAT_MS);
-  traps.setOutside(usual, leader, "apply", cluster.hasService ? "apply" : "end", "overtaken", "end", "end");
+  const isAboutTaking = cluster.hasService || dice.chance(250_000);
+  if (isAboutTaking) traps.setOutside(usual, leader, "apply", "apply", "overtaken", "end");
   await stretch(stage, leader, [2]);
+  if (!isAboutTaking) traps.setOutside(usual, leader, "end");
   await cluster.sleep(HEARTBEAT_MS);
   await workload.fill(leader, 1, () => false);
   // A delayed request must arrive before the leader's next one makes it obsolete.

@@ -5,14 +5,14 @@ import { episodesFor } from "./episodes";
 import { Traps } from "./traps";
 import { demandWakeUps } from "./wake-ups";
 
-/** A round with commands costs about twice as much as one without. */
-const ROUNDS = { withCommands: 3, without: 5 };
+/** The number of rounds. The more a lab part does, the more a round costs. */
+const ROUNDS = { elections: 7, log: 5, service: 3 };
 
 const DRAW_MAX = 1_000_000_000;
 
 export async function stalls(stage: Stage): Promise<void> {
   const { cluster, dice, past } = stage;
-  const rounds = cluster.hasService || past.scenario.abilities?.mayStart ? ROUNDS.withCommands : ROUNDS.without;
+  const rounds = ROUNDS[cluster.hasService ? "service" : past.scenario.abilities?.mayStart ? "log" : "elections"];
   const draw = dice.int(1, DRAW_MAX);
   for (let round = 1; round <= rounds; round++) {
     // Each round has its own random choices, so leaving out a stall doesn't change those of later rounds.
