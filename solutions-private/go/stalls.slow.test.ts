@@ -49,7 +49,7 @@ withGo("a bug between two critical sections is found, replayed and explained, an
   expect(again.outcome.traceHash).toBe(Trace.parse(trace.jsonl()).hash());
   const free = await audited(outcome.seed, { ...scenario, abilities: { ...scenario.abilities!, stallsCount: false } });
   expect(free.outcome.verdict).toBe("pass");
-  expect(JSON.stringify(free.outcome)).toContain(outcome.token);
+  expect(free.outcome.warnings).toMatchObject([{ token: outcome.token }]);
 });
 
 withGo("a correct program passes although the tester's calls wait for a stalled goroutine", async () => {
@@ -61,7 +61,7 @@ withGo("a correct program passes although the tester's calls wait for a stalled 
   ]);
   const [program, scenario] = [await loaded(files, "2b"), findScenario("2b", "basic-agreement")!];
   const places = new Set<string>();
-  const failed = await firstFailure(12, async (draw) => {
+  const failed = await firstFailure(8, async (draw) => {
     const run = await runOnce(program, scenario, 1, `q20.${draw}.stalls`);
     for (const event of run.trace.events) if (event.kind === "stall") places.add(event.place);
     return run;

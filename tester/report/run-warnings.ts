@@ -11,7 +11,7 @@ export function runWarnings({ scenarios }: SuiteResult, impl: string, width: num
   const all = scenarios
     .flatMap(({ runs }) => runs)
     .flatMap(({ token, warnings = [] }) =>
-      warnings.map((each) => ({ ...each, text: `warning: ${each.text} (Seen in ${token}.)` })),
+      warnings.map((each) => ({ ...each, text: `warning: ${each.text} (Seen in ${each.token ?? token}.)` })),
     );
   const first = all.filter((one, i) => all.findIndex((each) => each.file === one.file && each.line === one.line) === i);
   if (first.length === 0) return [];

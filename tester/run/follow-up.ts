@@ -2,7 +2,9 @@
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/realm/mailbox";
+import { brief } from "../engine/trace/brief";
 import { isAudit, printEdits } from "../engine/trace/edit";
+import { stallsIn } from "../engine/trace/stalls";
 import { Auditor } from "./audit/auditor";
 import type { RunOptions } from "./playthrough";
 import { runOnce, type Run } from "./run";
@@ -10,6 +12,9 @@ import { searchByWalks, walkEventsOf } from "./search/walks";
 
 /** If a replayed audit passes, it is retried from this many events, since a code change may have shifted the event numbers. */
 const AUDITED_AGAIN = 6;
+
+/** These keep a warning within the limits of an outcome's schema. */
+const [WHAT_MAX, WARNINGS_MAX] = [300, 20];
 
 interface FurtherRuns {
   failed: Run | undefined;
@@ -45,11 +50,15 @@ async function stall(loaded: Bootable, scenario: Scenario, passed: Run, options:
   return { failed: await auditor.stall(passed.trace.events, passed.edited.all), runs: auditor.count };
 }
 
-/** Adds a failure that costs no points to a passing run. */
+/** Reports a failure that costs no points as a warning at its last stall. One that needs no stall has no line to warn of. */
 function noting(passed: Run, failed: Run | undefined): Run {
-  if (failed?.outcome.verdict !== "fail") return passed;
-  const { token, violation, stalls = [] } = failed.outcome;
-  return { ...passed, outcome: { ...passed.outcome, uncounted: { token, what: violation!.what, stalls } } };
+  const last = failed?.outcome.verdict === "fail" ? stallsIn(failed.trace.events).at(-1) : undefined;
+  if (last === undefined) return passed;
+  const { token, violation } = failed!.outcome;
+  const [, file, line] = /^([^]*):(\d+)$/.exec(last.stall.place)!;
+  const text = `A run fails if a goroutine is delayed here. ${brief(violation!.what, WHAT_MAX)}`;
+  const warnings = [{ file, line: Number(line), text, token }, ...(passed.outcome.warnings ?? [])];
+  return { ...passed, outcome: { ...passed.outcome, warnings: warnings.slice(0, WARNINGS_MAX) } };
 }
 
 /** Audits the run, after removing any audit from its edits. If that audit named continuations, the same ones are played. */

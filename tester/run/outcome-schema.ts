@@ -48,14 +48,12 @@ export const outcomeSchema = z.object({
   auditedAtUs: count.optional(),
   /** For a failed run with stalls: where the goroutines were delayed, and whether the run passes without that. */
   stalls: texts.optional(),
-  /** For a passing run: its failed audit with stalls, in a course where that costs no points. */
-  uncounted: z.object({ token: text(), what: text(), stalls: texts }).optional(),
   /** The number of follow-up runs after this seed passed. If one of them didn't pass, this outcome describes that follow-up. */
   followUps: count.optional(),
   /** Set if a server printed a source position, as in a stack trace. The trace then changes when that line moves. */
   logsLines: z.literal(true).optional(),
-  /** Likely mistakes that a passing run showed, such as leaked goroutines. They cost no points. */
-  warnings: list(z.object({ file: text(500), line: count, text: text(500) }), 20).optional(),
+  /** Likely mistakes that a passing run showed, such as leaked goroutines. They cost no points. `token` names an audit that showed it. */
+  warnings: list(z.object({ file: text(500), line: count, text: text(500), token: text().optional() }), 20).optional(),
   /** The hex SHA-256 of the trace's JSONL. */
   traceHash: z.string(),
   /** The run's CPU time. This is the only field that isn't deterministic. */

@@ -7,6 +7,7 @@ import { protocolIn } from "../../protocols/protocols";
 import type { Explanation, StoryLine } from "../diagnosis";
 import { diagnose } from "../explainers";
 import { viewOf } from "../run-view";
+import { explainStalls } from "../stalled-run";
 import { folded } from "../story";
 import { serviceFacts } from "./facts";
 import { SERVICE_RULES } from "./hints";
@@ -21,8 +22,7 @@ const ATTEMPTS_MAX = 2;
 const LIMIT_DEMANDS: readonly string[] = ["state-size", "snapshot-size", "no-snapshot", "operation-speed"];
 
 export function explainRun(events: readonly TraceEvent[], violation: Violation): Explanation {
-  // The outcome describes the stalls, and the facts below assume that there are none.
-  if (events.some(({ kind }) => kind === "stall")) return { broken: [], story: [], waiting: [], hidden: [] };
+  if (events.some(({ kind }) => kind === "stall")) return explainStalls(events);
   const below = (hasLayers(events) ? diagnoseLayers : diagnose)(events, violation);
   if (!events.some(({ kind }) => kind === "invoke")) return below;
   const run = new ServiceRun(viewOf(events));

@@ -129,7 +129,7 @@ export class Run {
       const beside = found.filter((each) => each.node === stall.server && each.toTurn >= fromTurn);
       let column = 1;
       while (beside.some((each) => each.column === column)) column++;
-      const label = stall.place.split("/").at(-1)!;
+      const label = `‖ ${stall.place.split("/").at(-1)}`;
       found.push({ node: stall.server, fromTurn, toTurn, isOpen: end?.kind !== "unstall", label, column });
     }
     return found;
