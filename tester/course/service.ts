@@ -118,6 +118,7 @@ const FIELDS: Readonly<Record<keyof ServiceDefinition<Json>, Rule>> = {
 const CLASS = {
   file: matching(/^([a-z0-9_-]+\/)*[a-z0-9_-]+\.ts$/, "a lowercase file name such as server.ts"),
   className: IDENTIFIER,
+  isOptional: FLAG,
 };
 
 const SIGNATURE: Readonly<Record<keyof OperationSignature, Rule>> = {

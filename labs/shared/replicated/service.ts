@@ -39,13 +39,16 @@ const STORE = {
   languages: { go: REPLICATED_STORE_IN_GO },
 } satisfies Parameters<typeof service>[0];
 
-/** The store, with the counter of Lab 4A as a second service on the same state machine layer. */
+/** The store, with the counter of Lab 4A as a second service on the same state machine layer. Only one test needs it. */
 export const WITH_COUNTER = {
   since: "rsm-snapshots",
   service: service({
     ...STORE,
-    otherServers: { counter: COUNTER.server },
-    otherClients: { ...STORE.otherClients, counter: { ...COUNTER.clerk, operations: COUNTER.operations } },
+    otherServers: { counter: { ...COUNTER.server, isOptional: true } },
+    otherClients: {
+      ...STORE.otherClients,
+      counter: { ...COUNTER.clerk, operations: COUNTER.operations, isOptional: true },
+    },
     languages: {
       go: { ...REPLICATED_STORE_IN_GO, classes: { ...REPLICATED_STORE_IN_GO.classes, ...COUNTER_IN_GO.classes } },
     },

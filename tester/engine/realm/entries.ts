@@ -33,6 +33,8 @@ export interface ExportedClass {
   file: string;
   /** The name under which the file exports the class. */
   className: string;
+  /** @internal For one of a service's other classes: if its file is missing, only the tests that use it fail. */
+  isOptional?: true | undefined;
 }
 
 /** The class of a service's server. */
@@ -98,6 +100,14 @@ export type RoleInterface = "raft" | ServiceInterface;
 /** Returns the submission's entry files for a role. */
 export function entriesOf(role: RoleInterface, { file }: ReplicaClass): readonly string[] {
   return role === "raft" ? [file] : filesOf(role);
+}
+
+/** Returns a role without the optional classes whose files a submission lacks. */
+export function presentPart(role: RoleInterface, files: { named(file: string): unknown }): RoleInterface {
+  if (role === "raft") return role;
+  const present = <Class extends ExportedClass>(classes: Readonly<Record<string, Class>> = {}): Record<string, Class> =>
+    Object.fromEntries(Object.entries(classes).filter(([, { file, isOptional }]) => !isOptional || files.named(file)));
+  return { ...role, otherServers: present(role.otherServers), otherClients: present(role.otherClients) };
 }
 
 /** The file with a student's answer to a bug hunt. If a program has this file, the tester doesn't explain its failures. */

@@ -13,6 +13,7 @@ import {
   HUNT_FILE,
   OWN,
   OWN_SOURCE,
+  presentPart,
   serversOf,
   type ProtocolInterface,
   type ReplicaClass,
@@ -70,10 +71,13 @@ const REPLICA_FILES: readonly string[] = ["raft.ts", "replica.ts"];
 
 const RULE = `a submission may import only "raftlab" and its own files`;
 
-function entryCode(role: RoleInterface, { file }: ReplicaClass): string {
+/** The module of a missing optional class is empty. */
+function entryCode(role: RoleInterface, { file }: ReplicaClass, sources: Sources): string {
   if (role === "raft") return `export * as replica from "./${file}";`;
   return [...serversOf(role), ...clientsOf(role)]
-    .map(([module, each]) => `export * as ${module} from "./${each.file}";`)
+    .map(([module, each]) =>
+      sources.named(each.file) ? `export * as ${module} from "./${each.file}";` : `export const ${module} = {};`,
+    )
     .join("\n");
 }
 
@@ -198,7 +202,7 @@ export async function compile(
   if (typeof origin === "string" && !existsSync(folder))
     return { ok: false, problems: [{ text: `There is no folder ${folder}.` }] };
   const sources = new Sources(origin, replica.file, entriesOf(role, replica));
-  const missing = missingFiles(sources, entriesOf(role, replica));
+  const missing = missingFiles(sources, entriesOf(presentPart(role, sources), replica));
   if (missing.length > 0) return { ok: false, problems: missing };
   const files = new Map<string, string>();
   try {
@@ -206,7 +210,7 @@ export async function compile(
       entryPoints: ["raftlab-entry"],
       outfile: join(folder, "submission.js"),
       absWorkingDir: folder,
-      plugins: [allowList(sources, entryCode(role, replica), files, replica)],
+      plugins: [allowList(sources, entryCode(role, replica, sources), files, replica)],
       ...SETTINGS,
     });
     const outputs = result.outputFiles;

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import * as ts from "typescript";
 import { Sources } from "../sources";
-import { entriesOf, type ReplicaClass, type RoleInterface } from "../../engine/realm/entries";
+import { entriesOf, presentPart, type ReplicaClass, type RoleInterface } from "../../engine/realm/entries";
 import { demandsOf, interfacesSource, type RequiredClass, type RequiredExport } from "./demands";
 import { LIB_FILES } from "./lib";
 import type { Problem } from "../compiler/problem";
@@ -229,16 +229,17 @@ function warningsIn(program: ts.Program, source: ts.SourceFile, role: RoleInterf
  */
 export function findTypeErrors(
   submission: string | Sources,
-  role: RoleInterface,
+  demanded: RoleInterface,
   replica: ReplicaClass,
   kit: string,
 ): TypeErrors {
-  const files = entriesOf(role, replica);
+  const files = entriesOf(demanded, replica);
   const sources = typeof submission === "string" ? new Sources(submission, replica.file, files) : submission;
   if (sources.problem !== undefined) return { diagnostics: [{ text: sources.problem }], contract: [], warnings: [] };
+  const role = presentPart(demanded, sources);
   const spelled = (file: string): string => sources.named(file)?.name ?? file;
   const demandedFile = join(kit, "tester", "submission", "type-check", "required-classes.ts");
-  const entries = files.map((file) => OWN_FOLDER + spelled(file));
+  const entries = entriesOf(role, replica).map((file) => OWN_FOLDER + spelled(file));
   const roots = [...entries, demandedFile, INTERFACES_FILE, join(kit, "tester", "realm", "globals.d.ts")];
   const options = optionsFor(kit);
   const program = ts.createProgram(roots, options, hostFor(options, sources, kit, interfacesSource(role)));
