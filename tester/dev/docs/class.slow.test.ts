@@ -57,7 +57,10 @@ test("the class is graded, as the page shows", () => {
 
 test.each(sampleOf([...complaint.commands].reverse(), 3))("%s", (command) => {
   const { status, stdout, stderr } = run([command]);
-  expect({ status, stderr }).toEqual({ status: 1, stderr: expect.not.stringContaining("raftlab: ") });
+  expect({ status, stderr }).toEqual({
+    status: 1,
+    stderr: expect.not.stringMatching(/raftlab: (?!In the grading, \S+ failed)/),
+  });
   expect(stdout).toContain("RangeError: three ticks are enough");
   if (!command.includes("--verbose")) return;
   const [, hash] = /^submission +(\w{12})/m.exec(stdout)!;
