@@ -2,6 +2,7 @@
 import { groupBy } from "../../base/group-by";
 import { folded, isDocument, isTestFile, showName } from "../../submission/file-name";
 import { specifiersIn } from "../../submission/imports";
+import { languageOfFile } from "../../submission/languages";
 import { textAt } from "../../submission/source-text";
 import { isMainFile } from "../../submission/take";
 import { ownNames } from "./canvas-versions";
@@ -50,7 +51,7 @@ function newerVersionIn(entries: readonly Entry[], tree: LooseFiles, { files }: 
       return false;
     const text = textAt(tree, [file]);
     const isVersion = /^raft[-\d ()]*\.(?!ts$)/i.test(file) && !isDocument(file);
-    const isHelper = file.endsWith(".go") && !isMainFile(file) && !declaresRaft(mainText);
+    const isHelper = languageOfFile(file) !== undefined && !isMainFile(file) && !declaresRaft(mainText);
     return text !== mainText && (isVersion || (declaresRaft(text) && !isHelper));
   });
   return rival && `${showName(rival.file)} may be a newer version of ${showName(main.file)}.`;

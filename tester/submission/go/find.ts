@@ -1,9 +1,10 @@
 /** Finds the Go Raft package in a submission. A repository may contain drafts and backups next to the real package. */
 import { existsSync } from "node:fs";
 import { basename, join, resolve, sep } from "node:path";
+import { isDraft } from "../file-name";
 import { FolderTree } from "../folder-tree";
-import { FILE_BYTES_MAX, sourceText } from "../source-text";
-import { byName, Refusal, Unreadable, type Item, type Path, type Tree } from "../tree";
+import { textAt } from "../source-text";
+import { byName, Refusal, type Item, type Path, type Tree } from "../tree";
 import { isSourceName, mayBeIncluded } from "./constraints";
 import { headerOf } from "./header";
 import { GO_MOD } from "./module";
@@ -16,9 +17,6 @@ const [DEPTH_MAX, FOLDERS_MAX, COMPARED_MAX] = [6, 1_000, 20];
 
 /** The maximum number of entries in a folder. It is high because a package may contain the logs of thousands of test runs. */
 const NAMES_MAX = 50_000;
-
-/** Matches the names of folders that hold drafts or backups. */
-const DRAFT = /(^|[^a-z])(back-?ups?|bak|old|copy|drafts?|archived?|orig|original|skeleton|te?mp|unused)([^a-z]|$)/i;
 
 export interface GoPlace {
   /** The folder of the module, or the folder that contains the packages. */
@@ -81,28 +79,18 @@ function rootOf(folders: Folders, top: Path, raft: Path): Path {
   return raft.length > top.length && RAFT_FOLDERS.includes(raft.at(-1)!) ? raft.slice(0, -1) : raft;
 }
 
-/** Returns a file's text, or "" if it can't be read. The error is reported later if this package is chosen. */
-function textOf(tree: Tree, file: Path): string {
-  try {
-    return sourceText(tree.read(file, FILE_BYTES_MAX));
-  } catch (error) {
-    if (error instanceof Unreadable) return "";
-    throw error;
-  }
-}
-
 /** Scores a candidate folder, most important criterion first. The last one prefers more code, as a sign of more progress. */
 function meritsOf(folders: Folders, top: Path, raft: Path): number[] {
   const sources = folders.items(raft).filter(({ name, kind }) => kind === "file" && isSourceName(name));
-  const main = textOf(folders.tree, [...raft, RAFT_FILE]);
+  const main = textAt(folders.tree, [...raft, RAFT_FILE]);
   const [steps, root] = [raft.slice(top.length), rootOf(folders, top, raft)];
   const others = sources.filter(({ name }) => name !== RAFT_FILE).slice(0, COMPARED_MAX);
-  const texts = [main, ...others.map(({ name }) => textOf(folders.tree, [...raft, name]))];
+  const texts = [main, ...others.map(({ name }) => textAt(folders.tree, [...raft, name]))];
   // Since 2025 the folder is called raft1. In earlier editions, a folder with this name is a student's copy.
   const isNewer = steps.at(-1) === "raft1" && texts.some((text) => /\/(tester1|raftapi)"/.test(text));
   return [
     mayBeIncluded(main) && headerOf(main).package !== "main",
-    !steps.some((step) => DRAFT.test(step)),
+    !steps.some(isDraft),
     isNewer || steps.at(-1) === "raft",
     raft.length === root.length + 1,
     steps.at(-2) === "src",
