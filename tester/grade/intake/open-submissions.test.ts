@@ -32,3 +32,7 @@ test.each([
   const options = { out: join(course, out), jobs: 1, timeoutMs: 1_000, confined: confinementFrom("none"), env: {} };
   await expect(gradeClass(join(course, folder), options)).rejects.toThrow("is inside the folder of submissions");
 });
+
+test("a packed download must be unpacked", () => {
+  expect(() => submissionsIn(join(folderWith({ "all.zip": "" }), "all.zip"), noListener)).toThrow("Unpack it");
+});

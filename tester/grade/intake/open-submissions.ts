@@ -1,6 +1,6 @@
 /** Opens the folder of submissions that the user named. */
 import { existsSync, statSync } from "node:fs";
-import { showName } from "../../submission/file-name";
+import { archiveEnding, showName } from "../../submission/file-name";
 import { METADATA_FILE } from "./gradescope-export";
 import { isHousekeeping, listDownload, type Download } from "./download";
 import type { LedgerRow } from "./ledger";
@@ -19,6 +19,8 @@ export function someNames(names: readonly string[]): Shown {
 
 /** @throws UsageError if the folder is missing, or if a platform's metadata is unreadable */
 export function openDownload(folder: string): Download {
+  if (archiveEnding(folder) !== undefined && existsSync(folder) && statSync(folder).isFile())
+    throw new UsageError(`${folder} is an archive. Unpack it, and name the folder.`);
   if (!existsSync(folder) || !statSync(folder).isDirectory())
     throw new UsageError(`There is no folder ${folder}. Name a folder that has a folder or a zip for each submission.`);
   return listDownload(realPath(folder));

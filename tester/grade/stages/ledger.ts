@@ -3,6 +3,7 @@ import { withGradebook, type GradebookAsked } from "../class/format-options";
 import { checkMatches, withMatches, type Matches } from "../class/match-options";
 import type { Download } from "../intake/download";
 import { handedIn, type HandedIn } from "../intake/handed-in";
+import { innerDownloadsIn } from "../intake/inner-downloads";
 import { reopened, type LedgerRow } from "../intake/ledger";
 import { tellLeftOut } from "../intake/open-submissions";
 import { unclaimedIn, type Unclaimed } from "../intake/unclaimed";
@@ -45,10 +46,18 @@ export function ledgerOf(
     roster,
     ({ name, inGradebook }) => (inGradebook ?? settled.of(name)) !== undefined,
   );
+  const inner = innerDownloadsIn(submissions, roster);
+  // Unpacking a download may settle the other doubts, so its reason comes first.
+  const rows = held.rows.map((row) =>
+    row.state === "open" ? { ...row, reason: inner.submissions.get(row.submission) ?? row.reason } : row,
+  );
   return {
-    submissions: submissions.map((each) => ({ ...each, open: each.open ?? unclaimed.submissions.get(each.name) })),
-    rows: reopened(held.rows, unclaimed.submissions),
-    waiting: unclaimed.students,
+    submissions: submissions.map((each) => ({
+      ...each,
+      open: inner.submissions.get(each.name) ?? each.open ?? unclaimed.submissions.get(each.name),
+    })),
+    rows: reopened(rows, new Map([...unclaimed.submissions, ...inner.submissions])),
+    waiting: new Map([...unclaimed.students, ...inner.students]),
     roster,
   };
 }
