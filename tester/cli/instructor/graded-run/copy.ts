@@ -5,7 +5,7 @@ import { nearest, UsageError } from "../../../base/usage-error";
 import { protocolBuiltIn, isLab } from "../../../course/registry";
 import { folderWithin } from "../../../grade/folder/older-folders";
 import { collectSubmission, hashOf, shortHash } from "../../../grade/intake/submission";
-import type { Grade } from "../../../grade/result";
+import { whyOpen, type Grade } from "../../../grade/result";
 import { breachOf } from "../../../submission/compiler/seal";
 import { showName } from "../../../submission/file-name";
 
@@ -35,6 +35,9 @@ function isIntact(copy: string, { submissionHash, labs }: Grade): boolean {
 
 /** Returns an intact copy if there is one, or else the changed one. @throws UsageError if there is neither */
 export function gradedCopy(folder: string, grade: Grade): Copy {
+  const open = whyOpen(grade);
+  if (open !== undefined && grade.submissionHash === hashOf([]))
+    throw new UsageError(`${showName(grade.submission)} has no grade yet, so there are no graded files. ${open}`);
   const copies = storesAround(folder).map((store) => folderWithin(store, grade.submission));
   const [own] = copies;
   const intact = copies.find((copy) => copy !== undefined && isIntact(copy, grade));

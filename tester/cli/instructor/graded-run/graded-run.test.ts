@@ -3,12 +3,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Command } from "commander";
 import { graderKit } from "../../../grade/execute/grader-kit";
-import { FAILED_TEST, gradeWith, labWith, provenanceWith, testWith } from "../../../grade/grade.fixture";
+import { FAILED_TEST, FAULT_LAB, gradeWith, labWith, provenanceWith, testWith } from "../../../grade/grade.fixture";
 import { stage } from "../../../grade/intake/staging";
 import { hashOf } from "../../../grade/intake/submission";
 import type { Provenance } from "../../../grade/provenance";
 import { asLent } from "../../../submission/lent";
 import { takeAsides } from "../../say";
+import { gradedCopy } from "./copy";
 import { differences } from "./differences";
 import { useGradedRun } from "./graded-run";
 import { disagreement } from "./verdicts";
@@ -117,4 +118,10 @@ test("a result is reported only if it disagrees with the grade", () => {
   expect(disagreement(GRADE, [{ token: FAILED, verdict: "pass" }])).toContain("differs from the grade");
   expect(disagreement(GRADE, [{ token: PASSED, verdict: "fail", violation }])).toContain("differs from the grade");
   expect(disagreement(GRADE, [{ token: "2a/re-election/1", verdict: "pass" }])).toContain("not the graded result");
+});
+
+test("an open entry isn't run as if the student had submitted no code", () => {
+  record({}, []);
+  const labs = [{ ...FAULT_LAB, isOpen: true as const, because: "Remove one." }];
+  expect(() => gradedCopy(out, { ...GRADE, labs, submissionHash: hashOf([]) })).toThrow("no graded files. Remove one.");
 });
