@@ -3,18 +3,27 @@ import { fixed, line, shown, shownLine, type Shown } from "../../../base/text/sh
 import type { Listener } from "../../../grade/listener";
 import type { Unit } from "../../../grade/result";
 import { counted } from "../../../base/text/counted";
+import { fitted } from "../../../report/terminal/fitted";
+import { widthOf } from "../../../report/terminal/width";
 import { progressOn } from "../../../report/terminal/progress";
 import { say, sayAside } from "../../say";
 
 /** Shows progress as a bar on a terminal, and otherwise as one line per lab part. */
 export const printer: Listener = {
-  result: say,
-  note: sayAside,
+  result: (text) => say(fittedTo(process.stdout, text)),
+  note: (text) => sayAside(fittedTo(process.stderr, text)),
   progress: (what) => progressOn(process.stderr, what),
   graded: (unit, done, total) => {
     if (!process.stderr.isTTY) sayAside(line`${done}/${total} ${lineOf(unit)}`);
   },
 };
+
+/** Wraps a message for a terminal, unless that could split an option or a path that the user may copy. */
+export function fittedTo(stream: { isTTY?: boolean; columns?: number }, text: Shown, env = process.env): Shown {
+  const width = widthOf(stream, env);
+  const mustStayWhole = text.split(/\s/).some((word) => word.startsWith("--") || word.length > 0.75 * width);
+  return stream.isTTY && !mustStayWhole ? fitted(text, width) : text;
+}
 
 export function lineOf({ submission, result, cost }: Unit): Shown {
   const { lab, status, earned, points, because = "" } = result;
