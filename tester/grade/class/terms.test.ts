@@ -102,6 +102,15 @@ describe("--compare", () => {
     expect(said).toContain(`replaces another folder's adjustments for "ada"`);
   });
 
+  test("reports a row that was written after the old grading", () => {
+    const compare = oldFolder();
+    grade(folderWith(), "2a", { compare });
+    expect(said).not.toContain("may have changed");
+    put(compare, { "adjustments.csv": `${TABLE}ada,3,Appeal` });
+    grade(folderWith(), "2a", { compare });
+    expect(said).toContain("may have changed since that grading");
+  });
+
   test("takes nothing from another assignment", () => {
     expect(grade(folderWith(), "2a,2b", { compare: oldFolder() })).toEqual({ penalty: 0 });
     expect(said).toContain("no deadline or adjustment is taken");

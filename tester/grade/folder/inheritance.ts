@@ -1,14 +1,19 @@
 /** What a new folder takes over from the one that `--compare` names, so that only the tests can change a total. */
 import { line, shownLine } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
 import { chooseScenarios } from "../../course/choose-tests";
 import { assignmentFrom } from "../hunt/assignment";
-import type { Listener } from "../listener";
+import { noListener, type Listener } from "../listener";
+import type { GradesFile } from "../result";
 import { adjustmentsOf } from "./adjustments-file";
 import { choicesAmong } from "./choice-texts";
-import type { Choice } from "./choices";
+import type { Choice, Memory } from "./choices";
+import { ClassList } from "./class-list";
+import { areSame } from "./folder-adjustments";
 import type { Past } from "./graded-folder";
 import { partsIn, partsInWords, partsOf } from "./one-assignment";
 import type { MemoryAsked, Saved } from "./recall";
+import { adjustmentsFileIn, adjustmentsFrom } from "./tables";
 
 const INHERITED: readonly Choice[] = ["labs", "roster", "match", "due", "latePenalty", "timeZone", "dateOrder"];
 
@@ -27,6 +32,10 @@ export function inheritedFrom(
     );
     return undefined;
   }
+  if (!isTableApplied(folder, before, memory))
+    listener.note(
+      line`The table of adjustments in ${shownLine(folder)} may have changed since that grading. To apply it as it is now, copy it into the new folder and add --forget adjustments.`,
+    );
   const choices = choicesAmong(memory.choices, INHERITED);
   // Without a deadline, a roster that an old version didn't record can't change a total.
   const unnamed = choices.due === undefined ? [] : (memory.unnamed ?? []);
@@ -34,6 +43,25 @@ export function inheritedFrom(
     folder,
     memory: { choices, fromSettings: memory.fromSettings, unnamed, carried: adjustmentsOf(before.grades) },
   };
+}
+
+/** Whether the folder's grades have the adjustments that its table has now. */
+function isTableApplied(folder: string, { grades, absent }: GradesFile, { choices, carried }: Memory): boolean {
+  const list = new ClassList(
+    grades.map(({ submission, students = [] }) => ({ submission, students })),
+    absent,
+  );
+  try {
+    const file = adjustmentsFileIn(folder, choices, noListener);
+    if (file === undefined) return true;
+    const rows = adjustmentsFrom(file, list, noListener);
+    return grades.every(({ submission, adjustments }) =>
+      areSame(adjustments, rows.get(submission) ?? carried?.get(submission)),
+    );
+  } catch (error) {
+    if (error instanceof UsageError) return false;
+    throw error;
+  }
 }
 
 function asksFor(
