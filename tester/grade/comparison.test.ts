@@ -80,3 +80,27 @@ test("a changed deadline is reported as a reason", () => {
   ]);
   expect(compare([late], [gradeOf("ada")])[0].because).toEqual(["It no longer counts as late."]);
 });
+
+const ADA = { name: "Ada", id: "1", login: "ada", section: "" };
+
+test("a second submission takes the total away, and its removal gives it back", () => {
+  const one = [{ ...gradeOf("ada"), students: [ADA] }];
+  const two = ["ada", "1"].map((name) => ({ ...gradeOf(name), students: [{ ...ADA, submissions: 2 }] }));
+  expect(compare(one, two)).toEqual([
+    { submission: "ada", before: 20, because: ["The student now has several submissions."] },
+  ]);
+  expect(compare(two, one)).toEqual([{ submission: "ada", after: 20, because: ["The submission is now settled."] }]);
+});
+
+test("a settled entry doesn't repeat how to settle it", () => {
+  const open = gradeOf("ada", [{ ...FAULT_LAB, lab: "2a", isOpen: true, because: "To settle this, remove one." }]);
+  expect(compare([open], [gradeOf("ada")])[0].because).toEqual(["The submission is now settled."]);
+});
+
+test("an attempt under a new name is compared with the student's earlier one", () => {
+  const first = { ...gradeOf("monday"), students: [ADA] };
+  const second = { ...gradeOf("friday", [labWith([LOST_TEST])]), students: [ADA] };
+  expect(compare([first], [second])).toEqual([
+    { submission: "friday", before: 20, after: 0, because: expect.arrayContaining(["It replaces monday."]) },
+  ]);
+});

@@ -1,8 +1,9 @@
 /** Finds the totals that differ between two gradings, and explains why. */
 import { adjustmentInWords } from "./adjustment";
 import { latenessInWords } from "./roster/lateness";
+import { studentKey } from "./roster/student";
 import { LAB_POINTS } from "../course/added";
-import { isGraded, pointsOf, type Grade, type LabGrade, type TestGrade } from "./result";
+import { hasTotal, isUnsettled, pointsOf, whyOpen, type Grade, type LabGrade, type TestGrade } from "./result";
 import { capInWords, takenByCap } from "./safety-cap";
 
 /** A total that changed. `undefined` means no grade. */
@@ -15,23 +16,50 @@ export interface Change {
 
 /** Returns the changed totals in the order of `after`, followed by the submissions that were removed. */
 export function compare(before: readonly Grade[], after: readonly Grade[]): Change[] {
+  return paired(before, after).flatMap(({ submission, was, is }) =>
+    totalOf(was) === totalOf(is)
+      ? []
+      : [{ submission, before: totalOf(was), after: totalOf(is), because: reasonsOf(was, is) }],
+  );
+}
+
+interface Pair {
+  submission: string;
+  was?: Grade | undefined;
+  is?: Grade;
+}
+
+/** Pairs the grades by name, or else by their students, because some platforms give each attempt a new name. */
+export function paired(before: readonly Grade[], after: readonly Grade[]): Pair[] {
   const [old, now] = [before, after].map((grades) => new Map(grades.map((grade) => [grade.submission, grade])));
-  return [...new Set([...now.keys(), ...old.keys()])].flatMap((submission) => {
-    const [was, is] = [old.get(submission), now.get(submission)];
-    if (totalOf(was) === totalOf(is)) return [];
-    return [{ submission, before: totalOf(was), after: totalOf(is), because: reasonsOf(was, is) }];
-  });
+  const gone = new Set(before.filter(({ submission }) => !now.has(submission)));
+  const pairs: Pair[] = [];
+  for (const is of after) {
+    const was = old.get(is.submission) ?? [...gone].find((each) => haveSameStudents(each, is));
+    if (was !== undefined) gone.delete(was);
+    pairs.push({ submission: is.submission, was, is });
+  }
+  return [...pairs, ...[...gone].map((was) => ({ submission: was.submission, was }))];
+}
+
+function haveSameStudents(one: Grade, other: Grade): boolean {
+  const [first, second] = [one, other].map(({ students = [] }) => students.map(studentKey).sort().join("\n"));
+  return first !== "" && first === second;
 }
 
 function totalOf(grade: Grade | undefined): number | undefined {
-  return grade !== undefined && isGraded(grade) ? pointsOf(grade).earned : undefined;
+  return grade !== undefined && hasTotal(grade) ? pointsOf(grade).earned : undefined;
 }
 
 function reasonsOf(before: Grade | undefined, after: Grade | undefined): string[] {
   if (before === undefined) return ["The submission is new."];
   if (after === undefined) return ["The submission was removed."];
+  if (whyOpen(after) !== undefined) return ["The submission is now open in the ledger."];
+  if (isUnsettled(after)) return ["The student now has several submissions."];
+  if (whyOpen(before) !== undefined || isUnsettled(before)) return ["The submission is now settled."];
   const [was, is] = [before, after].map(({ lateness }) => lateness && latenessInWords(lateness));
   return [
+    ...(before.submission === after.submission ? [] : [`It replaces ${before.submission}.`]),
     ...labChanges(before, after),
     ...(before.submissionHash === after.submissionHash ? [] : ["Its files have changed."]),
     ...(was === is ? [] : [is ?? "It no longer counts as late."]),

@@ -195,6 +195,16 @@ export function isGraded({ labs }: Pick<Grade, "labs">): boolean {
   return labs.every(({ status, tests }) => status !== "fault" && tests.every(({ verdict }) => verdict !== "unknown"));
 }
 
+/** Whether each of the submission's students also has another submission, so that it is still unclear which one counts. */
+export function isUnsettled({ students }: Pick<Grade, "students">): boolean {
+  return students?.every(({ submissions }) => submissions !== undefined) ?? false;
+}
+
+/** Whether the submission's total counts. Every output that shows or compares totals asks this. */
+export function hasTotal(grade: Pick<Grade, "labs" | "students">): boolean {
+  return isGraded(grade) && !isUnsettled(grade);
+}
+
 /** Returns what the instructor must settle before the submission is graded, if anything. */
 export function whyOpen({ labs }: Pick<Grade, "labs">): string | undefined {
   const open = labs.find(({ isOpen }) => isOpen);
@@ -211,7 +221,7 @@ export function noGradeWords(grade: Pick<Grade, "labs">): "no grade" | "no grade
   return unsupportedLabs(grade).length > 0 ? "no grade" : "no grade yet";
 }
 
-type Counted = Pick<Grade, "labs" | "lateness" | "worth" | "adjustments">;
+type Counted = Pick<Grade, "labs" | "lateness" | "worth" | "adjustments" | "students">;
 
 /**
  * Returns the total and its maximum. The total is the weighted sum of the lab parts, minus the late penalty, with adjustments
@@ -230,7 +240,7 @@ export function pointsOf({ labs, lateness, worth = {}, adjustments = [] }: Count
 /** Returns whether the submission has a grade with at least full points. */
 export function hasAllPoints(grade: Counted): boolean {
   const { earned, points } = pointsOf(grade);
-  return isGraded(grade) && earned >= points;
+  return hasTotal(grade) && earned >= points;
 }
 
 /** Returns the sentences that say why a total differs from what the lab parts earned. */

@@ -7,7 +7,7 @@ import { choicesIn } from "../../grade/folder/choices";
 import { chooseJobs, JOBS_MAX } from "../../run/jobs";
 import { confinementFrom, SANDBOX_KINDS } from "../../run/sandbox/choose-confinement";
 import { noListener } from "../../grade/listener";
-import { isGraded, pointsOf } from "../../grade/result";
+import { hasTotal, pointsOf } from "../../grade/result";
 import { checkDefinition, COUNT, FUNCTION, listOf, optional, TEXT, type Rule } from "../../course/definition";
 import type { ClassOptions, Library, SubmissionGrade } from "../../run/library";
 import { timeZoneFrom } from "../instructor/grade/options";
@@ -72,7 +72,7 @@ async function gradeClass(submissions: string, options: ClassOptions): Promise<S
     throw new UsageError(`Grading stopped before it finished. Grade into ${options.out} again to continue.`);
   return graded.grades.map((grade) => {
     const { earned, points } = pointsOf(grade);
-    return { submission: grade.submission, earned: isGraded(grade) ? earned : undefined, points, labs: grade.labs };
+    return { submission: grade.submission, earned: hasTotal(grade) ? earned : undefined, points, labs: grade.labs };
   });
 }
 

@@ -2,19 +2,19 @@
 import { join } from "node:path";
 import type { Filled, GradebookOptions } from "../formats/gradebook";
 import { counted } from "../../base/text/counted";
-import { compare, type Change } from "../comparison";
+import { compare, paired, type Change } from "../comparison";
 import { FILE_CHOICES, type Memory } from "../folder/choices";
 import type { Copies } from "../folder/copies";
 import { Earlier } from "../folder/earlier";
 import { MEMORY_FILE, memoryText } from "../folder/memory-file";
 import { CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
 import { classFiles, type FormatContext, type FormatName } from "../formats/formats";
-import { gradesCsv, isUnsettled } from "../formats/grades-csv";
+import { gradesCsv } from "../formats/grades-csv";
 import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { waysToDiffer } from "../provenance";
 import { withoutNames } from "../pages/anonymous";
 import { reportFiles } from "../pages/reports";
-import { whyOpen, type GradesFile } from "../result";
+import { isUnsettled, whyOpen, type GradesFile } from "../result";
 import { removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
 import { few } from "../../base/text/few";
 import { displayed } from "../../base/text/displayed";
@@ -174,6 +174,6 @@ export function tellComparison(before: GradesFile, after: GradesFile, listener: 
     listener.result(totalsOf(change));
     for (const sentence of displayed(change.because)) listener.result(line`    ${sentence}`);
   }
-  const all = new Set([...before.grades, ...after.grades].map(({ submission }) => submission));
-  listener.result(line`${changes.length} of ${counted(all.size, "grade")} changed.`);
+  const all = paired(before.grades, after.grades);
+  listener.result(line`${changes.length} of ${counted(all.length, "grade")} changed.`);
 }

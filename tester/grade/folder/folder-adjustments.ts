@@ -3,7 +3,7 @@ import { groupBy } from "../../base/group-by";
 import { line, shownLine } from "../../base/text/shown";
 import { adjustmentInWords, type Adjustment } from "../adjustment";
 import type { Listener } from "../listener";
-import { isGraded, type Grade } from "../result";
+import { hasTotal, type Grade } from "../result";
 import { listOf } from "../roster/table/table";
 import type { Adjustments } from "./adjustments-file";
 import type { Memory } from "./choices";
@@ -61,6 +61,5 @@ export function tellUnusedAdjustments(adjustments: Adjustments, grades: readonly
 
 function whyUnused(grade: Grade | undefined): string | undefined {
   if (grade === undefined) return "the submission is in another shard, or no longer in the class";
-  const isUnsettled = grade.students?.every(({ submissions }) => submissions !== undefined);
-  return isGraded(grade) && !isUnsettled ? undefined : "the submission has no grade yet";
+  return hasTotal(grade) ? undefined : "the submission has no grade yet";
 }

@@ -5,6 +5,7 @@ import { GRADES_FILE } from "./outputs";
 import {
   gradesFileSchema,
   hasAllPoints,
+  hasTotal,
   isGraded,
   objectionIn,
   unsupportedLabs,
@@ -43,7 +44,7 @@ export function tellGrades(grades: readonly Grade[], out: string, listener: List
   const full = grades.filter(hasAllPoints);
   const file = shownLine(join(out, "grades.csv"));
   listener.result(
-    line`${counted(grades.length - ungraded.length, "submission")} graded, ${full.length} with full points: ${file}`,
+    line`${counted(grades.filter(hasTotal).length, "submission")} graded, ${full.length} with full points: ${file}`,
   );
   for (const grade of ungraded) listener.result(whyUngraded(grade));
   const hasFault = grades.some(({ labs }) => labs.some(({ status, isOpen }) => status === "fault" && !isOpen));

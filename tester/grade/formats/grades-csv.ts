@@ -3,7 +3,17 @@ import { stringify } from "csv-stringify/sync";
 import { problemLine } from "../../report/problems";
 import { shownLine } from "../../base/text/shown";
 import { TOGETHER } from "../intake/gradescope-export";
-import { isGraded, pointsOf, rounded, whyOpen, type Absent, type Grade, type LabGrade } from "../result";
+import {
+  hasTotal,
+  isGraded,
+  isUnsettled,
+  pointsOf,
+  rounded,
+  whyOpen,
+  type Absent,
+  type Grade,
+  type LabGrade,
+} from "../result";
 import type { Student } from "../roster/student";
 import { capInWords } from "../safety-cap";
 import { shortHash } from "../intake/submission";
@@ -12,11 +22,6 @@ export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" | 
   if (whyOpen(grade) !== undefined) return "open";
   if (!isGraded(grade)) return "grade again";
   return grade.labs.some(({ status }) => status === "graded") ? "graded" : "rejected";
-}
-
-/** Whether each of the submission's students also has another submission, so that it is still unclear which one counts. */
-export function isUnsettled({ students }: Grade): boolean {
-  return students?.every(({ submissions }) => submissions !== undefined) ?? false;
 }
 
 /** Returns the tests that didn't pass, such as `2b/backup`. A lab part that wasn't run or was rejected is listed as a whole. */
@@ -61,7 +66,7 @@ const ADJUSTED = ["adjustment", "adjusted because"];
 function adjustmentCells(grade: Grade): (string | number)[] {
   if (grade.adjustments === undefined) return ["", ""];
   const by = rounded(pointsOf(grade).earned - pointsOf({ ...grade, adjustments: [] }).earned);
-  return [isGraded(grade) ? by : "", grade.adjustments.map(({ reason }) => shownLine(reason)).join("; ")];
+  return [hasTotal(grade) ? by : "", grade.adjustments.map(({ reason }) => shownLine(reason)).join("; ")];
 }
 
 /**
@@ -94,7 +99,7 @@ export function gradesCsv(grades: readonly Grade[], absent: readonly Absent[] = 
     const { earned, points } = pointsOf(grade);
     return rowOf(shownLine(grade.submission), grade.students, lateCell(grade), [
       isUnsettled(grade) ? "several submissions" : statusOf(grade),
-      isGraded(grade) && !isUnsettled(grade) ? String(earned) : "",
+      hasTotal(grade) ? String(earned) : "",
       points,
       ...grade.labs.map((lab) => (isGraded({ labs: [lab] }) ? String(lab.earned) : "")),
       grade.labs.flatMap(lostIn).join(" "),

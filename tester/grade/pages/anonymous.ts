@@ -1,8 +1,11 @@
 /** Removes the names from a class's grades, so that the report can be shown in a lecture or to an outsider. */
 import { withholdRuns } from "../hidden-run";
 import { labWithoutHiddenTests } from "../hidden-test";
-import type { Grade, LabGrade } from "../result";
+import { isUnsettled, type Grade, type LabGrade } from "../result";
 import { sha256 } from "../../base/platform/sha256";
+
+/** Stands for the authors of a submission whose total doesn't count, so that both reports have the same median. */
+const WITH_SEVERAL = { name: "", id: "", login: "", section: "", submissions: 2 };
 
 /** Returns a sort key that doesn't reveal the alphabetical order of the names. */
 function orderOf({ submission, submissionHash }: Grade): string {
@@ -13,11 +16,12 @@ function orderOf({ submission, submissionHash }: Grade): string {
 export function withoutNames(grades: readonly Grade[]): Grade[] {
   const digits = String(grades.length).length;
   const inOrder = [...grades].sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
-  return inOrder.map(({ labs, lateness, worth, adjustments }, i) => ({
+  return inOrder.map(({ labs, lateness, worth, adjustments, students }, i) => ({
     submission: `student-${String(i + 1).padStart(digits, "0")}`,
     submissionHash: "",
     notes: [],
     ...withholdRuns({ labs: labs.map(labWithoutHiddenTests).map(withoutReasons) }, () => true),
+    ...(isUnsettled({ students }) && { students: [WITH_SEVERAL] }),
     lateness,
     worth,
     adjustments: adjustments?.map((each) => ({ ...each, reason: "" })),

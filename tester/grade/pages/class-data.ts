@@ -8,7 +8,7 @@ export const MARKS = {
   s: { sign: "–", word: "not started" },
   n: { sign: "·", word: "not run" },
   r: { sign: "/", word: "rejected" },
-  x: { sign: "!", word: "fault" },
+  x: { sign: "!", word: "no grade" },
 } as const;
 
 export type Mark = keyof typeof MARKS;

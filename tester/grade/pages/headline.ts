@@ -1,6 +1,6 @@
 import { counted } from "../../base/text/counted";
 import { statusOf } from "../formats/grades-csv";
-import { hasAllPoints, isGraded, pointsOf, rounded, type Grade } from "../result";
+import { hasAllPoints, hasTotal, pointsOf, rounded, type Grade } from "../result";
 import { medianOf } from "./distribution";
 
 /**
@@ -8,7 +8,7 @@ import { medianOf } from "./distribution";
  * @param absent the number of students who submitted nothing
  */
 export function headlineOf(grades: readonly Grade[], absent = 0): { title: string; sentences: string[] } {
-  const graded = grades.filter(isGraded);
+  const graded = grades.filter(hasTotal);
   const median = medianOf(graded.map((grade) => pointsOf(grade).earned));
   const said =
     median === undefined ? "no grade yet" : `median ${rounded(median)} of ${pointsOf(grades[0]).points} points`;

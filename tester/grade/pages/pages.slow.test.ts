@@ -91,7 +91,7 @@ if (!hasChromium) {
     await page.keyboard.press("ArrowDown");
     await page.keyboard.press("End");
     const before = await told();
-    expect(before).toMatch(/^\S.* \(.* points\), 3b\/.*(passed|failed|unknown|not started|not run|rejected|fault)/);
+    expect(before).toMatch(/^\S.* \(.* points\), 3b\/.*(passed|failed|unknown|not started|not run|rejected|no grade)/);
     await page.keyboard.press("PageDown");
     expect(await told()).not.toBe(before);
   });

@@ -7,7 +7,16 @@ import { problemLine } from "../../report/problems";
 import { whyCapped } from "../../run/points";
 import { forStudents, failedOnHiddenSeed, HIDDEN_TOKEN } from "../hidden-run";
 import { HIDDEN_TEST_WORDS, hiddenTitle, isMasked } from "../hidden-test";
-import { isGraded, noGradeWords, pointsOf, type Grade, type LabGrade, type TestGrade } from "../result";
+import {
+  hasTotal,
+  isGraded,
+  isUnsettled,
+  noGradeWords,
+  pointsOf,
+  type Grade,
+  type LabGrade,
+  type TestGrade,
+} from "../result";
 import { capInWords, keepsPoints } from "../safety-cap";
 import { shortHash } from "../intake/submission";
 import { failureGroups, type FailureGroup } from "./failure-groups";
@@ -26,16 +35,18 @@ export interface StudentPageOptions {
   timelineOf: (test: TestGrade) => string | undefined;
 }
 
+const SEVERAL = "You have several submissions. The instructor must first settle which one counts.";
+
 /** The page has no script, mentions no other student, and reveals no hidden seed unless `showHidden` is set. */
 export function studentPage(all: Grade, options: StudentPageOptions): string {
   const grade = options.showHidden ? all : forStudents(all);
   const { submission, submissionHash, notes, labs } = grade;
   const { earned, points } = pointsOf(grade);
-  const said = isGraded(grade) ? `${earned} of ${points} points` : noGradeWords(grade);
+  const said = hasTotal(all) ? `${earned} of ${points} points` : noGradeWords(grade);
   const body = `${options.impl === undefined ? "" : `${BANNER}\n`}<header>
 <h1>${nameMarkup(submission)}: ${said}</h1>
 ${submissionHash === "" ? "" : hashLine(submissionHash)}
-${notes.map((note) => `<p>${isolated(note)}</p>`).join("\n")}
+${[...notes, ...(isUnsettled(all) ? [SEVERAL] : [])].map((note) => `<p>${isolated(note)}</p>`).join("\n")}
 ${pointsTable(labs)}
 ${labs
   .flatMap((lab) => capInWords(lab) ?? [])

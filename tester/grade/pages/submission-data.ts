@@ -1,4 +1,4 @@
-import { isGraded, noGradeWords, pointsOf, type Grade } from "../result";
+import { hasTotal, noGradeWords, pointsOf, type Grade } from "../result";
 import type { ClassData, SubmissionData, TestColumn } from "./class-data";
 import type { Cluster } from "./failure-clusters";
 import { pageLink } from "./student-folder";
@@ -31,7 +31,7 @@ function submissionData(grade: Grade, tests: readonly TestColumn[], causes: read
   return {
     name: visibleName(name),
     page: pageLink(name),
-    ...(isGraded(grade) ? { points: pointsOf(grade).earned } : { points: null, noGrade: noGradeWords(grade) }),
+    ...(hasTotal(grade) ? { points: pointsOf(grade).earned } : { points: null, noGrade: noGradeWords(grade) }),
     failures,
     marks: tests.map(({ lab, scenario }) => markOf(labOf(lab), scenario)).join(""),
   };

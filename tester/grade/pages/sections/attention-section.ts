@@ -1,7 +1,7 @@
 /** The first section of the class report: the students who need the instructor's attention, and why. */
 import { isolated, table } from "../../../report/markup";
 import { dependsOnMachine } from "../../execute/repetition";
-import { isGraded, pointsOf, unsupportedLabs, whyOpen, type Grade } from "../../result";
+import { hasTotal, isGraded, pointsOf, unsupportedLabs, whyOpen, type Grade } from "../../result";
 import type { Student } from "../../roster/student";
 import { takenByCap } from "../../safety-cap";
 import { nameLink } from "../markup";
@@ -84,7 +84,7 @@ ${all.length === 0 ? none : table('class="lines attention"', HEAD, all)}
 }
 
 function nameWithPoints(grade: Grade): string {
-  const points = isGraded(grade) ? `&nbsp;<span class="faint">(${pointsOf(grade).earned})</span>` : "";
+  const points = hasTotal(grade) ? `&nbsp;<span class="faint">(${pointsOf(grade).earned})</span>` : "";
   return `<span class="entry">${nameLink(grade.submission)}${points}</span>`;
 }
 

@@ -1,7 +1,7 @@
 /** The class report's histograms of points. */
 import { escape } from "../../../report/markup";
 import { counted } from "../../../base/text/counted";
-import { isGraded, pointsOf, rounded, type Grade } from "../../result";
+import { hasTotal, isGraded, pointsOf, rounded, type Grade } from "../../result";
 import { distributionOf, medianOf, type Bin } from "../distribution";
 
 interface Panel {
@@ -16,7 +16,7 @@ interface Panel {
 function panelsOf(grades: readonly Grade[]): Panel[] {
   const total: Panel = {
     title: "All labs",
-    values: grades.filter(isGraded).map((grade) => pointsOf(grade).earned),
+    values: grades.filter(hasTotal).map((grade) => pointsOf(grade).earned),
     most: pointsOf(grades[0]).points,
     idle: [],
   };

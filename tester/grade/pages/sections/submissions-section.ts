@@ -2,7 +2,7 @@
 import { escape, table } from "../../../report/markup";
 import { statusOf } from "../../formats/grades-csv";
 import { TOGETHER } from "../../intake/gradescope-export";
-import { hasAllPoints, isGraded, noGradeWords, pointsOf, type Grade, type LabGrade } from "../../result";
+import { hasAllPoints, hasTotal, isGraded, noGradeWords, pointsOf, type Grade, type LabGrade } from "../../result";
 import { nameLink, visibleName } from "../markup";
 
 export function submissionsSection(grades: readonly Grade[]): string {
@@ -49,7 +49,7 @@ function filterOptions(grades: readonly Grade[]): string {
 function kindsOf(grade: Grade): string[] {
   const isPartlyRun = grade.labs.some(({ status }) => status === "not-run");
   return [
-    isGraded(grade) ? statusOf(grade) : noGradeWords(grade),
+    hasTotal(grade) ? statusOf(grade) : noGradeWords(grade),
     ...(hasAllPoints(grade) ? ["full points"] : []),
     ...(isPartlyRun ? ["labs not run"] : []),
     ...(grade.adjustments === undefined ? [] : ["adjusted"]),
@@ -72,7 +72,7 @@ function lateCell({ lateness }: Grade): string {
 function rowOf(grade: Grade, more: readonly ((grade: Grade) => string)[]): string {
   const kinds = kindsOf(grade);
   const { earned } = pointsOf(grade);
-  const total = isGraded(grade)
+  const total = hasTotal(grade)
     ? numberCell(earned, hasAllPoints(grade) ? `<b>${earned}</b> ✓` : String(earned))
     : numberCell(-1, "?");
   const student = studentsOf(grade);

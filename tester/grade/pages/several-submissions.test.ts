@@ -1,0 +1,25 @@
+import { folderWith } from "../folder/files.fixture";
+import { tellGrades } from "../folder/grades-file";
+import { gradeOf } from "../grade.fixture";
+import { noListener } from "../listener";
+import { withoutNames } from "./anonymous";
+import { reportFiles } from "./reports";
+
+const students = [{ name: "Ada", id: "1", login: "ada", section: "", submissions: 2 }];
+const GRADES = ["ada", "1"].map((name) => ({ ...gradeOf(name), students }));
+
+test.each([false, true])("no page shows a total for a student with two submissions (anonymous: %s)", (isAnonymous) => {
+  const files = reportFiles(isAnonymous ? withoutNames(GRADES) : GRADES, folderWith(), {
+    showHidden: false,
+    isAnonymous,
+  });
+  const headlines = [...files].flatMap(([, text]) => /<h1>.*<\/h1>/.exec(text) ?? []);
+  expect(headlines.length).toBeGreaterThan(0);
+  for (const headline of headlines) expect(headline).toContain("no grade yet");
+});
+
+test("the summary counts neither submission", () => {
+  const result = jest.fn();
+  tellGrades(GRADES, "grades", { ...noListener, result });
+  expect(result).toHaveBeenCalledWith(expect.stringContaining("0 submissions graded, 0 with full points"));
+});
