@@ -31,7 +31,9 @@ test("shards must agree on the Go version, and a shard without Go is compatible 
   const [plain, older] = [shareOf("g1", "ada"), shareOf("g2", "ben", withGo("go1.25.1"))];
   expect(mergeGrades([plain, older])).toMatchObject({ provenance: withGo("go1.25.1") });
   expect(mergeGrades([plain, older, shareOf("g3", "ben", withGo("go1.26.3"))])).toEqual({
-    conflict: "g3 can't be merged with g2: it was graded with a different version of Go (go1.25.1 vs. go1.26.3)",
+    conflict: expect.stringContaining(
+      "g3 can't be merged with g2: it was graded with a different version of Go (go1.25.1 vs. go1.26.3). Run grade again",
+    ),
   });
 });
 
@@ -64,19 +66,19 @@ test.each<[string, Partial<Provenance>, RegExp]>([
   [
     "kit",
     { kit: { version: "1", hash: "k2", nodeMajor: 20 } },
-    /a different version of raftlab \(1 \(k1\) vs. 1 \(k2\)\)$/,
+    /a different version of raftlab \(1 \(k1\) vs. 1 \(k2\)\)\. Run/,
   ],
   [
     "Node major",
     { kit: { version: "1", hash: "k1", nodeMajor: 22 } },
-    /a different major version of Node \(20 vs. 22\)$/,
+    /a different major version of Node \(20 vs. 22\)\. Run/,
   ],
   ["salt", { salt: "1234" }, /a different salt/],
-  ["salt, where one had none", { salt: undefined }, /a different salt \(.* vs. none\)$/],
-  ["labs", { labs: [...LABS, { ...LABS[0], lab: "2b" }] }, /different labs \(2a vs. 2a, 2b\)$/],
-  ["seeds", { labs: [{ ...LABS[0], seeds: 12 }] }, /number of seeds \(2a: 100 vs. 2a: 12\)$/],
-  ["points", { labs: [{ ...LABS[0], points: 30 }] }, /points \(2a: 20 vs. 2a: 30\)$/],
-  ["credit", { labs: [{ ...LABS[0], credit: "fraction" }] }, /--credit \(all vs. fraction\)$/],
+  ["salt, where one had none", { salt: undefined }, /a different salt \(.* vs. none\)\. Run/],
+  ["labs", { labs: [...LABS, { ...LABS[0], lab: "2b" }] }, /different labs \(2a vs. 2a, 2b\)\. Run/],
+  ["seeds", { labs: [{ ...LABS[0], seeds: 12 }] }, /number of seeds \(2a: 100 vs. 2a: 12\)\. Run/],
+  ["points", { labs: [{ ...LABS[0], points: 30 }] }, /points \(2a: 20 vs. 2a: 30\)\. Run/],
+  ["credit", { labs: [{ ...LABS[0], credit: "fraction" }] }, /--credit \(all vs. fraction\)\. Run/],
   [
     "files",
     {
@@ -85,7 +87,7 @@ test.each<[string, Partial<Provenance>, RegExp]>([
         { name: "ben", hash: "f00d" },
       ],
     },
-    /different files for ben$/,
+    /different files for ben\. Run/,
   ],
   [
     "dialect",
@@ -95,10 +97,10 @@ test.each<[string, Partial<Provenance>, RegExp]>([
         { name: "ben", hash: "c0ffee", dialect: "raft-by-threes" },
       ],
     },
-    /a different dialect for ben$/,
+    /a different dialect for ben\. Run/,
   ],
-  ["bug hunt", { hunt: "ab12" }, /a different bug hunt \(none vs. ab12\)$/],
-  ["class", { submissions: [{ name: "ada", hash: "c0ffee" }] }, /a class without ben$/],
+  ["bug hunt", { hunt: "ab12" }, /a different bug hunt \(none vs. ab12\)\. Run/],
+  ["class", { submissions: [{ name: "ada", hash: "c0ffee" }] }, /a class without ben\. Run/],
 ])("shards with a different %s can't be merged", (_what, changes, sentence) => {
   expect(mergeGrades([shareOf("g1", "ada"), shareOf("g2", "ben", changes)])).toEqual({
     conflict: expect.stringMatching(sentence),
@@ -121,9 +123,9 @@ describe("shards without provenance", () => {
   test("can't be merged if their grades show different options", () => {
     const [lab] = gradeOf("ben").labs;
     const mergedWith = (other: typeof lab) => mergeGrades([ada, { ...ben, grades: [gradeOf("ben", [other])] }]);
-    expect(mergedWith({ ...lab, lab: "2b" })).toEqual({ conflict: expect.stringMatching(/with different labs$/) });
+    expect(mergedWith({ ...lab, lab: "2b" })).toEqual({ conflict: expect.stringMatching(/with different labs\. Run/) });
     expect(mergedWith({ ...lab, tests: lab.tests.map((test) => ({ ...test, seedsPlanned: 99 })) })).toEqual({
-      conflict: expect.stringMatching(/numbers of seeds in 2a$/),
+      conflict: expect.stringMatching(/numbers of seeds in 2a\. Run/),
     });
   });
 });

@@ -22,6 +22,8 @@ export interface Merged {
 
 const MISSING_SHOWN = 20;
 
+const REGRADE = "Run grade again for each shard, with the same submissions, options and versions";
+
 /** Merges the shards, or returns why they can't be merged, as a sentence without a final period. */
 export function mergeGrades(shares: readonly Share[]): Merged | { conflict: string } {
   // Prefer a shard that records a compiler version as the baseline. A shard that records none would match any version.
@@ -71,7 +73,9 @@ function mismatchBetween(first: Share, share: Share): string | undefined {
     return `${older.folder} was graded with an older version of raftlab than ${newer.folder}: grade both with one version`;
   }
   const difference = differenceBetween(first.provenance, share.provenance);
-  return difference && `${share.folder} can't be merged with ${first.folder}: it was graded with ${difference}`;
+  return (
+    difference && `${share.folder} can't be merged with ${first.folder}: it was graded with ${difference}. ${REGRADE}`
+  );
 }
 
 /** Without provenance data, only the grades themselves can show that the shards used different options. */
@@ -81,7 +85,8 @@ function otherTestsAmong(all: readonly { grade: Grade; folder: string }[]): stri
     for (const [what, value] of groundsOf(grade)) {
       const first = firstSeen.get(what) ?? { value, folder };
       firstSeen.set(what, first);
-      if (first.value !== value) return `${folder} can't be merged with ${first.folder}: it was graded with ${what}`;
+      if (first.value !== value)
+        return `${folder} can't be merged with ${first.folder}: it was graded with ${what}. ${REGRADE}`;
     }
   }
   return undefined;

@@ -1,3 +1,6 @@
+import { join } from "node:path";
+import { confinementFrom } from "../../run/sandbox/choose-confinement";
+import { gradeClass } from "../class/grade-class";
 import { folderWith } from "../folder/files.fixture";
 import { noListener } from "../listener";
 import { Roster } from "../roster/roster";
@@ -48,4 +51,14 @@ describe.each([
   test("the names inside an upload can't withhold a classmate's grade", () => {
     expect(openIn({ ...CLASS, "leekim_5014_90009_lab.zip": zipOf(CLASS) }, roster)).toEqual(["leekim_5014"]);
   });
+});
+
+test("the command doesn't say that the students in a packed download submitted nothing", async () => {
+  const course = folderWith({ "class.csv": "name,id\nKim Lee,5014\nBo Ek,5016" });
+  write(course, { "class/all.zip": zipOf(CLASS) });
+  const [folder, out, roster] = ["class", "grades", "class.csv"].map((name) => join(course, name));
+  const options = { out, roster, labs: ["2a"], jobs: 1, timeoutMs: 60_000, confined: confinementFrom("none"), env: {} };
+  const result = jest.fn();
+  await gradeClass(folder, options, { ...noListener, result });
+  expect(result).toHaveBeenCalledWith("1 student submitted nothing: Bo Ek.");
 });

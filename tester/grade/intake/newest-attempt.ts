@@ -58,7 +58,9 @@ function folderFor({ entries }: Attempt): string {
 
 function question(newest: Attempt, objection: string): string {
   const [names, folder] = [namesOf([newest]), showName(folderFor(newest))];
-  const remedy = names === folder ? "make it a folder that holds" : `replace it with a folder ${folder} that holds`;
+  const them = newest.entries.length === 1 ? "it" : "these files";
+  const remedy =
+    names === folder ? "make it a folder that holds" : `replace ${them} with a folder ${folder} that holds`;
   // The advice for students doesn't help an instructor.
   const cause = objection.replace(/\. (Submit|Create) .*$/, ".");
   return `${names}: ${cause} To settle this, ${remedy} just the source files to grade, under their proper names.`;

@@ -151,3 +151,8 @@ test("a second repository withholds its student's grade until it is matched", ()
   const settled = ledgerFor(files, "login\nines", ["raft-labs-ines-1=ines", "raft-labs-ines="]);
   expect(settled.submissions.map(outcomeOf)).toEqual([OLD, NEW]);
 });
+
+test("the advice for several uploads says to replace them all", () => {
+  const { submissions } = ledgerFor({ [`${FIRST}raft.ts`]: OLD, [`${SECOND}raft_final.ts`]: NEW });
+  expect(submissions[0].open).toContain("replace these files with a folder");
+});

@@ -6,9 +6,9 @@ import { graderKit } from "../execute/grader-kit";
 import type { Copies } from "../folder/copies";
 import type { Past } from "../folder/graded-folder";
 import { tellGrades } from "../folder/grades-file";
-import { isUnlisted } from "../intake/handed-in";
 import { wantedTimelines } from "../pages/timelines";
 import { tellRoster } from "../roster/roster-options";
+import { studentKey } from "../roster/student";
 import type { Defaults } from "../settings";
 import type { ClassGrades } from "./grades";
 
@@ -31,9 +31,9 @@ export async function writeOutputs(
   const publication = new Publication(contents, wanted, past, listener);
   publication.write(copies);
   const code = tellGrades(graded.grades, out, listener);
-  // An open entry without an author may belong to any absent student.
-  const isAuthorless = ledger.submissions.some((each) => isUnlisted(each) && each.open !== undefined);
-  tellRoster(isAuthorless ? { ...attributed, absent: [] } : attributed, listener);
+  // A student who may be the author of an open entry isn't known to be absent.
+  const absent = attributed.absent?.filter((student) => !ledger.waiting.has(studentKey(student)));
+  tellRoster({ ...attributed, absent }, listener);
   const drawn = await drawTimelines(timelines, { out, listener, atOnce: options.jobs, confinement, signal });
   publication.writeOutputs();
   publication.tell();
