@@ -56,13 +56,13 @@ function rewritten(code: string, file = "raft/raft.go"): Promise<Rewritten & { t
   });
 }
 
-/** Expects the rewrite to insert exactly the code between each ‹ and ›. */
+/** Expects the rewrite to insert exactly the code between each ‹ and ›, apart from scheduling points. */
 async function expectInserted(marked: string): Promise<void> {
   const { text } = await rewritten(marked.replace(/‹.*?›/g, ""));
   const lines = marked.replace(/[‹›]/g, "").split("\n");
   expect(
     text
-      .replace(/&raftlabLoop\d+/g, "")
+      .replace(/&raftlabLoop\d+|raftlabPass\(\d+\);/g, "")
       .split("\n")
       .slice(1, lines.length + 1),
   ).toEqual(lines);
