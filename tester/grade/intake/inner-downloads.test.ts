@@ -38,6 +38,11 @@ describe.each([
     expect(openIn({ ...CLASS, "late/leekim_LATE_5014_90009_lab.zip": ZIP }, roster)).toEqual(["late", "leekim_5014"]);
   });
 
+  test("a second download is found in subfolders", () => {
+    const late = { "late/monday/submissions/leekim_LATE_5014_90009_lab.zip": ZIP };
+    expect(openIn({ ...CLASS, ...late }, roster)).toEqual(["late", "leekim_5014"]);
+  });
+
   test("a download that is still packed is not taken for one submission", () => {
     const { rows, waiting } = ledgerFor({ "submissions.zip": zipOf(CLASS) }, roster);
     expect(rows).toMatchObject([{ state: "open", reason: expect.stringContaining("holds a download from Canvas") }]);

@@ -6,7 +6,7 @@ import { openArchive } from "../../submission/archive";
 import { pathOnDisk } from "../../submission/disk-name";
 import { isDocument, isReadableArchive, showName } from "../../submission/file-name";
 import { FolderTree, openBytes } from "../../submission/folder-tree";
-import { Refusal, type Tree } from "../../submission/tree";
+import { Refusal, type Path, type Tree } from "../../submission/tree";
 import { matchOf } from "../roster/match/owners";
 import type { Enrolled, Roster } from "../roster/roster";
 import { studentKey } from "../roster/student";
@@ -17,16 +17,18 @@ import { readNames } from "./platform";
 import type { PlatformName } from "./platform-name";
 import type { Unclaimed } from "./unclaimed";
 
+const DEPTH_MAX = 3;
+
 function treeAt(path: string): Tree | undefined {
   if (lstatSync(pathOnDisk(path)).isDirectory()) return new FolderTree(path);
   return isReadableArchive(path) ? openArchive(path, openBytes(path)) : undefined;
 }
 
-function namesIn(path: string): string[] {
+function uploadsIn(path: string, roster: Roster | undefined): PlatformName[] {
   let tree: Tree | undefined;
   try {
     tree = treeAt(path);
-    return tree?.list([], Infinity).map(({ name }) => name) ?? [];
+    return tree === undefined ? [] : uploadsAt(tree, [], roster);
   } catch (error) {
     // An unreadable entry already has no grade, and its own reason.
     if (error instanceof Refusal || systemCode(error) !== undefined) return [];
@@ -36,11 +38,14 @@ function namesIn(path: string): string[] {
   }
 }
 
-/** Returns the uploads in a folder or an archive, if a platform has named everything in it that may be code. */
-function uploadsIn(path: string, roster: Roster | undefined): PlatformName[] {
-  const names = namesIn(path).filter((name) => !isHousekeeping(name) && !isDocument(name));
+/** Returns the uploads in a folder, if a platform has named everything in it that may be code. It also looks in a folder of folders. */
+function uploadsAt(tree: Tree, folder: Path, roster: Roster | undefined): PlatformName[] {
+  const items = tree.list(folder, Infinity).filter(({ name }) => !isHousekeeping(name) && !isDocument(name));
+  const names = items.map(({ name }) => name);
   const read = readNames(names, roster?.directory);
-  return read.size === names.length ? [...read.values()] : [];
+  if (read.size === names.length) return [...read.values()];
+  if (folder.length === DEPTH_MAX || items.some(({ kind }) => kind !== "folder")) return [];
+  return names.flatMap((name) => uploadsAt(tree, [...folder, name], roster));
 }
 
 function isFromSameAccount({ name, author }: HandedIn, upload: PlatformName): boolean {
