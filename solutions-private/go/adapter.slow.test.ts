@@ -70,6 +70,19 @@ async function expectInserted(marked: string): Promise<void> {
 
 const captures = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, found]) => found);
 
+withGo("scheduling points are at the callers of a lock's wrapper, and at uses of shared state", async () => {
+  const { points, text } = await rewritten(`type Raft struct{ mu sync.Mutex; c sync.Cond; me, term int; ch chan int }
+    func (rf *Raft) lock() { rf.mu.Lock() }
+    func (rf *Raft) run() {
+      println(rf.me); rf.term++; rf.lock(); defer rf.mu.Unlock(); rf.c.Wait()
+      go func() { rf.ch <- rf.term; select { case <-rf.ch: } }()
+    }`);
+  expect(points.map(({ kind, subject }) => `${kind} ${subject}`.trim()).join(", ")).toBe(
+    "access rf.term, lock rf, return rf.mu, wait rf.c, wake rf.c, start, send rf.ch, select",
+  );
+  expect(text).toContain("raftlabWait(4,&rf.c)");
+});
+
 withGo("an outline has the top-level names, and the functions as the linker names them", async () => {
   const [outline] = await outlined({
     "src/raft/raft.go": `package raft

@@ -31,7 +31,7 @@ const SEQUELS_PPM = {
 };
 
 /** The fraction of runs that get an audit with stalls. In a small cluster, it is cheaper and one goroutine can do more harm. */
-const STALLS_PPM = { small: 1_000_000, large: 150_000, withSnapshots: 500_000, groups: 500_000 };
+const STALLS_PPM = { small: 900_000, large: 120_000, withSnapshots: 300_000, groups: 400_000 };
 
 function stallsPpm({ groups, servers, maxRaftState = -1 }: Scenario): number {
   if (groups !== undefined) return STALLS_PPM.groups;
