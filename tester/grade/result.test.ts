@@ -78,7 +78,12 @@ const cost = { cpuMs: 1, wallMs: 1, attempts: 1 };
 
 test("a stored grade is read back with every field", () => {
   const tests = [
-    testWith({ hidden: true, isUnrepeatable: true, openSeeds: { planned: 2, passed: 2 } }),
+    testWith({
+      hidden: true,
+      isUnrepeatable: true,
+      warnings: [{ file: "a.go", line: 1, text: "x", token: "t" }],
+      openSeeds: { planned: 2, passed: 2 },
+    }),
     { ...FAILED_TEST, cappedBy: { token: "t", because: "safety" as const } },
     testWith({ scenario: "audited", verdict: "fail", cappedBy: { token: "t", because: "follow-up" } }),
     ...(["not-started", "not-run", "unknown"] as const).map((verdict) => ({

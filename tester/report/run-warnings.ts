@@ -1,6 +1,7 @@
 /** Formats the warnings of a suite's runs. */
 import { line, paragraph, type Shown } from "../base/text/shown";
 import type { SuiteResult } from "../run/result";
+import { warningsIn } from "../run/warnings";
 import { warningsText } from "./problems";
 
 /** More warnings would push the results off the screen. */
@@ -8,12 +9,10 @@ const SHOWN_MAX = 2;
 
 /** Returns a paragraph with the first warning for each line, or nothing if there are no warnings. */
 export function runWarnings({ scenarios }: SuiteResult, impl: string, width: number): Shown[] {
-  const all = scenarios
-    .flatMap(({ runs }) => runs)
-    .flatMap(({ token, warnings = [] }) =>
-      warnings.map((each) => ({ ...each, text: `warning: ${each.text} (Seen in ${each.token ?? token}.)` })),
-    );
-  const first = all.filter((one, i) => all.findIndex((each) => each.file === one.file && each.line === one.line) === i);
+  const first = warningsIn(scenarios.flatMap(({ runs }) => runs)).map((each) => ({
+    ...each,
+    text: `warning: ${each.text} (Seen in ${each.token}.)`,
+  }));
   if (first.length === 0) return [];
   const rest = first.length > SHOWN_MAX ? line` Fix these to see ${first.length - SHOWN_MAX} more.` : line``;
   return [paragraph([warningsText(first.slice(0, SHOWN_MAX), impl, width), line`Warnings cost no points.${rest}`])];

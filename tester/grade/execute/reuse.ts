@@ -22,8 +22,8 @@ export function programOf({ result, doubt, logsLines }: UnitRun, program: Progra
 }
 
 /**
- * Returns a reusable earlier result, and the tests that must still run. Passed tests can always be reused. A failure quotes
- * source lines, so a failed test runs again unless the sources are identical.
+ * Returns a reusable earlier result, and the tests that must still run. A failure or a warning quotes source lines, so its test
+ * runs again unless the sources are identical.
  */
 export function reuseFor(
   program: Program,
@@ -40,7 +40,9 @@ export function reuseFor(
   if (found === undefined) return undefined;
   const { result } = found;
   const known = new Set(
-    result.tests.filter(({ verdict }) => found === whole || verdict === "pass").map(({ scenario }) => scenario),
+    result.tests
+      .filter(({ verdict, warnings }) => found === whole || (verdict === "pass" && warnings === undefined))
+      .map(({ scenario }) => scenario),
   );
   return {
     kept: { result, program: { ...found.program!, sources: program.hash } },

@@ -1,4 +1,5 @@
 /** Turns the runs of one test into its result in a grade. */
+import { warningsIn } from "../../run/warnings";
 import { sha256 } from "../../base/platform/sha256";
 import type { RunOutcome } from "../../run/outcome";
 import { isFailedFollowUp } from "../../run/points";
@@ -23,6 +24,8 @@ export function earnedBySeeds(
 
 export function testGrade(result: ScenarioResult, plan: LabPlan, failure: TestGrade["failure"]): TestGrade {
   const { scenario, title, points, seedsPlanned, runs } = result;
+  const planned = plan.tests.find(({ name }) => name === scenario)!;
+  const warnings = warningsIn(runs.filter(({ seed }) => !isHiddenSeed(planned, seed)));
   const hasCap = plan.safetyCap !== undefined;
   const seedsPassed = runs.filter((run) => run.verdict === "pass" || (hasCap && isFailedFollowUp(run))).length;
   const reason = doubtAbout(result, seedsPassed, plan.credit);
@@ -35,13 +38,11 @@ export function testGrade(result: ScenarioResult, plan: LabPlan, failure: TestGr
     seedsPlanned,
     seedsRun: runs.length,
     seedsPassed,
-    openSeeds: openSeedsIn(
-      runs,
-      plan.tests.find(({ name }) => name === scenario)!,
-    ),
+    openSeeds: openSeedsIn(runs, planned),
     cappedBy: hasCap ? result.cappedBy : undefined,
     reason,
     failure: reason === undefined ? failure : undefined,
+    ...(warnings.length > 0 && { warnings }),
     hash: hashOf(runs),
   };
 }

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { FAILED_TEST, FULL_GRADE, gradeWith, labWith, testWith } from "../grade.fixture";
 import { failedOnHiddenSeed } from "../hidden-run";
+import { withoutHiddenTests } from "../hidden-test";
 import type { Grade, TestGrade } from "../result";
 import { ODD_NAMES, sampleGrades } from "./class-grades.fixture";
 import { studentPage } from "./student-page";
@@ -85,4 +86,12 @@ test("nothing runs on the page, whatever a name or a message says, and nobody el
     }),
     { numRuns: 30 },
   );
+});
+
+test("a warning appears once and as text, unless it comes from a hidden test", () => {
+  const warned = (line: number) => testWith({ warnings: [{ file: "<b>.go", line, text: "<i>", token: "2a/x/1" }] });
+  const grade = gradeWith([labWith([warned(30), warned(30), { ...warned(40), hidden: true }])]);
+  const page = studentPage(withoutHiddenTests(grade), { ...OPTIONS, showHidden: false });
+  expect(page.match(/\.go:\d+|<b>\.go|<i>/g)).toEqual([".go:30"]);
+  expect(studentPage(FULL_GRADE, OPTIONS)).not.toContain("Warnings");
 });

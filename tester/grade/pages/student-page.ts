@@ -20,6 +20,7 @@ import {
 import { capInWords, keepsPoints } from "../safety-cap";
 import { shortHash } from "../intake/submission";
 import { failureGroups, type FailureGroup } from "./failure-groups";
+import { warningsSection } from "./sections/warnings-section";
 import { BANNER } from "./student-folder";
 import { markOf } from "./test-column";
 import { commandMarkup, nameMarkup, replayMarkup, visibleName } from "./markup";
@@ -54,7 +55,7 @@ ${labs
   .join("\n")}
 </header>
 <main>
-${[...failedSection(labs, options), ...labs.map(labSection)].join("\n")}
+${[...failedSection(labs, options), ...warningsSection(labs, options.impl ?? DEFAULT_IMPL), ...labs.map(labSection)].join("\n")}
 </main>`;
   return documentOf({ title: `${visibleName(submission)}: ${said}`, style: options.style, body });
 }
