@@ -134,19 +134,23 @@ function notApplied(end: Ending, leader: Seen, links: readonly Link[]): Fact[] {
 /** Reports a leader that has applied entries but doesn't send them to a follower, or doesn't report them as committed. */
 function notOffered(end: Ending, { leader, follower, sent, lately }: Link): Fact[] {
   const [from, to, applied] = [end.name(leader.id), end.name(follower.id), appliedBy(leader)];
-  if (lately.length < REPEATS_MIN || appliedBy(follower) >= applied) return [];
+  if (lately.length < REPEATS_MIN) return [];
+  // The leader has had no chance to report what it applied after its last request.
+  const since = end.eventsOf("apply", leader.id).find(({ n }) => n > lately.at(-1)!.send.n);
+  const due = since === undefined ? applied : since.index - 1;
+  if (appliedBy(follower) >= due) return [];
   const has = `${from} has applied up to index ${applied}, but`;
   const offered = highest(
     lately,
     ({ request }) => endOf(request) ?? (request?.kind === "heartbeat" && !request.isLoaded ? 0 : NaN),
   );
-  if (Math.max(offered, highest(sent, confirmedBy)) < applied)
+  if (Math.max(offered, highest(sent, confirmedBy)) < due)
     return fact(
       "not-offered",
       `${has} its ${lately.length} requests to ${to} ${LATELY} ${offered === 0 ? "had no entries" : `went only up to index ${offered}`}`,
     );
   const told = highest(lately, commitIn);
-  return told < applied
+  return told < due
     ? fact("commit-not-told", `${has} ${LATELY} it never sent ${to} a leaderCommit above ${told}`)
     : [];
 }
