@@ -80,3 +80,18 @@ withGo("a service's lost wake-up is found without a stall in the lent Raft", asy
   const failed = await firstFailure(20, (draw) => runOnce(program, scenario, 1, `q20.${draw}.stalls`));
   expect(failed!.outcome.violation!.got).toContain("its handler hasn't returned");
 });
+
+withGo("a service may get entries again after a snapshot that rolls it back", async () => {
+  const compact = "rf.compact(index, rf.entry(index).Term, snapshot)";
+  const files = changedReference([
+    ["raft/snapshot.go", compact, `${compact}\nrf.lastApplied = 0\nrf.committed.Signal()`],
+    [
+      "kvraft/server.go",
+      "kv.rf.Snapshot(",
+      "go func(i int, s []byte) { time.Sleep(patience / 25); kv.rf.Snapshot(i, s) }(",
+    ],
+  ]);
+  const [program, scenario] = [await loaded(files, "3b"), findScenario("3b", "snapshot-rpc")!];
+  const { outcome } = await runOnce(program, scenario, 1, "");
+  expect([outcome.verdict, outcome.violation]).toEqual(["pass", undefined]);
+});

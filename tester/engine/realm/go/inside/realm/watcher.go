@@ -9,12 +9,14 @@ import (
 
 // watcher reports the messages on applyCh to the host in Lab 3. In that lab, Raft and the service may define their own messages,
 // and in 2020 they had to for snapshots. So the watcher reports commands, and treats a gap between two commands as a snapshot if
-// a snapshot may have been delivered in between. It ignores stale snapshots, because the clerks' results show how the service
-// handled them.
+// a snapshot may have been delivered in between. It ignores a stale snapshot and the entries that are repeated after it, because
+// the clerks' results show how the service handled them.
 type watcher struct {
 	fields reader
 	// The latest message since the last command that could have been a snapshot.
 	unplaced *applyMsg
+	// Whether a stale snapshot has been delivered since the last new command.
+	isRolledBack bool
 	// The indexes of the empty messages after the last command, which may be no-ops.
 	skipped map[int]bool
 }
@@ -25,6 +27,7 @@ func (w *watcher) watch(message reflect.Value) {
 	case isCommand(m, message):
 		w.command(m)
 	case (m.isSnapshot || len(m.snapshot) > 0) && m.snapshotIndex > 0:
+		w.isRolledBack = w.isRolledBack || m.snapshotIndex < applied
 		if m.snapshotIndex > applied {
 			reportSnapshot(m)
 		}
@@ -55,14 +58,14 @@ func (w *watcher) command(m applyMsg) {
 	for index := first; index < m.index; index++ {
 		reportCommand(applyMsg{index: index})
 	}
-	w.unplaced = nil
+	w.unplaced, w.isRolledBack = nil, false
 	clear(w.skipped)
 	reportCommand(m)
 }
 
-// isRepeating reports whether a custom snapshot message may have rolled the service back, so that it needs entries again.
+// isRepeating reports whether a snapshot may have rolled the service back, so that it needs entries again.
 func (w *watcher) isRepeating() bool {
-	return w.unplaced != nil && !w.fields.hasSnapshots()
+	return w.isRolledBack || w.unplaced != nil && !w.fields.hasSnapshots()
 }
 
 func (w *watcher) snapshot() []byte {
