@@ -150,9 +150,7 @@ function notOffered(end: Ending, { leader, follower, sent, lately }: Link): Fact
       `${has} its ${lately.length} requests to ${to} ${LATELY} ${offered === 0 ? "had no entries" : `went only up to index ${offered}`}`,
     );
   const told = highest(lately, commitIn);
-  return told < due
-    ? fact("commit-not-told", `${has} ${LATELY} it never sent ${to} a leaderCommit above ${told}`)
-    : [];
+  return told < due ? fact("commit-not-told", `${has} ${LATELY} it never sent ${to} a leaderCommit above ${told}`) : [];
 }
 
 function followerBehind(end: Ending, { follower, lately }: Link): Fact[] {

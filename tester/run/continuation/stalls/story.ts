@@ -33,15 +33,18 @@ function paragraphOf({ stall, end }: StallSpan, events: readonly TraceEvent[]): 
     stall.did.length === 0
       ? `At ${secondsOf(stall.atUs)}, the tester delayed a goroutine of ${name} ${delay}`
       : `A goroutine of ${name} ${stall.did.join(" and ")}. At ${secondsOf(stall.atUs)}, the tester delayed it ${delay}`;
-  return changes.length === 0 ? opening : `${opening} In the meantime, ${name} ${listed(changes.map(shown))}.`;
+  const meantime = changes.length === 0 ? "" : ` In the meantime, ${name} ${listed(changes.map(shown))}.`;
+  return `${opening}${meantime}${end === undefined ? " The goroutine was still delayed when the run ended." : ""}`;
 }
 
 function changesIn(before: TraceEvent[], during: TraceEvent[], events: readonly TraceEvent[]): string[] {
   const [was, is] = [before, during].map((some) => some.filter((event) => event.kind === "state").at(-1));
   const applied = during.filter((event) => event.kind === "apply").at(-1);
+  const delivered = during.filter((event) => event.kind === "applySnapshot").at(-1);
   const changes = [
     was && is && `went from ${standingOf(was)} to ${standingOf(is)}`,
     during.some((event) => event.kind === "save" && event.snapshot !== undefined) && "saved a snapshot",
+    delivered && `delivered a snapshot up to index ${delivered.index}`,
     applied && `applied index ${applied.index}`,
   ].filter((change) => typeof change === "string");
   return changes.length > 0 ? changes : inputsIn(during, events);
