@@ -21,10 +21,12 @@ export class BranchLog implements Bootable {
   realm(): Mailbox {
     const realm = this.loaded.realm();
     this.realms.add(realm);
+    const { ended } = realm;
     // Collect a realm's branches as soon as it ends, so that its memory is freed as in any other run.
     realm.ended = () => {
       this.read(realm);
       realm.ended = undefined;
+      ended?.();
     };
     return realm;
   }
