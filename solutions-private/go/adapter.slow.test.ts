@@ -291,3 +291,38 @@ withGo("a program quotes no loop of the course's Raft, and a persister with othe
   });
   expect(built).toHaveProperty("program.go.loops", { "raft/own.go:2": "func f() { for {} }" });
 });
+
+const UNFORMATTED = `package raft
+import ("sync"; "6.5840/labrpc")
+type condition = *sync.Cond
+type box[T any] struct { sync.RWMutex; *labrpc.ClientEnd; once sync.Once; a sync.Cond; b condition; c chan T; n int }
+type embeds struct{ *sync.Cond }
+func (b *box[T]) each(yield func(T) bool) {for v := range b.c {b.n++;if !yield(v) {return}}}
+func (b *box[T]) f(e embeds) T {
+  for b.n == 0 {b.a.Wait()}
+  for range b.c {b.b.Wait();e.Wait()}
+  go func(){(*b.b).
+    Wait()}()
+  for range b.each {b.RLock();defer b.RUnlock()}
+  b.once.Do(func(){b.n++})
+  if b.TryLock() {defer (*sync.RWMutex).Unlock(&b.RWMutex)} else if b.n++; b.n > 1 {goto again}
+  go b.Call(
+    "Raft.Ping", &b.n, nil,
+  )
+  switch b.n {case 1:b.n++;fallthrough;default:b.a.Wait()}
+again:
+  b.a.Wait()
+outer:
+  for b.n > 0 {inner:select {case <-b.c:break inner;default:continue outer}}
+  select {case v := <-b.c:return v}
+}
+var _ = (*box[int]).f`;
+
+withGo(
+  "scheduling points fit into any statement, and a student can't avoid them with a lent file's marker",
+  async () => {
+    const built = await build({ ...GO_CONTROL_FILES, "raft/box.go": asLent(UNFORMATTED) });
+    const wake = expect.objectContaining({ file: "raft/box.go", line: 8, kind: "wake" }) as unknown;
+    expect(built).toHaveProperty("program.go.points", expect.arrayContaining([wake]));
+  },
+);

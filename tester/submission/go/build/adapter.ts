@@ -49,7 +49,9 @@ export async function outlinesOf(files: readonly SubmittedFile[], site: Site): P
  */
 export function rewrite(plan: GoPlan, compiled: string, how: "full" | "plain", site: Site): Promise<Rewritten> {
   const { packages, isService } = plan;
-  const lent = plan.sources.filter(({ text }) => isLent(text)).map(({ name }) => name);
+  // A student can copy the marker. A course lends only the Raft under a service, so the marker exempts no other file from stalls.
+  const lendable = packages.flatMap(({ isRaft, files }) => (isService && isRaft ? files : []));
+  const lent = lendable.filter(({ text }) => isLent(text)).map(({ name }) => name);
   return ask("rewrite", { packages, lent, compiled, isService, isPlain: how === "plain" }, site);
 }
 

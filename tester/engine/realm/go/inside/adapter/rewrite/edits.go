@@ -25,6 +25,11 @@ func (f *File) insert(at token.Pos, text string) {
 	f.edits = append(f.edits, edit{at, at, text})
 }
 
+// insertLast inserts text after all other insertions at its position, such as a statement that a later rewrite prepends.
+func (f *File) insertLast(at token.Pos, text string) {
+	f.lastEdits = append(f.lastEdits, edit{at, at, text})
+}
+
 func (f *File) wrap(node ast.Node, before, after string) {
 	f.insert(node.Pos(), before)
 	f.insert(node.End(), after)
@@ -47,10 +52,11 @@ func (f *File) atStart(statement string) {
 
 // edited returns the new text. A line directive follows each edit, so that every token keeps its reported line and column.
 func (f *File) edited() string {
-	slices.SortStableFunc(f.edits, func(a, b edit) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to)) })
+	edits := slices.Concat(f.edits, f.lastEdits)
+	slices.SortStableFunc(edits, func(a, b edit) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to)) })
 	var text strings.Builder
 	done := 0
-	for _, each := range f.edits {
+	for _, each := range edits {
 		from, to := syntax.At(each.from), syntax.At(each.to)
 		fmt.Fprintf(&text, "%s%s/*line :%d:%d*/", f.Text[done:from.Offset], each.text, to.Line, to.Column)
 		done = to.Offset

@@ -33,11 +33,11 @@ type File struct {
 	Name, Text, Origin string
 	Imports            map[string]string
 
-	pkg     *Package
-	tree    *ast.File
-	isValid bool
-	edits   []edit
-	ending  string
+	pkg              *Package
+	tree             *ast.File
+	isValid          bool
+	edits, lastEdits []edit
+	ending           string
 }
 
 // Answer holds the rewritten files.

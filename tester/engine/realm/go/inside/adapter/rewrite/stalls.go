@@ -104,10 +104,11 @@ func (m *marker) awaited(statement ast.Stmt) ast.Expr {
 
 func (m *marker) markWait(statement ast.Stmt, cond ast.Expr) {
 	at, name, address := statement.Pos(), types.ExprString(cond), "&"
-	if isPointer(m.TypeOf(cond)) {
+	if isPointer(m.underlying(cond)) {
 		address = ""
 	}
-	m.file.insert(at, fmt.Sprintf("%s;raftlabWait(%d,%s", m.pass(at, "wait", name), m.add(at, "wake", name), address))
+	m.file.insert(at, m.pass(at, "wait", name)+";")
+	m.file.insertLast(at, fmt.Sprintf("raftlabWait(%d,%s", m.add(at, "wake", name), address))
 	m.file.edits = append(m.file.edits, edit{cond.End(), statement.End(), ")"})
 }
 
