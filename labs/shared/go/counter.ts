@@ -14,22 +14,6 @@ import (
 	tester "course/tester1"
 )
 
-type Increment struct{ ID string }
-
-type Counted struct {
-	ID    string
-	Count int
-}
-
-type SubmitReply struct {
-	Status    string
-	Result    map[string]any
-	CountHere int
-}
-
-type LookArgs struct{}
-type LookReply struct{ IDs []string }
-
 type CounterServer struct {
 	layer *rsm.RSM
 	ids   []string
@@ -80,6 +64,7 @@ func (s *CounterServer) Submit(request *Increment, reply *SubmitReply) {
 func (s *CounterServer) Look(_ *LookArgs, reply *LookReply) { reply.IDs = slices.Clone(s.ids) }
 `;
 
+/** The messages are declared here, so that this file compiles without the server. */
 const CLERK = `
 import (
 	"strconv"
@@ -87,6 +72,22 @@ import (
 	"raftlab/labrpc"
 	"raftlab/service"
 )
+
+type Increment struct{ ID string }
+
+type Counted struct {
+	ID    string
+	Count int
+}
+
+type SubmitReply struct {
+	Status    string
+	Result    map[string]any
+	CountHere int
+}
+
+type LookArgs struct{}
+type LookReply struct{ IDs []string }
 
 const pause = 50 * time.Millisecond
 
@@ -155,4 +156,10 @@ export const COUNTER_IN_GO: GoTable = {
   methods: { Submit: "submit", Look: "look" },
   fields: { ID: "id", IDs: "ids", Status: "status", Result: "result", CountHere: "countHere" },
   classes: { CounterServer: { source: SERVER }, CounterClerk: { source: CLERK } },
+};
+
+/** The counter's classes for another service, whose own tests must run even if the counter doesn't compile. */
+export const OPTIONAL_COUNTER_IN_GO: GoTable["classes"] = {
+  ...COUNTER_IN_GO.classes,
+  CounterServer: { source: SERVER, isOptional: true },
 };

@@ -1,7 +1,7 @@
 /** The replicated store of Labs 4B and 4C, and its laws. */
 import { service, type LabDefinition } from "raftlab/kit";
 import { COUNTER } from "../counter/classes";
-import { COUNTER_IN_GO } from "../go/counter";
+import { OPTIONAL_COUNTER_IN_GO } from "../go/counter";
 import { REPLICATED_STORE_IN_GO } from "../go/store";
 import { LOCK_OPERATIONS, oneHolder, onlyGetAndPut } from "../lock/laws";
 import { clerksReportTheReply, formsOf, messagesKeepTheirForm, versionsAreLinearizable } from "../versioned/laws";
@@ -50,7 +50,7 @@ export const WITH_COUNTER = {
       counter: { ...COUNTER.clerk, operations: COUNTER.operations, isOptional: true },
     },
     languages: {
-      go: { ...REPLICATED_STORE_IN_GO, classes: { ...REPLICATED_STORE_IN_GO.classes, ...COUNTER_IN_GO.classes } },
+      go: { ...REPLICATED_STORE_IN_GO, classes: { ...REPLICATED_STORE_IN_GO.classes, ...OPTIONAL_COUNTER_IN_GO } },
     },
   }),
 };

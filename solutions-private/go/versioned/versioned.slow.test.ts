@@ -1,5 +1,6 @@
 /** Runs each Go service once. versioned.long.test.ts has the remaining tests. */
 import { HAS_GO } from "../forms.fixture";
+import { replica, rsm } from "./form-files";
 import { outcomeOf } from "./runs.fixture";
 import { WRONG_FORMS } from "./wrong-forms";
 
@@ -25,4 +26,9 @@ withGo.each([
   const { violation } = await outcomeOf(year, caughtBy.token, changes);
   expect(violation?.law).toBe(caughtBy.law);
   expect(violation?.evidence?.join("\n")).toMatch(cause);
+});
+
+withGo("a layer that the tester's counter doesn't compile with still runs the store and the lock", async () => {
+  const renamed = [rsm("func MakeRSM(", "func New("), replica("rsm.MakeRSM(", "rsm.New(")];
+  expect((await outcomeOf(2025, "4b/lock/1", renamed)).verdict).toBe("pass");
 });

@@ -1,5 +1,5 @@
 import { serviceFiles } from "./main-package";
-import { withoutOptional, type GoService } from "./service-table";
+import { optionalClassesOf, withoutClasses, type GoService } from "./service-table";
 
 const TABLE: GoService = {
   receiver: "QueueServer",
@@ -39,12 +39,12 @@ test.each([
   );
 });
 
-test("a second build leaves out the optional classes, and there is no third", () => {
-  const needed = withoutOptional(TABLE)!;
+test("a second build leaves out the optional classes", () => {
+  const needed = withoutClasses(TABLE, optionalClassesOf(TABLE));
   expect(
     textsFor(needed)
       .join()
       .match(/Class: "\w+"|Popper/g),
   ).toEqual(['Class: "Queue"', 'Class: "Pusher"']);
-  expect(withoutOptional(needed)).toBeUndefined();
+  expect(optionalClassesOf(needed)).toEqual([]);
 });

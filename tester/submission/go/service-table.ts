@@ -37,9 +37,13 @@ export interface GoService {
   fields: Readonly<Record<string, string>>;
 }
 
-/** Returns the table without its optional classes, or undefined if it has none. */
-export function withoutOptional(table: GoService): GoService | undefined {
-  const classes = Object.entries(table.classes).filter(([, each]) => !("isOptional" in each));
-  if (classes.length === Object.keys(table.classes).length) return undefined;
-  return { ...table, classes: Object.fromEntries(classes) };
+export function optionalClassesOf({ classes }: GoService): string[] {
+  return Object.keys(classes).filter((name) => "isOptional" in classes[name]);
+}
+
+export function withoutClasses(table: GoService, names: readonly string[]): GoService {
+  return {
+    ...table,
+    classes: Object.fromEntries(Object.entries(table.classes).filter(([name]) => !names.includes(name))),
+  };
 }

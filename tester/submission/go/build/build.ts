@@ -18,7 +18,7 @@ import { functionsIn, plainSymbol } from "../functions";
 import { gapSentence } from "../gaps";
 import { hasCourseFields, type Outline } from "../outline";
 import { planOf, type GoPackage, type GoPlan, type GoWorld } from "../plan";
-import { withoutOptional } from "../service-table";
+import { optionalClassesOf, withoutClasses } from "../service-table";
 import type { BuildRequest, Workshop } from "../../language";
 import { isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
@@ -64,7 +64,7 @@ export async function buildGo(
   }
 }
 
-/** Builds the whole target if possible, and otherwise without its optional classes. */
+/** Builds the whole target if possible, and otherwise without one or all of its optional classes. */
 async function buildTarget(
   files: readonly SubmittedFile[],
   target: GoTarget,
@@ -74,12 +74,22 @@ async function buildTarget(
   const sources = await outlinesOf(files, site);
   const build = (each: GoTarget): Promise<Compiled> =>
     buildPlan(planOf(files, sources, each, worldOf(site.go)), each, order, site);
-  const needed = typeof target === "string" ? undefined : withoutOptional(target);
-  if (needed === undefined) return build(target);
-  const whole = await build(target).catch((error: unknown) => {
+  const optional = typeof target === "string" ? [] : optionalClassesOf(target);
+  if (typeof target === "string" || optional.length === 0) return build(target);
+  const tryWithout = (...names: string[]): Promise<Compiled | undefined> =>
+    ifBuilt(build(withoutClasses(target, names)));
+  let best = await tryWithout();
+  if (best !== undefined) return best;
+  const least = await build(withoutClasses(target, optional));
+  if (least.ok && optional.length > 1) for (const name of optional) best ??= await tryWithout(name);
+  return best ?? least;
+}
+
+async function ifBuilt(building: Promise<Compiled>): Promise<Compiled | undefined> {
+  const compiled = await building.catch((error: unknown) => {
     if (!(error instanceof KitGap)) throw error;
   });
-  return whole?.ok ? whole : build(needed);
+  return compiled?.ok ? compiled : undefined;
 }
 
 async function buildPlan(
