@@ -13,8 +13,8 @@ import { searchByWalks, walkEventsOf } from "./search/walks";
 /** If a replayed audit passes, it is retried from this many events, since a code change may have shifted the event numbers. */
 const AUDITED_AGAIN = 6;
 
-/** These keep a warning within the limits of an outcome's schema. */
-const [WHAT_MAX, WARNINGS_MAX] = [300, 20];
+/** The maximum number of characters that a warning quotes from a failure. */
+const WHAT_MAX = 300;
 
 interface FurtherRuns {
   failed: Run | undefined;
@@ -56,9 +56,9 @@ function noting(passed: Run, failed: Run | undefined): Run {
   if (last === undefined) return passed;
   const { token, violation } = failed!.outcome;
   const [, file, line] = /^([^]*):(\d+)$/.exec(last.stall.place)!;
-  const text = `A run fails if a goroutine is delayed here. ${brief(violation!.what, WHAT_MAX)}`;
+  const text = `a run fails if a goroutine is delayed here. ${brief(violation!.what, WHAT_MAX)}`;
   const warnings = [{ file, line: Number(line), text, token }, ...(passed.outcome.warnings ?? [])];
-  return { ...passed, outcome: { ...passed.outcome, warnings: warnings.slice(0, WARNINGS_MAX) } };
+  return { ...passed, outcome: { ...passed.outcome, warnings } };
 }
 
 /** Audits the run, after removing any audit from its edits. If that audit named continuations, the same ones are played. */

@@ -130,3 +130,18 @@ test("closing the pool while its child is crashing cancels the run", async () =>
   setTimeout(() => pool.close(), 500);
   await expect(run).rejects.toThrow(GivenUp);
 });
+
+test.each([
+  ["stalls", "pass"],
+  ["loss", "fail"],
+])("if the child crashes twice in the continuation %s, the verdict is %s", async (name, verdict) => {
+  const mark = JSON.stringify(join(root, name));
+  const crashesTwice = `const fs = require("fs");
+    fs.appendFileSync(${mark}, "x");
+    if (fs.statSync(${mark}).size > 2) return say(${JSON.stringify({ kind: "reply", reply: { outcome: PASSED }, residentMb: 50 })});
+    say({ kind: "follow-up", edits: "q9.1.${name}" });
+    parent.end(() => process.exit(7));`;
+  const pool = new Pool(PROGRAM, 1, CONFINEMENT, kitWith(crashesTwice));
+  const { outcome } = await pool.run({ ...REQUEST, followsUp: true }).finally(() => pool.close());
+  expect(outcome.verdict).toBe(verdict);
+});

@@ -36,6 +36,10 @@ function runOf(request: RunRequest, { followUp }: Ending): RunRequest {
   return withoutFollowUps({ ...request, edits: followUp?.edits ?? request.edits });
 }
 
+/**
+ * Whether a request ended in its audit with stalls. That is the last follow-up, so all others have passed. An exceeded limit or a
+ * crashed process then proves nothing, since a goroutine may have been stalled.
+ */
 function wasStalling({ edits }: RunRequest, { followUp }: Ending): boolean {
   return parseEdits(followUp?.edits ?? "").some(hasStalls) && !parseEdits(edits).some(hasStalls);
 }
@@ -104,7 +108,6 @@ export class Pool implements Runner {
 
   /** Repeats only the run that exceeded a limit: the requested run, or the audit or walk that followed it. */
   private async repeatAlone(request: RunRequest, ending: OverLimit, failed?: Failed): Promise<RunReply> {
-    // Stalls are the last follow-up, so all others have passed. A limit proves nothing, since a goroutine may have been stalled.
     if (wasStalling(request, ending)) return this.alone(withoutFollowUps(request));
     return endedIn(ending, await this.alone(runOf(request, ending), ending, failed));
   }
@@ -182,6 +185,7 @@ export class Pool implements Runner {
     const [before, last] = failed.map((each) => (each as Exclude<Failed, { kind: "fault" }>).how);
     const isOwn = failed.every(({ kind }) => kind === "died") && (await this.works());
     if (this.isClosed) throw new GivenUp();
+    if (isOwn && wasStalling(request, failed[1])) return this.alone(withoutFollowUps(request));
     if (isOwn) return endedIn(failed[1], { outcome: crashedOutcome(runOf(request, failed[1]), last) });
     throw new KitFault(`a child process exited twice without replying (${before})`);
   }
