@@ -59,3 +59,11 @@ test("an entry needs three different servers of five, however often its command 
   expect(applied(...taken, ...heard(0, 1))?.got).toBe("S0, S1");
   expect(applied(...heard(0, 1), ...heard(0, 4), ...taken)).toBeUndefined();
 });
+
+test("each start of a command counts only the messages that follow it", () => {
+  const [here, elsewhere] = [start(1, '"x"'), start(0, '"x"')];
+  const applied = apply(1, 1, '"x"');
+  const before = [start(1, '"y"'), ...heard(1, 2)];
+  expect(breach(elsewhere, ...before, here, applied)).toMatchObject({ got: "S1" });
+  expect(breach(...before, here, elsewhere, applied)).toMatchObject({ got: "S1" });
+});

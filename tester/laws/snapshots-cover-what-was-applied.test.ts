@@ -27,3 +27,8 @@ test("a failure says whether the unknown snapshot was saved or delivered", () =>
   expect(breach([save(1, "x")])?.what).toBe("S1 saves a snapshot that the service never made.");
   expect(breach([applySnapshot(1, 9)])?.what).toBe("S1 delivers a snapshot that the service never made.");
 });
+
+test("a snapshot's index may not be too low either", () => {
+  const found = breach([...begun, applySnapshot(1, 1, "state at 2")]);
+  expect(found).toMatchObject({ expected: "snapshotIndex 2", got: "snapshotIndex 1" });
+});

@@ -301,3 +301,11 @@ test("a reply is measured in UTF-8 bytes", async () => {
   await callers.sim.run();
   expect(callers.calls.bytes).toBe(1 + 5);
 });
+
+test("the time until a crash is noticed depends on the request's own link and number", async () => {
+  const callers = new Callers();
+  callers.handle = () => callers.crash(1);
+  callers.call(2, 1);
+  await callers.sim.run();
+  expect(callers.settled).toMatchObject([{ atUs: 1_000 + callers.calls.network.crashNoticeUs(2, 1, 0) }]);
+});

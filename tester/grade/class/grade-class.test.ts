@@ -1,5 +1,6 @@
 /** Each option, setting and table reaches the final points. The runs' outcomes are scripted, so no child process starts. */
 import { join } from "node:path";
+import { currentCourse } from "../../course/course";
 import { tokenOf } from "../../course/token";
 import { programOf, raftWith } from "../../engine/realm/lone-server.fixture";
 import type { RunRequest } from "../../run/child/child-messages";
@@ -81,6 +82,12 @@ test("the cap comes from the option, then from the folder, then from the setting
   expect(await totals({ out })).toEqual([80, 80]);
   expect(await totals({ out, safetyCap: 60 })).toEqual([60, 60]);
   expect(await totals({ out })).toEqual([60, 60]);
+});
+
+test("with the option's cap, the seeds after a failed audit run even if the course has no cap", async () => {
+  jest.replaceProperty(currentCourse(), "safetyCap", "none");
+  scripted = AUDIT;
+  expect(await totals({ safetyCap: 99 })).toEqual([99, 99]);
 });
 
 test("only the submissions that are asked for are graded again", async () => {

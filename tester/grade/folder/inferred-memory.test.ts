@@ -89,3 +89,10 @@ test("output files and their formats are recognized by name, even for a student 
     anonymous: true,
   });
 });
+
+test.each([0, 70])("a cap of %i, the credit and --run-all are inferred from provenance", (safetyCap) => {
+  const scoring = { safetyCap, credit: "fraction" } as const;
+  const labs = provenanceWith([]).labs.map((lab) => ({ ...lab, ...scoring }));
+  const memory = memoryOf({ provenance: provenanceWith([], { labs, runsAll: true }), grades: [] });
+  expect(memory).toMatchObject({ choices: { ...scoring, runAll: true }, fromSettings: [] });
+});

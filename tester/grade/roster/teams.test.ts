@@ -155,3 +155,15 @@ test("overridden cells, cells without a student and other sheets are reported", 
     ]),
   );
 });
+
+test("teammates who hand in the same files share an extension, but each copy has its own time", () => {
+  const table = `login,team,extension,submitted\na,x,,${on(8)}\nb,x,1,${on(9)}`;
+  const { grades } = graded(table, ["a", "b"], { hashes: { a: "same", b: "same" } });
+  expect(grades.map(({ lateness }) => lateness?.days)).toEqual([undefined, 1]);
+});
+
+test("a group of six can be a team, but a group of seven can't", () => {
+  const ownersAmong = (logins: string): string[] =>
+    ownersIn(graded(`login,group\n${logins.replace(/./g, "$&,x\n")}`, ["a"]));
+  expect([ownersAmong("abcdef"), ownersAmong("abcdefg")]).toEqual([["abcdef"], ["a"]]);
+});
