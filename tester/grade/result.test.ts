@@ -21,6 +21,7 @@ import {
   rounded,
   unitSchema,
   unsupportedLabs,
+  whyOpen,
   type LabGrade,
 } from "./result";
 
@@ -65,6 +66,13 @@ test("a missing grade says whether grading again can help", () => {
   expect(noGradeWords({ labs: [FAULT_LAB] })).toBe("no grade yet");
 });
 
+test("only an open lab part gives the instructor something to settle", () => {
+  const open = { ...FAULT_LAB, isOpen: true as const, because: "Choose an attempt." };
+  expect(whyOpen({ labs: [FAULT_LAB] })).toBeUndefined();
+  expect(whyOpen({ labs: [FAULT_LAB, open] })).toBe("Choose an attempt.");
+  expect(whyOpen({ labs: [{ ...open, because: undefined }] })).toBe("");
+});
+
 test("only what changes the total is listed as a correction", () => {
   expect(correctionsInWords({ labs: [] })).toEqual([]);
   expect(correctionsInWords({ labs: [], lateness: { days: 1, percent: 0 } })).toEqual([]);
@@ -92,10 +100,11 @@ test("a stored grade is read back with every field", () => {
       verdict,
     })),
   ];
-  const fault = { ...FAULT_LAB, hasHiddenTests: true, isUnsupported: true } as const;
+  const fault = { ...FAULT_LAB, hasHiddenTests: true, isUnsupported: true, isOpen: true } as const;
   const labs = [labWith(tests, { cap: 30, earned: 30 }), fault];
   const grades = [MIXED_GRADE, gradeWith(labs, { lateness, adjustments, worth: { "2a": 50 } })];
-  const file = { format: "raftlab/grades/1", grades };
+  const absent = [{ name: "Bob", id: "2", login: "bob", section: "", open: "Confirm the match." }];
+  const file = { format: "raftlab/grades/1", grades, absent };
   expect(gradesFileSchema.parse(file)).toEqual(file);
   const program = { compiled: "c", sources: "s", logsLines: true };
   const line = { result: labs[0], cost, program, submission: "ada", submissionHash: "a", groundHash: "g" };

@@ -5,7 +5,7 @@ import { join, sep } from "node:path";
 import { writeWholeFile } from "../../base/whole-file";
 
 const made: string[] = [];
-afterAll(() => made.forEach((folder) => rmSync(folder, { recursive: true })));
+afterAll(() => made.splice(0).forEach((folder) => rmSync(folder, { recursive: true })));
 
 export function put(folder: string, files: Readonly<Record<string, string>>): void {
   for (const [path, text] of Object.entries(files)) writeWholeFile(join(folder, path), text);

@@ -1,15 +1,15 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { attribute } from "./attribution";
+import { dirname, join } from "node:path";
+import { attribute, type Attributed } from "./attribution";
 import { latenessOf } from "./deadline";
-import { lateRuleFrom, rosterFrom, tellRoster } from "./roster-options";
+import { lateRuleFrom, readTable, rosterFrom, tellRoster } from "./roster-options";
 import { zoneNamed } from "./time/zone";
 import { noListener } from "../listener";
 
-const folder = mkdtempSync(join(tmpdir(), "roster-"));
-const file = join(folder, "class.csv");
-afterAll(() => rmSync(folder, { recursive: true }));
+let file: string;
+beforeEach(() => void (file = join(mkdtempSync(join(tmpdir(), "roster-")), "class.csv")));
+afterEach(() => rmSync(dirname(file), { recursive: true }));
 
 let said: string[];
 const hear = (sentence: string): void => void said.push(sentence);
@@ -78,4 +78,46 @@ test("the command says what it read, who has two submissions, and whose time is 
     "Remove the submissions that don't count, and run the command again.",
     "These submissions have no timestamp, so no late days are counted: zl1; Zoë Lee.",
   ]);
+});
+
+test("a penalty needs a deadline, which is read in the given date order", () => {
+  expect(lateRuleFrom({})).toEqual({ percentADay: 0 });
+  expect(() => lateRuleFrom({ latePenalty: 1 })).toThrow("--late-penalty needs --due");
+  expect(() => lateRuleFrom({ due: "soon" })).toThrow("--due takes a time");
+  const late = lateRuleFrom({ ...ASKED, due: "07/12/2026 23:59", dateOrder: "day-first" });
+  expect(late).toMatchObject({ dueMs: lateRuleFrom(ASKED).dueMs, percentADay: 10 });
+});
+
+test("a roster is optional, but a file that isn't one is refused", () => {
+  expect(rosterFrom(undefined, {}, listener)).toBeUndefined();
+  writeFileSync(file, "room,floor\n4,1\n");
+  expect(() => rosterFrom(file, {}, listener)).toThrow(`${file} can't be used as a roster`);
+});
+
+const [ADA, BOB] = ["Ada", "Bob"].map((name) => ({ name, id: "", login: "", section: "" }));
+
+test.each<[Partial<Attributed>, string[]]>([
+  [{}, []],
+  [{ absent: [ADA, BOB], undecided: new Map([["x", [BOB]]]) }, ["1 student submitted nothing: Ada.", "below: Bob."]],
+  [{ strangers: ["x"] }, ["Not on the roster: x."]],
+  [{ shared: ["x"] }, ["teammates: x."]],
+  [{ corrected: ["x"] }, ["replaces the platform's for: x."]],
+  [{ remote: ["x"] }, ["many months from the deadline: x."]],
+  [{ unused: ["B2"] }, ["have no effect:", "  B2"]],
+  [
+    { doubles: [ADA, BOB].map((student) => ({ student, submissions: ["x", "y", "z"], isByTeam: student === BOB })) },
+    ["Ada has 3 submissions", "Bob has 3 submissions", "Remove", "A team shares one submission"],
+  ],
+])("finding %# about the roster is reported by itself", (found, lines) => {
+  tellRoster({ ...attribute([], [], { late: lateRuleFrom({}) }), ...found }, listener);
+  expect(said).toEqual(lines.map((words): unknown => expect.stringContaining(words)));
+});
+
+test("a table in UTF-8 gets no warning, and isn't blamed for an error in the kit", () => {
+  writeFileSync(file, "login\nada\n");
+  expect(readTable(file, "roster", () => ({ account: [] })).account).toEqual([]);
+  const broken = (): never => {
+    throw new TypeError("a bug");
+  };
+  expect(() => readTable(file, "roster", broken)).toThrow(/^a bug$/);
 });

@@ -1,0 +1,70 @@
+/** Tests what a new folder takes from the one that `--compare` names. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { gradeWith, provenanceWith } from "../grade.fixture";
+import { assignmentFrom } from "../hunt/assignment";
+import { noListener } from "../listener";
+import type { Choices } from "./choices";
+import type { Past } from "./graded-folder";
+import { inheritedFrom } from "./inheritance";
+import type { MemoryAsked } from "./recall";
+
+const adjustments = [{ kind: "add" as const, points: 5, reason: "" }];
+const LATE = { due: "07/12/2026", latePenalty: 10, timeZone: "Asia/Tokyo", dateOrder: "day-first" } as const;
+
+/** Returns a folder with grades for Lab 2A. */
+function pastWith(choices: Choices, hunt?: string): Past {
+  const grades = [gradeWith([], { adjustments })];
+  return {
+    before: { format: "raftlab/grades/1", grades, provenance: provenanceWith([], { hunt }) },
+    memory: { choices, fromSettings: ["due"] },
+    written: new Map(),
+    isOfSubmission: () => false,
+  };
+}
+
+const inherited = (past: Past, typed: Partial<MemoryAsked> = {}, listener = noListener) =>
+  inheritedFrom("old", past, { out: "new", ...typed }, listener)?.memory;
+
+test("the roster, the late rule and the adjustments are inherited, but the options of the tests aren't", () => {
+  const choices = { ...LATE, labs: ["2a"], roster: "class.csv", match: ["x=ada"] };
+  const memory = inherited(pastWith({ ...choices, seeds: 3, credit: "fraction", safetyCap: 50 }));
+  expect(memory).toEqual({ choices, fromSettings: ["due"], unnamed: [], carried: new Map([["ada", adjustments]]) });
+});
+
+test("an old folder's unrecorded roster is needed only with a deadline", () => {
+  const before = { format: "raftlab/grades/1" as const, grades: [] };
+  const unnamedWith = (choices: Choices) =>
+    inherited({ ...pastWith({}), before, memory: { choices, fromSettings: [], unnamed: ["roster"] } })?.unnamed;
+  expect([unnamedWith(LATE), unnamedWith({})]).toEqual([["roster"], []]);
+});
+
+test.each(["before", "memory"])("nothing is inherited from a folder without `%s`", (field) => {
+  expect(inherited({ ...pastWith(LATE), [field]: undefined })).toBeUndefined();
+});
+
+test("only the same lab parts inherit", () => {
+  const listener = { ...noListener, note: jest.fn() };
+  expect(inherited(pastWith(LATE), { labs: ["2a"] })?.choices).toEqual(LATE);
+  expect(inherited(pastWith(LATE), { forget: ["labs"] })).toBeUndefined();
+  expect(inherited(pastWith(LATE), { labs: ["2a", "2b"] }, listener)).toBeUndefined();
+  expect(listener.note).toHaveBeenCalledWith(expect.stringContaining("old is the folder of Lab 2A"));
+});
+
+describe("a bug hunt", () => {
+  let folder: string;
+  beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), "hunt-"))));
+  afterEach(() => rmSync(folder, { recursive: true }));
+
+  test("shares only with a hunt that has the same key", () => {
+    const hunt = join(folder, "key.json");
+    const student = { name: "Ada", id: "1", login: "ada", section: "" };
+    const exercises = [{ student, folder: "ada", bug: "", sin: "", rules: [""], token: "", program: "" }];
+    writeFileSync(hunt, JSON.stringify({ format: "raftlab/hunt/1", lab: "2a", salt: "", exercises }));
+    const same = pastWith(LATE, assignmentFrom(hunt).hunt);
+    expect(inherited(same, { hunt })?.choices).toEqual(LATE);
+    for (const other of ["another key", undefined]) expect(inherited(pastWith(LATE, other), { hunt })).toBeUndefined();
+    for (const typed of [{}, { labs: ["2a"] }]) expect(inherited(same, typed)).toBeUndefined();
+  });
+});

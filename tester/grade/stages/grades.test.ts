@@ -1,0 +1,35 @@
+/** Tests that each input of the stage reaches the grades. */
+import { gradeOf, labWith, provenanceWith, testWith } from "../grade.fixture";
+import { pointsOf, type GradesFile } from "../result";
+import { Roster } from "../roster/roster";
+import { gradesOf } from "./grades";
+
+const NAMES = ["ada", "bob"];
+
+/** Grades two teammates who each handed in files with these hashes, one day late. */
+function graded(hashes: string[], options: Partial<Parameters<typeof gradesOf>[1]> = {}): GradesFile {
+  const submissions = NAMES.map((name) => ({ name, path: name, isLate: false, submittedAtMs: 1 }));
+  const roster = new Roster("login,team\nada,red\nbob,red\ncy,\n");
+  const ledger = { submissions, rows: [], waiting: new Map(), roster };
+  const provenance = provenanceWith([], { submissions: NAMES.map((name, i) => ({ name, hash: hashes[i] })) });
+  return gradesOf(
+    { ledger, candidates: [], tested: NAMES.map((name) => gradeOf(name)), provenance },
+    { judged: (tested) => tested, worth: {}, late: { percentADay: 0 }, adjustments: new Map(), ...options },
+  ).graded;
+}
+
+test("the assignment's own judgment is weighted, reduced for lateness, and adjusted", () => {
+  const file = graded(["a", "a"], {
+    judged: (tested) => tested.map((grade) => ({ ...grade, labs: [labWith([testWith({ earned: 10 })])] })),
+    worth: { "2a": 200 },
+    late: { dueMs: 0, percentADay: 10 },
+    adjustments: new Map([["bob", [{ kind: "add", points: 5, reason: "" }]]]),
+  });
+  expect(file.grades.map((grade) => pointsOf(grade).earned)).toEqual([18, 23]);
+  expect(file).toMatchObject({ format: "raftlab/grades/1", absent: [{ login: "cy" }] });
+});
+
+test("teammates' copies count as two submissions only if their files differ", () => {
+  const counts = (...hashes: string[]) => graded(hashes).grades[0].students?.map(({ submissions = 1 }) => submissions);
+  expect([counts("a", "a"), counts("a", "b")]).toEqual([[1], [2, 2]]);
+});

@@ -1,0 +1,36 @@
+/** Tests which submissions are graded again. */
+import { planFrom } from "../class/plan-options";
+import type { Again } from "../folder/regrading";
+import { noListener } from "../listener";
+import { Roster } from "../roster/roster";
+import { planOf } from "./plan";
+
+const ROSTER = new Roster("login,team\nada,red\nbob,\ncy,\ndee,red\neve,\n");
+const TESTS = planFrom({ labs: ["2a"], seeds: 1 }, noListener);
+const submissions = ["ada", "bob", "cy"].map((name) => ({ name, path: name, isLate: false }));
+
+/** Plans the shard that has Ada's and Cy's submissions. */
+function planned(again: Again, roster?: Roster, listener = noListener): Again {
+  const ledger = { submissions, rows: [], waiting: new Map(), roster };
+  return planOf(ledger, { tests: TESTS, shard: { number: 1, of: 2 }, again }, listener).again;
+}
+
+test.each([{ force: true }, { failed: true }, { only: ["cy"] }])("the plan keeps %j", (again) => {
+  const note = jest.fn();
+  expect(planned(again, undefined, { ...noListener, note })).toEqual(again);
+  expect(note).not.toHaveBeenCalled();
+});
+
+test("--only finds a submission by its author's teammate, and says so", () => {
+  const note = jest.fn();
+  expect(planned({ only: ["dee"] }, ROSTER, { ...noListener, note }).only).toEqual(["ada"]);
+  expect(note).toHaveBeenCalledWith(expect.stringContaining("a whole team"));
+});
+
+test.each([
+  ["adda", 'There is no submission "adda". Did you mean'],
+  ["eve", '--only "eve" submitted nothing.'],
+  ["bob", '--only "bob" is in another shard'],
+])("--only %s is refused", (name, words) => {
+  expect(() => planned({ only: [name] }, ROSTER)).toThrow(words);
+});
