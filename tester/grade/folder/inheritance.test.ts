@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { gradeWith, provenanceWith } from "../grade.fixture";
+import { gradeOf, gradeWith, provenanceWith } from "../grade.fixture";
 import { assignmentFrom } from "../hunt/assignment";
 import { noListener } from "../listener";
 import type { Choices } from "./choices";
@@ -10,12 +10,12 @@ import type { Past } from "./graded-folder";
 import { inheritedFrom } from "./inheritance";
 import type { MemoryAsked } from "./recall";
 
-const adjustments = [{ kind: "add" as const, points: 5, reason: "" }];
+const adjustments = [{ kind: "add" as const, points: 5, reason: "Bonus" }];
 const LATE = { due: "07/12/2026", latePenalty: 10, timeZone: "Asia/Tokyo", dateOrder: "day-first" } as const;
 
 /** Returns a folder with grades for Lab 2A. */
 function pastWith(choices: Choices, hunt?: string): Past {
-  const grades = [gradeWith([], { adjustments })];
+  const grades = [gradeWith([], { adjustments }), gradeOf("bob")];
   return {
     before: { format: "raftlab/grades/1", grades, provenance: provenanceWith([], { hunt }) },
     memory: { choices, fromSettings: ["due"] },
@@ -52,12 +52,28 @@ test("only the same lab parts inherit", () => {
   expect(listener.note).toHaveBeenCalledWith(expect.stringContaining("old is the folder of Lab 2A"));
 });
 
-describe("a bug hunt", () => {
+describe("with files", () => {
   let folder: string;
-  beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), "hunt-"))));
+  beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), "inheritance-"))));
   afterEach(() => rmSync(folder, { recursive: true }));
 
-  test("shares only with a hunt that has the same key", () => {
+  test.each([
+    [undefined, undefined, 0],
+    ["ada,5", undefined, 0],
+    ["ada,6", undefined, 1],
+    ["nobody,5", undefined, 1],
+    ["", undefined, 1],
+    ["", new Map([["ada", adjustments]]), 0],
+  ])("old table %# is reported only if it differs from the grades, whose adjustments count", (row, carried, notes) => {
+    if (row !== undefined) writeFileSync(join(folder, "adjustments.csv"), row && `student,add,reason\n${row},Bonus`);
+    const hear = jest.fn();
+    const past = { ...pastWith({}), memory: { choices: {}, fromSettings: [], carried } };
+    const saved = inheritedFrom(folder, past, { out: "new" }, { ...noListener, note: hear, result: hear });
+    expect(saved?.memory?.carried).toEqual(new Map([["ada", adjustments]]));
+    expect(hear.mock.calls).toEqual(Array(notes).fill([expect.stringContaining("may have changed")]));
+  });
+
+  test("a bug hunt shares only with a hunt that has the same key", () => {
     const hunt = join(folder, "key.json");
     const student = { name: "Ada", id: "1", login: "ada", section: "" };
     const exercises = [{ student, folder: "ada", bug: "", sin: "", rules: [""], token: "", program: "" }];
