@@ -39,7 +39,7 @@ function inDialect(explainer: Explainer, { changed, without }: Dialect): Explain
 }
 
 function explainerOf(events: readonly TraceEvent[]): Explainer {
-  // The explainers assume that a turn's effects follow from its input. A stalled goroutine acts on older input.
+  // The explainers assume that a turn's effects follow from its input. A stalled thread acts on older input.
   if (events.some(({ kind }) => kind === "stall")) return PLAIN;
   const { name } = protocolIn(events);
   const explainer = EXPLAINERS[familyOf(name)] ?? PLAIN;

@@ -4,7 +4,7 @@ import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/realm/mailbox";
 import { brief } from "../engine/trace/brief";
 import { isAudit, printEdits } from "../engine/trace/edit";
-import { stallsIn } from "../engine/trace/stalls";
+import { stallsIn, THREAD } from "../engine/trace/stalls";
 import { Auditor } from "./audit/auditor";
 import type { RunOptions } from "./playthrough";
 import { runOnce, type Run } from "./run";
@@ -56,7 +56,7 @@ function noting(passed: Run, failed: Run | undefined): Run {
   if (last === undefined) return passed;
   const { token, violation } = failed!.outcome;
   const [, file, line] = /^([^]*):(\d+)$/.exec(last.stall.place)!;
-  const text = `a run fails if a goroutine is delayed here. ${brief(violation!.what, WHAT_MAX)}`;
+  const text = `a run fails if a ${THREAD} is delayed here. ${brief(violation!.what, WHAT_MAX)}`;
   const warnings = [{ file, line: Number(line), text, token }, ...(passed.outcome.warnings ?? [])];
   return { ...passed, outcome: { ...passed.outcome, warnings } };
 }

@@ -46,13 +46,13 @@ export const outcomeSchema = z.object({
   storm: z.object({ server: count, second: count, timers: count, calls: count, frames: texts }).optional(),
   /** The virtual time at which an audit took over from the scenario. */
   auditedAtUs: count.optional(),
-  /** For a failed run with stalls: where the goroutines were delayed, and whether the run passes without that. */
+  /** For a failed run with stalls: where the threads were delayed, and whether the run passes without that. */
   stalls: texts.optional(),
   /** The number of follow-up runs after this seed passed. If one of them didn't pass, this outcome describes that follow-up. */
   followUps: count.optional(),
   /** Set if a server printed a source position, as in a stack trace. The trace then changes when that line moves. */
   logsLines: z.literal(true).optional(),
-  /** Likely mistakes that a passing run showed, such as leaked goroutines. They cost no points. `token` names an audit that showed it. */
+  /** Likely mistakes that a passing run showed, such as leaked threads. They cost no points. `token` names an audit that showed it. */
   warnings: list(z.object({ file: text(500), line: count, text: text(500), token: text().optional() }), 20).optional(),
   /** The hex SHA-256 of the trace's JSONL. */
   traceHash: z.string(),

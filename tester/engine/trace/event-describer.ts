@@ -15,6 +15,7 @@ import { perMethod, formatMethodCall } from "./method-calls";
 import { RAFT_NUMBERS, type Numbers } from "./numbers";
 import { argumentsOf, formatCall, formatResult } from "./operations";
 import type { MethodCalled } from "./replica-methods";
+import { THREAD } from "./stalls";
 
 /** Whether a fault does nothing, because it affects no node or message: `release 0 requests from S2`. */
 export function isIdle(fault: Fault): boolean {
@@ -99,13 +100,13 @@ const VOCABULARY: Vocabulary = {
   },
   stall: {
     label: ({ place }) => `‖ delayed at ${place.split("/").at(-1)}`,
-    line: ({ stall, next }) => `delay ${stall} holds a goroutine before it ${next}`,
-    sentence: ({ server, place }, { name }) => `tester: delay a goroutine of ${name(server)} at ${place}`,
+    line: ({ stall, next }) => `delay ${stall} holds a ${THREAD} before it ${next}`,
+    sentence: ({ server, place }, { name }) => `tester: delay a ${THREAD} of ${name(server)} at ${place}`,
   },
   unstall: {
-    label: () => "▸ goroutine continues",
+    label: () => `▸ ${THREAD} continues`,
     line: ({ stall }) => `delay ${stall} ends`,
-    sentence: ({ server }, { name }) => `tester: let a delayed goroutine of ${name(server)} continue`,
+    sentence: ({ server }, { name }) => `tester: let a delayed ${THREAD} of ${name(server)} continue`,
   },
   kill: { ...METHOD_CALL, sentence: ({ server }, { name }) => `tester: kill ${name(server)}` },
   throw: {

@@ -175,7 +175,7 @@ export type Happening =
   | { kind: "pause"; server: NodeId }
   | { kind: "resume"; server: NodeId }
   /**
-   * The tester holds one thread at `place`, such as `raft.go:230`. `did` and `next` describe the thread's last steps and its next
+   * The tester holds one thread at `place`, which is `file:line`. `did` and `next` describe the thread's last steps and its next
    * one. The event precedes all effects of its turn, even those that came first.
    */
   | { kind: "stall"; server: NodeId; stall: number; place: string; did: string[]; next: string }

@@ -1,6 +1,9 @@
 /** Finds the stalls in a trace. */
 import type { EventOf, TraceEvent } from "./event";
 
+/** The word for a thread in messages. Only one language has threads, so traces don't record the word. */
+export const THREAD = "goroutine";
+
 export interface StallSpan {
   stall: EventOf<"stall">;
   /** The release or the crash that ended the stall. Absent if the run ended first. */

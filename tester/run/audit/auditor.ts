@@ -30,7 +30,7 @@ const SEQUELS_PPM = {
   groupsWithSnapshots: 500_000,
 };
 
-/** The fraction of runs that get an audit with stalls. In a small cluster, it is cheaper and one goroutine can do more harm. */
+/** The fraction of runs that get an audit with stalls. In a small cluster, it is cheaper and one thread can do more harm. */
 const STALLS_PPM = { small: 900_000, large: 120_000, withSnapshots: 300_000, groups: 400_000 };
 
 function stallsPpm({ groups, servers, maxRaftState = -1 }: Scenario): number {

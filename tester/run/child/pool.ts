@@ -38,7 +38,7 @@ function runOf(request: RunRequest, { followUp }: Ending): RunRequest {
 
 /**
  * Whether a request ended in its audit with stalls. That is the last follow-up, so all others have passed. An exceeded limit or a
- * crashed process then proves nothing, since a goroutine may have been stalled.
+ * crashed process then proves nothing, since a thread may have been stalled.
  */
 function wasStalling({ edits }: RunRequest, { followUp }: Ending): boolean {
   return parseEdits(followUp?.edits ?? "").some(hasStalls) && !parseEdits(edits).some(hasStalls);

@@ -18,6 +18,7 @@ import { silence } from "./silence";
 import { slowService } from "./slow-service";
 import { stalls } from "./stalls/stalls";
 import { Stage, type Past } from "./stage";
+import { THREAD } from "../../engine/trace/stalls";
 
 interface Continuation {
   /** The text that the trace records when the continuation starts. It must be unique. */
@@ -93,8 +94,8 @@ export const CONTINUATIONS: Readonly<Record<ContinuationName, Continuation>> = {
     next: ["silence", "silence", "loss"],
   },
   stalls: {
-    title: "goroutines may be delayed",
-    summary: "caused elections and other changes while it could delay goroutines",
+    title: `${THREAD}s may be delayed`,
+    summary: `caused elections and other changes while it could delay ${THREAD}s`,
     play: stalls,
     next: ["silence", "silence", "loss"],
   },

@@ -4,6 +4,7 @@ import { nameOf, secondsOf, type TraceEvent } from "../../engine/trace/event";
 import type { Extent } from "../../run/extent";
 import { formatCall } from "../../engine/trace/operations";
 import { folded } from "../../explain/story";
+import { THREAD } from "../../engine/trace/stalls";
 
 const LINES_MAX = 20;
 
@@ -33,7 +34,7 @@ function actionText(event: TraceEvent, servers: number): string | undefined {
     case "kill":
       return `${event.kind} ${nameOf(event.server, servers)}`;
     case "stall":
-      return `delay a goroutine of ${nameOf(event.server, servers)} at ${event.place}`;
+      return `delay a ${THREAD} of ${nameOf(event.server, servers)} at ${event.place}`;
     case "boot":
       return event.incarnation === 1 ? undefined : `restart ${nameOf(event.server, servers)}`;
     case "start":

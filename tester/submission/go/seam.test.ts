@@ -4,6 +4,7 @@ import { kitRoot } from "../../base/kit-root";
 import { sourcesUnder } from "../../dev/import-rules";
 
 const LIST = "tester/submission/language-list.ts";
+const WORD_FOR_THREADS = "tester/engine/trace/stalls.ts";
 
 /** These files mention Go for other reasons: esbuild is written in Go, and the random number generator cites Go's library. */
 const ABOUT_OTHER_THINGS = ["tester/build/build.ts", "tester/engine/sim/chacha.ts"];
@@ -16,7 +17,10 @@ test("only the labs, the go/ folders and the language list mention or import Go"
   const sources = ["tester", "starter"]
     .flatMap((folder) => sourcesUnder(kitRoot(), folder))
     .filter((file) => !/\/go\/|\.(test|fixture)\.ts$/.test(file) && !ABOUT_OTHER_THINGS.includes(file));
-  expect(sources.filter((file) => NAMES_GO.test(readFileSync(join(kitRoot(), file), "utf8")))).toEqual([LIST]);
+  expect(sources.filter((file) => NAMES_GO.test(readFileSync(join(kitRoot(), file), "utf8")))).toEqual([
+    WORD_FOR_THREADS,
+    LIST,
+  ]);
 });
 
 test.each([

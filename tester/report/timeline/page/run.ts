@@ -13,7 +13,7 @@ import { stepsOf } from "../steps";
 import type { Mark, TimelineData } from "../timeline-data";
 import { formatCall } from "../../../engine/trace/operations";
 
-/** A clerk's operation or a goroutine's stall, from the turn in which it started to the turn in which it ended. */
+/** A clerk's operation or a thread's stall, from the turn in which it started to the turn in which it ended. */
 export interface Operation {
   node: NodeId;
   fromTurn: number;

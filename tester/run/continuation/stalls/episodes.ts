@@ -1,4 +1,4 @@
-/** The episodes of a round with stalls. Each makes goroutines run into a trap, and then causes what their stalls wait for. */
+/** The episodes of a round with stalls. Each makes threads run into a trap, and then causes what their stalls wait for. */
 import { isUnasked } from "../../../engine/faults/steering";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "../../../engine/faults/walk-moves";
 import type { NodeId } from "../../../engine/trace/event";
@@ -23,7 +23,7 @@ export function episodesFor({ cluster, past }: Stage): Episode[] {
     : [newLeader, rivals, rivals];
 }
 
-/** Commands overlap, so a goroutine is overtaken by the next request, commit or snapshot. */
+/** Commands overlap, so a thread is overtaken by the next request, commit or snapshot. */
 async function traffic(stage: Stage, leader: NodeId, traps: Traps): Promise<NodeId> {
   const { cluster, dice } = stage;
   const target = dice.pick([leader, leader, dice.pick(stage.except(leader))]);

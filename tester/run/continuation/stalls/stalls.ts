@@ -1,4 +1,4 @@
-/** Checks that a delayed goroutine does no harm. Each round stalls some goroutines, changes their server, and releases them. */
+/** Checks that a delayed thread does no harm. Each round stalls some threads, changes their server, and releases them. */
 import { ROUND_TRIP_MS } from "../../../engine/faults/walk-moves";
 import type { Stage } from "../stage";
 import { episodesFor } from "./episodes";
@@ -34,7 +34,7 @@ async function playRound(stage: Stage): Promise<void> {
   if (crash === "before") cluster.crash(target);
   await stage.endFaults();
   cluster.stalls!.releaseAll();
-  // Edits can't skip this wait, so no goroutine is stalled when a deadline starts.
+  // Edits can't skip this wait, so no thread is stalled when a deadline starts.
   await cluster.waitUpTo(ROUND_TRIP_MS, () => false);
   if (crash === "after") cluster.crash(target);
   await stage.endFaults();

@@ -2,7 +2,7 @@
 import { counted } from "../../../base/text/counted";
 import { listed, shown } from "../../../base/text/shown";
 import { methodName, nameOf, secondsOf, type EventOf, type TraceEvent } from "../../../engine/trace/event";
-import { stallsIn, type StallSpan } from "../../../engine/trace/stalls";
+import { stallsIn, type StallSpan, THREAD } from "../../../engine/trace/stalls";
 import { isTrigger } from "../../../engine/trace/turns";
 
 const TOLD_MAX = 3;
@@ -31,10 +31,10 @@ function paragraphOf({ stall, end }: StallSpan, events: readonly TraceEvent[]): 
   const delay = `${ms === 0 ? "briefly" : `for ${ms} ms`} before it ${stall.next}.`;
   const opening =
     stall.did.length === 0
-      ? `At ${secondsOf(stall.atUs)}, the tester delayed a goroutine of ${name} ${delay}`
-      : `A goroutine of ${name} ${stall.did.join(" and ")}. At ${secondsOf(stall.atUs)}, the tester delayed it ${delay}`;
+      ? `At ${secondsOf(stall.atUs)}, the tester delayed a ${THREAD} of ${name} ${delay}`
+      : `A ${THREAD} of ${name} ${stall.did.join(" and ")}. At ${secondsOf(stall.atUs)}, the tester delayed it ${delay}`;
   const meantime = changes.length === 0 ? "" : ` In the meantime, ${name} ${listed(changes.map(shown))}.`;
-  return `${opening}${meantime}${end === undefined ? " The goroutine was still delayed when the run ended." : ""}`;
+  return `${opening}${meantime}${end === undefined ? ` The ${THREAD} was still delayed when the run ended.` : ""}`;
 }
 
 function changesIn(before: TraceEvent[], during: TraceEvent[], events: readonly TraceEvent[]): string[] {

@@ -4,7 +4,7 @@ import type { Window } from "../../../engine/realm/mailbox";
 import type { NodeId } from "../../../engine/trace/event";
 import type { Stage } from "../stage";
 
-/** A round's chance of a stall in each window. A high one tries many windows, and a low one lets goroutines reach later ones. */
+/** A round's chance of a stall in each window. A high one tries many windows, and a low one lets threads reach later ones. */
 const CHANCES_PPM = [150_000, 300_000, 450_000];
 
 export class Traps {
@@ -17,7 +17,7 @@ export class Traps {
     this.ppm = stage.dice.pick(CHANCES_PPM);
   }
 
-  /** Stalls some of the goroutines that run on these servers from now on. Each waits for a random one of `untils`. */
+  /** Stalls some of the threads that run on these servers from now on. Each waits for a random one of `untils`. */
   set(servers: readonly NodeId[], ...untils: Until[]): void {
     this.replace({ servers, untils, chancePpm: (window) => this.chancePpm(window) });
   }

@@ -42,7 +42,7 @@ async function demandReplies({ cluster, past, workload }: Stage, begunAt: number
 }
 
 /** Returns the requests that arrived but timed out, while their clerks did nothing else. */
-export function awaitedInVain(
+function awaitedInVain(
   events: readonly TraceEvent[],
   isOwed: (invoke: EventOf<"invoke">) => boolean,
 ): EventOf<"send">[] {
