@@ -32,7 +32,7 @@ test.each<[Part[], string[], string[]]>([
   [
     ["4b", "4c"],
     [...STORE, ONCE, HOLDER, GET_AND_PUT],
-    [PROMPT, "a-clerk-doesn-t-flood-the-servers", IN_TIME],
+    [PROMPT, "a-clerk-doesn-t-flood-the-servers", IN_TIME, "the-layer-restores-any-service"],
   ],
   [
     ["5a", "5b", "5c"],

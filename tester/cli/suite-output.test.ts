@@ -104,7 +104,7 @@ test("with no row limit, each passing test gets a line, and the other failures a
   const text = printed(suiteWith([PASSED_RESULT, failed("long", 900), failed("short", 90)]), { isBrief: false });
   expect(text).toMatch(/^Lab 2A +time.*\nPassed {2}initial election.*\n\nFAILED {2}long/);
   expect(text).toContain("\n\nFAILED in Lab 2A: At most one leader per term\n     1.204 s  2a/short/7\n\nLab 2A: 20");
-  expect(text).toMatch(/\nFix 2a\/long\/7 first\. .*\n {2}npx raftlab test 2a\/long\n$/);
+  expect(text).toMatch(/\nFix 2a\/long\/7 first\. .*\n {2}npx raftlab test 2a\/long --seed 7\n$/);
 });
 
 test.each([

@@ -115,6 +115,7 @@ test("all globals that the interface provides type-check", async () => {
     clearImmediate(setImmediate(() => {})); queueMicrotask(() => {}); performance.now(); crypto.randomUUID();
     crypto.getRandomValues(new Uint8Array(1)); structuredClone({ a: 1 }).a; new TextDecoder().decode(new TextEncoder().encode("x"));
     console.log(new Date(), [1].at(-1), [1].findLast((x) => x), [2].toSorted(), 1n, Object.fromEntries([]), new Map());
+    AbortSignal.any([new AbortController().signal, AbortSignal.timeout(5)]).addEventListener("abort", () => {}, { once: true });
     for (const timer of [t]) console.error(timer, new Error("x", { cause: 1 })); Promise.allSettled([]);
     this.peers[0]!.call("Raft.requestVote", { term: 1, candidateId: 0, lastLogIndex: 0, lastLogTerm: 0 }).then((reply) => reply?.term);`;
   expect(await check(`return todo("2a", "Raft.getState");`, `${code} return todo("2a", "x");`)).toEqual({
