@@ -29,8 +29,9 @@ test.each<[Part[], string[], string[]]>([
     ["all-servers-carry-out-the-same-requests-in-the-same-order", "a-submit-returns-the-result-of-its-own-request"],
     ["a-leader-gives-each-submit-its-result", "a-deposed-leader-ends-its-submits", PROMPT, IN_TIME],
   ],
+  [["4b"], [...STORE, ONCE, HOLDER, GET_AND_PUT], [PROMPT, "a-clerk-doesn-t-flood-the-servers", IN_TIME]],
   [
-    ["4b", "4c"],
+    ["4c"],
     [...STORE, ONCE, HOLDER, GET_AND_PUT],
     [PROMPT, "a-clerk-doesn-t-flood-the-servers", IN_TIME, "the-layer-restores-any-service"],
   ],
