@@ -79,3 +79,17 @@ test("a write needs three of five servers", () => {
   });
   expect(written(...heard(0, 1), ...heard(0, 4))).toBeUndefined();
 });
+
+test("what the servers did for one write doesn't count for the clerk's next", () => {
+  const stored = (): TimedHappening[] => [...tell(C0, 0), ...heard(0, 1)];
+  const first = [invoke(C0, "put", "x", "1"), ...stored(), apply(0, 1, "1"), ...tell(0, C0), ok(C0)];
+  const second = (...told: TimedHappening[]) =>
+    breach(...first, invoke(C0, "put", "x", "2", 2), ...told, ok(C0, undefined, 2));
+  expect(second(...heard(C0, 0))).toMatchObject({ got: "S0" });
+  expect(second(...stored(), ...tell(0, C0))).toMatchObject({ got: "none" });
+});
+
+test("an operation is still checked after another clerk's has returned", () => {
+  const other = [invoke(4, "get", "x", undefined, 2), ...heard(4, 0), ok(4, "", 2)];
+  expect(breach(invoke(C0, "get", "x"), ...other, ok(C0, ""))).toMatchObject({ servers: [C0] });
+});

@@ -119,3 +119,20 @@ test("a service's snapshot of index 1 is valid once a server has applied that in
   expect(breach(told, undefined, "kv")?.expected).toBe("an index of at most 0");
   expect(breach([apply(1, 1, "1"), ...told], undefined, "kv")).toBeUndefined();
 });
+
+test("a lagging server doesn't hold the others back", () => {
+  const told = [apply(0, 1, "1"), apply(0, 2, "1"), apply(1, 1, "1"), apply(0, 3, "1")];
+  expect(breach([a, ...told])).toBeUndefined();
+});
+
+describe("the snapshot that a server booted from", () => {
+  const booted = [a, b, apply(0, 1, "1"), snapshot(0, 1), save(0, "state at 1"), boot(0)];
+
+  test("survives another restart", () => {
+    expect(breach([...booted, boot(0, 3), apply(0, 2, "2")])).toBeUndefined();
+  });
+
+  test("excuses no repeated entry when it is delivered late", () => {
+    expect(breach([...booted, apply(0, 2, "2"), applySnapshot(0, 1), apply(0, 2, "2")])?.law).toBe("applied-in-order");
+  });
+});

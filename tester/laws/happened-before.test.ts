@@ -109,3 +109,11 @@ test("a message in flight doesn't carry acknowledgments that its sender gets lat
   const [toS2, ...acknowledged] = heard(0, 2);
   expect(after(start(0, "1"), asks, toS2, ...acknowledged, arrives).reached(1, 0, 1)).toEqual([0, 1]);
 });
+
+test("the end of a stall begins a new turn", () => {
+  expect(after(...tell(0, 1), { kind: "unstall", server: 0, stall: 1 }).isAsking(0)).toBe(false);
+});
+
+test("a restart in an earlier term begins a new epoch", () => {
+  expect(after(state(0, 2, false), crash(0), boot(0), state(0, 1, false)).epochOf(0)).toBe(2);
+});

@@ -36,3 +36,7 @@ test("a killed server may be active again after a restart", () => {
     breach([KILL, { kind: "crash", server: 1, incarnation: 1, kept: 0, cut: 0 }, boot(1), send(5_000)]),
   ).toBeUndefined();
 });
+
+test("another server's restart doesn't revive a killed server", () => {
+  expect(breach([KILL, boot(0), send(5_000)])?.law).toBe("killed-is-silent");
+});

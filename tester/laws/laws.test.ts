@@ -1,7 +1,8 @@
 import { runEvent } from "../engine/trace/run-event.fixture";
 import { readdirSync } from "node:fs";
-import { breach, END, state } from "./made-trace.fixture";
+import { apply, breach, END, firstBreach, stall, start, state } from "./made-trace.fixture";
 import type { EventOf, TraceEvent } from "../engine/trace/event";
+import { committedByAMajority } from "./committed-by-a-majority";
 import { judge, type Law } from "./law";
 import { laws } from "./laws";
 
@@ -62,4 +63,25 @@ test("a violation records the first broken law, its source, the event and the ti
     n: 6,
     atUs: 300_000,
   });
+});
+
+test("a stall ends only the laws that say so, even for a kind of event that they have already received", () => {
+  const told = [state(0, 1, true), stall(2), state(1, 1, true)];
+  expect(breach(told)?.law).toBe("one-leader-a-term");
+  expect(
+    breach(
+      told,
+      laws.map((law) => ({ ...law, endsAtStall: true })),
+    ),
+  ).toBeUndefined();
+});
+
+test("the laws count a majority by the protocol's votes", () => {
+  const appliesAlone = (server: number) => {
+    const judged = judge([committedByAMajority], { n: 0, atUs: 0, ...runEvent({ servers: 2 }) }, undefined, {
+      votes: (id) => (id === 0 ? 2 : 1),
+    });
+    return firstBreach(judged, [start(server, "1"), apply(server, 1, "1")])?.law;
+  };
+  expect([0, 1].map(appliesAlone)).toEqual([undefined, "committed-by-a-majority"]);
 });

@@ -102,6 +102,14 @@ export function tell(from: number, to: number): TimedHappening[] {
 }
 
 export const fire = (server: number): TimedHappening => ({ kind: "fire", server, timer: 1 });
+export const stall = (server: number): TimedHappening => ({
+  kind: "stall",
+  server,
+  stall: 1,
+  place: "raft.go:1",
+  did: [],
+  next: "",
+});
 export const invoke = (clerk: number, op: string, key: string, value?: string, operation = 1): TimedHappening => ({
   kind: "invoke",
   server: clerk,

@@ -110,3 +110,17 @@ test.each<[string, string | undefined, boolean]>([
     );
   },
 );
+
+test("succession is shown regardless of key order", () => {
+  const agreed = (term: number): TimedHappening[] => [
+    ...taken(0, term, '{"c":3,"b":2,"a":1}', term),
+    apply(0, term, '{"b":2,"a":1,"c":3}'),
+    apply(1, term, '{"a":1,"c":3,"b":2}'),
+  ];
+  expect(shows("succession", ...agreed(1), ...agreed(2))).toBe(true);
+});
+
+test("recovery requires the same server to apply, restart and apply again", () => {
+  expect(shows("recovery", apply(0, 1, "1"), boot(0), apply(1, 1, "1"))).toBe(false);
+  expect(shows("recovery", apply(0, 1, "1"), boot(1), apply(1, 1, "1"))).toBe(false);
+});

@@ -72,3 +72,21 @@ test("a step that returns no state is an error of the model", () => {
     "must return { state, result }, but for next",
   );
 });
+
+test("the model's step gets the initial state, the operation and its arguments", () => {
+  const step = jest.fn(COUNTER.step);
+  expect(judged([begin(0), end(0, 8)], { initial: 7, step })).toBeUndefined();
+  expect(step).toHaveBeenCalledWith(7, "next", ["a"]);
+});
+
+test("whether a result is uncertain may depend on the operation", () => {
+  expect(judged([begin(0), end(0, 9)], { isUncertain: (_, op) => op === "next" })).toBeUndefined();
+});
+
+test("a counter may not return the same number twice", () => {
+  expect(judged([begin(0), end(0, 1), begin(1), end(1, 1)])?.law).toBe("linearizable");
+});
+
+test("an operation's part may depend on its name", () => {
+  expect(judged([begin(0), end(0, 1), begin(1, "other"), end(1, 1)], { partOf: (op) => op })).toBeUndefined();
+});

@@ -5,6 +5,7 @@ import {
   crashMidTurn,
   END,
   fire,
+  stall,
   start,
   started,
   state,
@@ -140,7 +141,40 @@ test("the leader of term 0 begins at index 1", () => {
 });
 
 test("after a stall, start may be ahead of getState, but can't claim another leader's term", () => {
-  const stall: TimedHappening = { kind: "stall", server: 0, stall: 1, place: "raft.go:1", did: [], next: "" };
-  expect(broken(state(0, 3, false), stall, start(0, '"a"'), started(0, 1, 3))).toBeUndefined();
-  expect(broken(state(1, 3, true), start(0, '"a"'), stall, started(0, 1, 3))).toMatchObject({ law, servers: [0, 1] });
+  expect(broken(state(0, 3, false), stall(0), start(0, '"a"'), started(0, 1, 3))).toBeUndefined();
+  expect(broken(state(1, 3, true), start(0, '"a"'), stall(0), started(0, 1, 3))).toMatchObject({
+    law,
+    servers: [0, 1],
+  });
+});
+
+test("after a stall, the leader may accept a command, and a follower must refuse it", () => {
+  const told = [stall(0), state(1, 3, true), state(2, 3, false)];
+  expect(broken(...told, start(1, "1"), started(1, 1, 3), start(2, "2"), started(2, 1, 3, false))).toBeUndefined();
+  expect(broken(...told, start(2, "2"), started(2, 1, 3))).toMatchObject({
+    servers: [2, 1],
+    expected: "isLeader: false",
+    got: "isLeader: true, index 1, term 3",
+  });
+});
+
+test("start may not return an earlier term", () => {
+  expect(broken(state(0, 3, true), start(0, "1"), started(0, 1, 2))).toMatchObject({ expected: "term 3" });
+});
+
+test("another server's input doesn't mean that start has blocked", () => {
+  expect(broken(start(0, "1"), fire(1), started(0, 1, 3))).toMatchObject({ law });
+});
+
+test("a promise is broken by a command that sorts earlier too", () => {
+  expect(broken(...TAKEN, apply(0, 5, '"A"'), END)).toMatchObject({ got: '"A"' });
+});
+
+test.each([0, 2])("the state of S%i excuses no broken promise of S1", (other) => {
+  const told = [state(1, 3, true), start(1, "1"), started(1, 1, 3), apply(1, 1, "2")];
+  expect(broken(...told, state(other, 4, false), END)).toMatchObject({ servers: [1] });
+});
+
+test("a promise ends with a restart", () => {
+  expect(broken(...TAKEN, boot(0), apply(0, 5, '"b"'), END)).toBeUndefined();
 });

@@ -19,3 +19,8 @@ test("a term may stay the same, jump, be lower on another server or be lost in a
 test("the first term may be 0", () => {
   expect(breach([state(0, 0, false)], [termsNeverGoBack])).toBeUndefined();
 });
+
+test("a server is held to its latest term, even if another server restarts", () => {
+  const told = [state(2, 3, false), state(2, 5, false), boot(1), state(2, 4, false)];
+  expect(breach(told, [termsNeverGoBack])?.expected).toBe("a term of at least 5");
+});

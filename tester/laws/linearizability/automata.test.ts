@@ -103,3 +103,8 @@ test("a cas with an unknown result may have succeeded", () => {
   );
   expect([0, WRONG]).not.toContain(after(automaton, 0));
 });
+
+test("nothing can be appended to a value that merely contains the mark", () => {
+  const operations = [asked("put", '["$"]', 0, 1), asked("append", "y", 2, 3)];
+  expect(after(keyValueStoreInsight("$", false).automaton!(operations, ""), 0, 1)).toBe(WRONG);
+});

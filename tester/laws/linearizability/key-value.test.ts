@@ -49,3 +49,11 @@ test("the hints for each kind of operation", () => {
   expect(those((write) => mixed.mayMatter(write, ask("append"), ""))).toEqual(["put"]);
   expect(those((write) => mixed.mayMatter(write, ask("put"), ""))).toEqual([]);
 });
+
+test("a get may not return more than the key holds", () => {
+  expect(["", "a"].map((state) => keyValue.step(state, ask("get"), "ab"))).toEqual([undefined, undefined]);
+});
+
+test("a value that merely contains the mark is no string", () => {
+  expect(keyValueStore("$").step('["$"]', ask("append", "b"), "")).toBeUndefined();
+});

@@ -63,3 +63,9 @@ test("the hints for a read, a write and a cas", () => {
   );
   expect(all.some((each) => insight.mayMatter(each, cas("1", "2"), false))).toBe(false);
 });
+
+test.each(["1", "3"])("a register that holds 2 doesn't match %s", (other) => {
+  expect(model.step("2", read, other)).toBeUndefined();
+  expect(model.step("2", cas(other, "4"), true)).toBeUndefined();
+  expect(insight.canReach("2", cas(other, "4"), false)).toBe(true);
+});

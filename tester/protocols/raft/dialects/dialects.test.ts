@@ -5,6 +5,7 @@ import {
   breach as breachOf,
   crash,
   crashMidTurn,
+  stall,
   start,
   started,
   state,
@@ -197,4 +198,32 @@ test.each([
 test("the half with S0 must commit too", () => {
   const unmet: TimedHappening = { kind: "unmet", demand: "agreement", servers: [], expected: "", got: "", isTie: true };
   expect(breach(tieBreaker, unmet)).toMatchObject({ what: expect.stringContaining("commits nothing") });
+});
+
+test("a lagging server doesn't lower the next multiple of three", () => {
+  expect(breach(byThrees, state(1, 3, false), state(2, 0, false), state(1, 6, false))).toBeUndefined();
+});
+
+test("a stall may hide a multiple of three", () => {
+  expect(breach(byThrees, stall(1), state(1, 6, false))).toBeUndefined();
+});
+
+test("a server may not lead the term of a server with a lower number", () => {
+  expect(breach(ownTerms, state(1, 3, true))).toMatchObject({ got: "term 3 (3 % 3 = 0)" });
+});
+
+test("reordered keys don't hide a missing no-op", () => {
+  const told = [start(0, '{"c":3,"b":2,"a":1}'), started(0, 1, 1), apply(0, 1, '{"b":2,"a":1,"c":3}')];
+  expect(breach(noOps, ...told)).toMatchObject({ got: "nothing" });
+});
+
+test.each<[string, TimedHappening[]]>([
+  ["an empty object comes first", [apply(0, 1, "{}")]],
+  ["another server restarts", [apply(0, 1, "1"), boot(1)]],
+])("a no-op is still missing if %s", (_, before) => {
+  expect(breach(noOps, start(0, "2"), started(0, 2, 1), ...before, apply(0, 2, "2"))).toMatchObject({ servers: [0] });
+});
+
+test("a reply to a clerk may have a field named term", () => {
+  expect(breach(renamed, { kind: "answer", server: 0, to: 3, call: 1, reply: '{"term":1}' })).toBeUndefined();
 });

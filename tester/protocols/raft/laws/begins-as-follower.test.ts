@@ -31,3 +31,8 @@ test.each([
   const events = [boot(0, 1), state(0, 3, true), ...revealing, crash(0), boot(0, 3), state(0, 3, true)];
   expect(firstBreach(judged, events)?.law).toBe(law);
 });
+
+test("a leader that restarts as a follower may not resume its term later", () => {
+  const told = [boot(0), state(0, 3, true), crash(0), boot(0, 3), state(0, 3, false), state(0, 3, true)];
+  expect(breach(told, [beginsAsFollower])?.law).toBe("begins-as-follower");
+});

@@ -8,6 +8,7 @@ import {
   END,
   fire,
   heard,
+  stall,
   state,
   tell,
   type TimedHappening,
@@ -165,4 +166,42 @@ test.each<[string, TimedHappening[]]>([
     state(1, term, true),
   ];
   expect(breach(...reign(3, []), ...reign(4, learns), END)).toBeUndefined();
+});
+
+test("elections aren't judged after a stall, which may hide when a server entered its term", () => {
+  expect(breach(stall(1), state(1, 4, true))).toBeUndefined();
+});
+
+test("votes for a forgotten term don't count for an earlier one", () => {
+  expect(breach(state(1, 5, false), ...heard(1, 2), crash(1), boot(1), state(1, 4, true))).toEqual(NOBODY);
+});
+
+describe.each([
+  [0, 2],
+  [2, 0],
+])("S%i, the only voter,", (voter, other) => {
+  /** S1 leads terms 4 and 5. `before` gives the events just before the voter enters a term. */
+  const reigns = (before: (term: number) => TimedHappening[]): TimedHappening[] =>
+    [4, 5].flatMap((term) => [
+      fire(1),
+      state(1, term, false),
+      ...before(term),
+      state(voter, term, false),
+      ...heard(1, voter),
+      state(1, term, true),
+    ]);
+
+  test.each<[string, (term: number) => TimedHappening[]]>([
+    ["learns from the candidate", (term) => [state(other, term, false), ...tell(1, voter)]],
+    ["enters with a request", () => [fire(voter), ...tell(voter, other)]],
+    ["restarts in", () => [crash(voter), boot(voter)]],
+  ])("can vote in a term that it %s", (_, before) => {
+    expect(breach(...reigns(before), END)).toBeUndefined();
+  });
+
+  test("can't vote in terms that it enters silently after an earlier restart", () => {
+    expect(breach(boot(voter), state(voter, 3, false), ...reigns(() => [fire(voter)]), END)).toMatchObject({
+      got: "fewer",
+    });
+  });
 });

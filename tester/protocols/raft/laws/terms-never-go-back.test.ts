@@ -3,6 +3,7 @@ import {
   breach,
   crash,
   crashMidTurn,
+  stall,
   state,
   type TimedHappening,
   wordsOf,
@@ -116,4 +117,28 @@ test("a reply from a turn that a crash cut short reveals no term", () => {
 
 test("a server that has sent nothing may restart in term 0", () => {
   expect(breach([state(2, 1, false), crash(2), boot(2), state(2, 0, false)], [termsNeverGoBack])).toBeUndefined();
+});
+
+test.each([
+  [2, undefined],
+  [1, BACK],
+])("a stall excuses a late save only on its own server: S%i", (server, words) => {
+  const told = [state(2, 5, false), stall(server), answer(2, 2_000), crash(2), boot(2), state(2, 4, false)];
+  expect(wordsOf(breach(told, [termsNeverGoBack]))).toEqual(words);
+});
+
+test.each<[string, TimedHappening[]]>([
+  ["a stall", [stall(2)]],
+  ["a restart that reports no state", [crash(2), boot(2)]],
+])("a revealed term must survive a crash after %s", (_, between) => {
+  const revealed = [4, 5].flatMap((term) => [state(2, term, false), ...answers(2, { term })]);
+  expect(
+    wordsOf(breach([...revealed, ...between, crash(2), boot(2, 3), state(2, 4, false)], [termsNeverGoBack])),
+  ).toEqual(BACK);
+});
+
+test("a term that must be saved stays required when a later one is lost", () => {
+  const told = [state(2, 5, false), answer(2, 2_000), state(2, 6, false), crash(2), boot(2)];
+  expect(wordsOf(breach([...told, state(2, 4, false)], [termsNeverGoBack]))).toEqual(BACK);
+  expect(breach([...told, state(2, 5, false)], [termsNeverGoBack])).toBeUndefined();
 });

@@ -19,6 +19,8 @@ test.each<[string, TimedHappening[], number]>([
   ["a reply to a clerk", [...reply(3, { to: 3 }), state(0, 3, false)], 2],
   ["another server's reply", [...reply(2), ...reply(3, { server: 2 }), state(2, 3, false)], 2],
   ["another number in another method", reply(7, { method: "other" }), 2],
+  ["a reply whose field is below the term", reply(1), 0],
+  ["a reply in an earlier term", [...reply(1), state(0, 1, false)], 2],
   ["a crash between turns", [...reply(2), crash(0)], 2],
   ["a crash that hides the term of a reply", [...reply(2), crashMidTurn(0)], 0],
 ])("the highest term that S0 has revealed after terms 1 and 2, and %s", (_, last, highest) => {
