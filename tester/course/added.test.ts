@@ -51,3 +51,21 @@ test("the walks field accepts listed or added public tests, and rejects a misspe
   const searched = { other: 100 };
   expect(() => withAdded({ ...part, searched, walks: searched }, files)).toThrow("In the field searched of");
 });
+
+test("the earlier test wins a tie, and a test worth nothing stays so", () => {
+  expect(shared([worth(0), worth(1), worth(1), worth(1)])).toEqual([0, 34, 33, 33]);
+  expect(shared([worth(50), worth(50), added(99)])).toEqual([1, 0, 99]);
+  expect(shared([worth(0), added(10)])).toEqual([0, 10]);
+});
+
+test("under a scope, the other tests share what the settings leave", () => {
+  const tests = [worth(30), worth(10)];
+  expect(withSharedPoints(tests, (test) => test === tests[0], true).map(({ points }) => points)).toEqual([30, 70]);
+});
+
+test("a public test counts as added only if lab.ts lists a test, whose name it can't take", () => {
+  const adding = (scenarios: typeof part.scenarios) =>
+    withAdded({ ...part, scenarios, walks: {} }, { lab: "2a", scenarios: { b: worth(2) } }).scenarios.b;
+  expect([adding({}).isAdded, adding({ a: worth(1) }).isAdded]).toEqual([undefined, true]);
+  expect(() => adding({ b: worth(1) })).toThrow("Rename labs/2a/scenarios/b.ts");
+});

@@ -32,3 +32,24 @@ test("a seed must be a safe integer", () => {
   expect(parseSeed("9007199254740992")).toBeUndefined();
   expect(parseSeed("-1")).toBeUndefined();
 });
+
+test.each(["1", "1000000", "0..0", "5..1000004", "9007199254740991..9007199254740991"])(
+  "%s is just within the limits",
+  (text) => {
+    expect(showSeeds(parseSeeds(text)!)).toBe(text);
+  },
+);
+
+test.each(["1000001", "5..1000005", "2..1", "9007199254740991..9007199254740992", "x1..2", "1..2x"])(
+  "%s is just outside the limits",
+  (text) => {
+    expect(parseSeeds(text)).toBeUndefined();
+  },
+);
+
+test("each tier has its own count, and a list of seeds replaces only the tiers", () => {
+  const [grade, seeds] = [{ kind: "tier", tier: "grade" } as const, [10, 9, 10, 11]];
+  expect(seedsFor(grade, 5, { quick: 1, grade: 2 })).toEqual([5, 6]);
+  expect(seedsFor(grade, 5, { grade: 2, seeds })).toEqual([9, 10, 11]);
+  expect(seedsFor({ kind: "count", count: 2 }, 5, { seeds })).toEqual([5, 6]);
+});

@@ -530,3 +530,38 @@ test("a turn's effects are collected after its microtasks, even if the turn begi
   await host.boot(0);
   expect(lone.events("apply")).toHaveLength(1);
 });
+
+test("a save reports its own snapshot, measured in UTF-8 bytes", async () => {
+  const saves = planned({ 1: [[1, ["save", "a", "€"], ["save", "b", undefined]]] });
+  const lone = await playExactly(saves, (cluster) => cluster.sleep(9));
+  expect(lone.events("save", 1).map(({ snapshot, snapshotBytes }) => [snapshot, snapshotBytes])).toEqual([
+    ["€", 3],
+    [undefined, undefined],
+  ]);
+});
+
+test("a second pause doesn't deliver the messages of the first one again", async () => {
+  const lone = await playExactly(planned({ 0: [[1, ["send", 1, 1, "Raft.x", "1"]]] }), async (cluster) => {
+    for (let i = 0; i < 2; i++) {
+      cluster.pause(1);
+      await cluster.sleep(5);
+      cluster.resume(1);
+      await cluster.sleep(5);
+    }
+  });
+  expect(lone.heardBy(1, "request")).toMatchObject([{ nowUs: 5_000 }]);
+  expect(lone.events("pause", 1)).toMatchObject([{ atUs: 0 }, { atUs: 10_000 }]);
+});
+
+test("a call fails within the wait for an unreachable server if its handler crashes", async () => {
+  const lone = await playExactly(
+    planned({ 0: [[1, ["send", 1, 1, "Raft.x", "1"]]] }),
+    async (cluster) => {
+      await cluster.sleep(5);
+      cluster.crash(1);
+      await cluster.sleep(100);
+    },
+    { unreachableMaxMs: 99 },
+  );
+  expect(lone.heardBy(0, "noreply")).toHaveLength(1);
+});

@@ -120,3 +120,20 @@ test("a random plan may crash after 0–40 effects", () => {
   const kept = Array.from({ length: 2_000 }, () => drawCrash(dice)(arms) ?? []).flat();
   expect([Math.min(...kept), Math.max(...kept)]).toEqual([0, 40]);
 });
+
+test.each([
+  ["beforeSave", beforeSave, [save, save], 0],
+  ["betweenSaveAndWord", betweenSaveAndWord, [save, save, answer], 1],
+  ["betweenSaves", betweenSaves, [save, save, save], 1],
+  ["betweenSends", betweenSends, [answer, send(0), send(1), send(2)], 2],
+  ["answeredUnsaved", answeredUnsaved, [answer, save, answer], 3],
+  ["afterSnapshot", afterSnapshot("a"), [saveSnapshot("b"), saveSnapshot("c")], 1],
+  ["afterSnapshot without an earlier one", afterSnapshot(undefined), [save, saveSnapshot("")], 2],
+  ["firstOf", firstOf(beforeSave, afterSave), [save], 0],
+] as const)("%s takes its first chance", (_, plan, effects, kept) => {
+  expect(plan(effects)).toBe(kept);
+});
+
+test("a request doesn't count as a reply", () => {
+  expect([answeredUnsaved([send(1)]), beforeAnswer()([["apply", 1, "1"], send(1)])]).toEqual([undefined, undefined]);
+});

@@ -309,3 +309,22 @@ test("the time until a crash is noticed depends on the request's own link and nu
   await callers.sim.run();
   expect(callers.settled).toMatchObject([{ atUs: 1_000 + callers.calls.network.crashNoticeUs(2, 1, 0) }]);
 });
+
+test("the replies to a request and to its late duplicate carry the call's method and number", async () => {
+  const callers = new Callers();
+  const { seen } = callers.calls.network.capture({});
+  callers.calls.lastCall = 6;
+  callers.call(2, 1);
+  callers.sim.at(5_000, () => callers.calls.network.repeat(seen[0]));
+  await callers.sim.run();
+  const reply = { part: "reply", from: 1, to: 2, call: 7, method: "Raft.x" };
+  expect(seen.slice(1)).toMatchObject([reply, reply]);
+});
+
+test.each([0, 2])("a crash of server %i doesn't make server 1 forget a request", async (node) => {
+  const callers = new Callers();
+  callers.handle = () => callers.crash(node);
+  callers.call();
+  await callers.sim.run();
+  expect(callers.calls.isHandledBy(1, 1)).toBe(true);
+});

@@ -5,6 +5,7 @@ import { parseEdits, printEdits } from "../trace/edit";
 import { Edits } from "../trace/edits";
 import type { Message } from "./message";
 import { Network } from "./network";
+import { Priorities } from "./priorities";
 import { reliable, type NetworkProfile } from "./profile";
 
 /** A network whose receiver only records events. An arrival is recorded as `atUs text`. */
@@ -287,4 +288,48 @@ test("ending a capture leaves the others, and abandon ends all captures and hold
   expect(network.abandon()).toEqual([hold]);
   wire.send("b");
   expect([one.seen.length, other.seen.length, network.isHolding]).toEqual([0, 1, false]);
+});
+
+test("repeated and released messages take the profile's shortest delay", async () => {
+  const wire = new Wire();
+  const hold = wire.network.hold({});
+  wire.send("a");
+  wire.sim.at(5_000, () => {
+    wire.network.repeat(hold.caught[0]);
+    wire.network.release(hold);
+  });
+  await wire.sim.run();
+  expect(wire.atUs).toEqual([5_500, 5_500]);
+});
+
+test("the copies of each call are numbered from 1", async () => {
+  const wire = new Wire();
+  const { seen } = wire.network.capture({});
+  for (const to of [1, 2]) wire.network.send("request", 0, to, to, "Raft.x", `${to}`);
+  wire.sim.at(5_000, () => seen.forEach((request) => wire.network.repeat(request)));
+  await wire.sim.run();
+  expect(wire.arrived.slice(2)).toEqual(["1 copy 1", "2 copy 1"]);
+});
+
+test.each([
+  [0, 1],
+  [1, 0],
+])("holds and priorities apply to the link from %i to %i", async (from, to) => {
+  const wire = new Wire(reliable, "p7.1.60");
+  wire.send("a", from, to);
+  await wire.sim.run();
+  expect(wire.atUs).toEqual([new Priorities({ draw: 7, depth: 1, within: 60 }).delayUs(from, to)]);
+  wire.network.hold({ from, to });
+  expect(wire.network.isBlocked([0, 1])).toBe(true);
+});
+
+test("the sender, the receiver and the number of a request each change when a crash is noticed", () => {
+  const { network } = new Wire();
+  const requests = [
+    [0, 1, 0],
+    [2, 1, 0],
+    [0, 2, 0],
+    [0, 1, 1],
+  ];
+  expect(new Set(requests.map(([from, to, number]) => network.crashNoticeUs(from, to, number))).size).toBe(4);
 });

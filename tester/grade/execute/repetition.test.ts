@@ -117,3 +117,51 @@ test("a nondeterministic test that passed earns nothing and says why; one that f
   expect(asUnrepeatable(partly, run)).toMatchObject({ verdict: "fail", earned: 0, failure: passed.failure });
   expect(FAILED_TEST.failure!.violation).toBe(VIOLATION);
 });
+
+test("a run is repeated with its edits, and any other hash is a difference", async () => {
+  const run = { ...runOf("b", 7), edits: "f1" };
+  for (const hash of ["a", "c"]) {
+    const fresh = jest.fn(processes(() => hash).fresh);
+    const { otherwise, cpuMs } = await repeatSome([resultWith([run], { scenario: "b" })], PLAN, "ada", fresh);
+    expect([otherwise.get("b"), cpuMs]).toEqual([run, 2]);
+    expect(fresh).toHaveBeenCalledWith([{ lab: "2a", scenario: "b", seed: 7, edits: "f1", trace: "never" }]);
+  }
+});
+
+test.each([
+  [4, [2, 3, 4]],
+  [8, [5, 6, 7, 8]],
+])("three of %i runs are sampled, from the seeds %j", async (count, seeds) => {
+  const { asked, fresh } = processes(({ traceHash }) => traceHash);
+  for (const key of "abcdefgh") await repeatSome([resultWith(RESULTS[0].runs.slice(0, count))], PLAN, key, fresh);
+  expect([asked.length, new Set(asked)]).toEqual([8 * 3, new Set(seeds.map((seed) => `2a/a/${seed}`))]);
+});
+
+test.each([[RESULTS], [[...RESULTS].reverse()]])(
+  "after a difference, another test repeats only its last run: %#",
+  async (results) => {
+    const { asked, fresh } = processes(() => "other");
+    await repeatSome(results, PLAN, "ada", fresh);
+    const first = `2a/${results[0].scenario}/`;
+    expect(asked.filter((token) => token.startsWith(first))).toEqual([`${first}30`]);
+  },
+);
+
+test("an unfinished repetition puts only earned points in doubt, and a difference outweighs it", () => {
+  const { scenario } = FAILED_TEST;
+  const repetition = { otherwise: new Map<string, RunOutcome>(), unfinished: new Set([scenario]), cpuMs: 0 };
+  const partly = { ...FAILED_TEST, earned: 0.5 };
+  expect(afterRepetition(FAILED_TEST, repetition)).toEqual(FAILED_TEST);
+  expect(afterRepetition(partly, repetition)).toEqual({
+    ...partly,
+    verdict: "unknown",
+    reason: expect.stringContaining("time or memory"),
+    failure: undefined,
+  });
+  repetition.otherwise.set(scenario, runOf(scenario, 7));
+  for (const test of [partly, testWith({ scenario, points: 0, earned: 0 })]) {
+    const { verdict, earned, failure } = afterRepetition(test, repetition);
+    expect([verdict, earned, failure!.violation.law]).toEqual(["fail", 0, "same-run-same-events"]);
+    expect(failure!.outline).not.toContain(failure!.token);
+  }
+});

@@ -22,6 +22,8 @@ test.each([
     "applyCh.send: snapshotTerm must be an integer from 0 to 2^53 - 1, but is -1",
   ],
   ["5", "applyCh.send needs an ApplyMsg, but got 5"],
+  ["true", "applyCh.send needs an ApplyMsg, but got true"],
+  ["undefined", "applyCh.send needs an ApplyMsg, but got undefined"],
   ["{ index: 1 }", "command passed to applyCh.send at index 1: command is undefined; only JSON values are allowed"],
   [
     "{ index: 2, command: { x: 1n } }",

@@ -1,5 +1,5 @@
 import { STEPS_MAX } from "../wire";
-import { dateNowMs, markBoot, setNow, sinceBootMs } from "./clock";
+import { clockReadings, currentTimeUs, dateNowMs, markBoot, setNow, sinceBootMs } from "./clock";
 import { takeSteps } from "./steps";
 
 test("the date counts whole milliseconds from 2020, and the uptime counts microseconds from the boot", () => {
@@ -19,4 +19,11 @@ test.each([dateNowMs, sinceBootMs])("%p counts as stuck only after 500,000 reads
   expect(setSteps).not.toHaveBeenCalled();
   read();
   expect(setSteps).toHaveBeenCalledWith(STEPS_MAX);
+});
+
+test("only the submission's reads of the clock are counted", () => {
+  setNow(7);
+  dateNowMs();
+  sinceBootMs();
+  expect([currentTimeUs(), clockReadings()]).toEqual([7, 2]);
 });

@@ -40,3 +40,8 @@ test.each([
   expect(throwsIn(effects)).toMatchObject([{ how: "misuse", text }]);
   expect(effects.map(([kind]) => kind)).toEqual(["throw", "answer"]);
 });
+
+test("a rejected save keeps the state, the snapshot and the size", async () => {
+  const rejected = `(() => { try { this.persister.save("new", null); } catch {} return ${ALL}; })()`;
+  expect(await worthOf(rejected, { state: "a", snapshot: "s" })).toEqual(["a", "s", 1]);
+});

@@ -1,4 +1,6 @@
 import { ofKind, serverWith, throwsIn } from "../lone-server.fixture";
+import { takeEffects, outbox } from "./outbox";
+import { connectAmong, openCallsTo, peersOf } from "./rpc";
 
 test("a call is sent, and settles with its reply", async () => {
   const server = await serverWith(`begin() { this.go(); }
@@ -125,4 +127,30 @@ test("an argument or a reply that JSON can't carry is reported", async () => {
       { text: expect.stringContaining(`${what} is NaN`) },
     ]);
   }
+});
+
+test("a group's peers start at its first server, and connect reaches any server by name", () => {
+  openCallsTo("Raft", ["Shard"], {});
+  takeEffects();
+  for (const peer of [...peersOf(2, 3), ...["S0", "S11"].map(connectAmong(12))]) void peer.call("Shard.get", 1);
+  expect(Array.from({ length: takeEffects() }, (_, i) => outbox[i]![2])).toEqual([3, 4, 0, 11]);
+});
+
+test.each(["S3", "S-1", "S1.5", "S01", "C1", "T1", "S", 1])("connect(%p) is a misuse among three servers", (name) => {
+  expect(() => connectAmong(3)(name)).toThrow(`from "S0" to "S2", but got ${JSON.stringify(name)}`);
+});
+
+test("each reply carries the id of its own request, and may be falsy", async () => {
+  const server = await serverWith("async later(ms) { await raftlab.sleep(ms); return ms; }");
+  await server.event("request", 7, "Raft.later", "20");
+  await server.event("request", 8, "Raft.later", "10");
+  expect(await server.event("request", 9, "Raft.requestVote", "false")).toEqual([["answer", 9, "false"]]);
+  expect(await server.event("fire", 2)).toEqual([["answer", 8, "10"]]);
+  expect(await server.event("fire", 1)).toEqual([["answer", 7, "20"]]);
+});
+
+test("a flood of calls is traced to its method", async () => {
+  const server = await serverWith(`flood() { for (let i = 0; i < 100; i++) this.peers[1].call("Raft.start", 1); }`);
+  await server.request("Raft.flood");
+  expect(server.busyFrames()[0]).toContain("Raft.flood");
 });

@@ -99,3 +99,18 @@ test("a callback must be a function", async () => {
     ]);
   }
 });
+
+test("an interval that has repeated is traced to the method that set it", async () => {
+  const server = await serverWith("begin() { setInterval(() => {}, 5); }");
+  for (let timer = 1; timer <= 100; timer++) await server.event("fire", timer);
+  expect(server.busyFrames()[0]).toContain("Raft.begin");
+});
+
+test("each kind of timer is cleared by its own handle, and then never runs", async () => {
+  const server = await serverWith(`requestVote() {
+    const [a, b, c] = [setTimeout, setImmediate, setInterval].map((set) => set(() => console.log("ran")));
+    clearImmediate(b); clearTimeout(a); clearInterval(c); clearInterval(c);
+  }`);
+  expect(ofKind(await server.request("Raft.requestVote"), "disarm")).toEqual([[2], [1], [3]]);
+  for (const timer of [1, 2, 3]) expect(await server.event("fire", timer)).toEqual([]);
+});

@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import fc from "fast-check";
 import { evaluateInChild } from "../../child-realm.fixture";
 import { LoneServer, programOf, raftWith, worthOf } from "../../lone-server.fixture";
+import { parseDate } from "./date-text";
 
 test("time begins at 2020-01-01T00:00Z and is whole milliseconds", async () => {
   expect(await worthOf("[Date.now(), new Date().toISOString(), typeof Date()]")).toEqual([
@@ -94,4 +95,42 @@ test("local time is UTC, whatever the host's zone", async () => {
     "00:00:00",
     "Wed Jan 01 2020 00:00:00 GMT+0000 (Coordinated Universal Time)",
   ]);
+});
+
+test("the rarely used members of Date follow the standard", async () => {
+  const code = `[
+    [-1, 0, 99.5, 100].map((year) => new Date(new Date(0).setYear(year)).getFullYear()),
+    [1000, NaN].map((ms) => new Date(ms).toTimeString().slice(0, 12)),
+    new Date(NaN).toDateString(), String(new Date(NaN).getTimezoneOffset()), Date.length,
+    +new Date({ [Symbol.toPrimitive]: (hint) => hint === "default" ? 1 : 2 }),
+  ]`;
+  expect(await worthOf(code)).toEqual([
+    [-1, 1900, 1999, 100],
+    ["00:00:01 GMT", "Invalid Date"],
+    "Invalid Date",
+    "NaN",
+    7,
+    1,
+  ]);
+});
+
+test("no part of a date is read or written in the host's zone", async () => {
+  const code = `Object.getOwnPropertyNames(Date.prototype)
+    .filter((name) => /^.etUTC/.test(name) && Date.prototype[name] !== Date.prototype[name.replace("UTC", "")])`;
+  expect(await worthOf(code)).toEqual([]);
+});
+
+test("each field of a date string has the same limits as in V8", () => {
+  const days = "12/31/49|1/1/50|13/1/99|1/32/99|1/0/99|31 Dec 100|32 Jan 2|1 2 3 4|Feb 3 2020 (a (b) c)".split("|");
+  const times = "23:59:59.999|1:60|1:02:60|24:00|24:00:01|25:00|12:30 am|12:30 pm|13:00 pm|1:02:03.4567".split("|");
+  const zones = "UT|EDT|CST|MDT|PST|GMT+11|GMT-130|GMT+0545|GMT-03:59|GMT+12345".split("|");
+  const texts = days.flatMap((day) => times.flatMap((time) => zones.map((zone) => `${day} ${time} ${zone}`)));
+  texts.push("0000-01-01", "0099-12-31", "2020-10-29T01:02:03.045-23:59");
+  texts.push(
+    "+275760-09-13T00:00Z",
+    "+275760-09-13T00:00:00.001Z",
+    "-271821-04-20T00:00Z",
+    "-271821-04-20T00:00+00:01",
+  );
+  expect(texts.filter((text) => !Object.is(parseDate(text), Date.parse(text)))).toEqual([]);
 });

@@ -1,0 +1,48 @@
+import { labWith, testWith } from "../grade.fixture";
+import type { LabPlan } from "../plan";
+import type { LabGrade, TestGrade } from "../result";
+import { planObjection } from "./plan-objection";
+
+const A = { lab: "2b", name: "a", title: "a", points: 20, seeds: [1, 2] };
+const PLAN: LabPlan = { lab: "2b", credit: "all", safetyCap: 80, tests: [A, { ...A, name: "b", isHidden: true }] };
+const OPEN = testWith({ scenario: "a", seedsPlanned: 2, seedsRun: 2, seedsPassed: 2 });
+const HIDDEN: TestGrade = { ...OPEN, scenario: "b", hidden: true };
+const GRADE = labWith([OPEN, HIDDEN], { lab: "2b" });
+
+const changed = (changes: Partial<TestGrade>): LabGrade => ({ ...GRADE, tests: [OPEN, { ...HIDDEN, ...changes }] });
+const CAPPED = changed({ cappedBy: { token: "t", because: "safety" } });
+
+test("a result that follows from the plan is accepted", () => {
+  const results: LabGrade[] = [
+    GRADE,
+    { ...CAPPED, cap: 32 },
+    { ...GRADE, status: "fault", tests: [] },
+    { ...GRADE, status: "rejected", tests: [] },
+    changed({ note: "It depends on the machine.", earned: 0 }),
+    changed({ seedsRun: 1, seedsPassed: 0, earned: 0 }),
+  ];
+  for (const result of results) expect(planObjection(result, PLAN)).toBeUndefined();
+  expect(planObjection(changed({ seedsPassed: 1, earned: 10 }), { ...PLAN, credit: "fraction" })).toBeUndefined();
+});
+
+test.each<[string, Partial<LabGrade>]>([
+  ["lab 2a instead of 2b", { lab: "2a" }],
+  ["lab 2c instead of 2b", { lab: "2c" }],
+  ["39 points instead of 40", { points: 39 }],
+  ["41 points instead of 40", { points: 41, status: "rejected" }],
+  ["there is no test 2b/c", changed({ scenario: "c" })],
+  ["tests are missing", { tests: [OPEN] }],
+  ["tests are missing", { tests: [OPEN, HIDDEN, OPEN] }],
+  ["2b/a: it shouldn't be marked as hidden", changed({ scenario: "a" })],
+  ["2b/b: it should be marked as hidden", { tests: [{ ...OPEN, scenario: "b" }, OPEN] }],
+  ["19 points instead of 20", changed({ points: 19 })],
+  ["21 points instead of 20", changed({ points: 21 })],
+  ["1 seeds instead of 2", changed({ seedsPlanned: 1 })],
+  ["3 seeds instead of 2", changed({ seedsPlanned: 3 })],
+  ["its 19 points don't match", changed({ earned: 19 })],
+  ["its 10 points don't match", changed({ seedsPassed: 1, earned: 10 })],
+  ["its cap is none, but its test results imply 32", CAPPED],
+  ["its cap is 0, but its test results imply none", { cap: 0 }],
+])("a result is refused: %s (%#)", (objection, changes) => {
+  expect(planObjection({ ...GRADE, ...changes }, PLAN)).toContain(objection);
+});

@@ -1,0 +1,80 @@
+import { KitFault } from "../../base/fault";
+import type { Program } from "../../engine/realm/program";
+import type { FreshRuns } from "../../run/fresh-runs";
+import type { SuiteResult } from "../../run/result";
+import { outcomeWith, resultWith, suiteWith } from "../../run/result.fixture";
+import type { SuiteOptions } from "../../run/suite";
+import type { LabPlan } from "../plan";
+import type * as Unit from "./unit";
+import type { WaitingPools } from "./waiting-pools";
+
+const runSuite = jest.fn<Promise<SuiteResult>, [SuiteOptions]>();
+const fresh = jest.fn<ReturnType<FreshRuns>, []>();
+jest.doMock("../../run/suite-in-children", () => ({ runSuite }));
+jest.doMock("../../run/fresh-runs", () => ({ freshRuns: () => fresh }));
+jest.doMock("../../run/gate/compiled-hash", () => ({ compiledHash: () => "ab12" }));
+const { runUnit } = jest.requireActual<typeof Unit>("./unit");
+
+const TEST = { lab: "2a", name: "initial-election", title: "initial election", points: 20, seeds: [7] };
+const PLAN: LabPlan = { lab: "2a", credit: "all", tests: [TEST] };
+const RUN = outcomeWith({ seed: 7, cpuMs: 10, logsLines: true });
+const POOLS = { use: (_: Program, work: () => unknown) => work() } as unknown as WaitingPools;
+const confinement = {} as Unit.UnitConditions["confinement"];
+
+function grade(plan = PLAN, changes: Partial<Unit.UnitConditions> = {}) {
+  const conditions = { jobs: 2, timeoutMs: 60_000, confinement, signal: new AbortController().signal, ...changes };
+  return runUnit("starter", {} as Program, plan, conditions, POOLS);
+}
+
+beforeEach(() => {
+  runSuite.mockReset().mockImplementation(async () => suiteWith([resultWith([RUN])]));
+  fresh.mockReset().mockResolvedValue([{ ...RUN, cpuMs: 1 }]);
+});
+
+test.each<[Partial<LabPlan>, Partial<SuiteOptions>]>([
+  [{ credit: "fraction" }, { keepGoing: true, sparesTests: false }],
+  [{ safetyCap: 0 }, { keepGoing: false, sparesTests: true }],
+])("a plan with %j runs confined, on its own seeds, with %j", async (changes, expected) => {
+  expect(await grade({ ...PLAN, ...changes })).toMatchObject({
+    result: { status: "graded", earned: 20 },
+    cost: { cpuMs: 11, attempts: 1 },
+    doubt: undefined,
+    logsLines: true,
+  });
+  const [[options]] = runSuite.mock.calls;
+  expect(options).toMatchObject({ ...expected, jobs: 2, notesSituations: true });
+  expect(options.confinement).toBe(confinement);
+  expect(options.seedsOf!(TEST)).toEqual([7]);
+});
+
+test("a fault is retried, and every attempt adds to the cost", async () => {
+  runSuite.mockResolvedValueOnce(suiteWith([resultWith([RUN])], { fault: "No memory." }));
+  expect(await grade()).toMatchObject({ result: { earned: 20 }, cost: { cpuMs: 21, attempts: 2 } });
+});
+
+test("three faults in repeated runs leave the lab part without a grade", async () => {
+  fresh.mockRejectedValue(new KitFault("No memory.\nDetails."));
+  expect(await grade()).toMatchObject({
+    result: { status: "fault", because: "No memory.", points: 20, earned: 0 },
+    cost: { attempts: 3 },
+  });
+});
+
+test("a run that differs when repeated loses its points, and asks for a control run", async () => {
+  fresh.mockResolvedValue([{ ...RUN, traceHash: "other" }]);
+  const run = await grade();
+  expect(run).toMatchObject({ result: { earned: 0 }, doubt: "other" });
+  expect(run!.result).not.toHaveProperty("thoroughness");
+});
+
+test("canceling stops the suite, and gives no result", async () => {
+  expect(await grade(PLAN, { signal: AbortSignal.abort() })).toBeUndefined();
+  expect([runSuite.mock.calls[0][0].signal!.aborted, fresh.mock.calls]).toEqual([true, []]);
+});
+
+test("the time limit stops the suite, and unfinished tests are unknown", async () => {
+  runSuite.mockImplementation(
+    ({ signal }) => new Promise((resolve) => signal!.addEventListener("abort", () => resolve(suiteWith([])))),
+  );
+  expect(await grade(PLAN, { timeoutMs: 1 })).toMatchObject({ result: { tests: [{ verdict: "unknown" }] } });
+});
