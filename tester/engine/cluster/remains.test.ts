@@ -101,3 +101,25 @@ test.each([
     expect(crashesAfter(lone.trace.events, 0, 4)).toMatchObject([{ server: 0, incarnation: 1 }]);
   },
 );
+
+test("a power cut keeps the highest index ever applied, and tells calls, operations and clerks apart", async () => {
+  const lone = await playExactly(
+    planned({ 0: [[1, apply(2, "b"), apply(1, "a"), ["send", 1, 1, "Raft.x", "1"]]] }),
+    async (cluster) => {
+      for (let i = 0; i < 2; i++) await cluster.clerk();
+      await cluster.sleep(9);
+    },
+    { role: "kv" },
+  );
+  const remains = remainsOf(lone.trace.events, 3);
+  expect(remains.servers[0].appliedBefore).toBe(2);
+  const after = await playExactly(
+    behaviour,
+    async (cluster) => {
+      void (await cluster.clerk()).get("k");
+      await cluster.sleep(1);
+    },
+    { role: "kv", remains },
+  );
+  expect(after.trace.events).toMatchObject([{ server: 5 }, { operation: 1 }, { call: 2 }]);
+});
