@@ -1,7 +1,7 @@
 /** Formats the warnings of a suite's runs. */
 import { line, paragraph, type Shown } from "../base/text/shown";
 import type { SuiteResult } from "../run/result";
-import { warningsIn } from "../run/warnings";
+import { warningsIn } from "../run/outcome";
 import { warningsText } from "./problems";
 
 /** More warnings would push the results off the screen. */

@@ -12,3 +12,16 @@ export type RunOutcome = z.infer<typeof outcomeSchema>;
 
 /** The exit codes (docs/internals/determinism.md#verdicts). With several outcomes, the worst wins: 3, then 1, 2 and 0. */
 export const EXIT = { pass: 0, fail: 1, "not-started": 1, unknown: 2, testerError: 3 } as const;
+
+/** A warning with the run that shows it. */
+type SeenWarning = NonNullable<RunOutcome["warnings"]>[number] & { token: string };
+
+export function firstOfEachLine(all: readonly SeenWarning[]): SeenWarning[] {
+  return all.filter((one, i) => all.findIndex(({ file, line }) => file === one.file && line === one.line) === i);
+}
+
+export function warningsIn(runs: readonly RunOutcome[]): SeenWarning[] {
+  return firstOfEachLine(
+    runs.flatMap(({ token, warnings = [] }) => warnings.map((each) => ({ ...each, token: each.token ?? token }))),
+  );
+}

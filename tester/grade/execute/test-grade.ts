@@ -1,7 +1,6 @@
 /** Turns the runs of one test into its result in a grade. */
-import { warningsIn } from "../../run/warnings";
 import { sha256 } from "../../base/platform/sha256";
-import type { RunOutcome } from "../../run/outcome";
+import { warningsIn, type RunOutcome } from "../../run/outcome";
 import { isFailedFollowUp } from "../../run/points";
 import type { ScenarioResult } from "../../run/result";
 import { isHiddenSeed, openSeedsOf, type Credit, type LabPlan, type PlannedTest } from "../plan";

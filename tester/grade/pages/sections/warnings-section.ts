@@ -1,6 +1,6 @@
 /** The part of a student's page that lists the findings that cost no points. */
 import { escape, isolated } from "../../../report/markup";
-import { firstOfEachLine } from "../../../run/warnings";
+import { firstOfEachLine } from "../../../run/outcome";
 import type { LabGrade } from "../../result";
 import { replayMarkup } from "../markup";
 
