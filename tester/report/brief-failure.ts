@@ -22,6 +22,12 @@ function whole(lines: readonly (Shown | undefined)[], width: number): Part {
   return () => text(told, width)(Infinity);
 }
 
+/** Like {@link text}, but keeps the last of `lines`, and clips the others instead. */
+function textWithEnding(lines: readonly Shown[], width: number): Part {
+  const ending = clipped(lines.slice(-1), Infinity, width);
+  return (rows) => [...text(lines.slice(0, -1), width)(rows - ending.length), ...ending];
+}
+
 /** Returns a section that lists items under a heading. If they don't all fit, a count replaces the items in the middle. */
 function list(heading: Shown, items: readonly Shown[], options: FailureOptions, firstShare = 1 / 3): Part {
   const { paint, width = WIDTH } = options;
@@ -75,9 +81,11 @@ export function briefFailure({ run, failure }: Account, options: FailureOptions,
   if (failure === undefined) return [];
   const { width = WIDTH } = options;
   const isCertain = failure.origin?.isCertain === true;
-  const facts = [...failure.facts.map((fact) => line`  ${fact}`), ...stormLines(failure, options)];
-  const cause = text(isCertain ? causeLines(failure) : facts, width);
-  const moreFacts = text(isCertain ? facts : [], width);
+  const hasStalls = run.stalls !== undefined;
+  const [seen, storm] = [failure.facts.map((fact) => line`  ${fact}`), stormLines(failure, options)];
+  const facts = hasStalls ? storm : [...seen, ...storm];
+  const cause = hasStalls ? textWithEnding(seen, width) : text(isCertain ? causeLines(failure) : facts, width);
+  const moreFacts = text(isCertain || hasStalls ? facts : [], width);
   const guess = text(isCertain ? [] : causeLines(failure), width);
   const note = auditNote(run);
   // The note may not fit, so the law's heading also mentions the audit.
@@ -96,7 +104,7 @@ export function briefFailure({ run, failure }: Account, options: FailureOptions,
   const parts = [...top, moreFacts, guess, ran, audit, evidence, story, waiting, hidden, logs, advice];
   const claims = [
     [law, leastRows],
-    [cause, 10],
+    [cause, hasStalls ? rows : 10],
     [guess, 7],
     [ran, 1 + RAN_LINES_MAX],
     [moreFacts, 5],

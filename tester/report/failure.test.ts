@@ -164,3 +164,15 @@ test("each server has its own color", () => {
   const colours = names.map((name) => speaker(shown(name)).replace(name, ""));
   expect(new Set(colours).size).toBe(7);
 });
+
+test.each([
+  [26, 3],
+  [14, 1],
+])("in %i rows, a story of three stalls keeps %i of them whole, and its ending", (rows, whole) => {
+  const ending = "Without these delays, the run passes.";
+  const stalls = [...Array<string>(3).fill(`${"word ".repeat(65)}END`), ending];
+  const lines = briefFailure(accountOf({ ...FAILED, stalls }), { ...plain, width: 80 }, rows);
+  expect(lines.filter((each) => each.endsWith("END"))).toHaveLength(whole);
+  expect(lines).toContain(`  ${ending}`);
+  expect(lines.length).toBeLessThanOrEqual(rows);
+});

@@ -28,3 +28,10 @@ test("a new goroutine doesn't inherit the history of one with the same id", () =
   expect(goroutines.pass(1, 4)!.describe().did).toEqual([]);
   expect(goroutines.pass(1, 1)!.describe().did).toEqual(["began at a.go:4 (in f)"]);
 });
+
+test("a call of killed() neither ends a window nor appears in one", () => {
+  const goroutines = new Goroutines([...POINTS, { ...POINTS[1], subject: "atomic.LoadInt32", function: "killed" }]);
+  for (const point of [0, 2]) goroutines.pass(1, point);
+  expect(goroutines.pass(1, POINTS.length)).toBeUndefined();
+  expect(goroutines.pass(1, 3)!.describe().did).toEqual(["released x at a.go:2 (in f)"]);
+});

@@ -34,6 +34,9 @@ const TESTER_CALLS = -1;
 /** The maximum number of characters that a message quotes from an expression. */
 const SUBJECT_MAX = 60;
 
+/** The skeleton's `killed()` reads a flag that no stall can outdate. A point there would only hide its caller's lines. */
+const KILL_CHECK = /^(is)?killed$/i;
+
 interface Goroutine {
   /** The number of its latest point. */
   last: number;
@@ -52,7 +55,7 @@ export class Goroutines {
   pass(id: number, number: number): Window | undefined {
     const point = this.points[number];
     const before = this.all.get(id) ?? { last: TESTER_CALLS, locks: 0 };
-    if (point?.kind === "access" && before.locks > 0) return undefined;
+    if (point?.kind === "access" && (before.locks > 0 || KILL_CHECK.test(point.function))) return undefined;
     this.all.set(id, after(before, point, number));
     if (point === undefined || ["enter", "unlock", "return"].includes(point.kind)) return undefined;
     // Go reuses the ids of goroutines, so `before` may describe one that has ended.

@@ -7,7 +7,7 @@ function storyOf(...later: object[]): string {
   return stallStory(
     events.map((event, n) => ({ n, atUs: n * 1_000, server: 0, ...event }) as TraceEvent),
     true,
-  ).join();
+  ).join(" ");
 }
 
 test("names a snapshot that overtook the goroutine", () => {

@@ -8,7 +8,7 @@ import { isTrigger } from "../../../engine/trace/turns";
 const TOLD_MAX = 3;
 
 /**
- * Returns a paragraph for each of the last few stalls.
+ * Returns a paragraph for each of the last few stalls, and one that says what happens without them.
  * @param passesWithout whether the same run passes without any stall
  */
 export function stallStory(events: readonly TraceEvent[], passesWithout: boolean): string[] {
@@ -17,7 +17,7 @@ export function stallStory(events: readonly TraceEvent[], passesWithout: boolean
   const more = spans.length - told.length;
   if (more > 0) told.unshift(`The timeline shows ${counted(more, "earlier delay")}.`);
   const ending = `Without ${spans.length === 1 ? "this delay" : "these delays"}, the run ${passesWithout ? "passes" : "doesn't pass either"}.`;
-  return [...told.slice(0, -1), `${told.at(-1)} ${ending}`];
+  return [...told, ending];
 }
 
 function paragraphOf({ stall, end }: StallSpan, events: readonly TraceEvent[]): string {
