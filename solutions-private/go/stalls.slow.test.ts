@@ -42,7 +42,7 @@ withGo("a bug between two critical sections is found, replayed and explained, an
     followUp(program, test, await runOnce(program, test, seed, ""), {});
   const { outcome, trace } = (await firstFailure(20, audited))!;
   expect(outcome.violation!.law).toBe("one-leader-a-term");
-  expect(outcome.stalls!.join()).toMatch(
+  expect(outcome.stalls!.join(" ")).toMatch(
     /released rf.mu at raft\/raft.go:89 .* locked rf.mu at raft\/raft.go:90 .* Without (this delay|these delays), the run passes\.$/,
   );
   const again = await runOnce(program, scenario, outcome.seed, outcome.edits, { states: [] });
@@ -94,4 +94,11 @@ withGo("a service may get entries again after a snapshot that rolls it back", as
   const [program, scenario] = [await loaded(files, "3b"), findScenario("3b", "snapshot-rpc")!];
   const { outcome } = await runOnce(program, scenario, 1, "");
   expect([outcome.verdict, outcome.violation]).toEqual(["pass", undefined]);
+});
+
+withGo("a vote that is counted when its server is a candidate again is found", async () => {
+  const files = changedReference([["raft/election.go", "\t\tcount()", "rf.mu.Unlock()\nrf.mu.Lock()\ncount()"]]);
+  const [program, scenario] = [await loaded(files, "2a"), findScenario("2a", "initial-election")!];
+  const failed = await firstFailure(20, (draw) => runOnce(program, scenario, 1, `q20.${draw}.stalls`));
+  expect(failed?.outcome.violation?.law).toBe("one-leader-a-term");
 });

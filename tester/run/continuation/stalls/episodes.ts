@@ -19,8 +19,8 @@ export function episodesFor({ cluster, past }: Stage): Episode[] {
   if (snapshotEvery !== undefined) return [laggard, laggard, laggard, compaction, compaction, traffic, newLeader];
   if (cluster.hasService) return [traffic, traffic, timeouts, newLeader];
   return abilities?.mayStart
-    ? [traffic, traffic, newLeader, newLeader, newLeader, newLeader, rivals]
-    : [newLeader, rivals, rivals];
+    ? [traffic, traffic, newLeader, newLeader, newLeader, newLeader, rivals, candidateAgain, leaderAgain]
+    : [newLeader, rivals, rivals, candidateAgain];
 }
 
 /** Commands overlap, so a thread is overtaken by the next request, commit or snapshot. */
@@ -96,6 +96,52 @@ async function rivals(stage: Stage, leader: NodeId, traps: Traps): Promise<NodeI
   await cluster.sleep(2 * ROUND_TRIP_MS);
   await stage.commit(cluster.claimant(stage.servers) ?? second, 1);
   return target;
+}
+
+/** A candidate is still counting its votes when it starts an election for a later term, which another server has won. */
+async function candidateAgain(stage: Stage, leader: NodeId, traps: Traps): Promise<NodeId> {
+  const { cluster, dice } = stage;
+  const target = dice.pick(stage.except(leader));
+  // In a bare majority every vote is needed, so one stall is enough.
+  const members = stage.majorityWith([target, leader]);
+  const votes = cluster.hold({ to: target, part: "answer" });
+  stage.split(members);
+  await stage.triggerElection([target, ...stage.except(target)]);
+  await cluster.sleep(ROUND_TRIP_MS);
+  // The trap is brief, so that it spares the election timer.
+  traps.setAfterFirst(target, "end");
+  cluster.release(votes);
+  await cluster.sleep(2 * ROUND_TRIP_MS);
+  cluster.stalls!.setTrap(undefined);
+  if (cluster.server(target).isLeader || cluster.stalls!.servers.length === 0) return target;
+  cluster.pause(target);
+  const { term } = cluster.server(await stage.elect([leader, ...stage.except(leader, target)]));
+  cluster.resume(target);
+  await cluster.until(() => cluster.server(target).term >= term, 2 * ELECTION_MS);
+  cluster.stalls!.releaseAll();
+  await cluster.sleep(ROUND_TRIP_MS);
+  return target;
+}
+
+/** A leader is still replicating entries when it has lost them to another leader and has been elected again. */
+async function leaderAgain(stage: Stage, leader: NodeId, traps: Traps): Promise<NodeId> {
+  const { cluster, dice, workload } = stage;
+  const rest = dice.sample(stage.except(leader), stage.majority);
+  stage.split(stage.except(...rest), rest);
+  const sent = cluster.capture({ from: leader });
+  traps.set([leader], "elected", "end");
+  await workload.offer(leader, dice.int(1, 2));
+  await cluster.until(() => sent.seen.length > 0, HEARTBEAT_MS);
+  sent.close();
+  await cluster.sleep(2 * ROUND_TRIP_MS);
+  cluster.stalls!.setTrap(undefined);
+  if (cluster.stalls!.servers.length === 0) return leader;
+  const next = await stage.elect(rest);
+  await stage.commit(next, 1);
+  stage.split([leader, ...rest]);
+  await cluster.sleep(HEARTBEAT_MS);
+  await workload.offer(await stage.elect(stage.majorityWith([leader, ...rest], next)), dice.int(0, 1));
+  return leader;
 }
 
 /** Pauses the other servers until this one sends a request. Its election timer may be stalled, so this ends stalls until then. */

@@ -39,6 +39,14 @@ export class Traps {
     this.replace({ servers: [server], untils, chancePpm });
   }
 
+  /** Spares the first window that is reached. When a reply arrives, a stall there would be no more than a late reply. */
+  setAfterFirst(server: NodeId, ...untils: Until[]): void {
+    let first: number | undefined;
+    const chancePpm = (window: Window): number =>
+      window.key === (first ??= window.key) ? 0 : 2 * this.chancePpm(window);
+    this.replace({ servers: [server], untils, chancePpm });
+  }
+
   /** A stalled lock holder hides other stalls. Under a service, the replica has already been tested by earlier lab parts. */
   private chancePpm({ holdsLock, isInReplica }: Window): number {
     return this.ppm / (holdsLock ? 2 : 1) / (isInReplica && this.stage.cluster.hasService ? 5 : 1);
