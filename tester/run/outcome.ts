@@ -1,4 +1,4 @@
-/** The types of a run's outcome. outcome-schema.ts documents the fields. */
+/** A run's outcome and its warnings. outcome-schema.ts documents the fields. */
 // Import only types, so that a child process doesn't load zod.
 import type * as z from "zod";
 import type { outcomeSchema, statsSchema, verdictSchema } from "./outcome-schema";

@@ -98,7 +98,6 @@ test("the handout excludes private files, the kit's own tests and instructor mat
   // submit-check and doctor need these files.
   expect(paths.filter((path) => /^tester\/grade\/(?!intake\/)/.test(path)).sort()).toEqual([
     "tester/grade/execute/control.ts",
-    "tester/grade/folder/older-folders.ts",
   ]);
   expect(paths.filter((path) => path.startsWith("tester/cli/instructor/"))).toEqual([]);
 });
