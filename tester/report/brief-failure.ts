@@ -76,17 +76,28 @@ function ranPart({ ran = [], width = WIDTH, impl, paint }: FailureOptions): Part
   };
 }
 
-/** Returns the failure report in at most `rows` rows. `replay` and the timeline show everything that is left out. */
-export function briefFailure({ run, failure }: Account, options: FailureOptions, rows: number): Shown[] {
-  if (failure === undefined) return [];
+/** The cause is the story of the stalls, or else a certain diagnosis, or else the facts. */
+function causeParts(
+  failure: NonNullable<Account["failure"]>,
+  hasStalls: boolean,
+  options: FailureOptions,
+): Record<"cause" | "moreFacts" | "guess", Part> {
   const { width = WIDTH } = options;
   const isCertain = failure.origin?.isCertain === true;
-  const hasStalls = run.stalls !== undefined;
   const [seen, storm] = [failure.facts.map((fact) => line`  ${fact}`), stormLines(failure, options)];
   const facts = hasStalls ? storm : [...seen, ...storm];
   const cause = hasStalls ? textWithEnding(seen, width) : text(isCertain ? causeLines(failure) : facts, width);
   const moreFacts = text(isCertain || hasStalls ? facts : [], width);
   const guess = text(isCertain ? [] : causeLines(failure), width);
+  return { cause, moreFacts, guess };
+}
+
+/** Returns the failure report in at most `rows` rows. `replay` and the timeline show everything that is left out. */
+export function briefFailure({ run, failure }: Account, options: FailureOptions, rows: number): Shown[] {
+  if (failure === undefined) return [];
+  const { width = WIDTH } = options;
+  const hasStalls = run.stalls !== undefined;
+  const { cause, moreFacts, guess } = causeParts(failure, hasStalls, options);
   const note = auditNote(run);
   // The note may not fit, so the law's heading also mentions the audit.
   const place = note === undefined ? failure.place : line`${failure.place}, during an audit`;
