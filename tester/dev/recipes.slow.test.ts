@@ -286,14 +286,6 @@ describe("on platforms that grade one submission", () => {
   const platforms: [title: string, check: () => Promise<void>][] = [];
   const platform = (title: string, check: () => Promise<void>): number => platforms.push([title, check]);
 
-  platform("Autolab: make, in a folder with the hand-in, prints the scores last", async () => {
-    const job = place("autolab");
-    writeFileSync(join(job, "Makefile"), script("autolab-Makefile"));
-    writeFileSync(join(job, "handin.zip"), zipSync({ "raft.ts": raft }));
-    const { stdout } = await runIn(job, "make", [], {});
-    expect(JSON.parse(stdout.trimEnd().split("\n").at(-1)!)).toEqual({ scores: { "2a": expect.any(Number) } });
-  });
-
   platform("PrairieLearn: its question names the script, which reads and writes where PrairieLearn does", async () => {
     const { externalGradingOptions: options } = JSON.parse(textOf("prairielearn-info.json"));
     expect(options.entrypoint).toBe(`/grade/serverFilesCourse/${options.serverFilesCourse[0]}prairielearn-run.sh`);
@@ -314,6 +306,14 @@ describe("on platforms that grade one submission", () => {
     expect(hashesOf(image)).toBe(hashesOf(kit));
     writeFileSync(join(image, "package-lock.json"), "{}");
     expect(await results()).toMatchObject({ gradable: false });
+  });
+
+  platform("Autolab: make, in a folder with the hand-in, prints the scores last", async () => {
+    const job = place("autolab");
+    writeFileSync(join(job, "Makefile"), script("autolab-Makefile"));
+    writeFileSync(join(job, "handin.zip"), zipSync({ "raft.ts": raft }));
+    const { stdout } = await runIn(job, "make", [], {});
+    expect(JSON.parse(stdout.trimEnd().split("\n").at(-1)!)).toEqual({ scores: { "2a": expect.any(Number) } });
   });
 
   platform("Classroom 50: python, in the student's repository, writes result.json", async () => {
