@@ -1,7 +1,16 @@
 /** "raftlab/kit": the API for writing labs, scenarios and laws. A submission can't import it. */
 
 // Definitions.
-export { scenario, type ScenarioContext, type ScenarioData, type ScenarioDefinition } from "./course/scenario";
+export {
+  scenario,
+  type ScenarioContext,
+  type ScenarioData,
+  type ScenarioDefinition,
+  type ScenarioWithGoals,
+} from "./course/scenario";
+export { goal, type Goal } from "./laws/goals/goal";
+export type { Delivery, RunView, TermAndRole } from "./laws/goals/run-view";
+export { hasReached } from "./laws/goals/so-far";
 export { myScenario, type MySettings } from "./course/own-scenario";
 export { law, type LawContext, type LawData, type LawFinding, type LawHandlers } from "./course/lab-law";
 export { lab, worth, type LabDefinition, type LabPart } from "./course/lab-part";

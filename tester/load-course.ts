@@ -1,7 +1,6 @@
 /** Registers this build's course with the kit. Only entry points import this file, and they import it first. */
 import * as settings from "../raftlab.config";
 import { useCourse } from "./course/course";
-import gradeSeeds from "./course/grade-seeds.json";
 import type { Grading } from "./settings";
 
 useCourse(() => {
@@ -12,5 +11,5 @@ useCourse(() => {
   // A settings file from an earlier version may have no release, scope, continuations or safety cap.
   const { continuations, defaults, grading, playground, raft, scope, tests } = { ...settings };
   const { safetyCap } = grading as Grading;
-  return { parts, defaults, raft, scope, continuations, tests, safetyCap, gradeSeeds, playground, kit };
+  return { parts, defaults, raft, scope, continuations, tests, safetyCap, playground, kit };
 });

@@ -54,7 +54,7 @@ export default lab({
     "go-labs": {
       numbers: { 2025: "2" },
       beyond: { "late-messages": BEYOND.repeats },
-      scenarios: { "late-messages-asked-once": askedOnce(lateMessages, 12) },
+      scenarios: { "late-messages-asked-once": askedOnce(lateMessages) },
     },
   },
 });

@@ -94,8 +94,8 @@ export default lab({
       scenarios: {
         "deposed-with-waiters": deposedWithWaiters,
         "read-in-a-minority": readInAMinority,
-        "late-acknowledgements-asked-once": askedOnce(lateAcknowledgements, 8),
-        "random-faults-asked-once": askedOnce(randomFaults, 2),
+        "late-acknowledgements-asked-once": askedOnce(lateAcknowledgements),
+        "random-faults-asked-once": askedOnce(randomFaults),
       },
     },
   },

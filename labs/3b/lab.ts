@@ -53,7 +53,7 @@ export default lab({
       servers: GO_LABS_SERVERS,
       walksGoBeyond: true,
       beyond: { speed: BEYOND.speed, "crashes-around-saves": BEYOND.repeats, kill: BEYOND.kill },
-      scenarios: { "crashes-asked-once": askedOnce(crashesAroundSaves, 2) },
+      scenarios: { "crashes-asked-once": askedOnce(crashesAroundSaves) },
     },
   },
 });

@@ -62,7 +62,7 @@ export default lab({
         "random-faults": BEYOND.repeats,
         kill: BEYOND.kill,
       },
-      scenarios: { "random-faults-asked-once": askedOnce(randomFaults, 8) },
+      scenarios: { "random-faults-asked-once": askedOnce(randomFaults) },
     },
   },
 });

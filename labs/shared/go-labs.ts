@@ -24,8 +24,7 @@ export const BEYOND = {
 /**
  * Returns a variant of a test in which the network never duplicates a clerk's request. A new request then proves that the clerk
  * is done with the previous one, as MIT's handout says, so a server only has to remember each clerk's latest request.
- * @param grade the number of seeds to run for a grade
  */
-export function askedOnce(story: ScenarioDefinition, grade: number): ScenarioDefinition {
-  return { ...story, asksOnce: true, grade, title: `${story.title} (no duplicates)` };
+export function askedOnce(story: ScenarioDefinition): ScenarioDefinition {
+  return { ...story, asksOnce: true, title: `${story.title} (no duplicates)` };
 }

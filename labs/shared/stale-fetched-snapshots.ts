@@ -14,7 +14,7 @@ export default scenario(
   "a stale snapshot arrives late, several times",
   {
     points: 5,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,

@@ -9,8 +9,9 @@ import { builtPath } from "../../tester/base/outputs";
 import { explain, watchOutput } from "../../tester/cli/ending";
 import { findErrors } from "./bank/errors";
 import { allProtocols } from "../programs/bank";
-import { chooseSeedCounts } from "./bank/points/seeds";
-import { checkMargins, compareWith, measureWeights } from "./bank/series";
+import { checkGoals } from "./bank/plan/goals";
+import { checkMargins } from "./bank/plan/margins";
+import { compareWith, measureWeights } from "./bank/series";
 import { TRIAL_NAMES, tryCommand, type TrialName } from "./bank/try-command";
 import { writeClassTo } from "./classroom/classroom";
 import { buildAndRun, raftlab, RESULTS, run, runSuites, say, sayReplaced } from "./commands";
@@ -95,16 +96,26 @@ function addMeasurements(tools: Command): void {
     .option("--count <n>", "the number of buggy programs", whole, 5)
     .action(exitWith((name: TrialName, { count }: { count: number }) => tryCommand(name, count)));
 
-  tools.commandsGroup("Choose points and seeds:");
+  tools.commandsGroup("Check the points and the plan:");
   tools.command("weights").description("measure each test's share of bugs caught").action(exitWith(measureWeights));
-  tools
-    .command("seeds")
-    .description("choose each test's number of grading seeds")
-    .option("--mutated <dirs...>", "also use the failing mutants that `mutate DIR --verdicts` has found")
-    .option("--choose", "only recompute from the stored evidence")
-    .addOption(jobsOption("programs"))
-    .action(exitWith(chooseSeedCounts));
-  tools.command("margins").description("check that no bug is caught by luck").action(exitWith(checkMargins));
+  planTool(tools, "goals", "check that the tests reach their goals with every design")
+    .option("--follow-ups", "also run the audits and the walks")
+    .option("--marks", "list the steps that were missed on the way to a missed goal")
+    .action(exitWith(checkGoals));
+  planTool(tools, "margins", "check that no bug is caught by luck")
+    .option("--write", "store the tests that caught each program, to try them first next time")
+    .action(exitWith(checkMargins));
+}
+
+function planTool(tools: Command, name: string, description: string): Command {
+  const words = (text: string): string[] => text.split(",");
+  return tools
+    .command(name)
+    .description(description)
+    .argument("[programs...]", "names in the bank, or folders with a slash (default: the whole bank)")
+    .option("--labs <names>", "labs, lab parts or tests, separated by commas", words)
+    .option("--salts <texts>", "any texts, separated by commas; each gives other seeds", words)
+    .addOption(jobsOption("programs"));
 }
 
 function addMutate(tools: Command): void {
@@ -253,6 +264,10 @@ function addOldNames(tools: Command): void {
   replaced("pictures", 'the tool "reading"', writeReading);
   replaced("recording", 'the tool "scenes"', writeScenes);
   replaced("bench-site", "the playground's tests", () => runSuites("build/site\\.slow"));
+  old("seeds")
+    .allowUnknownOption()
+    .allowExcessArguments()
+    .action(() => say('There is nothing to choose: a test runs until it reaches its goals. See the tool "goals".'));
   old("test-costs")
     .argument("[labs...]")
     .action(() => say("There is nothing to measure: a student's tests run in the order of their lab part."));

@@ -16,10 +16,8 @@ import { findLabs, type LabFiles } from "./course/lab-files";
 /** Matches the modules that determine a verdict. */
 const JUDGING = /^tester\/((api|kit|load-course)\.ts$|(base|engine|submission|laws|protocols|course|run)\/)/;
 
-const GRADE_SEEDS = "tester/course/grade-seeds.json";
-
-/** Excluded from the code hash. The first two only locate files. Handouts get only part of the third, so `seedsOf` hashes it. */
-const LEFT_OUT = ["tester/base/outputs.ts", "tester/base/kit-root.ts", GRADE_SEEDS];
+/** Excluded from the code hash, because they only locate files. */
+const LEFT_OUT = ["tester/base/outputs.ts", "tester/base/kit-root.ts"];
 
 /** Scenarios that no graded test uses: those for `explore`, the playground and students' own tests. */
 const STORIES = ["tester/course/explored.ts", "tester/course/by-hand.ts", "tester/course/own-scenario.ts"];
@@ -130,12 +128,8 @@ class KitHasher {
 
 /** Lists the seed counts of the public tests. The hidden tests' counts needn't be hashed, since a grading's plan records them. */
 function seedsOf(kit: string, parts: readonly LabFiles[], tests: Judged["tests"] = {}): string[] {
-  const measured = JSON.parse(readFileSync(join(kit, GRADE_SEEDS), "utf8")) as Record<string, number>;
   const hidden = findLabs(kit).flatMap(({ lab, hidden }) => hidden.map((name) => `${lab}/${name}`));
-  const counts = [
-    ...Object.entries(measured),
-    ...Object.entries(tests).map(([test, set]) => [test, [set?.quick, set?.grade].join()] as const),
-  ];
+  const counts = Object.entries(tests).map(([test, set]) => [test, [set?.quick, set?.grade].join()] as const);
   return counts
     .filter(
       ([test, count]) => count !== "," && !hidden.includes(test) && parts.some(({ lab }) => test.startsWith(`${lab}/`)),

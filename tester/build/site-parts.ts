@@ -48,7 +48,7 @@ function withoutCourse(kit: string): Plugin {
   return {
     name: "without-course",
     setup(build) {
-      build.onLoad({ filter: /(labs\.ts|raftlab\.config\.ts|grade-seeds\.json)$/ }, ({ path }) => ({
+      build.onLoad({ filter: /(labs\.ts|raftlab\.config\.ts)$/ }, ({ path }) => ({
         errors: [
           { text: `${relative(kit, path)} differs between courses, so the site's shared assets may not import it` },
         ],

@@ -10,7 +10,7 @@ import type { Verdict } from "../run/outcome";
 import type { CappingRun } from "../run/points";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 import { findScenario } from "../course/registry";
-import { DEFAULT_SEEDS } from "../course/tiers";
+import { seedCountOf } from "../course/tiers";
 import { languageIn, Sources } from "../submission/sources";
 import { serviceFiles } from "../course/roles";
 import { parsedJson } from "../base/text/json";
@@ -64,7 +64,7 @@ function latestOf({ verdict, earned, cappedBy }: ScenarioResult, code: string, c
 export function keepLatest({ impl, scenarios, compiled }: StudentResult, project = projectRoot()): void {
   const language = languageIn(impl);
   const told = scenarios.filter(({ lab, scenario, verdict, runs }) => {
-    const usual = language?.quickSeeds ?? findScenario(lab, scenario)?.quick ?? DEFAULT_SEEDS.quick;
+    const usual = language?.quickSeeds ?? seedCountOf(findScenario(lab, scenario) ?? {}, "quick");
     return verdict !== "pass" || runs.length >= usual;
   });
   if (told.length === 0) return;

@@ -16,8 +16,6 @@ export interface Course {
   /** Overrides of a test's points and seeds, keyed by `lab/test`. */
   tests: Readonly<Record<string, TestSettings>>;
   safetyCap?: Grading["safetyCap"];
-  /** The measured number of seeds that each test needs in the grade tier, keyed by `lab/test`. */
-  gradeSeeds: Readonly<Record<string, number>>;
   /** The URL of the course's playground, or `""`. */
   playground: string;
   /** Returns the exports of `raftlab/kit`, for scenarios that are compiled after the build. */

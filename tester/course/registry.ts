@@ -10,7 +10,7 @@ import { explored } from "./explored";
 import { ownTest } from "./own-scenario";
 import type { Scenario } from "./scenario";
 import type { LabScope } from "./scope";
-import { AUDITED_QUICK_SEEDS, DEFAULT_SEEDS, type SeedCounts } from "./tiers";
+import { AUDITED_QUICK_SEEDS, endsAtGoals } from "./tiers";
 import { walkIn } from "./walks";
 
 /** The name of a lab part, such as `2a`. */
@@ -123,20 +123,14 @@ interface Tests {
   foreign: readonly Scenario[];
 }
 
-/** Applies the measured number of grade seeds, if any, and caps the quick seeds at `grade` − 1 or 2, whichever is larger. */
-function withSeeds<Test extends SeedCounts>(test: Test, grade: number | undefined): Test {
-  if (grade === undefined) return test;
-  return { ...test, grade, quick: Math.min(test.quick ?? DEFAULT_SEEDS.quick, Math.max(2, grade - 1)) };
-}
-
 /** Applies the settings and a scope to a lab part's tests. A test given points in the settings counts even outside the scope. */
 function testsOf(lab: string, part: LabPart, scopeName: string): Tests {
-  const { tests, gradeSeeds } = currentCourse();
+  const { tests } = currentCourse();
   const set = (name: string): TestSettings => tests[`${lab}/${name}`] ?? {};
-  const usual = part.isAudited && { quick: AUDITED_QUICK_SEEDS };
   const listedIn = ({ scenarios = {} }: LabScope): Scenario[] =>
     Object.entries(scenarios).map(([name, story]) => ({
-      ...withSeeds({ ...usual, ...story }, gradeSeeds[`${lab}/${name}`]),
+      ...(part.isAudited && !endsAtGoals(story, "quick") && { quick: AUDITED_QUICK_SEEDS }),
+      ...story,
       ...set(name),
       ...inheritedFields(lab, name),
     }));

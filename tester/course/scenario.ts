@@ -1,4 +1,5 @@
 /** Defines a scenario: the settings and steps of one test. */
+import type { Goal } from "../laws/goals/goal";
 import type { Law } from "../laws/law";
 import { POINTS, type Point } from "../laws/points";
 import type { Clients } from "../engine/cluster/clients";
@@ -21,17 +22,25 @@ export interface ScenarioData extends ClusterSetting {
    * that isn't a test, such as a benchmark.
    */
   shows: readonly Point[];
+  /**
+   * What a run must reach to have tested anything. A name such as `"election"` is required, as in `shows`. A `goal()` may be
+   * missed. A test with goals ends as soon as its runs have reached them, unless `quick` or `grade` sets a number of seeds.
+   */
+  goals?: readonly (Point | Goal)[];
   /** Marks the counterpart of a test in the classic Go labs. */
   classic?: true;
-  /** The number of seeds in the quick tier. The default is 5, or 3 in an audited lab part. */
+  /** The number of seeds in the quick tier. For a test without goals, the default is 5, or 3 in an audited lab part. */
   quick?: number;
-  /** The number of seeds in the grade tier. The default is 20. */
+  /** The number of seeds in the grade tier. For a test without goals, the default is 20. */
   grade?: number;
   /** The kinds of faults that occur in at least some of the scenario's runs. Some kinds rule out running on real processes. */
   promises?: readonly FaultKind[];
   /** The test measures the speed of operations, so it doesn't run on real processes. */
   measuresSpeed?: true;
 }
+
+/** The settings of a scenario with goals, which needs no `shows`. */
+export type ScenarioWithGoals = Omit<ScenarioData, "shows"> & Required<Pick<ScenarioData, "goals">>;
 
 /** The objects that a scenario's body receives. */
 export interface ScenarioContext {
@@ -138,9 +147,18 @@ export function canBeReal({
   return !measuresSpeed && !promises.some((fault) => STEERED.includes(fault));
 }
 
+const isPoint = (value: unknown): value is Point => typeof value === "string" && Object.hasOwn(POINTS, value);
+const isGoal = (value: unknown): boolean => isObject(value) && TITLE.fits(value.name) && FUNCTION.fits(value.isReached);
+
 const FIELDS: Readonly<Partial<Record<keyof ScenarioData, Rule>>> = {
   points: { wanted: "a number of at least 0", fits: (value) => Number.isFinite(value) && (value as number) >= 0 },
-  shows: listOf(`values from ${Object.keys(POINTS).join(", ")}`, (point) => Object.hasOwn(POINTS, point as string)),
+  goals: optional(
+    listOf(
+      `goals made with goal(), or values from ${Object.keys(POINTS).join(", ")}`,
+      (each) => isPoint(each) || isGoal(each),
+    ),
+  ),
+  shows: listOf(`values from ${Object.keys(POINTS).join(", ")}`, isPoint),
   servers: COUNT,
   groups: optional(
     listOf(
@@ -162,12 +180,24 @@ const FIELDS: Readonly<Partial<Record<keyof ScenarioData, Rule>>> = {
  * @param title the title that students see: `initial election`
  * @param body the test's steps. It starts when all servers have booted, and the run ends when it returns.
  */
-export function scenario(title: string, data: ScenarioData, body: ScenarioDefinition["body"]): ScenarioDefinition {
+export function scenario(
+  title: string,
+  settings: ScenarioData | ScenarioWithGoals,
+  body: ScenarioDefinition["body"],
+): ScenarioDefinition {
+  const data = withShows(settings);
   checkValue("a scenario", "the title", title, TITLE);
   checkFields(`the scenario "${title}"`, data, FIELDS);
   checkValue(`the scenario "${title}"`, "the third argument", body, FUNCTION);
   checkGroups(title, data);
   return { ...data, title, body };
+}
+
+/** Adds the required goals to `shows`. The settings haven't been validated yet. */
+function withShows(settings: ScenarioData | ScenarioWithGoals): ScenarioData {
+  const data = settings as ScenarioData;
+  if (!isObject(settings) || !Array.isArray(data.goals)) return data;
+  return { ...data, shows: [...new Set([data.shows ?? [], data.goals.filter(isPoint)].flat())] };
 }
 
 function checkGroups(title: string, { servers, groups }: ScenarioData): void {

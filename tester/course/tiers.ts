@@ -3,11 +3,14 @@
 /** The named tiers (docs/internals/determinism.md#verdicts): `quick` during development, and `grade` for grading. */
 export type Tier = "quick" | "grade";
 
-/** The default number of seeds in each tier. For the kit's own tests, grade-seeds.json overrides the grade tier's. */
+/** The default number of seeds in each tier, for a test without goals. */
 export const DEFAULT_SEEDS: Readonly<Record<Tier, number>> = { quick: 5, grade: 20 };
 
 /** The default number of quick seeds in an audited lab part. It is lower, because audits add runs. */
 export const AUDITED_QUICK_SEEDS = 3;
+
+/** The number of seeds on which a test tries to reach its goals. */
+export const ATTEMPTS = 4;
 
 /** The largest seed. Hidden seeds come from the whole range, so nobody can find one by brute force, during a run or afterward. */
 export const MAX_SEED = Number.MAX_SAFE_INTEGER;
@@ -26,6 +29,27 @@ export interface SeedCounts {
   grade?: number;
   /** An explicit list of seeds for both tiers, which a student's own scenario may give. */
   seeds?: readonly number[];
+  goals?: readonly unknown[];
+}
+
+/** The seeds of one test. */
+export interface Schedule {
+  /** These always run, in this order. */
+  seeds: readonly number[];
+  /** These run one at a time, until they and the last of `seeds` have reached the test's goals. */
+  retries?: readonly number[] | undefined;
+  /** A public seed that runs only after a hidden one has failed, in the hope of a failure that the student can replay. */
+  afterFailure?: number | undefined;
+}
+
+/** Whether a test's goals decide its number of runs in a tier. */
+export function endsAtGoals(test: SeedCounts, tier: Tier): boolean {
+  return (test.goals?.length ?? 0) > 0 && test[tier] === undefined && test.seeds === undefined;
+}
+
+/** Returns the number of seeds that always run in a tier. */
+export function seedCountOf(test: SeedCounts, tier: Tier): number {
+  return test[tier] ?? (endsAtGoals(test, tier) ? 1 : DEFAULT_SEEDS[tier]);
 }
 
 export const SEED_FORMS = `"quick", "grade", a number of seeds (50), or a range (1..1000)`;
@@ -51,12 +75,18 @@ export function parseSeed(text: string): number | undefined {
   return seed <= MAX_SEED ? seed : undefined;
 }
 
-/** Returns the seeds in ascending order. For a tier, these are base … base + n − 1. */
+/** Returns the seeds that always run, in ascending order. For a tier, these are base … base + n − 1. */
 export function seedsFor(choice: SeedChoice, base: number, counts: SeedCounts): number[] {
   if (choice.kind === "range") return consecutive(choice.first, choice.last - choice.first + 1);
   if (choice.kind === "tier" && counts.seeds !== undefined) return [...new Set(counts.seeds)].sort((a, b) => a - b);
-  const count = choice.kind === "count" ? choice.count : (counts[choice.tier] ?? DEFAULT_SEEDS[choice.tier]);
+  const count = choice.kind === "count" ? choice.count : seedCountOf(counts, choice.tier);
   return consecutive(base, count);
+}
+
+export function scheduleFor(choice: SeedChoice, base: number, test: SeedCounts): Schedule {
+  const seeds = seedsFor(choice, base, test);
+  if (choice.kind !== "tier" || !endsAtGoals(test, choice.tier)) return { seeds };
+  return { seeds, retries: consecutive(base + 1, ATTEMPTS - 1).filter((seed) => seed <= MAX_SEED) };
 }
 
 function consecutive(first: number, count: number): number[] {

@@ -98,7 +98,9 @@ function groundsOf({ labs }: Grade): [what: string, value: string][] {
     .filter(({ status }) => status === "graded")
     .map(({ lab, tests }): [string, string] => [
       `different tests, points or numbers of seeds in ${lab}`,
-      JSON.stringify(tests.map(({ scenario, points, seedsPlanned }) => [scenario, points, seedsPlanned])),
+      JSON.stringify(
+        tests.map(({ scenario, points, seedsPlanned, seedsMax }) => [scenario, points, seedsMax ?? seedsPlanned]),
+      ),
     ]);
   return [["different labs", labs.map(({ lab }) => lab).join()], ...tests];
 }

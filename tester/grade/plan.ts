@@ -2,16 +2,18 @@
 import { createHash, createHmac } from "node:crypto";
 import { defaultProtocol, labPart, protocolOfLab } from "../course/registry";
 import type { Planned } from "../run/suite";
-import { DEFAULT_SEEDS } from "../course/tiers";
+import { ATTEMPTS, endsAtGoals, seedCountOf, type Schedule } from "../course/tiers";
 
 /** How a test earns points. `all`: every seed must pass. `fraction`: in proportion to the seeds that pass. */
 export type Credit = "all" | "fraction";
 
-/** A test, with its seeds in the order in which they run. */
+/** A test, with all seeds that it may run. */
 export interface PlannedTest extends Planned {
   /** True if students never receive this test. This is separate from hidden seeds, which any test may have. */
   isHidden?: true;
   seeds: readonly number[];
+  /** Which of the seeds run, if the test's goals decide that. Otherwise all of them run, in order. */
+  schedule?: Schedule;
 }
 
 export interface LabPlan {
@@ -55,6 +57,8 @@ export interface SeedPlan {
   phrase?: string | undefined;
   /** The number of seeds per test. Defaults to each test's seed count in the grade tier. */
   count?: number | undefined;
+  /** Whether a public seed runs even if the hidden ones pass. Students need that if they don't see the hidden results. */
+  runsPublicSeed?: boolean | undefined;
 }
 
 /**
@@ -67,12 +71,28 @@ function hiddenSeed(key: Buffer | string, { lab, name }: Planned, number: number
 }
 
 /** Returns a test's seeds. The quick tier's seeds, which students also run, come first. With a salt, at least half are hidden. */
-export function seedsOfGrade(scenario: Planned, { key, phrase, count }: SeedPlan): number[] {
-  const all = count ?? scenario.grade ?? DEFAULT_SEEDS.grade;
-  const open = Math.min(Math.floor(all / 2), scenario.quick ?? DEFAULT_SEEDS.quick);
+export function seedsOfGrade(scenario: Planned, plan: SeedPlan): number[] {
+  const all = plan.count ?? (endsAtGoals(scenario, "grade") ? ATTEMPTS : seedCountOf(scenario, "grade"));
+  return seedList(scenario, plan, all, Math.min(Math.floor(all / 2), seedCountOf(scenario, "quick")));
+}
+
+function seedList(scenario: Planned, { key, phrase }: SeedPlan, all: number, open: number): number[] {
   return Array.from({ length: all }, (_, i) =>
     key === undefined || i < open ? i + 1 : hiddenSeed(phrase ?? key, scenario, i + 1),
   );
+}
+
+/** Plans a test that ends once it has reached its goals. With a salt, only hidden runs can end it. */
+function seedsUntilGoals(scenario: Planned, plan: SeedPlan): Pick<PlannedTest, "seeds" | "schedule"> {
+  const seeds = seedList(scenario, plan, ATTEMPTS + (plan.key === undefined ? 0 : 1), 1);
+  if (plan.key === undefined) return { seeds, schedule: { seeds: seeds.slice(0, 1), retries: seeds.slice(1) } };
+  const [open, hidden, ...retries] = seeds;
+  const first = plan.runsPublicSeed ? { seeds: [open, hidden] } : { seeds: [hidden], afterFailure: open };
+  return { seeds, schedule: { ...first, retries } };
+}
+
+export function scheduleOf({ seeds, schedule }: PlannedTest): Schedule {
+  return schedule ?? { seeds };
 }
 
 /** Returns whether a seed was derived from the salt. Public seeds are 1, 2, 3, and so on. */
@@ -96,7 +116,7 @@ export function planLabs(
     const own = scenarios.filter((scenario) => scenario.lab === lab);
     return {
       lab,
-      tests: own.map((scenario) => plannedTest(scenario, seedsOfGrade(scenario, seeds))),
+      tests: own.map((scenario) => plannedTest(scenario, seeds, credit)),
       credit,
       safetyCap,
     };
@@ -109,18 +129,21 @@ export function planFor({ dialect }: { dialect?: string | undefined }, lab: LabP
 }
 
 /** Copies only the scenario's plain data, so that the plan can be sent to another process. */
-function plannedTest(
-  { lab, name, title, points, isHidden }: Omit<PlannedTest, "seeds">,
-  seeds: readonly number[],
-): PlannedTest {
-  return { lab, name, title, points, seeds, ...(isHidden && { isHidden }) };
+function plannedTest(test: Omit<PlannedTest, "seeds">, plan: SeedPlan, credit: Credit): PlannedTest {
+  const { lab, name, title, points, isHidden } = test;
+  // Partial credit is a fraction of a fixed number of seeds.
+  const isByGoals = plan.count === undefined && credit === "all" && endsAtGoals(test, "grade");
+  const seeds = isByGoals ? seedsUntilGoals(test, plan) : { seeds: seedsOfGrade(test, plan) };
+  return { lab, name, title, points, ...seeds, ...(isHidden && { isHidden }) };
 }
 
 /** Returns the SHA-256, in hex, of everything in the plan that affects the result. It doesn't reveal the salt. */
 export function planHash({ credit, safetyCap, lab, tests, protocol }: LabPlan): string {
   const hash = createHash("sha256").update(`${credit}${protocol === undefined ? "" : ` ${protocol}`}\n`);
   if (safetyCap !== undefined) hash.update(`cap ${safetyCap}\n`);
-  for (const { name, points, seeds, isHidden } of tests)
+  for (const { name, points, seeds, schedule, isHidden } of tests) {
     hash.update(`${lab}/${name} ${points} ${seeds.join(",")}${isHidden ? " hidden" : ""}\n`);
+    if (schedule !== undefined) hash.update(`from ${schedule.seeds.join(",")} until its goals\n`);
+  }
   return hash.digest("hex");
 }

@@ -6,11 +6,13 @@ import { FAILED } from "../run/result.fixture";
 import { failureOf } from "./execute/failure";
 import { testGrade } from "./execute/test-grade";
 import { gradeSoFar } from "./execute/unit";
-import type { LabPlan, PlannedTest } from "./plan";
+import { scheduleOf, type LabPlan, type PlannedTest } from "./plan";
 import type { LabGrade } from "./result";
 
 const ENDINGS = {
   pass: { verdict: "pass", violation: undefined },
+  "misses its goal": { verdict: "pass", violation: undefined, goals: [{ name: "a duel", isReached: false }] },
+  "reaches its goal": { verdict: "pass", violation: undefined, goals: [{ name: "a duel", isReached: true }] },
   slow: { verdict: "fail" },
   unsafe: { verdict: "fail", breaksSafety: true },
   "audit fails": { verdict: "fail", edits: "a7.0-1", followUps: 1 },
@@ -30,7 +32,7 @@ function outcomeOf({ lab, name: scenario }: PlannedTest, seed: number, ending: k
 export function played(plan: LabPlan, endingOf: (test: number, seed: number) => Ending): LabGrade {
   const options = { keepGoing: plan.credit === "fraction", sparesTests: plan.safetyCap !== undefined };
   const tests = plan.tests.map((test, i) => {
-    const tally = new Tally(test, test.seeds, options);
+    const tally = new Tally(test, scheduleOf(test), options);
     for (let next = tally.take(); next !== undefined; next = tally.take()) {
       const ending = endingOf(i, next.position);
       tally.put(next.position, ending === "missing" ? undefined : { outcome: outcomeOf(test, next.seed, ending) });

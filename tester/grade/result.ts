@@ -35,6 +35,10 @@ const plainTestSchema = z.strictObject({
   /** `not-run` means that a prerequisite lab part failed. */
   verdict: z.enum(["pass", "fail", "unknown", "not-started", "not-run"]),
   seedsPlanned: count,
+  /** Set if the test's goals decided `seedsPlanned`, which then depends on the program. It is the most that it could be. */
+  seedsMax: count.optional(),
+  /** The goals that no run of a passing test reached. They cost no points. */
+  notExercised: z.array(z.string()).optional(),
   /** May be less than `seedsPlanned`: without partial credit, a test stops at the first seed that costs it its points. */
   seedsRun: count,
   /** With a safety cap, this includes seeds whose run passed but whose audit or walk failed. The verdict is still `fail`. */
@@ -50,7 +54,7 @@ const plainTestSchema = z.strictObject({
   note: z.string().optional(),
   /** Set if a run gave a different result when it was repeated. Read it with `dependsOnMachine`, because older grades lack it. */
   isUnrepeatable: z.literal(true).optional(),
-  /** Findings that cost no points. They come only from public seeds, because students see them. */
+  /** Findings that cost no points. Students see only those from public seeds. */
   warnings: z.array(z.object({ file: z.string(), line: z.number(), text: z.string(), token: z.string() })).optional(),
   /** The SHA-256 of the runs' trace hashes, in hex. Two gradings have the same hash if and only if their runs were identical. */
   hash: z.string(),

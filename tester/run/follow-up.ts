@@ -41,7 +41,16 @@ export async function followUp(loaded: Bootable, scenario: Scenario, passed: Run
   const shown =
     failed ?? (scenario.abilities?.stallsCount ? stalls.failed : undefined) ?? noting(passed, stalls.failed);
   const spentMs = passed.outcome.cpuMs + cpuMs() - before;
-  return { ...shown, outcome: { ...shown.outcome, followUps: audits.runs + walks.runs + stalls.runs, cpuMs: spentMs } };
+  const { goals } = passed.outcome;
+  return {
+    ...shown,
+    outcome: {
+      ...shown.outcome,
+      ...(goals && { goals }),
+      followUps: audits.runs + walks.runs + stalls.runs,
+      cpuMs: spentMs,
+    },
+  };
 }
 
 async function stall(loaded: Bootable, scenario: Scenario, passed: Run, options: RunOptions): Promise<FurtherRuns> {

@@ -1,6 +1,7 @@
 /** The schema of a run's outcome. It validates replies from child processes and describes the output of `--json`. */
 import * as z from "zod";
 import { violationSchema } from "../laws/violation";
+import { GOAL_CHARS_MAX, GOALS_MAX } from "../laws/goals/goal";
 import { MARK_CHARS_MAX, MARKS_MAX } from "../engine/cluster/marks";
 import { count, list, text, texts } from "../engine/trace/bounded";
 
@@ -22,6 +23,8 @@ export const statsSchema = z.object({
   events: count,
 });
 
+const goalsSchema = list(z.object({ name: text(GOAL_CHARS_MAX), isReached: z.boolean() }), GOALS_MAX).optional();
+
 export const outcomeSchema = z.object({
   /** The replay token, `<lab>/<scenario>/<seed>`, followed by `+<edits>` if the schedule was edited. */
   token: z.string(),
@@ -40,7 +43,11 @@ export const outcomeSchema = z.object({
   story: texts,
   logs: texts,
   stats: statsSchema,
-  /** How often the scenario reached or missed each situation that it aims for. Older files lack this field. */
+  /** Which of the test's goals the seed's own run reached. Only a passing run without edits has them. */
+  goals: goalsSchema,
+  /** Which goals the seed's audits reached. */
+  auditGoals: goalsSchema,
+  /** How often the scenario reached or missed each step on the way to its goals. Older files lack this field. */
   marks: list(z.object({ name: text(MARK_CHARS_MAX), reached: count, missed: count }), MARKS_MAX).optional(),
   /** For a failed run: a server that set many timers or sent many RPCs while it had no commands, and the code responsible. */
   storm: z.object({ server: count, second: count, timers: count, calls: count, frames: texts }).optional(),

@@ -233,6 +233,7 @@ export class Playthrough {
       edits,
       remains,
       record,
+      events: trace.events,
       realm: () => around(this.newRealm(), trace),
       watch,
       role,

@@ -8,6 +8,8 @@ import { printEdits } from "../engine/trace/edit";
 import type { Edits } from "../engine/trace/edits";
 import type { TraceEvent } from "../engine/trace/event";
 import type { Trace } from "../engine/trace/trace";
+import { resultsOfGoals } from "../laws/goals/goal";
+import { IndexedRun } from "../laws/goals/run-view";
 import { breaksSafety } from "../laws/safety";
 import type { Breach } from "../laws/violation";
 import { lawsOf, protocolOf } from "../protocols/protocols";
@@ -47,6 +49,7 @@ export async function runOnce(
     last = new Playthrough(loaded, scenario, seed, edits, options);
     await last.afterPowerCut(first.trace.events);
   }
+  const goals = goalsOf(scenario, last);
   const spentMs = cpuMs() - before;
   const { violation, trace, cluster } = last;
   const { lab, name } = scenario;
@@ -61,6 +64,7 @@ export async function runOnce(
     ...endingOf(reworded(violation, trace, language), trace, cluster, isHunt),
     ...(isUnsafe(violation, scenario, protocol) && { breaksSafety: true }),
     stats: statsOf(cluster, trace),
+    ...goals,
     marks: cluster.marks.all,
     storm: verdictOfBreach(violation) === "fail" ? stormOf(cluster, language) : undefined,
     auditedAtUs: first.auditedAtUs ?? last.auditedAtUs,
@@ -77,6 +81,13 @@ export async function runOnce(
     outcome.cpuMs += control.outcome.cpuMs;
   }
   return { outcome, trace, edited: first.edited };
+}
+
+/** A passing run has reached its required goals, since a law checks those. */
+function goalsOf({ goals = [] }: Scenario, played: Playthrough): Pick<RunOutcome, "goals"> {
+  const aims = goals.filter((each) => typeof each !== "string");
+  if (aims.length === 0 || played.violation !== undefined || played.edited.all.length > 0) return {};
+  return { goals: resultsOfGoals(aims, new IndexedRun(played.trace.events, played.cluster.marks.all)) };
 }
 
 function warningsOf({ warnings }: Playthrough): Pick<RunOutcome, "warnings"> {

@@ -1,4 +1,5 @@
 /** Runs a suite in child processes. This is separate from suite.ts, which also runs in a browser. */
+import { endsAtGoals } from "../course/tiers";
 import { languageIn } from "../submission/sources";
 import { Pool } from "./child/pool";
 import { SpareChildren } from "./child/spare-children";
@@ -36,7 +37,9 @@ export function runSuite(
   return runSuiteWith(
     {
       ...options,
-      scenarios: quick === undefined ? scenarios : scenarios.map((scenario) => ({ ...scenario, quick })),
+      scenarios: scenarios.map((test) =>
+        quick === undefined || endsAtGoals(test, "quick") ? test : { ...test, quick },
+      ),
       checker: warm?.checker,
       prepare: (runs) => warm?.children.fill(Math.min(jobs, runs)),
       newRunner: (program, confinement) => new Pool(program, jobs, confinement, undefined, warm?.children),

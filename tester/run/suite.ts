@@ -15,7 +15,7 @@ import type { Problem, ScenarioResult, SuiteResult } from "./result";
 import { courseSafetyCap, labPart, protocolOfLab, scenariosOf } from "../course/registry";
 import { UNCONFINED, type Confinement } from "./sandbox/sandbox";
 import { checkSeal } from "./gate/seal";
-import { seedsFor, type SeedChoice } from "../course/tiers";
+import { scheduleFor, type Schedule, type SeedChoice } from "../course/tiers";
 import { Typecheck, type TypecheckOptions } from "./gate/typecheck";
 import { Tally, type Planned } from "./order/tally";
 import type { Runner } from "./runner";
@@ -41,8 +41,8 @@ export interface SuiteOptions {
   seeds: SeedChoice;
   /** The first seed, unless `seeds` is a range. */
   base: number;
-  /** Returns a scenario's seeds in execution order. Overrides `seeds` and `base`. */
-  seedsOf?: (scenario: Planned) => readonly number[];
+  /** Returns a scenario's seeds. Overrides `seeds` and `base`. */
+  scheduleOf?: (scenario: Planned) => Schedule;
   /** The schedule edits for every run, or `""` for none. Passing runs get follow-ups only if this is absent. */
   edits?: string;
   /** Runs to execute first, in this order. The listener is notified of the first one that fails. */
@@ -97,7 +97,7 @@ export interface SuiteListener {
   scenario?(result: ScenarioResult, program: Program): void;
   /** Called again for a failed scenario, with the runs that explain it. */
   compared?(result: ScenarioResult, program: Program): void;
-  /** `total` shrinks when a scenario stops early. */
+  /** `total` shrinks when a scenario stops early, and grows when one misses a goal. */
   progress?(done: number, total: number): void;
 }
 
@@ -130,9 +130,9 @@ class RoleSuite {
     private readonly options: Job,
     private readonly listener: SuiteListener,
   ) {
-    const { seedsOf = (scenario) => seedsFor(options.seeds, options.base, scenario) } = options;
+    const { scheduleOf = (scenario) => scheduleFor(options.seeds, options.base, scenario) } = options;
     const { sparesTests = options.seeds.kind === "tier" && courseSafetyCap() !== undefined } = options;
-    this.tallies = scenarios.map((scenario) => new Tally(scenario, seedsOf(scenario), { ...options, sparesTests }));
+    this.tallies = scenarios.map((scenario) => new Tally(scenario, scheduleOf(scenario), { ...options, sparesTests }));
     this.early = earlySteps(options.early ?? [], this.tallies);
   }
 
@@ -290,14 +290,15 @@ class RoleSuite {
   }
 
   private async runSteps(steps: Iterator<Step, undefined>): Promise<void> {
-    for (let step = steps.next().value; step !== undefined; step = steps.next().value) {
-      const { tally, position, seed, early } = step;
+    for (let step = steps.next().value; step !== undefined;) {
+      const { tally, position, seed, early }: Step = step;
       const reply = await this.runSeed(tally, seed);
-      tally.put(position, reply);
+      const needsMore = tally.put(position, reply);
       early?.settle(reply);
       if (reply === undefined) return;
       if (early !== undefined && this.options.endsAfter?.(tally.resultOf(reply))) this.isEarlyCut = true;
       this.reportProgress();
+      step = needsMore ? { tally, ...tally.take()! } : steps.next().value;
     }
   }
 

@@ -26,7 +26,11 @@ async function runsWithin(cpuMs: number): Promise<number> {
     close: () => undefined,
   };
   const reply = await runner.run({ lab: "2a", scenario: "re-election", seed: 1, edits: "", trace: "always" });
-  const tally = new Tally({ lab: "2a", name: "re-election", title: "", points: 1 }, [1], { keepGoing: false });
+  const tally = new Tally(
+    { lab: "2a", name: "re-election", title: "", points: 1 },
+    { seeds: [1] },
+    { keepGoing: false },
+  );
   const compare = firstFailureComparer(([first]) => first, SILENT);
   await compare([tally.resultOf(reply)], runner, cpuMs);
   return runs;

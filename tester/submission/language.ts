@@ -75,7 +75,7 @@ interface Running {
   cpuFactor: number;
   /** The cost of one event in a search's budget, relative to TypeScript. */
   eventWeight: number;
-  /** The number of seeds per test in the quick tier. */
+  /** The number of seeds in the quick tier, for a test whose goals don't decide that. */
   quickSeeds: number;
   /** The time limit for comparing a failure with other runs, as a fraction of the CPU time that the lab part's own runs took. */
   comparingShare: number;

@@ -7,11 +7,9 @@ export default scenario(
   "late and repeated messages",
   {
     points: 8,
-    shows: ["service"],
+    goals: ["service"],
     servers: 1,
     network: reliable,
-    quick: 3,
-    grade: 12,
     promises: ["hold", "duplicate", "delay"],
   },
   async (stage) => {

@@ -8,7 +8,7 @@ import { beginPut, read, readBack } from "../../shared/versioned/traffic";
  */
 export default scenario(
   "the reply to a put is lost",
-  { points: 12, shows: ["service"], servers: 1, network: reliable, quick: 2, grade: 8, promises: ["hold", "lose"] },
+  { points: 12, goals: ["service"], servers: 1, network: reliable, promises: ["hold", "lose"] },
   async (stage) => {
     const { cluster, clients } = stage;
     const [clerk, other] = await clients.several(2);

@@ -5,7 +5,7 @@ import { beginPut, read, readBack } from "../../shared/versioned/traffic";
 /** The first attempt at a put is lost. The retry succeeds, finds no such key, or finds that another clerk wrote first. */
 export default scenario(
   "a put request is lost",
-  { points: 12, shows: ["service"], servers: 1, network: reliable, quick: 2, grade: 8, promises: ["hold", "lose"] },
+  { points: 12, goals: ["service"], servers: 1, network: reliable, promises: ["hold", "lose"] },
   async (stage) => {
     const { cluster, clients } = stage;
     const [clerk, other] = await clients.several(2);

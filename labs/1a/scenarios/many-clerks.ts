@@ -10,12 +10,10 @@ export default scenario(
   "the server keeps no state per clerk",
   {
     points: 10,
-    shows: ["service"],
+    goals: ["service"],
     servers: 1,
     network: reliable,
     classic: true,
-    quick: 1,
-    grade: 4,
     promises: ["hold", "lose"],
   },
   async (stage) => {

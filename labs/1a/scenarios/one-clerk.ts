@@ -4,7 +4,7 @@ import { put, read, readBack, write } from "../../shared/versioned/traffic";
 /** One clerk tries every case of get and put, on two keys. Corresponds to MIT's TestReliablePut. */
 export default scenario(
   "one clerk tries every case of get and put",
-  { points: 10, shows: ["service"], servers: 1, network: reliable, classic: true, quick: 1, grade: 4 },
+  { points: 10, goals: ["service"], servers: 1, network: reliable, classic: true },
   async (stage) => {
     const { clients } = stage;
     const clerk = await clients.clerk();

@@ -4,7 +4,7 @@ import { readBack, withTraffic } from "../../shared/versioned/traffic";
 /** Clerks race for two keys while requests and replies are lost. */
 export default scenario(
   "many clerks on an unreliable network",
-  { points: 10, shows: ["service"], servers: 1, network: unreliable, quick: 3, grade: 12, promises: ["lose", "delay"] },
+  { points: 10, goals: ["service"], servers: 1, network: unreliable, promises: ["lose", "delay"] },
   async (stage) => {
     const [clerk, keys] = await withTraffic(stage, { clerks: 5, rounds: 12, keys: 2, thinkMs: 20 });
     await readBack(stage, clerk, keys);

@@ -4,7 +4,7 @@ import { beginPut, put, read, readBack } from "../../shared/versioned/traffic";
 /** A get and a put can't reach the server for 30 seconds. A clerk must never give up. */
 export default scenario(
   "the server is unreachable",
-  { points: 8, shows: ["service"], servers: 1, network: reliable, quick: 1, grade: 4, promises: ["disconnect"] },
+  { points: 8, goals: ["service"], servers: 1, network: reliable, promises: ["disconnect"] },
   async (stage) => {
     const { cluster, clients } = stage;
     const [reader, writer] = await clients.several(2);

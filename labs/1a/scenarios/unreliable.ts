@@ -6,12 +6,10 @@ export default scenario(
   "one clerk on an unreliable network",
   {
     points: 10,
-    shows: ["service"],
+    goals: ["service"],
     servers: 1,
     network: unreliable,
     classic: true,
-    quick: 3,
-    grade: 12,
     promises: ["lose", "delay"],
   },
   async (stage) => {

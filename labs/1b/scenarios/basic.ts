@@ -4,7 +4,7 @@ import { keepsOthersOut, lockUsers } from "../../shared/lock/stories";
 /** Two clients acquire the lock, and each must wait for the other once. Corresponds to MIT's TestReliableBasic. */
 export default scenario(
   "a second client waits",
-  { points: 8, shows: ["service"], servers: 1, network: reliable, classic: true, quick: 1, grade: 4 },
+  { points: 8, goals: ["service"], servers: 1, network: reliable, classic: true },
   async (stage) => {
     const [first, second] = await lockUsers(stage, 2);
     await keepsOthersOut(stage, [first, second]);

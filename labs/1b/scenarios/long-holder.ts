@@ -4,7 +4,7 @@ import { keepsOthersOut, lockUsers } from "../../shared/lock/stories";
 /** Locks don't expire. A client that waits for 15 seconds must neither give up nor steal the lock. */
 export default scenario(
   "a client holds the lock for a long time",
-  { points: 8, shows: ["service"], servers: 1, network: reliable, quick: 1, grade: 4 },
+  { points: 8, goals: ["service"], servers: 1, network: reliable },
   async (stage) => {
     await keepsOthersOut(stage, await lockUsers(stage, 2), 15_000);
   },

@@ -8,7 +8,7 @@ import { holdReply, holdRequest, untilIdle } from "../../shared/versioned/held-p
  */
 export default scenario(
   "a release is retried after another client has the lock",
-  { points: 14, shows: ["service"], servers: 1, network: reliable, quick: 2, grade: 8, promises: ["hold", "lose"] },
+  { points: 14, goals: ["service"], servers: 1, network: reliable, promises: ["hold", "lose"] },
   async (stage) => {
     const { cluster, clients } = stage;
     const [first, second, third] = await lockUsers(stage, 3);

@@ -8,7 +8,7 @@ import { holdReply } from "../../shared/versioned/held-put";
  */
 export default scenario(
   "a client has the lock and doesn't know it",
-  { points: 12, shows: ["service"], servers: 1, network: reliable, quick: 2, grade: 8, promises: ["hold", "lose"] },
+  { points: 12, goals: ["service"], servers: 1, network: reliable, promises: ["hold", "lose"] },
   async (stage) => {
     const { cluster } = stage;
     const [winner, other] = await lockUsers(stage, 2);

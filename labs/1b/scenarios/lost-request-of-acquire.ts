@@ -8,7 +8,7 @@ import { holdRequest, untilIdle } from "../../shared/versioned/held-put";
  */
 export default scenario(
   "a client gets ErrMaybe and doesn't have the lock",
-  { points: 12, shows: ["service"], servers: 1, network: reliable, quick: 2, grade: 8, promises: ["hold", "lose"] },
+  { points: 12, goals: ["service"], servers: 1, network: reliable, promises: ["hold", "lose"] },
   async (stage) => {
     const { cluster, clients } = stage;
     const [loser, winner] = await lockUsers(stage, 2);

@@ -8,7 +8,7 @@ import { ODD_TEXTS } from "../../shared/versioned/traffic";
  */
 export default scenario(
   "locks with different names",
-  { points: 10, shows: ["service"], servers: 1, network: reliable, classic: true, quick: 2, grade: 8 },
+  { points: 10, goals: ["service"], servers: 1, network: reliable, classic: true },
   async (stage) => {
     const { cluster, clients } = stage;
     const users = await lockUsers(stage, 2);

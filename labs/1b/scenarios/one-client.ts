@@ -4,7 +4,7 @@ import { takeTurns } from "../../shared/lock/stories";
 /** One client acquires and releases the lock many times. Corresponds to MIT's TestOneClientReliable. */
 export default scenario(
   "one client acquires the lock repeatedly",
-  { points: 6, shows: ["service"], servers: 1, network: reliable, classic: true, quick: 2, grade: 8 },
+  { points: 6, goals: ["service"], servers: 1, network: reliable, classic: true },
   async (stage) => {
     await takeTurns(stage, 1, 10);
   },

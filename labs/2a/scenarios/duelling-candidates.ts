@@ -7,7 +7,7 @@ import { anotherLeads } from "../../shared/change-of-leader";
  */
 export default scenario(
   "dueling candidates",
-  { points: 5, shows: ["re-election"], servers: 5, network: reliable, promises: ["disconnect", "hold"] },
+  { points: 5, goals: ["re-election"], servers: 5, network: reliable, promises: ["disconnect", "hold"] },
   async (stage) => {
     const { cluster, demands } = stage;
     for (let round = 0; round < 4; round++) {

@@ -6,7 +6,7 @@ export default scenario(
   "an even-sized cluster split in half",
   {
     points: 5,
-    shows: ["re-election"],
+    goals: ["re-election"],
     servers: 4,
     network: reliable,
     promises: ["disconnect", "partition"],

@@ -7,7 +7,7 @@ import { quietSeconds } from "../../shared/message-rates";
  */
 export default scenario(
   "heartbeats at a reasonable rate",
-  { points: 4, shows: ["re-election"], servers: 3, network: reliable, promises: ["disconnect"] },
+  { points: 4, goals: ["re-election"], servers: 3, network: reliable, promises: ["disconnect"] },
   async (stage) => {
     const { cluster, demands } = stage;
     const leader = await demands.calm(SETTLE_MS);

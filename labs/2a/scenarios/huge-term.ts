@@ -7,7 +7,7 @@ import { anotherLeads } from "../../shared/change-of-leader";
  */
 export default scenario(
   "a server rejoins with a huge term",
-  { points: 4, shows: ["re-election"], servers: 3, network: reliable, promises: ["disconnect"] },
+  { points: 4, goals: ["re-election"], servers: 3, network: reliable, promises: ["disconnect"] },
   async (stage) => {
     const { cluster, demands } = stage;
     const leader = await demands.leader();

@@ -3,7 +3,7 @@ import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 /** A cluster elects a leader, and keeps it as long as nothing fails (Raft §5.2). */
 export default scenario(
   "initial election",
-  { points: 2, shows: ["election"], servers: 3, network: reliable, classic: true },
+  { points: 2, goals: ["election"], servers: 3, network: reliable, classic: true },
   async ({ demands }) => {
     await demands.calm(ELECTION_GRACE_MS);
   },

@@ -24,7 +24,7 @@ export default scenario(
   "late vote requests",
   {
     points: 5,
-    shows: ["re-election"],
+    goals: ["re-election"],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "cut", "hold", "pause"],

@@ -7,7 +7,7 @@ import { anotherLeads } from "../../shared/change-of-leader";
  */
 export default scenario(
   "the loser of an election follows the winner",
-  { points: 6, shows: ["re-election"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
+  { points: 6, goals: ["re-election"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
   async (stage) => {
     const { cluster, demands } = stage;
     const hold = cluster.hold({ part: "request" });

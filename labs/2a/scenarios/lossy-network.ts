@@ -5,7 +5,7 @@ export default scenario(
   "elections with lost messages",
   {
     points: 6,
-    shows: ["re-election"],
+    goals: ["re-election"],
     servers: 5,
     network: unreliable,
     promises: ["disconnect", "lose", "delay"],

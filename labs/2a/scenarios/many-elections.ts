@@ -6,11 +6,10 @@ export default scenario(
   "multiple elections",
   {
     points: 4,
-    shows: ["re-election"],
+    goals: ["re-election"],
     servers: 7,
     network: reliable,
     classic: true,
-    quick: 2,
     promises: ["disconnect"],
   },
   async (stage) => {

@@ -24,7 +24,7 @@ export default scenario(
   "old votes reach an isolated candidate",
   {
     points: 5,
-    shows: ["re-election"],
+    goals: ["re-election"],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "partition", "cut", "hold", "lose"],

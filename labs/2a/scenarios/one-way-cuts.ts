@@ -9,7 +9,7 @@ export default scenario(
   "one-way link failures",
   {
     points: 6,
-    shows: ["re-election"],
+    goals: ["re-election"],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "cut"],

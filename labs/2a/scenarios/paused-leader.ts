@@ -8,7 +8,7 @@ export default scenario(
   "a paused leader comes back",
   {
     points: 4,
-    shows: ["re-election"],
+    goals: ["re-election"],
     servers: 3,
     network: reliable,
     promises: ["pause", "hold", "echo", "duplicate"],

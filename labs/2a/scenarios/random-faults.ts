@@ -4,7 +4,7 @@ import { anotherLeads } from "../../shared/change-of-leader";
 /** Injects random faults. Each run picks the fault types and their rates. Then a majority is healed, and must elect a leader. */
 export default scenario(
   "random faults, then a leader",
-  { points: 6, shows: ["re-election"], servers: 5, network: reliable, promises: [...SWARM_FAULTS] },
+  { points: 6, goals: ["re-election"], servers: 5, network: reliable, promises: [...SWARM_FAULTS] },
   async (stage) => {
     const { cluster, demands } = stage;
     await swarm(cluster, { steps: 20, commands: false });

@@ -8,7 +8,7 @@ export default scenario(
   "election after network failure",
   {
     points: 5,
-    shows: ["re-election"],
+    goals: ["re-election"],
     servers: 3,
     network: reliable,
     classic: true,

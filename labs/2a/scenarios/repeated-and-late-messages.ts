@@ -5,7 +5,7 @@ export default scenario(
   "elections with duplicated and reordered messages",
   {
     points: 5,
-    shows: ["re-election"],
+    goals: ["re-election"],
     servers: 5,
     network: { ...duplicating, longPpm: reordering.longPpm, longUs: reordering.longUs },
     promises: ["disconnect", "duplicate", "delay"],

@@ -15,13 +15,12 @@ export default scenario(
   "servers with identical timing",
   {
     points: 2,
-    shows: ["re-election"],
+    goals: ["re-election"],
     servers: 3,
     network: even,
     promises: ["disconnect"],
     bootWithinMs: 1,
     isPunctual: true,
-    quick: 2,
   },
   async ({ cluster, demands }) => {
     await demands.leader({ graceMs: PATIENCE_MS });

@@ -28,7 +28,7 @@ export default scenario(
   "split votes",
   {
     points: 5,
-    shows: ["re-election"],
+    goals: ["re-election"],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "partition", "hold", "pause"],

@@ -15,7 +15,7 @@ export default scenario(
   "messages from former leaders",
   {
     points: 6,
-    shows: ["re-election"],
+    goals: ["re-election"],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "pause", "echo", "duplicate"],

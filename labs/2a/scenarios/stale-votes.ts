@@ -10,7 +10,7 @@ const EXCHANGE_MS = 8;
  */
 export default scenario(
   "votes from an older term",
-  { points: 5, shows: ["re-election"], servers: 5, network: reliable, promises: ["disconnect", "cut", "hold"] },
+  { points: 5, goals: ["re-election"], servers: 5, network: reliable, promises: ["disconnect", "cut", "hold"] },
   async (stage) => {
     const { cluster, demands } = stage;
     await votesMeanwhile(stage);

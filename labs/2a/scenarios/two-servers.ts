@@ -6,7 +6,7 @@ const APART_MS = 60_000;
 /** A cluster of two needs both servers. Neither may become leader alone, and together they must elect a leader. */
 export default scenario(
   "a cluster of two",
-  { points: 3, shows: ["election"], servers: 2, network: reliable, promises: ["disconnect"] },
+  { points: 3, goals: ["election"], servers: 2, network: reliable, promises: ["disconnect"] },
   async ({ cluster, demands }) => {
     cluster.disconnect(0);
     await demands.noLeader(cluster.servers, APART_MS);

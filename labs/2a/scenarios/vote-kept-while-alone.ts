@@ -19,10 +19,9 @@ export default scenario(
   "an isolated server remembers its vote",
   {
     points: 4,
-    shows: ["re-election"],
+    goals: ["re-election"],
     servers: 3,
     network: reliable,
-    quick: 2,
     promises: ["disconnect", "cut", "hold", "pause", "lose"],
   },
   async (context) => {

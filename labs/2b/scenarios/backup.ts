@@ -8,11 +8,10 @@ export default scenario(
   "leader backs up over incorrect follower logs",
   {
     points: 4,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 5,
     network: reliable,
     classic: true,
-    quick: 2,
     promises: ["disconnect", "partition"],
   },
   async ({ cluster, demands }) => {

@@ -8,7 +8,7 @@ export default scenario(
   "basic agreement",
   {
     points: 2,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 3,
     network: reliable,
     classic: true,

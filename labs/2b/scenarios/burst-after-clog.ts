@@ -4,7 +4,7 @@ import { anotherLeaderCommits } from "../../shared/change-of-leader";
 /** All messages between two servers pile up for a while, and then arrive at once, oldest first or newest first. */
 export default scenario(
   "delayed messages arrive in a burst",
-  { points: 3, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
+  { points: 3, goals: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");

@@ -11,7 +11,7 @@ const ALONE_MS = 2_200;
  */
 export default scenario(
   "a new candidate is disconnected immediately",
-  { points: 2, shows: ["succession"], servers: 3, network: reliable, quick: 2, promises: ["disconnect", "pause"] },
+  { points: 2, goals: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "pause"] },
   async (stage) => {
     const { cluster, demands } = stage;
     for (let round = 0; round < 3; round++) {

@@ -6,7 +6,7 @@ export default scenario(
   "concurrent start()s",
   {
     points: 3,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 3,
     network: reliable,
     classic: true,

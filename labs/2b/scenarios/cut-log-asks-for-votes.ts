@@ -9,10 +9,9 @@ export default scenario(
   "a server with a truncated log asks for votes",
   {
     points: 2,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 3,
     network: reliable,
-    quick: 2,
     promises: ["disconnect", "pause"],
   },
   async ({ cluster, demands }) => {

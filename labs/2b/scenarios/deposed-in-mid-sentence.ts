@@ -25,10 +25,9 @@ export default scenario(
   "a leader steps down while it accepts commands",
   {
     points: 4,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 3,
     network: reliable,
-    quick: 2,
     promises: ["disconnect", "cut", "hold", "echo", "duplicate", "lose"],
   },
   async (stage) => {

@@ -9,7 +9,7 @@ export default scenario(
   "agreement despite a disconnected follower",
   {
     points: 3,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 3,
     network: reliable,
     classic: true,

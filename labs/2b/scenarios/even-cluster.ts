@@ -5,7 +5,7 @@ import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
  */
 export default scenario(
   "an even-sized cluster split in half",
-  { points: 3, shows: ["succession"], servers: 4, network: reliable, promises: ["disconnect", "partition"] },
+  { points: 3, goals: ["succession"], servers: 4, network: reliable, promises: ["disconnect", "partition"] },
   async ({ cluster, demands }) => {
     await demands.agree("set a");
     const leader = await demands.leader();

@@ -8,10 +8,9 @@ export default scenario(
   "the logs of Figure 7",
   {
     points: 4,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 7,
     network: reliable,
-    quick: 2,
     promises: ["disconnect", "partition"],
   },
   async ({ cluster, demands }) => {

@@ -6,7 +6,7 @@ import { LEADER_WITHIN_MS, reliable, scenario, type NodeId } from "raftlab/kit";
  */
 export default scenario(
   "figure 8: an older term's entry",
-  { points: 4, shows: ["succession"], servers: 5, network: reliable, promises: ["disconnect", "partition"] },
+  { points: 4, goals: ["succession"], servers: 5, network: reliable, promises: ["disconnect", "partition"] },
   async ({ cluster, demands }) => {
     await demands.agree("set a");
     // (a) An entry from the first leader reaches one other server.

@@ -9,7 +9,7 @@ export default scenario(
   "killed servers are silent",
   {
     points: 2,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "kill"],

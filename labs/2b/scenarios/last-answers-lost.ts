@@ -45,10 +45,9 @@ export default scenario(
   "the last replies are lost",
   {
     points: 2,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 3,
     network: reliable,
-    quick: 2,
     promises: ["cut", "disconnect"],
   },
   async (stage) => {

@@ -17,7 +17,7 @@ export default scenario(
   "a late AppendEntries",
   {
     points: 3,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "hold", "pause", "lose"],

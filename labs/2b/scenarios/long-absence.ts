@@ -13,10 +13,9 @@ export default scenario(
   "a follower is disconnected for a minute",
   {
     points: 4,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 3,
     network: reliable,
-    quick: 2,
     promises: ["disconnect"],
   },
   async (stage) => {

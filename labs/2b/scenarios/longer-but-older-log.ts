@@ -9,7 +9,7 @@ const MANY = 20;
  */
 export default scenario(
   "a longer but older log",
-  { points: 3, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
+  { points: 3, goals: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
   async ({ cluster, demands }) => {
     const first = await demands.leader();
     for (let i = 1; i < MANY; i++) await demands.tryAt(first, cluster.command("set a"));

@@ -5,10 +5,9 @@ export default scenario(
   "agreement with lost messages",
   {
     points: 3,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 5,
     network: unreliable,
-    quick: 2,
     promises: ["disconnect", "lose", "delay"],
   },
   async ({ cluster, demands }) => {

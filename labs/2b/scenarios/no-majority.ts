@@ -9,7 +9,7 @@ export default scenario(
   "no agreement without a majority",
   {
     points: 2,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 5,
     network: reliable,
     classic: true,

@@ -9,7 +9,7 @@ export default scenario(
   "one-way link failures",
   {
     points: 3,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "cut"],

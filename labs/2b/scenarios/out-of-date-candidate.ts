@@ -16,7 +16,7 @@ export default scenario(
   "a candidate with an older log",
   {
     points: 3,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "echo", "duplicate", "pause"],

@@ -6,7 +6,7 @@ const SENT_WITHIN_MS = 300;
 /** A leader is paused with entries in flight. It resumes after the others have elected a new leader. */
 export default scenario(
   "a paused leader comes back with entries",
-  { points: 4, shows: ["succession"], servers: 5, network: reliable, promises: ["pause", "partition", "cut"] },
+  { points: 4, goals: ["succession"], servers: 5, network: reliable, promises: ["pause", "partition", "cut"] },
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");

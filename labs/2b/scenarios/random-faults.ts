@@ -7,6 +7,6 @@ import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
  */
 export default scenario(
   "random faults, then agreement",
-  { points: 5, shows: ["succession"], servers: 5, network: reliable, promises: [...SWARM_FAULTS] },
+  { points: 5, goals: ["succession"], servers: 5, network: reliable, promises: [...SWARM_FAULTS] },
   (stage) => swarmThenAgreement(stage, { crashes: false }),
 );

@@ -8,7 +8,7 @@ export default scenario(
   "a partitioned leader rejoins",
   {
     points: 3,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 3,
     network: reliable,
     classic: true,

@@ -7,10 +7,9 @@ export default scenario(
   "agreement with duplicated and reordered messages",
   {
     points: 4,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 5,
     network: { ...duplicating, longPpm: 300_000, longUs: 400_000 },
-    quick: 2,
     promises: ["disconnect", "duplicate", "delay"],
   },
   async (stage) => {

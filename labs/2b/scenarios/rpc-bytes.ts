@@ -22,7 +22,7 @@ export default scenario(
   "RPC byte count",
   {
     points: 2,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 3,
     network: reliable,
     classic: true,

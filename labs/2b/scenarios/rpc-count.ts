@@ -17,7 +17,7 @@ export default scenario(
   "RPC counts aren't too high",
   {
     points: 3,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 3,
     network: reliable,
     classic: true,

@@ -6,10 +6,9 @@ export default scenario(
   "seven servers, three disconnected",
   {
     points: 3,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 7,
     network: reliable,
-    quick: 2,
     promises: ["disconnect"],
   },
   async (stage) => {

@@ -18,7 +18,7 @@ export default scenario(
   "replies from a leader's earlier term",
   {
     points: 4,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "partition", "cut", "hold", "pause"],

@@ -6,7 +6,7 @@ import { reliable, scenario } from "raftlab/kit";
  */
 export default scenario(
   "entries after a conflicting entry are removed too",
-  { points: 4, shows: ["succession"], servers: 5, network: reliable, promises: ["disconnect", "partition"] },
+  { points: 4, goals: ["succession"], servers: 5, network: reliable, promises: ["disconnect", "partition"] },
   async ({ cluster, demands }) => {
     // The very first entry of a log can conflict, too.
     const first = await demands.leader();

@@ -56,10 +56,9 @@ export default scenario(
   "a heartbeat reply acknowledges an entry",
   {
     points: 4,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 3,
     network: reliable,
-    quick: 2,
     promises: ["disconnect", "hold", "pause", "crash", "crash within", "restart"],
   },
   async (stage) => {

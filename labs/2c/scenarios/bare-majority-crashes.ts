@@ -12,7 +12,7 @@ export default scenario(
   "a bare majority commits and crashes",
   {
     points: 5,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "hold", "crash", "crash within", "restart"],

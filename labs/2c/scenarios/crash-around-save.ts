@@ -8,7 +8,7 @@ export default scenario(
   "crashes around each save",
   {
     points: 4,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 3,
     network: reliable,
     promises: ["crash", "crash within", "restart"],

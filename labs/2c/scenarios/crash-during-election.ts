@@ -8,10 +8,9 @@ export default scenario(
   "crashes in the middle of elections",
   {
     points: 3,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 5,
     network: reliable,
-    quick: 2,
     promises: ["crash", "crash within", "restart"],
   },
   async (stage) => {

@@ -17,11 +17,10 @@ export default scenario(
   "figure 8, on an unreliable network",
   {
     points: 2,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 5,
     network: unreliable,
     classic: true,
-    quick: 2,
     promises: ["disconnect", "lose", "delay"],
   },
   async (stage) => {

@@ -11,11 +11,10 @@ export default scenario(
   "figure 8, with crashes",
   {
     points: 3,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 5,
     network: reliable,
     classic: true,
-    quick: 2,
     promises: ["crash", "restart"],
   },
   async (stage) => {

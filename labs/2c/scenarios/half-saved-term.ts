@@ -31,7 +31,7 @@ export default scenario(
   "a crash between two saves",
   {
     points: 5,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "cut", "hold", "pause", "crash", "crash within", "restart", "lose"],

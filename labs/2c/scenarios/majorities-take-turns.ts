@@ -8,11 +8,10 @@ export default scenario(
   "the majority keeps changing",
   {
     points: 3,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 5,
     network: reliable,
     classic: true,
-    quick: 2,
     promises: ["crash", "restart"],
   },
   async ({ cluster, demands }) => {

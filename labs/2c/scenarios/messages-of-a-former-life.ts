@@ -12,7 +12,7 @@ export default scenario(
   "messages from before a crash",
   {
     points: 3,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 3,
     network: reliable,
     promises: ["hold", "pause", "crash", "restart"],

@@ -12,7 +12,7 @@ export default scenario(
   "a candidate's own vote survives its crash",
   {
     points: 7,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "hold", "pause", "crash", "restart", "lose"],

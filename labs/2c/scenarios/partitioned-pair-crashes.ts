@@ -8,7 +8,7 @@ export default scenario(
   "a partitioned pair crashes",
   {
     points: 3,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 3,
     network: reliable,
     classic: true,

@@ -9,10 +9,9 @@ export default scenario(
   "random faults and crashes, then agreement",
   {
     points: 9,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 5,
     network: reliable,
-    quick: 2,
     promises: [...SWARM_FAULTS, ...SWARM_CRASHES],
   },
   async (stage) => {

@@ -9,11 +9,10 @@ export default scenario(
   "churn",
   {
     points: 3,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 5,
     network: reliable,
     classic: true,
-    quick: 2,
     promises: ["disconnect", "crash", "restart"],
   },
   (stage) => churn(stage),

@@ -8,7 +8,7 @@ export default scenario(
   "servers restart with their log",
   {
     points: 3,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 3,
     network: reliable,
     classic: true,

@@ -16,10 +16,9 @@ export default scenario(
   "a term survives a crash",
   {
     points: 4,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 5,
     network: reliable,
-    quick: 2,
     promises: ["disconnect", "hold", "crash", "restart"],
   },
   async ({ cluster, demands }) => {

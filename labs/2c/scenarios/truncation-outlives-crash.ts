@@ -14,7 +14,7 @@ export default scenario(
   "a replaced log tail stays replaced",
   {
     points: 6,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "crash", "restart"],

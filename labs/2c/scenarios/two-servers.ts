@@ -7,7 +7,7 @@ export default scenario(
   "two servers crash in turn",
   {
     points: 3,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 2,
     network: reliable,
     promises: ["crash", "restart"],

@@ -21,10 +21,9 @@ export default scenario(
   "a leader restarts with an uncommitted tail",
   {
     points: 3,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 5,
     network: reliable,
-    quick: 2,
     promises: ["disconnect", "partition", "crash", "crash within", "restart"],
   },
   async (stage) => {

@@ -6,11 +6,10 @@ export default scenario(
   "agreement on an unreliable network",
   {
     points: 2,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 5,
     network: unreliable,
     classic: true,
-    quick: 2,
     promises: ["disconnect", "lose", "delay"],
   },
   async (stage) => {

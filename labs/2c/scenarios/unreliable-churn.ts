@@ -6,11 +6,10 @@ export default scenario(
   "churn on an unreliable network",
   {
     points: 3,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 5,
     network: unreliable,
     classic: true,
-    quick: 2,
     promises: ["disconnect", "lose", "delay", "crash", "restart"],
   },
   (stage) => churn(stage),

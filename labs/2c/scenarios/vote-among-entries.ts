@@ -16,10 +16,9 @@ export default scenario(
   "a vote right after entries",
   {
     points: 5,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 3,
     network: reliable,
-    quick: 2,
     promises: ["disconnect", "hold", "pause", "crash", "restart", "lose"],
   },
   async (stage) => {

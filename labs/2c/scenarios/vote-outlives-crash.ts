@@ -10,7 +10,7 @@ export default scenario(
   "one vote per term, even after a crash",
   {
     points: 8,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "hold", "echo", "duplicate", "pause", "crash", "crash within", "restart", "lose"],

@@ -10,7 +10,7 @@ export default scenario(
   "conflicting entries right after a snapshot",
   {
     points: 5,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,

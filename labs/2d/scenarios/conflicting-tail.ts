@@ -10,10 +10,9 @@ export default scenario(
   "a snapshot replaces conflicting entries",
   {
     points: 5,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 5,
     network: reliable,
-    quick: 2,
     snapshotEvery: SNAPSHOT_EVERY,
     promises: ["disconnect", "partition", "pause", "crash", "restart", "snapshot"],
   },

@@ -9,7 +9,7 @@ export default scenario(
   "crashes around snapshots",
   {
     points: 5,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,

@@ -10,7 +10,7 @@ export default scenario(
   "entries after a late snapshot are kept",
   {
     points: 5,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,

@@ -6,10 +6,9 @@ export default scenario(
   "all servers crash and restart from a snapshot",
   {
     points: 4,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
-    quick: 2,
     snapshotEvery: SNAPSHOT_EVERY,
     classic: true,
     promises: ["crash", "restart"],

@@ -7,10 +7,9 @@ export default scenario(
   "a snapshot for a server that was down",
   {
     points: 4,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
-    quick: 2,
     snapshotEvery: SNAPSHOT_EVERY,
     classic: true,
     promises: ["crash", "restart", "snapshot"],

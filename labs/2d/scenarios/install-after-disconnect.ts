@@ -7,7 +7,7 @@ export default scenario(
   "a snapshot for a server that was cut off",
   {
     points: 4,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,

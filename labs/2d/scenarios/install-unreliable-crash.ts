@@ -7,12 +7,11 @@ export default scenario(
   "snapshots and crashes on an unreliable network",
   {
     points: 4,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 5,
     network: unreliable,
     snapshotEvery: SNAPSHOT_EVERY,
     classic: true,
-    quick: 2,
     promises: ["lose", "delay", "crash", "restart", "snapshot"],
   },
   (stage) => catchingUp(stage, "crash", 4),

@@ -32,7 +32,7 @@ export default scenario(
   "an installed snapshot survives a crash",
   {
     points: 6,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,

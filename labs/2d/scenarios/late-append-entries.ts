@@ -9,7 +9,7 @@ export default scenario(
   "late AppendEntries around a snapshot",
   {
     points: 5,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,

@@ -9,11 +9,10 @@ export default scenario(
   "the leader changes while a snapshot is in flight",
   {
     points: 4,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 5,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    quick: 2,
     promises: ["disconnect", "hold", "crash", "restart", "snapshot"],
   },
   async (stage) => {

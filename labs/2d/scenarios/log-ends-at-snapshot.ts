@@ -15,10 +15,9 @@ export default scenario(
   "a log that ends with its snapshot",
   {
     points: 4,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
-    quick: 2,
     snapshotEvery: SNAPSHOT_EVERY,
     promises: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },

@@ -12,11 +12,10 @@ export default scenario(
   "the log stays short in the long run",
   {
     points: 4,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    quick: 2,
     promises: ["disconnect", "snapshot"],
   },
   async (stage) => {

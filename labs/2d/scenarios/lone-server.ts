@@ -6,7 +6,7 @@ export default scenario(
   "a cluster of one with snapshots",
   {
     points: 3,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 1,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,

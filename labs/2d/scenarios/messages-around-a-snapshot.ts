@@ -35,10 +35,9 @@ export default scenario(
   "old messages arrive along with a snapshot",
   {
     points: 10,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
-    quick: 2,
     snapshotEvery: SNAPSHOT_EVERY,
     snapshotBytes: SNAPSHOT_BYTES,
     promises: ["disconnect", "cut", "hold", "delay", "echo", "duplicate", "crash", "restart", "snapshot", "lose"],

@@ -10,11 +10,10 @@ export default scenario(
   "random faults, crashes and snapshots",
   {
     points: 5,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    quick: 2,
     promises: [...SWARM_FAULTS, ...SWARM_CRASHES, "snapshot"],
   },
   async (stage) => {

@@ -9,7 +9,7 @@ export default scenario(
   "snapshots keep the log short",
   {
     points: 3,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,

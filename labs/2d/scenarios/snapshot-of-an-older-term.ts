@@ -12,7 +12,7 @@ export default scenario(
   "a snapshot that ends in an older term",
   {
     points: 3,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,

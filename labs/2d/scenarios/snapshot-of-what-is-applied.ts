@@ -10,7 +10,7 @@ export default scenario(
   "a snapshot of entries that are already applied",
   {
     points: 4,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,

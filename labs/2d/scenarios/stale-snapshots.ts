@@ -15,10 +15,9 @@ export default scenario(
   "a stale snapshot arrives late, several times",
   {
     points: 5,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
-    quick: 2,
     snapshotEvery: SNAPSHOT_EVERY,
     promises: ["disconnect", "cut", "hold", "echo", "duplicate", "pause", "snapshot"],
   },

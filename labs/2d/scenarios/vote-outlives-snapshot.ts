@@ -13,7 +13,7 @@ export default scenario(
   "one vote per term, with a snapshot in between",
   {
     points: 4,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,

@@ -7,10 +7,9 @@ export default scenario(
   "any string works as a key or a value",
   {
     points: 4,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
-    quick: 1,
     promises: ["disconnect"],
   },
   async (stage) => {

@@ -9,11 +9,10 @@ export default scenario(
   "many clients",
   {
     points: 3,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 5,
     network: reliable,
     classic: true,
-    quick: 1,
     promises: ["disconnect"],
   },
   async (stage) => {

@@ -12,10 +12,9 @@ export default scenario(
   "a crash between commit and reply",
   {
     points: 4,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
-    quick: 2,
     promises: ["disconnect", "pause", "crash", "crash within", "restart"],
   },
   async (stage) => {

@@ -8,10 +8,9 @@ export default scenario(
   "killed servers are silent",
   {
     points: 3,
-    shows: ["service"],
+    goals: ["service"],
     servers: 3,
     network: reliable,
-    quick: 1,
     promises: ["disconnect", "partition", "kill"],
   },
   async ({ cluster, demands, clients }) => {

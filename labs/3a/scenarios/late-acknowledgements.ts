@@ -46,7 +46,7 @@ export default scenario(
   "late acknowledgments during a read",
   {
     points: 5,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
     promises: ["partition", "cut", "hold", "echo", "duplicate"],

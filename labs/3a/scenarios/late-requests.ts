@@ -15,10 +15,9 @@ export default scenario(
   "requests that arrive twice or late",
   {
     points: 4,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
-    quick: 1,
     promises: ["disconnect", "echo", "duplicate", "delay", "pause"],
   },
   async (stage) => {

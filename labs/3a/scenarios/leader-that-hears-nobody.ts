@@ -9,10 +9,9 @@ export default scenario(
   "a leader that can only send, or only receive",
   {
     points: 4,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
-    quick: 2,
     promises: ["disconnect", "cut"],
   },
   async (stage) => {

@@ -15,10 +15,9 @@ export default scenario(
   "no client waits too long",
   {
     points: 3,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 5,
     network: reliable,
-    quick: 1,
     promises: ["disconnect", "partition"],
   },
   async (stage) => {

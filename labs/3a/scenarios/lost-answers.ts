@@ -21,10 +21,9 @@ export default scenario(
   "lost replies",
   {
     points: 3,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
-    quick: 2,
     promises: ["disconnect", "cut", "pause"],
   },
   async (stage) => {

@@ -6,11 +6,10 @@ export default scenario(
   "many partitions, many clients",
   {
     points: 3,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 5,
     network: reliable,
     classic: true,
-    quick: 2,
     promises: ["disconnect", "partition"],
   },
   async (stage) => {

@@ -13,10 +13,9 @@ export default scenario(
   "many short-lived clients",
   {
     points: 3,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
-    quick: 1,
     promises: ["disconnect", "cut"],
   },
   async (stage) => {

@@ -9,11 +9,10 @@ export default scenario(
   "progress in the majority, none in the minority",
   {
     points: 4,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 5,
     network: reliable,
     classic: true,
-    quick: 2,
     promises: ["disconnect", "partition"],
   },
   async (stage) => {

@@ -6,11 +6,10 @@ export default scenario(
   "restarts, many clients",
   {
     points: 4,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 5,
     network: reliable,
     classic: true,
-    quick: 1,
     promises: ["disconnect", "crash", "restart"],
   },
   async (stage) => {

@@ -9,11 +9,10 @@ export default scenario(
   "unreliable net, restarts, partitions, random keys, many clients",
   {
     points: 4,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 7,
     network: unreliable,
     classic: true,
-    quick: 1,
     promises: ["disconnect", "partition", "lose", "delay", "crash", "restart"],
   },
   async (stage) => {

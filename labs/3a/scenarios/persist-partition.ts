@@ -6,11 +6,10 @@ export default scenario(
   "restarts, partitions, many clients",
   {
     points: 3,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 5,
     network: reliable,
     classic: true,
-    quick: 1,
     promises: ["disconnect", "partition", "crash", "restart"],
   },
   async (stage) => {

@@ -9,10 +9,9 @@ export default scenario(
   "random faults while clients work",
   {
     points: 5,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
-    quick: 1,
     promises: [
       "disconnect",
       "partition",

@@ -34,7 +34,7 @@ export default scenario(
   "a read right after a new leader is elected",
   {
     points: 6,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "partition", "cut", "hold", "crash", "restart"],

@@ -7,11 +7,10 @@ export default scenario(
   "operations are fast",
   {
     points: 2,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
     classic: true,
-    quick: 1,
     promises: ["disconnect"],
     measuresSpeed: true,
   },

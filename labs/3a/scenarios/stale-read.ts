@@ -8,10 +8,9 @@ const UNANSWERED_MS = 1_500;
 
 const DATA = {
   points: 3,
-  shows: ["failover"],
+  goals: ["failover"],
   servers: 5,
   network: reliable,
-  quick: 2,
   promises: ["partition", "pause"],
 } as const;
 
@@ -25,7 +24,7 @@ export default scenario("a read from a leader that was deposed", DATA, (stage) =
 );
 
 /** The variant for courses that let a client wait at a deposed leader until the partition heals. */
-export const readInAMinority = scenario("a read from a leader in a minority", { ...DATA, grade: 2 }, (stage) =>
+export const readInAMinority = scenario("a read from a leader in a minority", { ...DATA }, (stage) =>
   readAtTheDeposed(stage),
 );
 

@@ -6,11 +6,10 @@ export default scenario(
   "unreliable net, concurrent appends to the same key",
   {
     points: 3,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: unreliable,
     classic: true,
-    quick: 2,
     promises: ["disconnect", "lose", "delay"],
   },
   async (stage) => {

@@ -6,11 +6,10 @@ export default scenario(
   "unreliable net, many clients",
   {
     points: 4,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 5,
     network: unreliable,
     classic: true,
-    quick: 1,
     promises: ["disconnect", "lose", "delay"],
   },
   async (stage) => {

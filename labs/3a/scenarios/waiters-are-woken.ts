@@ -19,10 +19,9 @@ const FOUND_WITHIN_MS = 2_000;
 
 const DATA = {
   points: 6,
-  shows: ["failover"],
+  goals: ["failover"],
   servers: 3,
   network: reliable,
-  quick: 4,
   promises: ["partition", "pause", "cut", "hold"],
 } as const;
 
@@ -35,7 +34,7 @@ export default scenario("a deposed leader rejects its waiting clients", DATA, (s
 );
 
 /** The variant for courses that let a handler keep waiting until its log entry is replaced. Only the usual time limits apply. */
-export const deposedWithWaiters = scenario("a leader is deposed while clients wait", { ...DATA, grade: 4 }, (stage) =>
+export const deposedWithWaiters = scenario("a leader is deposed while clients wait", { ...DATA }, (stage) =>
   depose(stage, { isTimed: false }),
 );
 

@@ -7,11 +7,10 @@ export default scenario(
   "any string survives a restart from a snapshot",
   {
     points: 9,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    quick: 1,
     promises: ["crash", "restart"],
   },
   async (stage) => {

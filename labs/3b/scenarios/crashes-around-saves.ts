@@ -10,11 +10,10 @@ export default scenario(
   "crashes around every save",
   {
     points: 6,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 5,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    quick: 1,
     promises: ["disconnect", "crash within", "restart", "snapshot"],
   },
   async (stage) => {

@@ -6,11 +6,10 @@ export default scenario(
   "killed servers are silent, with snapshots",
   {
     points: 4,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    quick: 1,
     promises: ["disconnect", "kill"],
   },
   async (stage) => {

@@ -17,10 +17,9 @@ export default scenario(
   "a server that got a snapshot becomes leader",
   {
     points: 5,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 5,
     network: reliable,
-    quick: 2,
     maxRaftState: MAX_RAFT_STATE,
     promises: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },

@@ -17,7 +17,7 @@ export default scenario(
   "a server that restarted from a snapshot becomes leader",
   {
     points: 6,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,

@@ -14,11 +14,10 @@ export default scenario(
   "a retry after a snapshot",
   {
     points: 18,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    quick: 4,
     promises: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },
   async (stage) => {

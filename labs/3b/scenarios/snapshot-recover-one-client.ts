@@ -7,12 +7,11 @@ export default scenario(
   "restarts, snapshots, one client",
   {
     points: 5,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 5,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    quick: 1,
     promises: ["disconnect", "crash", "restart", "snapshot"],
   },
   async (stage) => {

@@ -9,12 +9,11 @@ export default scenario(
   "a snapshot for a server that fell far behind",
   {
     points: 4,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    quick: 2,
     promises: ["disconnect", "snapshot"],
   },
   async (stage) => {

@@ -13,12 +13,11 @@ export default scenario(
   "the log stays short",
   {
     points: 4,
-    shows: ["compaction", "failover"],
+    goals: ["compaction", "failover"],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    quick: 1,
     promises: ["disconnect"],
   },
   async (stage) => {

@@ -8,12 +8,11 @@ export default scenario(
   "operations are fast, with snapshots",
   {
     points: 4,
-    shows: ["compaction", "failover"],
+    goals: ["compaction", "failover"],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    quick: 1,
     promises: ["disconnect"],
     measuresSpeed: true,
   },

@@ -10,12 +10,11 @@ export default scenario(
   "unreliable net, restarts, partitions, snapshots, random keys, many clients",
   {
     points: 6,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 7,
     network: unreliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    quick: 1,
     promises: ["disconnect", "partition", "lose", "delay", "crash", "restart", "snapshot"],
   },
   async (stage) => {

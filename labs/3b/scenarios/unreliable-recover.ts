@@ -7,12 +7,11 @@ export default scenario(
   "unreliable net, restarts, snapshots, many clients",
   {
     points: 12,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 5,
     network: unreliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    quick: 1,
     promises: ["disconnect", "lose", "delay", "crash", "restart", "snapshot"],
   },
   async (stage) => {

@@ -7,12 +7,11 @@ export default scenario(
   "unreliable net, snapshots, many clients",
   {
     points: 6,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 5,
     network: unreliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    quick: 1,
     promises: ["disconnect", "lose", "delay", "snapshot"],
   },
   async (stage) => {

@@ -4,7 +4,7 @@ import { allServersCount, increment } from "../../shared/counter/stories";
 /** Each increment returns the next count, and all servers execute it. Corresponds to MIT's TestBasic4A. */
 export default scenario(
   "sequential increments",
-  { points: 8, shows: ["service"], servers: 3, network: reliable, classic: true, quick: 2, grade: 8 },
+  { points: 8, goals: ["service"], servers: 3, network: reliable, classic: true },
   async (stage) => {
     const { clients } = stage;
     const clerk = await clients.clerk();

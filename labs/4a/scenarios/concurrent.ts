@@ -5,7 +5,7 @@ import { allServersCount, increment, submitAt } from "../../shared/counter/stori
 /** The leader gets fifty concurrent submits, and each must return its own result. Corresponds to MIT's TestConcurrent4A. */
 export default scenario(
   "fifty submits at once",
-  { points: 8, shows: ["service"], servers: 3, network: reliable, classic: true, quick: 2, grade: 8 },
+  { points: 8, goals: ["service"], servers: 3, network: reliable, classic: true },
   async (stage) => {
     const { cluster, demands, clients } = stage;
     const clerk = await clients.clerk();

@@ -4,7 +4,7 @@ import { allServersCount, increment, submitAt } from "../../shared/counter/stori
 /** Sends submits to a follower, and to a partitioned server that has become a candidate. */
 export default scenario(
   "followers and candidates reject submits",
-  { points: 6, shows: ["service"], servers: 3, network: reliable, quick: 2, grade: 8, promises: ["partition"] },
+  { points: 6, goals: ["service"], servers: 3, network: reliable, promises: ["partition"] },
   async (stage) => {
     const { cluster, demands, clients } = stage;
     const [clerk, other] = await clients.several(2);

@@ -8,12 +8,10 @@ export default scenario(
   "the leader is cut off",
   {
     points: 8,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
     classic: true,
-    quick: 2,
-    grade: 8,
     promises: ["disconnect"],
   },
   async (stage) => {

@@ -19,12 +19,10 @@ export default scenario(
   "submits wait at a deposed leader",
   {
     points: 12,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
     classic: true,
-    quick: 2,
-    grade: 8,
     promises: ["partition"],
   },
   async (stage) => {

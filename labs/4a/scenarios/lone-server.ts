@@ -5,7 +5,7 @@ import { restartAll } from "../../shared/versioned/restart";
 /** In a cluster of one, Raft may commit an entry before `start` has returned. */
 export default scenario(
   "a single server",
-  { points: 4, shows: ["service"], servers: 1, network: reliable, quick: 2, grade: 8, promises: ["crash", "restart"] },
+  { points: 4, goals: ["service"], servers: 1, network: reliable, promises: ["crash", "restart"] },
   async (stage) => {
     const { cluster, clients } = stage;
     const clerk = await clients.clerk();

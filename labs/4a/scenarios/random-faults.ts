@@ -6,11 +6,9 @@ export default scenario(
   "random faults while clients increment",
   {
     points: 10,
-    shows: ["service"],
+    goals: ["service"],
     servers: 3,
     network: reliable,
-    quick: 2,
-    grade: 8,
     promises: [
       "disconnect",
       "partition",

@@ -6,11 +6,9 @@ export default scenario(
   "another entry is committed at a submit's index",
   {
     points: 12,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
-    quick: 3,
-    grade: 12,
     promises: ["hold", "partition"],
   },
   async (stage) => {

@@ -7,12 +7,10 @@ export default scenario(
   "all servers restart",
   {
     points: 8,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 3,
     network: reliable,
     classic: true,
-    quick: 2,
-    grade: 8,
     promises: ["crash", "restart"],
   },
   async (stage) => {

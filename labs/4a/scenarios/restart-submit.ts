@@ -10,12 +10,10 @@ export default scenario(
   "new submits wait while old entries are replayed",
   {
     points: 10,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 3,
     network: reliable,
     classic: true,
-    quick: 2,
-    grade: 8,
     promises: ["crash", "restart"],
   },
   async (stage) => {

@@ -9,12 +9,10 @@ export default scenario(
   "waiting submits return after kill",
   {
     points: 6,
-    shows: ["service"],
+    goals: ["service"],
     servers: 3,
     network: reliable,
     classic: true,
-    quick: 2,
-    grade: 8,
     promises: ["kill", "partition"],
   },
   async (stage) => {

@@ -4,7 +4,7 @@ import { allServersCount } from "../../shared/counter/stories";
 /** Three clients increment while messages are lost. */
 export default scenario(
   "increments on an unreliable network",
-  { points: 8, shows: ["service"], servers: 3, network: unreliable, quick: 2, grade: 8, promises: ["lose", "delay"] },
+  { points: 8, goals: ["service"], servers: 3, network: unreliable, promises: ["lose", "delay"] },
   async (stage) => {
     const { cluster, clients } = stage;
     const clerks = await clients.several(3);

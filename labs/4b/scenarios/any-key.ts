@@ -5,7 +5,7 @@ import { ODD_TEXTS, writeOddTexts } from "../../shared/versioned/traffic";
 /** Writes unusual strings as keys and values. The next leader must return them unchanged. */
 export default scenario(
   "arbitrary keys and values",
-  { points: 3, shows: ["failover"], servers: 3, network: reliable, quick: 1, grade: 4, promises: ["disconnect"] },
+  { points: 3, goals: ["failover"], servers: 3, network: reliable, promises: ["disconnect"] },
   async (stage) => {
     const { clients } = stage;
     const clerk = await clients.clerk();

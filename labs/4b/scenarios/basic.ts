@@ -7,12 +7,10 @@ export default scenario(
   "one clerk",
   {
     points: 4,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 5,
     network: reliable,
     classic: true,
-    quick: 1,
-    grade: 4,
     promises: ["disconnect"],
   },
   async (stage) => {

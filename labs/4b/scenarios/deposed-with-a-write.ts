@@ -11,11 +11,9 @@ export default scenario(
   "a leader is deposed with a write in its log",
   {
     points: 7,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
-    quick: 3,
-    grade: 12,
     promises: ["cut", "partition", "disconnect"],
   },
   async (stage) => {

@@ -7,11 +7,9 @@ export default scenario(
   "killed servers are silent",
   {
     points: 3,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
-    quick: 1,
-    grade: 4,
     promises: ["partition", "kill", "disconnect"],
   },
   async (stage) => {

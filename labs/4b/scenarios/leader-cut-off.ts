@@ -10,11 +10,9 @@ export default scenario(
   "the clerks still reach a deposed leader",
   {
     points: 5,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
-    quick: 2,
-    grade: 8,
     promises: ["partition", "disconnect"],
   },
   async (stage) => {

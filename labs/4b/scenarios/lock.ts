@@ -7,11 +7,9 @@ export default scenario(
   "the lock on the replicated store",
   {
     points: 4,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
-    quick: 2,
-    grade: 8,
     promises: ["partition", "disconnect"],
   },
   async (stage) => {

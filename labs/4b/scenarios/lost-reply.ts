@@ -7,11 +7,9 @@ export default scenario(
   "the reply to a put is lost",
   {
     points: 6,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
-    quick: 2,
-    grade: 8,
     promises: ["hold", "disconnect", "lose"],
   },
   async (stage) => {

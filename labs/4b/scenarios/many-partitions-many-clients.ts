@@ -9,12 +9,10 @@ export default scenario(
   "partitions, many clerks",
   {
     points: 5,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 5,
     network: reliable,
     classic: true,
-    quick: 2,
-    grade: 8,
     promises: ["disconnect", "partition"],
   },
   async (stage) => {

@@ -7,12 +7,10 @@ export default scenario(
   "partitions, one clerk",
   {
     points: 4,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 5,
     network: reliable,
     classic: true,
-    quick: 2,
-    grade: 8,
     promises: ["disconnect", "partition"],
   },
   async (stage) => {

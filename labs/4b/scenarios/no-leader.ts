@@ -15,11 +15,9 @@ export default scenario(
   "a clerk waits for an election",
   {
     points: 4,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
-    quick: 1,
-    grade: 4,
     promises: ["partition", "disconnect", "crash", "restart"],
   },
   async (stage) => {

@@ -10,12 +10,10 @@ export default scenario(
   "progress in the majority, none in the minority",
   {
     points: 6,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 5,
     network: reliable,
     classic: true,
-    quick: 2,
-    grade: 8,
     promises: ["partition", "disconnect"],
   },
   async (stage) => {

@@ -10,12 +10,10 @@ export default scenario(
   "restarts on an unreliable network",
   {
     points: 5,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 5,
     network: unreliable,
     classic: true,
-    quick: 2,
-    grade: 8,
     promises: ["lose", "delay", "disconnect", "crash", "restart"],
   },
   async (stage) => {

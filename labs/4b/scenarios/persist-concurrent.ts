@@ -10,12 +10,10 @@ export default scenario(
   "restarts, many clerks",
   {
     points: 4,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 5,
     network: reliable,
     classic: true,
-    quick: 2,
-    grade: 8,
     promises: ["disconnect", "crash", "restart"],
   },
   async (stage) => {

@@ -10,12 +10,10 @@ export default scenario(
   "seven servers, fifteen clerks and all faults",
   {
     points: 6,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 7,
     network: unreliable,
     classic: true,
-    quick: 1,
-    grade: 4,
     promises: ["lose", "delay", "disconnect", "crash", "restart", "partition"],
   },
   async (stage) => {

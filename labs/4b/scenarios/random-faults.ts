@@ -7,11 +7,9 @@ export default scenario(
   "random faults while clerks work",
   {
     points: 7,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
-    quick: 2,
-    grade: 8,
     promises: [
       "partition",
       "hold",

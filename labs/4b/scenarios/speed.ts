@@ -6,12 +6,10 @@ export default scenario(
   "puts are fast",
   {
     points: 4,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 3,
     network: reliable,
     classic: true,
-    quick: 1,
-    grade: 4,
     promises: ["disconnect"],
     measuresSpeed: true,
   },

@@ -7,12 +7,10 @@ export default scenario(
   "many clerks on an unreliable network",
   {
     points: 5,
-    shows: ["failover"],
+    goals: ["failover"],
     servers: 5,
     network: unreliable,
     classic: true,
-    quick: 2,
-    grade: 8,
     promises: ["lose", "delay", "disconnect"],
   },
   async (stage) => {

@@ -8,12 +8,10 @@ export default scenario(
   "arbitrary keys survive in a snapshot",
   {
     points: 6,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    quick: 1,
-    grade: 4,
     promises: ["crash", "restart"],
   },
   async (stage) => {

@@ -15,14 +15,12 @@ export default scenario(
   "the counter restarts from a snapshot",
   {
     points: 4,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     groups: [{ name: "counter", size: 3, runs: "counter" }],
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    quick: 1,
-    grade: 4,
     promises: ["crash", "restart"],
   },
   async (stage) => {

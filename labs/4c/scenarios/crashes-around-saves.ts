@@ -8,12 +8,10 @@ export default scenario(
   "crashes around every save",
   {
     points: 8,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    quick: 2,
-    grade: 8,
     promises: ["crash within", "crash", "restart", "snapshot"],
   },
   async (stage) => {

@@ -11,12 +11,10 @@ export default scenario(
   "a snapshot doesn't grow with the number of clerks",
   {
     points: 6,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    quick: 1,
-    grade: 4,
     promises: ["crash", "restart"],
   },
   async (stage) => {

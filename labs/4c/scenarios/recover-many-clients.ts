@@ -11,13 +11,11 @@ export default scenario(
   "restarts with snapshots, many clerks",
   {
     points: 7,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 5,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    quick: 2,
-    grade: 8,
     promises: ["crash", "restart", "snapshot"],
   },
   async (stage) => {

@@ -12,13 +12,11 @@ export default scenario(
   "a restart from a snapshot",
   {
     points: 8,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    quick: 2,
-    grade: 8,
     promises: ["crash", "restart"],
   },
   async (stage) => {

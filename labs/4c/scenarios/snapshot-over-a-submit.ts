@@ -8,12 +8,10 @@ export default scenario(
   "a snapshot covers a waiting submit",
   {
     points: 8,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    quick: 2,
-    grade: 8,
     promises: ["partition", "snapshot", "crash", "restart"],
   },
   async (stage) => {

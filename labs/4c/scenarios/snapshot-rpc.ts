@@ -11,13 +11,11 @@ export default scenario(
   "a server catches up from a snapshot and becomes leader",
   {
     points: 10,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    quick: 3,
-    grade: 12,
     promises: ["disconnect", "pause", "snapshot", "crash", "restart"],
   },
   async (stage) => {

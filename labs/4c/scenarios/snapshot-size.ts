@@ -14,13 +14,11 @@ export default scenario(
   "the log and the snapshot stay small",
   {
     points: 7,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    quick: 1,
-    grade: 4,
     promises: ["crash", "restart"],
   },
   async (stage) => {

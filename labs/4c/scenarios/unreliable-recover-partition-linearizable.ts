@@ -12,13 +12,11 @@ export default scenario(
   "snapshots with seven servers, fifteen clerks and all faults",
   {
     points: 9,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 7,
     network: unreliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    quick: 1,
-    grade: 4,
     promises: ["lose", "delay", "crash", "restart", "partition", "snapshot"],
   },
   async (stage) => {

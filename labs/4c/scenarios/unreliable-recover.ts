@@ -11,13 +11,11 @@ export default scenario(
   "snapshots and restarts on an unreliable network",
   {
     points: 7,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 5,
     network: unreliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    quick: 2,
-    grade: 8,
     promises: ["lose", "delay", "crash", "restart", "snapshot"],
   },
   async (stage) => {

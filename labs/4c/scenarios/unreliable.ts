@@ -8,13 +8,11 @@ export default scenario(
   "snapshots on an unreliable network",
   {
     points: 6,
-    shows: ["compaction"],
+    goals: ["compaction"],
     servers: 5,
     network: unreliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    quick: 2,
-    grade: 8,
     promises: ["lose", "delay", "crash", "restart", "snapshot"],
   },
   async (stage) => {

@@ -12,9 +12,7 @@ export default scenario(
   "arbitrary keys move with their versions",
   {
     points: 3,
-    shows: ["service"],
-    quick: 2,
-    grade: 6,
+    goals: ["service"],
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,

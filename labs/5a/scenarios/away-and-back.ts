@@ -7,7 +7,7 @@ import { STEER_MS } from "../../shared/sharded/stories";
 /** G1 rejects a clerk's request. Before the clerk reads the new configuration, the shard is back at G1 with a newer value. */
 export default scenario(
   "a shard moves away and back",
-  { points: 4, shows: ["service"], quick: 2, grade: 6, ...withGroups(2), network: reliable, promises: ["hold", "cut"] },
+  { points: 4, goals: ["service"], ...withGroups(2), network: reliable, promises: ["hold", "cut"] },
   async (stage) => {
     const { cluster } = stage;
     const shard = cluster.dice.pick(ALL_SHARDS);

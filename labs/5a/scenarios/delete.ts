@@ -11,10 +11,8 @@ export default scenario(
   "the old owner deletes the shards that moved",
   {
     points: 4,
-    shows: ["service", "compaction"],
+    goals: ["service", "compaction"],
     classic: true,
-    quick: 2,
-    grade: 6,
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,

@@ -11,9 +11,7 @@ export default scenario(
   "a leader is deposed with a write in its log",
   {
     points: 4,
-    shows: ["service"],
-    quick: 2,
-    grade: 6,
+    goals: ["service"],
     ...withGroups(2),
     network: reliable,
     promises: ["cut", "partition"],

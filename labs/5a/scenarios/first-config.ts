@@ -9,10 +9,8 @@ export default scenario(
   "the first configuration",
   {
     points: 2,
-    shows: ["service"],
+    goals: ["service"],
     classic: true,
-    quick: 2,
-    grade: 6,
     ...withGroups(1),
     network: reliable,
     promises: ["crash", "restart"],

@@ -12,9 +12,7 @@ export default scenario(
   "a shard in transit between two groups",
   {
     points: 5,
-    shows: ["service"],
-    quick: 2,
-    grade: 6,
+    goals: ["service"],
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,

@@ -11,10 +11,8 @@ export default scenario(
   "a group leaves and comes back",
   {
     points: 4,
-    shows: ["service"],
+    goals: ["service"],
     classic: true,
-    quick: 2,
-    grade: 6,
     ...withGroups(2),
     network: reliable,
     promises: ["crash", "restart"],

@@ -4,7 +4,7 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 /** A group leaves, and its servers are killed. They must stop. */
 export default scenario(
   "a killed group is silent",
-  { points: 2, shows: ["service"], quick: 2, grade: 6, ...withGroups(2), network: reliable, promises: ["kill"] },
+  { points: 2, goals: ["service"], ...withGroups(2), network: reliable, promises: ["kill"] },
   async (stage) => {
     const { cluster } = stage;
     const store = await Deployment.start(stage, [0]);

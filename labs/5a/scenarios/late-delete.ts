@@ -7,9 +7,7 @@ export default scenario(
   "a late delete",
   {
     points: 4,
-    shows: ["service"],
-    quick: 2,
-    grade: 6,
+    goals: ["service"],
     ...withGroups(2),
     network: reliable,
     promises: ["echo", "duplicate"],

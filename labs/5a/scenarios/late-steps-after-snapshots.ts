@@ -7,9 +7,7 @@ export default scenario(
   "late move requests after a restart from snapshots",
   {
     points: 5,
-    shows: ["service", "compaction"],
-    quick: 2,
-    grade: 6,
+    goals: ["service", "compaction"],
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,

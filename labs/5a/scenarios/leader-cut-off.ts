@@ -8,7 +8,7 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
  */
 export default scenario(
   "a leader that only the clerks can reach",
-  { points: 5, shows: ["service"], quick: 2, grade: 6, ...withGroups(2), network: reliable, promises: ["partition"] },
+  { points: 5, goals: ["service"], ...withGroups(2), network: reliable, promises: ["partition"] },
   async (stage) => {
     const { cluster } = stage;
     const shard = cluster.dice.pick(ALL_SHARDS);

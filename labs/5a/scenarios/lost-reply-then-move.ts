@@ -10,9 +10,7 @@ export default scenario(
   "a reply is lost, and then the shard moves",
   {
     points: 5,
-    shows: ["service"],
-    quick: 2,
-    grade: 12,
+    goals: ["service"],
     ...withGroups(2),
     network: reliable,
     promises: ["hold", "disconnect", "lose"],

@@ -7,10 +7,8 @@ export default scenario(
   "many clerks during moves, unreliable",
   {
     points: 4,
-    shows: ["service"],
+    goals: ["service"],
     classic: true,
-    quick: 2,
-    grade: 12,
     ...withGroups(3),
     network: unreliable,
     promises: ["lose", "delay"],

@@ -5,6 +5,6 @@ import { clerksDuringMoves } from "../../shared/sharded/stories";
 /** Five clerks race on three keys whose shards keep moving. Corresponds to MIT's TestManyConcurrentClerkReliable5A. */
 export default scenario(
   "many clerks during moves",
-  { points: 3, shows: ["service"], classic: true, quick: 2, grade: 12, ...withGroups(3), network: reliable },
+  { points: 3, goals: ["service"], classic: true, ...withGroups(3), network: reliable },
   (stage) => clerksDuringMoves(stage, 5, 5),
 );

@@ -9,10 +9,8 @@ export default scenario(
   "joins and leaves, unreliable",
   {
     points: 3,
-    shows: ["service"],
+    goals: ["service"],
     classic: true,
-    quick: 2,
-    grade: 12,
     ...withGroups(3),
     network: unreliable,
     promises: ["lose", "crash", "delay", "restart"],

@@ -7,10 +7,8 @@ export default scenario(
   "eight groups join and leave",
   {
     points: 3,
-    shows: ["service"],
+    goals: ["service"],
     classic: true,
-    quick: 2,
-    grade: 6,
     ...withGroups(9),
     network: reliable,
     promises: ["crash", "restart"],

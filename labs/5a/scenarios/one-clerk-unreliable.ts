@@ -7,10 +7,8 @@ export default scenario(
   "one clerk during moves, unreliable",
   {
     points: 3,
-    shows: ["service"],
+    goals: ["service"],
     classic: true,
-    quick: 2,
-    grade: 12,
     ...withGroups(3),
     network: unreliable,
     promises: ["lose", "delay"],

@@ -5,6 +5,6 @@ import { clerksDuringMoves } from "../../shared/sharded/stories";
 /** One clerk works on three keys whose shards keep moving. Corresponds to MIT's TestOneConcurrentClerkReliable5A. */
 export default scenario(
   "one clerk during moves",
-  { points: 2, shows: ["service"], classic: true, quick: 2, grade: 12, ...withGroups(3), network: reliable },
+  { points: 2, goals: ["service"], classic: true, ...withGroups(3), network: reliable },
   (stage) => clerksDuringMoves(stage, 1, 5),
 );

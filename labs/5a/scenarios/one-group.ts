@@ -10,10 +10,8 @@ export default scenario(
   "one group",
   {
     points: 2,
-    shows: ["service", "failover"],
+    goals: ["service", "failover"],
     classic: true,
-    quick: 2,
-    grade: 6,
     ...withGroups(1),
     network: reliable,
     promises: ["crash"],

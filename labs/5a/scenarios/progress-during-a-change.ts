@@ -11,10 +11,8 @@ export default scenario(
   "shards that don't move are served during a change",
   {
     points: 4,
-    shows: ["service"],
+    goals: ["service"],
     classic: true,
-    quick: 2,
-    grade: 6,
     ...withGroups(3),
     network: reliable,
     promises: ["crash", "restart"],

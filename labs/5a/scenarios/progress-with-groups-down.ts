@@ -10,10 +10,8 @@ export default scenario(
   "groups that are down don't block the others",
   {
     points: 2,
-    shows: ["service"],
+    goals: ["service"],
     classic: true,
-    quick: 2,
-    grade: 6,
     ...withGroups(4),
     network: reliable,
     promises: ["crash"],

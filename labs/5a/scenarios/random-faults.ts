@@ -10,9 +10,7 @@ export default scenario(
   "random faults",
   {
     points: 5,
-    shows: ["service"],
-    quick: 2,
-    grade: 12,
+    goals: ["service"],
     ...withGroups(3),
     network: reliable,
     maxRaftState: 1_000,

@@ -12,9 +12,7 @@ export default scenario(
   "a group restarts during a move",
   {
     points: 3,
-    shows: ["service", "recovery"],
-    quick: 2,
-    grade: 12,
+    goals: ["service", "recovery"],
     ...withGroups(2),
     network: reliable,
     promises: ["crash within", "restart", "crash"],

@@ -11,10 +11,8 @@ export default scenario(
   "all groups restart",
   {
     points: 3,
-    shows: ["service", "recovery"],
+    goals: ["service", "recovery"],
     classic: true,
-    quick: 2,
-    grade: 6,
     ...withGroups(3),
     network: reliable,
     promises: ["crash", "restart"],

@@ -13,7 +13,7 @@ const PUT = "ShardServer.put";
 
 export default scenario(
   "a write races with a freeze",
-  { points: 4, shows: ["service"], quick: 2, grade: 6, ...withGroups(2), network: reliable, promises: ["hold"] },
+  { points: 4, goals: ["service"], ...withGroups(2), network: reliable, promises: ["hold"] },
   async (stage) => {
     const { cluster } = stage;
     const shard = cluster.dice.pick(ALL_SHARDS);

@@ -10,9 +10,7 @@ export default scenario(
   "the controller crashes after each message",
   {
     points: 24,
-    shows: ["service"],
-    quick: 2,
-    grade: 6,
+    goals: ["service"],
     ...withGroups(2),
     network: reliable,
     promises: ["crash within"],

@@ -11,9 +11,7 @@ export default scenario(
   "the new controller crashes, too",
   {
     points: 16,
-    shows: ["service"],
-    quick: 2,
-    grade: 12,
+    goals: ["service"],
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,

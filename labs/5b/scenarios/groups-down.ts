@@ -13,10 +13,8 @@ export default scenario(
   "a change waits for a group that is down",
   {
     points: 10,
-    shows: ["service"],
+    goals: ["service"],
     classic: true,
-    quick: 2,
-    grade: 6,
     ...withGroups(2),
     network: reliable,
     promises: ["crash", "restart"],

@@ -8,9 +8,7 @@ export default scenario(
   "the store's replies to the controller are lost",
   {
     points: 16,
-    shows: ["service"],
-    quick: 2,
-    grade: 6,
+    goals: ["service"],
     ...withGroups(2),
     network: reliable,
     promises: ["hold", "lose"],

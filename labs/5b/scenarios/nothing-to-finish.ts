@@ -5,7 +5,7 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 /** New controllers start when no change is in progress. They must leave everything as it is, and then make their own changes. */
 export default scenario(
   "a new controller with nothing to finish",
-  { points: 8, shows: ["service"], quick: 2, grade: 6, ...withGroups(2), network: reliable, promises: ["crash"] },
+  { points: 8, goals: ["service"], ...withGroups(2), network: reliable, promises: ["crash"] },
   async (stage) => {
     const { cluster } = stage;
     const shard = cluster.dice.pick(ALL_SHARDS);

@@ -7,9 +7,7 @@ export default scenario(
   "recovery while clerks work, unreliable",
   {
     points: 12,
-    shows: ["service"],
-    quick: 2,
-    grade: 12,
+    goals: ["service"],
     ...withGroups(2),
     network: unreliable,
     promises: ["lose", "disconnect", "restart", "delay", "crash"],

@@ -10,10 +10,8 @@ export default scenario(
   "a new controller finishes a change",
   {
     points: 14,
-    shows: ["service"],
+    goals: ["service"],
     classic: true,
-    quick: 2,
-    grade: 6,
     ...withGroups(2),
     network: reliable,
     promises: ["disconnect", "restart", "crash"],

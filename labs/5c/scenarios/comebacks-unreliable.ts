@@ -10,10 +10,8 @@ export default scenario(
   "controllers come back, unreliable",
   {
     points: 6,
-    shows: ["service"],
+    goals: ["service"],
     classic: true,
-    quick: 2,
-    grade: 12,
     ...withGroups(2),
     network: unreliable,
     promises: ["lose", "disconnect", "restart", "delay", "crash"],

@@ -10,10 +10,8 @@ export default scenario(
   "controllers come back while clerks work",
   {
     points: 6,
-    shows: ["service"],
+    goals: ["service"],
     classic: true,
-    quick: 2,
-    grade: 12,
     ...withGroups(2),
     network: reliable,
     promises: ["disconnect", "restart", "crash"],

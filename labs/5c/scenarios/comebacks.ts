@@ -10,10 +10,8 @@ export default scenario(
   "controllers come back",
   {
     points: 6,
-    shows: ["service"],
+    goals: ["service"],
     classic: true,
-    quick: 2,
-    grade: 6,
     ...withGroups(2),
     network: reliable,
     promises: ["disconnect", "restart", "crash"],

@@ -8,7 +8,7 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
  */
 export default scenario(
   "a proposal that comes too late",
-  { points: 6, shows: ["service"], quick: 2, grade: 6, ...withGroups(3), network: reliable },
+  { points: 6, goals: ["service"], ...withGroups(3), network: reliable },
   async (stage) => {
     const { cluster } = stage;
     const shard = cluster.dice.pick(ALL_SHARDS);

@@ -7,9 +7,7 @@ export default scenario(
   "the old controller finds its change already done",
   {
     points: 8,
-    shows: ["service"],
-    quick: 2,
-    grade: 6,
+    goals: ["service"],
     ...withGroups(2),
     network: reliable,
     promises: ["disconnect", "restart", "crash"],

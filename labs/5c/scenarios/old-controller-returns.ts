@@ -10,10 +10,8 @@ export default scenario(
   "the old controller comes back",
   {
     points: 8,
-    shows: ["service"],
+    goals: ["service"],
     classic: true,
-    quick: 2,
-    grade: 6,
     ...withGroups(2),
     network: reliable,
     promises: ["disconnect", "restart", "crash"],

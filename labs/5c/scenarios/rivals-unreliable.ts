@@ -10,10 +10,8 @@ export default scenario(
   "rival controllers, unreliable",
   {
     points: 10,
-    shows: ["service"],
+    goals: ["service"],
     classic: true,
-    quick: 2,
-    grade: 12,
     ...withGroups(3),
     network: unreliable,
     promises: ["lose", "delay"],

@@ -7,6 +7,6 @@ import { rivals } from "../../shared/sharded/stories";
  */
 export default scenario(
   "rival controllers",
-  { points: 10, shows: ["service"], classic: true, quick: 2, grade: 12, ...withGroups(3), network: reliable },
+  { points: 10, goals: ["service"], classic: true, ...withGroups(3), network: reliable },
   (stage) => rivals(stage, 4, 4),
 );

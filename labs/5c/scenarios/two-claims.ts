@@ -8,9 +8,7 @@ export default scenario(
   "two controllers claim the same configuration number",
   {
     points: 14,
-    shows: ["service"],
-    quick: 2,
-    grade: 12,
+    goals: ["service"],
     ...withGroups(3),
     network: reliable,
     promises: ["hold", "lose"],

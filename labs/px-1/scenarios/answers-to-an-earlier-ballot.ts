@@ -16,7 +16,7 @@ export default scenario(
   "replies to proposals from an earlier ballot",
   {
     points: 4,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "partition", "hold", "pause"],

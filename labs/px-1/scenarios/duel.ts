@@ -9,7 +9,7 @@ const ROUNDS = 4;
  */
 export default scenario(
   "dueling proposers",
-  { points: 4, shows: ["re-election", "agreement"], servers: 5, network: reliable, promises: ["hold", "disconnect"] },
+  { points: 4, goals: ["re-election", "agreement"], servers: 5, network: reliable, promises: ["hold", "disconnect"] },
   async ({ cluster, demands }) => {
     await demands.agree("set a");
     const leader = await demands.leader();

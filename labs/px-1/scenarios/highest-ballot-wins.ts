@@ -10,7 +10,7 @@ const DECIDED_WITHIN_MS = 2_000;
  */
 export default scenario(
   "the command with the highest ballot wins",
-  { points: 6, shows: ["succession"], servers: 5, network: reliable, promises: ["partition", "disconnect"] },
+  { points: 6, goals: ["succession"], servers: 5, network: reliable, promises: ["partition", "disconnect"] },
   async ({ cluster, demands }) => {
     await demands.agree("set a");
     const old = await demands.leader();

@@ -7,7 +7,7 @@ import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
  */
 export default scenario(
   "a hole in the log after a leader change",
-  { points: 6, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
+  { points: 6, goals: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
   async ({ cluster, demands }) => {
     await demands.agree("set a");
     for (let round = 0; round < 2; round++) {

@@ -6,7 +6,7 @@ import { reliable, scenario } from "raftlab/kit";
  */
 export default scenario(
   "late proposals from a former leader",
-  { points: 4, shows: ["succession"], servers: 3, network: reliable, promises: ["hold", "disconnect"] },
+  { points: 4, goals: ["succession"], servers: 3, network: reliable, promises: ["hold", "disconnect"] },
   async ({ cluster, demands }) => {
     await demands.agree("set a");
     const former = await demands.leader();

@@ -10,7 +10,7 @@ const DECIDED_WITHIN_MS = 5_000;
  */
 export default scenario(
   "a proposal overtakes its prepare request",
-  { points: 4, shows: ["succession"], servers: 5, network: reliable, promises: ["hold", "partition", "disconnect"] },
+  { points: 4, goals: ["succession"], servers: 5, network: reliable, promises: ["hold", "partition", "disconnect"] },
   async ({ cluster, demands }) => {
     await demands.agree("set a");
     const former = await demands.leader();

@@ -9,7 +9,7 @@ export default scenario(
   "a candidate lacks slots that others have discarded",
   {
     points: 6,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 3,
     network: reliable,
     snapshotEvery: 10,

@@ -11,7 +11,7 @@ export default scenario(
   "a promise survives a crash",
   {
     points: 4,
-    shows: ["recovery", "succession"],
+    goals: ["recovery", "succession"],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "hold", "crash", "restart"],

@@ -10,7 +10,7 @@ const MISSED_MAX = 12;
  */
 export default scenario(
   "a lagging replica becomes primary",
-  { points: 6, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
+  { points: 6, goals: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 3; round++) {
       await demands.agree("set a");

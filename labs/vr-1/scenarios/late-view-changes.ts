@@ -12,10 +12,9 @@ export default scenario(
   "messages from an old view change",
   {
     points: 5,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 5,
     network: reliable,
-    quick: 4,
     promises: ["disconnect", "hold", "cut"],
   },
   async (stage) => {

@@ -13,7 +13,7 @@ const COMMIT_WITHIN_MS = 1_500;
  */
 export default scenario(
   "a longer but older log",
-  { points: 4, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
+  { points: 4, goals: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
   async (stage) => {
     const { cluster, demands } = stage;
     for (const isOldOneNext of cluster.dice.shuffle([true, false])) {

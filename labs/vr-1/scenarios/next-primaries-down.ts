@@ -7,7 +7,7 @@ import { anotherLeaderCommits } from "../../shared/change-of-leader";
  */
 export default scenario(
   "the next primaries are down, too",
-  { points: 6, shows: ["succession"], servers: 7, network: reliable, quick: 2, promises: ["disconnect"] },
+  { points: 6, goals: ["succession"], servers: 7, network: reliable, promises: ["disconnect"] },
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");

@@ -19,7 +19,7 @@ const CHANGE_MS = 6;
  */
 export default scenario(
   "an operation arrives in the middle of a view change",
-  { points: 4, shows: ["succession"], servers: 3, network: reliable, promises: ["hold", "disconnect", "lose"] },
+  { points: 4, goals: ["succession"], servers: 3, network: reliable, promises: ["hold", "disconnect", "lose"] },
   async (stage) => {
     const { cluster, demands } = stage;
     for (let round = 0; round < 4; round++) {

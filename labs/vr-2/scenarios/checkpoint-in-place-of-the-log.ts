@@ -19,11 +19,10 @@ export default scenario(
   "a checkpoint is sent instead of the log",
   {
     points: 6,
-    shows: ["compaction", "recovery"],
+    goals: ["compaction", "recovery"],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    quick: 2,
     promises: ["crash", "restart"],
   },
   async (stage) => {

@@ -22,7 +22,7 @@ export default scenario(
   "a replica keeps its log until the new one arrives",
   {
     points: 8,
-    shows: ["succession"],
+    goals: ["succession"],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "partition", "cut", "hold", "pause"],

@@ -19,10 +19,9 @@ export default scenario(
   "the majority keeps changing at random",
   {
     points: 4,
-    shows: ["recovery", "succession"],
+    goals: ["recovery", "succession"],
     servers: 3,
     network: reliable,
-    quick: 4,
     promises: ["disconnect", "hold", "crash", "restart", "lose"],
   },
   async (stage) => {

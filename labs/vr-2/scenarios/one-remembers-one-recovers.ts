@@ -13,7 +13,7 @@ export default scenario(
   "a majority lacks a committed operation",
   {
     points: 8,
-    shows: ["recovery"],
+    goals: ["recovery"],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "cut", "crash", "restart"],

@@ -12,10 +12,9 @@ export default scenario(
   "a view change during a recovery",
   {
     points: 8,
-    shows: ["recovery", "succession"],
+    goals: ["recovery", "succession"],
     servers: 5,
     network: reliable,
-    quick: 4,
     promises: ["disconnect", "crash", "restart"],
   },
   async (stage) => {

@@ -16,7 +16,7 @@ export default scenario(
   "a crash after starting a view change",
   {
     points: 8,
-    shows: ["recovery", "succession"],
+    goals: ["recovery", "succession"],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "hold", "crash", "restart", "lose"],

@@ -1,7 +1,4 @@
-/**
- * A step that fails to set up its intended situation (its mark) doesn't fail the run, so only this test notices. Steps must reach
- * their marks with every correct design in the bank. Otherwise a buggy program with that design could pass.
- */
+/** The steps that many tests share must work with every correct design in the bank. */
 import { reliable } from "../../../tester/engine/net/profile";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { runOnce } from "../../../tester/run/run";
@@ -10,38 +7,8 @@ import { Duel } from "../../../labs/shared/duel";
 import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { elect } from "../../../tester/engine/faults/steering";
 import { sampleOf } from "../../../tester/dev/sample.fixture";
-import { allVariants, bankOf, otherProtocols, REFERENCE } from "../../programs/bank";
+import { allVariants, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
-import { SteeringCheck, testsOf } from "./steering";
-import { knownMisses } from "./steering-misses";
-import { nameOfTest } from "./matrix/cell";
-import { frozenKit } from "./frozen-kit";
-import { WarmChild } from "./warm-child";
-
-// Runs are faster in a child process than inside jest.
-const child = new WarmChild(frozenKit());
-afterAll(() => child.stop());
-
-describe.each(["raft", ...otherProtocols])(
-  "the marks that a %s variant never reaches match the known list",
-  (protocol) => {
-    const check = new SteeringCheck(protocol, child);
-
-    test.each(sampleOf(bankOf(protocol).variants, 24).map((design, i) => [design.name, design, i] as const))(
-      "%s",
-      async (name, design, i) => {
-        const [found, known]: string[][] = [[], []];
-        // The other designs run a subset of the reference's tests.
-        for (const test of sampleOf(testsOf(protocol), i === 0 ? 12 : 24)) {
-          if (!(await check.applies(design, test))) continue;
-          found.push(...(await check.misses(design, test)).map((mark) => `${nameOfTest(test)}: ${mark}`));
-          known.push(...knownMisses(name, nameOfTest(test)));
-        }
-        expect(found.sort()).toEqual(known.sort());
-      },
-    );
-  },
-);
 
 const SEEDS = 3;
 

@@ -1,8 +1,5 @@
 /** Computes the students' view of the course: only the released lab parts, with no mention of the hidden tests. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import type { Plugin } from "esbuild";
-import { jsonFile } from "../../base/text/json";
 import { UsageError } from "../../base/usage-error";
 import { partsNamed } from "../../course/choose-tests";
 import { hasDefault, LAST_UNRECORDED } from "../../course/defaults";
@@ -12,8 +9,6 @@ import { findLabs, type LabFiles } from "./lab-files";
 import { LAB_LIST, labList, withTexts } from "./lab-list";
 import { settingsText } from "./settings-text";
 import { only } from "../lock-part.cjs";
-
-const GRADE_SEEDS = "tester/course/grade-seeds.json";
 
 export interface Release {
   root: string;
@@ -80,13 +75,11 @@ function settingsFor(parts: readonly LabFiles[], settings: Settings): Settings {
 export function releaseOf(root: string, released: readonly string[] = labNames()): Release {
   const parts = findLabs(root).filter(({ lab }) => released.includes(lab));
   const settings = settingsFor(parts, courseSettings());
-  const tableAt = (path: string) => JSON.parse(readFileSync(join(root, path), "utf8")) as Record<string, number>;
   const keys = openTests(parts).map(({ key }) => key);
   const open = parts.map((part) => ({ ...part, hidden: [] }));
   const texts = new Map([
     [LAB_LIST, labList(open)],
     ["raftlab.config.ts", settingsText(settings)],
-    [GRADE_SEEDS, jsonFile(only(tableAt(GRADE_SEEDS), (test) => keys.includes(test)))],
   ]);
   return {
     root,

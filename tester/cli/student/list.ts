@@ -4,7 +4,7 @@ import { labTitle } from "../../report/terminal/test-lines";
 import { fitted, hung } from "../../report/terminal/fitted";
 import { isInEdition, numbersIn } from "../../course/editions";
 import { allLabsAbout, defaultProtocol, labNames, scenariosOf, testsBeyond } from "../../course/registry";
-import { DEFAULT_SEEDS } from "../../course/tiers";
+import { endsAtGoals, seedCountOf, type Tier } from "../../course/tiers";
 import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { chooseScenarios, type Scenario } from "../../course/choose-tests";
 import { checkLabsSupported, editionAt } from "../course-numbers";
@@ -22,6 +22,11 @@ function numbers(points: Shown | number, servers: Shown | number, seeds: Shown):
   return joined([aligned(points, 7), aligned(servers, 8), aligned(seeds, 6)], "");
 }
 
+/** `1+` stands for one seed, and more if it misses the test's goals. */
+function seedsIn(test: Scenario, tier: Tier): Shown {
+  return endsAtGoals(test, tier) ? line`1+` : line`${seedCountOf(test, tier)}`;
+}
+
 function table(scenarios: readonly Scenario[], width: number): Shown[] {
   const names = scenarios.map((each) => tokenOf(each).length);
   const column = Math.max(...names.filter((length) => length <= NAME_MAX));
@@ -32,7 +37,7 @@ function table(scenarios: readonly Scenario[], width: number): Shown[] {
     return isLong ? paragraph([name, rest]) : rest;
   };
   const rows = scenarios.map((each) => {
-    const seeds = line`${each.quick ?? DEFAULT_SEEDS.quick}/${each.grade ?? DEFAULT_SEEDS.grade}`;
+    const seeds = line`${seedsIn(each, "quick")}/${seedsIn(each, "grade")}`;
     const title = each.beyond === undefined ? each.title : `${each.title}. Beyond your course: ${each.beyond}`;
     return row(tokenOf(each), numbers(each.points, each.servers, seeds), shownLine(title));
   });

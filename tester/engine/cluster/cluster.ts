@@ -8,7 +8,7 @@ import { endOfEvent } from "../../base/platform/end-of-event";
 import type { Mailbox } from "../realm/mailbox";
 import { randomnessOf, type Randomness, type Stream } from "../sim/random";
 import { Simulator, type RunClock } from "../sim/simulator";
-import type { DemandName, EventOf, Fault, Group, JsonText, NodeId, Role } from "../trace/event";
+import type { DemandName, EventOf, Fault, Group, JsonText, NodeId, Role, TraceEvent } from "../trace/event";
 import { nameOf } from "../trace/event";
 import { Majority, type Voting } from "../trace/majority";
 import type { Recorder } from "../trace/trace";
@@ -66,6 +66,8 @@ interface RealWorld {
 
 export interface ClusterOptions extends ClusterSetting {
   seed: number;
+  /** The trace so far. Absent on real processes. */
+  events?: readonly TraceEvent[] | undefined;
   role: Role;
   /** The service's interface. Absent if the servers run only a replica. */
   service?: ServiceInterface | undefined;
@@ -251,6 +253,10 @@ export class ClusterEngine implements Cluster {
   }
 
   // ---- waiting and recording ----
+
+  get events(): readonly TraceEvent[] | undefined {
+    return this.options.events;
+  }
 
   /** Waits for `ms`. The run's edits may shorten or skip this wait. */
   async sleep(ms: number): Promise<void> {

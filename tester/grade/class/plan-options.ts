@@ -8,7 +8,10 @@ import { saltFrom } from "./salt-option";
 import type { Choices } from "../folder/choices";
 import type { Listener } from "../listener";
 
-export interface PlanOptions extends Pick<Choices, "labs" | "seeds" | "credit" | "safetyCap" | "runAll" | "replica"> {
+export interface PlanOptions extends Pick<
+  Choices,
+  "labs" | "seeds" | "credit" | "safetyCap" | "runAll" | "replica" | "hiddenTests"
+> {
   salt?: string | undefined;
 }
 
@@ -17,7 +20,13 @@ export function planFrom(options: PlanOptions, listener: Listener): Plan {
   const scenarios = chooseScenarios(labs);
   const { key, phrase } = saltFrom(salt, listener);
   const count = seeds === "grade" ? undefined : seeds;
-  const labPlans = planLabs(scenarios, { key, phrase, count }, credit, safetyCap === "none" ? undefined : safetyCap);
+  const runsPublicSeed = (options.hiddenTests ?? "visible") !== "visible";
+  const labPlans = planLabs(
+    scenarios,
+    { key, phrase, count, runsPublicSeed },
+    credit,
+    safetyCap === "none" ? undefined : safetyCap,
+  );
   tellOfMissingOpenSeeds(labPlans, listener);
   return { labs: labPlans, runsAll: runAll, salt: key && fingerprintOf(key) };
 }

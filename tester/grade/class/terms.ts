@@ -88,7 +88,8 @@ function recallFor(typed: TermsAsked, listener: Listener): { past: Past; recall:
 
 function testsFrom(options: TermsAsked & Defaults, { asked }: Assignment, listener: Listener): Plan {
   const { labs, seeds = "grade", credit, safetyCap, runAll = false, salt = options.env.RAFTLAB_SALT } = options;
-  return planFrom({ labs: asked.labs ?? labs, seeds, credit, safetyCap, runAll, salt }, listener);
+  const { hiddenTests } = options;
+  return planFrom({ labs: asked.labs ?? labs, seeds, credit, safetyCap, runAll, salt, hiddenTests }, listener);
 }
 
 function wantedFrom(options: TermsAsked & Defaults, tests: Plan, memory: Wanted["memory"]): Wanted {

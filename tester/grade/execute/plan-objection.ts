@@ -26,12 +26,13 @@ export function planObjection(result: LabGrade, plan: LabPlan): string | undefin
 
 function testObjection(
   test: TestGrade,
-  { points, seeds, isHidden }: PlannedTest,
+  { points, seeds, schedule, isHidden }: PlannedTest,
   { credit }: LabPlan,
 ): string | undefined {
   if (test.hidden !== isHidden) return isHidden ? "it should be marked as hidden" : "it shouldn't be marked as hidden";
   if (test.points !== points) return `its maximum is ${test.points} points instead of ${points}`;
-  if (test.seedsPlanned !== seeds.length) return `it has ${test.seedsPlanned} seeds instead of ${seeds.length}`;
+  const most = Math.max(test.seedsPlanned, (schedule && test.seedsMax) ?? 0);
+  if (most !== seeds.length) return `it has ${most} seeds instead of ${seeds.length}`;
   // A test with a machine-dependent result earns no points.
   const earned = test.note === undefined ? earnedBySeeds(test, credit) : 0;
   return test.earned === earned ? undefined : `its ${test.earned} points don't match the number of seeds that passed`;

@@ -1,9 +1,10 @@
 /** Turns the runs of one test into its result in a grade. */
 import { sha256 } from "../../base/platform/sha256";
+import { notExercisedIn } from "../../run/order/schedule";
 import { warningsIn, type RunOutcome } from "../../run/outcome";
 import { isFailedFollowUp } from "../../run/points";
 import type { ScenarioResult } from "../../run/result";
-import { isHiddenSeed, openSeedsOf, type Credit, type LabPlan, type PlannedTest } from "../plan";
+import { isHiddenSeed, scheduleOf, type Credit, type LabPlan, type PlannedTest } from "../plan";
 import { rounded, type TestGrade } from "../result";
 
 const OUT_OF_TIME = "grading ran out of time";
@@ -24,7 +25,8 @@ export function earnedBySeeds(
 export function testGrade(result: ScenarioResult, plan: LabPlan, failure: TestGrade["failure"]): TestGrade {
   const { scenario, title, points, seedsPlanned, runs } = result;
   const planned = plan.tests.find(({ name }) => name === scenario)!;
-  const warnings = warningsIn(runs.filter(({ seed }) => !isHiddenSeed(planned, seed)));
+  const warnings = warningsIn(runs);
+  const notExercised = result.verdict === "pass" ? notExercisedIn(runs) : [];
   const hasCap = plan.safetyCap !== undefined;
   const seedsPassed = runs.filter((run) => run.verdict === "pass" || (hasCap && isFailedFollowUp(run))).length;
   const reason = doubtAbout(result, seedsPassed, plan.credit);
@@ -35,6 +37,8 @@ export function testGrade(result: ScenarioResult, plan: LabPlan, failure: TestGr
     earned: earnedBySeeds({ points, seedsPassed, seedsPlanned }, plan.credit),
     verdict: reason === undefined ? result.verdict : "unknown",
     seedsPlanned,
+    ...(planned.schedule && { seedsMax: planned.seeds.length }),
+    ...(notExercised.length > 0 && { notExercised }),
     seedsRun: runs.length,
     seedsPassed,
     openSeeds: openSeedsIn(runs, planned),
@@ -55,8 +59,14 @@ function doubtAbout({ runs, isComplete }: ScenarioResult, seedsPassed: number, c
 }
 
 function openSeedsIn(runs: readonly RunOutcome[], test: PlannedTest): TestGrade["openSeeds"] {
-  const passed = runs.filter(({ seed, verdict }) => verdict === "pass" && !isHiddenSeed(test, seed));
-  return { planned: openSeedsOf(test), passed: passed.length };
+  const { seeds, retries = [] } = scheduleOf(test);
+  const retried = retries.filter((seed) => runs.some((run) => run.seed === seed));
+  // The seed that follows a failure is left out, since its presence would reveal that failure.
+  const open = new Set([...seeds, ...retried].filter((seed) => !isHiddenSeed(test, seed)));
+  return {
+    planned: open.size,
+    passed: runs.filter(({ seed, verdict }) => verdict === "pass" && open.has(seed)).length,
+  };
 }
 
 function hashOf(runs: readonly RunOutcome[]): string {

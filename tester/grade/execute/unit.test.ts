@@ -44,7 +44,7 @@ test.each<[Partial<LabPlan>, Partial<SuiteOptions>]>([
   const [[options]] = runSuite.mock.calls;
   expect(options).toMatchObject({ ...expected, jobs: 2, notesSituations: true });
   expect(options.confinement).toBe(confinement);
-  expect(options.seedsOf!(TEST)).toEqual([7]);
+  expect(options.scheduleOf!(TEST)).toEqual({ seeds: [7] });
 });
 
 test("a fault is retried, and every attempt adds to the cost", async () => {

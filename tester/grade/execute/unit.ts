@@ -11,7 +11,7 @@ import { freshRuns } from "../../run/fresh-runs";
 import { thoroughnessOfTests } from "../../run/thoroughness";
 import { failureOf } from "./failure";
 import { failureInThread } from "./failure-threads";
-import type { LabPlan, PlannedTest } from "../plan";
+import { scheduleOf, type LabPlan, type PlannedTest } from "../plan";
 import { afterRepetition, repeatSome, type Repetition } from "./repetition";
 import { rounded, type LabGrade, type TestGrade } from "../result";
 import { outOfTime, testGrade } from "./test-grade";
@@ -84,7 +84,7 @@ async function runOnce(
       jobs: conditions.jobs,
       seeds: { kind: "tier", tier: "grade" },
       base: 1,
-      seedsOf: (test) => (test as PlannedTest).seeds,
+      scheduleOf: (test) => scheduleOf(test as PlannedTest),
       keepGoing: lab.credit === "fraction",
       sparesTests: lab.safetyCap !== undefined,
       notesSituations: true,

@@ -21,7 +21,7 @@ export function inferredMemory(file: GradesFile, folder: string, outputs: readon
   const choices = choicesIn({
     labs: isHunt ? undefined : labsOf(grades),
     // A hunt's grade merges all tests into one, so take the number of seeds per test from the provenance.
-    seeds: seedsOf(isHunt || tests.length === 0 ? averageSeeds(provenance) : tests.map((test) => test.seedsPlanned)),
+    seeds: seedsOf(isHunt || tests.length === 0 ? averageSeeds(provenance) : fixedCounts(tests)),
     ...scoringOf(file),
     ...withValues({ shard: provenance?.shard }),
     ...deadlineOf(provenance),
@@ -57,6 +57,11 @@ function labsOf(grades: readonly Grade[]): string[] | undefined {
     return points >= LAB_POINTS || some.length === 0 ? [lab] : some.map(({ name }) => `${lab}/${name}`);
   });
   return names.length === 0 ? undefined : names;
+}
+
+/** With --seeds, no test ends at its goals. */
+function fixedCounts(tests: readonly TestGrade[]): number[] {
+  return tests.some(({ seedsMax }) => seedsMax !== undefined) ? [] : tests.map((test) => test.seedsPlanned);
 }
 
 function averageSeeds(provenance: Provenance | undefined): number[] {

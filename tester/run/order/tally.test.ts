@@ -15,7 +15,7 @@ const ENDINGS = {
 type Ending = keyof typeof ENDINGS;
 type Options = Partial<ConstructorParameters<typeof Tally>[2]>;
 
-const tallyWith = (options: Options = {}) => new Tally(TEST, SEEDS, { keepGoing: false, ...options });
+const tallyWith = (options: Options = {}) => new Tally(TEST, { seeds: SEEDS }, { keepGoing: false, ...options });
 
 function reply(position: number, ending: Ending): RunReply {
   const seed = SEEDS[position];
@@ -49,7 +49,10 @@ test("a canceled run, or a plan without seeds, earns nothing", () => {
   const tally = tallyWith();
   for (const position of SEEDS.keys()) tally.put(position, position === 1 ? undefined : reply(position, "pass"));
   expect(tally.result()).toMatchObject({ verdict: "unknown", earned: 0, isComplete: false, seedsPlanned: 3 });
-  expect(new Tally(TEST, [], { keepGoing: false }).result()).toMatchObject({ verdict: "unknown", earned: 0 });
+  expect(new Tally(TEST, { seeds: [] }, { keepGoing: false }).result()).toMatchObject({
+    verdict: "unknown",
+    earned: 0,
+  });
 });
 
 test("each seed is handed out once, even if it is taken early", () => {
@@ -66,7 +69,7 @@ test("each seed is handed out once, even if it is taken early", () => {
 });
 
 test("a test ends when no seed is left and no run is under way", async () => {
-  const tally = new Tally(TEST, [...SEEDS, 14], { keepGoing: false });
+  const tally = new Tally(TEST, { seeds: [...SEEDS, 14] }, { keepGoing: false });
   const hasEnded = () => Promise.race([tally.ended, "no"]).then((answer) => answer !== "no");
   for (let i = 0; i < 3; i++) tally.put(tally.take()!.position, reply(0, "pass"));
   expect(await hasEnded()).toBe(false);

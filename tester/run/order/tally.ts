@@ -1,10 +1,11 @@
 /** Tracks the runs of one scenario in a suite. */
-import type { SeedCounts } from "../../course/tiers";
+import type { Schedule, SeedCounts } from "../../course/tiers";
 import type { RunReply } from "../child/child-messages";
 import type { RunOutcome } from "../outcome";
 import { cappingRunOf, isFailedFollowUp, isFailure } from "../points";
 import type { ScenarioCard, ScenarioResult } from "../result";
 import { judged, worstVerdict } from "../verdict";
+import { nextSeed } from "./schedule";
 
 /** The scenario data that the suite needs. Only the child processes need the rest. */
 export interface Planned extends SeedCounts {
@@ -19,6 +20,8 @@ export class Tally {
   readonly ended: Promise<void>;
   /** Resolves `ended`. */
   end!: () => void;
+  /** The seeds that are known to be needed. The list grows when a run misses a goal. */
+  private readonly seeds: number[];
   /** Indexed by the seed's position. */
   private readonly outcomes: RunOutcome[] = [];
   private readonly situations: number[][] = [];
@@ -38,9 +41,10 @@ export class Tally {
 
   constructor(
     readonly scenario: Planned,
-    private readonly seeds: readonly number[],
+    private readonly schedule: Schedule,
     private readonly options: { keepGoing: boolean; sparesTests?: boolean; notesSituations?: boolean },
   ) {
+    this.seeds = [...schedule.seeds];
     this.last = this.seeds.length - 1;
     this.ended = new Promise((resolve) => (this.end = resolve));
   }
@@ -74,11 +78,26 @@ export class Tally {
     if (--this.running === 0) this.spentMs += performance.now() - this.runningSinceMs;
   }
 
-  /** Records a seed's reply, which is undefined if the run was canceled. */
-  put(position: number, reply: RunReply | undefined): void {
+  /** Records a seed's reply, which is undefined if the run was canceled. Returns true if the test now needs one more seed. */
+  put(position: number, reply: RunReply | undefined): boolean {
     this.out--;
     if (reply !== undefined) this.add(position, reply);
-    if (this.out === 0 && this.next > this.last) this.end();
+    if (this.out > 0 || this.next <= this.last) return false;
+    const seed = this.furtherSeed();
+    if (seed === undefined) this.end();
+    else this.last = this.seeds.push(seed) - 1;
+    return seed !== undefined;
+  }
+
+  private furtherSeed(): number | undefined {
+    const runs = this.countedRuns();
+    if (runs.length < this.seeds.length) return undefined;
+    const isLost = runs.some((run) => this.costsTest(run));
+    return nextSeed(this.schedule, runs, isLost);
+  }
+
+  private countedRuns(): RunOutcome[] {
+    return this.outcomes.filter((_, position) => position <= this.last);
   }
 
   private add(position: number, reply: RunReply): void {
@@ -93,12 +112,13 @@ export class Tally {
     return isFailure(run) && !(this.options.sparesTests && isFailedFollowUp(run));
   }
 
-  /** Prefers a run that costs the test its points, then the worse verdict, then the earlier seed. */
+  /** Prefers a run that costs the test its points, then the worse verdict, then the public or the earlier seed. */
   private isWorseThanShown(position: number, run: RunOutcome): boolean {
     if (this.shown === undefined) return true;
     const before = this.shown.reply.outcome;
     if (this.costsTest(run) !== this.costsTest(before)) return this.costsTest(run);
-    if (run.verdict === before.verdict) return position < this.shown.position;
+    if (run.verdict === before.verdict)
+      return position < this.shown.position || run.seed === this.schedule.afterFailure;
     return worstVerdict([run.verdict, before.verdict]) === run.verdict;
   }
 
@@ -116,7 +136,7 @@ export class Tally {
   }
 
   result(): ScenarioResult {
-    const runs = this.outcomes.filter((_, position) => position <= this.last);
+    const runs = this.countedRuns();
     const isComplete = runs.length === this.last + 1;
     const { points } = this.scenario;
     const isEarned = isComplete && runs.every((run) => run.verdict !== "unknown" && !this.costsTest(run));

@@ -8,7 +8,7 @@ import {
   labsAbout,
 } from "../../../../tester/course/registry";
 import type { Role } from "../../../../tester/submission/compiler/compile";
-import { seedsFor, type SeedChoice } from "../../../../tester/course/tiers";
+import { scheduleFor, type SeedChoice } from "../../../../tester/course/tiers";
 import { scenariosOf } from "../../../../tester/course/registry";
 import type { Scenario } from "../../../../tester/course/scenario";
 import { nameOfCell } from "./cell";
@@ -20,6 +20,8 @@ export interface PlannedRun {
   seed: number;
   /** The seed's position among the scenario's seeds, starting at 1. */
   number: number;
+  /** Set if the run is needed only while the test has a goal that it hasn't reached. */
+  isRetry?: true;
 }
 
 /** A batch of one program's runs. One child process executes them in order, and the journal stores them as one entry. */
@@ -114,13 +116,15 @@ function partsOf(role: Role, runs: readonly PlannedRun[]): Part[] {
 
 /** Returns the runs in seed order: every scenario on its first seed, then every scenario on its second, and so on. */
 function runsOf(scenarios: readonly Scenario[], { seeds: choice, base, isIn }: Field): PlannedRun[] {
-  const runs = scenarios.filter(isIn).flatMap((scenario) =>
-    seedsFor(choice, base, scenario).map((seed, i) => ({
+  const runs = scenarios.filter(isIn).flatMap((scenario): PlannedRun[] => {
+    const { seeds, retries = [] } = scheduleFor(choice, base, scenario);
+    return [...seeds, ...retries].map((seed, i) => ({
       lab: scenario.lab,
       scenario: scenario.name,
       seed,
       number: i + 1,
-    })),
-  );
+      ...(i >= seeds.length && { isRetry: true }),
+    }));
+  });
   return runs.sort((a, b) => a.number - b.number);
 }

@@ -1,6 +1,7 @@
 /** Executes a program's runs in a child process, and counts the kills. */
 import type { Program } from "../../../../tester/engine/realm/program";
 import type { RunOutcome } from "../../../../tester/run/outcome";
+import { hasOpenGoal } from "../../../../tester/run/order/schedule";
 import { RUN_CPU_LIMIT_MS } from "../../../../tester/run/limits";
 import type { Ending } from "../../../../tester/run/child/child-runner";
 import { WarmChild } from "../warm-child";
@@ -48,18 +49,23 @@ export async function play(
   const { until, without, ownRunsOnly, kit, signal } = settings;
   const played: Played = { cells: [], kills: 0, cpuMs: 0, runs: 0 };
   const cells = new Map<string, Cell>();
+  const goals = new Map<Cell, Pick<RunOutcome, "goals">[]>();
+  const isNeeded = ({ isRetry }: PlannedRun, cell: Cell): boolean =>
+    !isOver(played, until) && !isSettled(cell, until) && (!isRetry || hasOpenGoal(goals.get(cell)!));
   const child = settings.child ?? new WarmChild(kit);
   const stop = (): void => child.stop();
   signal.addEventListener("abort", stop);
   try {
     for (const asked of runs) {
       const cell = cellFor(asked, cells);
-      if (isOver(played, until) || isSettled(cell, until)) continue;
+      if (!goals.has(cell)) goals.set(cell, []);
+      if (!isNeeded(asked, cell)) continue;
       if (signal.aborted) return undefined;
       const { lab, scenario, seed } = asked;
       const followsUp = ownRunsOnly ? undefined : true;
       const ending = await child.run(program, { lab, scenario, seed, edits: "", trace: "never", followsUp, without });
       if (ending.kind === "stopped") return undefined;
+      if (ending.kind === "reply") goals.get(cell)!.push({ goals: ending.reply.outcome.goals });
       enter(endOf(ending, without !== undefined), asked, cell, played);
     }
   } finally {

@@ -1,0 +1,119 @@
+/** Runs tests on programs exactly as a grade with a salt would, but in warm child processes and without a type check. */
+import { createHash } from "node:crypto";
+import { resolve } from "node:path";
+import pLimit from "p-limit";
+import { UsageError } from "../../../../tester/base/usage-error";
+import { chooseScenarios } from "../../../../tester/course/choose-tests";
+import { labPart, protocolOfLab } from "../../../../tester/course/registry";
+import type { Scenario } from "../../../../tester/course/scenario";
+import type { Program } from "../../../../tester/engine/realm/program";
+import { planLabs, scheduleOf } from "../../../../tester/grade/plan";
+import { progressOn } from "../../../../tester/report/terminal/progress";
+import { compile } from "../../../../tester/run/gate/compile";
+import { Tally } from "../../../../tester/run/order/tally";
+import type { RunOutcome } from "../../../../tester/run/outcome";
+import { showProblem } from "../../../../tester/submission/compiler/problem";
+import { buildProgram } from "../../../programs/build";
+import type { Changed } from "../../../programs/change";
+import { frozenKit } from "../frozen-kit";
+import { nameOfTest } from "../matrix/cell";
+import { WarmChild } from "../warm-child";
+
+export interface PlanToolOptions {
+  labs?: string[];
+  salts?: string[];
+  jobs: number;
+}
+
+/** A program of the bank or a folder, with the tests to run on it. */
+export interface Entry {
+  name: string;
+  source: Changed | string;
+  tests: readonly Scenario[];
+}
+
+export interface TestRuns {
+  runs: RunOutcome[];
+  /** Describes the run that didn't pass, if any. */
+  problem?: string | undefined;
+  /** Whether that run counts against the program. An error of the kit doesn't. */
+  isFailed: boolean;
+}
+
+export type RunTest = (test: Scenario, salt: string, followsUp: boolean) => Promise<TestRuns>;
+
+export function entryOf(source: Changed, tests: readonly Scenario[]): Entry {
+  return { name: source.protocol === undefined ? source.name : `${source.protocol}:${source.name}`, source, tests };
+}
+
+/** Returns the named programs, or the whole bank, with only the tests in `labs`. */
+export function chooseEntries(bank: readonly Entry[], names: readonly string[], labs: string[] | undefined): Entry[] {
+  const tests = chooseScenarios(labs ?? []);
+  const named = names.flatMap((name) => {
+    if (name.includes("/")) return { name, source: resolve(process.env.INIT_CWD ?? ".", name), tests };
+    const found = bank.filter((entry) => entry.name === name || entry.name.endsWith(`:${name}`));
+    if (found.length === 0) throw new UsageError(`The bank has no such program: ${name}`);
+    return found;
+  });
+  return (names.length === 0 ? bank : named)
+    .map((entry) => ({ ...entry, tests: entry.tests.filter((test) => labs === undefined || tests.includes(test)) }))
+    .filter((entry) => entry.tests.length > 0);
+}
+
+async function programOf({ source }: Entry, lab: string): Promise<Program> {
+  if (typeof source !== "string") return buildProgram(source, labPart(lab).role);
+  const compiled = await compile(source, labPart(lab).role, protocolOfLab(lab));
+  if (compiled.ok) return compiled.program;
+  throw new UsageError(`${source} doesn't compile: ${compiled.problems.map(showProblem).join("; ")}`);
+}
+
+function testRunner(entry: Entry, child: WarmChild): RunTest {
+  const programs = new Map<string, Program>();
+  return async (test, salt, followsUp) => {
+    const { lab, name: scenario } = test;
+    const program = programs.get(lab) ?? programs.set(lab, await programOf(entry, lab)).get(lab)!;
+    const [planned] = planLabs([test], { key: createHash("sha256").update(salt).digest() }, "all")[0].tests;
+    const tally = new Tally(planned, { ...scheduleOf(planned), afterFailure: undefined }, { keepGoing: false });
+    for (let next = tally.take(); next !== undefined; next = tally.take()) {
+      const run = { lab, scenario, seed: next.seed, edits: "" };
+      const ending = await child.run(program, { ...run, trace: "never", followsUp: followsUp || undefined });
+      if (ending.kind !== "reply") {
+        const problem = `${nameOfTest(test)}/${next.seed}: ${JSON.stringify(ending)}`;
+        return { runs: [], problem, isFailed: ending.kind === "cpu" || ending.kind === "memory" };
+      }
+      tally.put(next.position, ending.reply);
+    }
+    const { runs, verdict, shown } = tally.result();
+    const problem = verdict === "pass" ? undefined : `${shown?.token}: ${shown?.violation?.what ?? shown?.reason}`;
+    return { runs, problem, isFailed: verdict === "fail" || verdict === "not-started" };
+  };
+}
+
+/** Works on `jobs` programs at a time, and returns the results in order. */
+export async function mapEntries<Result>(
+  entries: readonly Entry[],
+  jobs: number,
+  work: (entry: Entry, run: RunTest) => Promise<Result>,
+): Promise<Result[]> {
+  const kit = frozenKit();
+  const children = Array.from({ length: jobs }, () => new WarmChild(kit));
+  const idle = [...children];
+  const [limit, progress] = [pLimit(jobs), progressOn(process.stderr, "programs")];
+  let done = 0;
+  const workOn = async (entry: Entry): Promise<Result> => {
+    const child = idle.pop()!;
+    try {
+      return await work(entry, testRunner(entry, child));
+    } finally {
+      idle.push(child);
+      progress.update(++done, entries.length);
+    }
+  };
+  try {
+    return await Promise.all(entries.map((entry) => limit(() => workOn(entry))));
+  } finally {
+    limit.clearQueue();
+    progress.clear();
+    for (const child of children) child.stop();
+  }
+}

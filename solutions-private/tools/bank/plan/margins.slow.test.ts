@@ -1,0 +1,26 @@
+/** Tests that a grade catches every buggy program in the bank. */
+import { groupBy } from "../../../../tester/base/group-by";
+import { sampleOf } from "../../../../tester/dev/sample.fixture";
+import { correctEntries } from "./goals";
+import { chooseEntries, mapEntries } from "./graded-runs";
+import { buggyEntries, catcherOf, storedCatchers } from "./margins";
+
+/** CI runs one in this many mutants of each lab part. */
+const ONE_IN = 100;
+
+const catchers = storedCatchers();
+
+test.each([...groupBy(buggyEntries(), ({ tests }) => tests[0].lab)])(
+  "a grade catches the bugs of %s",
+  async (_, all) => {
+    const survivors = await mapEntries(sampleOf(all, ONE_IN), 1, async (entry, run) =>
+      (await catcherOf(entry, run, "1", catchers[entry.name] ?? [])) === undefined ? [entry.name] : [],
+    );
+    expect(survivors.flat()).toEqual([]);
+  },
+);
+
+test("a correct program survives", async () => {
+  const [reference] = chooseEntries(correctEntries(), ["reference"], ["2a/re-election"]);
+  expect(await mapEntries([reference], 1, (entry, run) => catcherOf(entry, run, "1", []))).toEqual([undefined]);
+});

@@ -1,0 +1,50 @@
+/** A goal is the situation in which a test asks its question. Only a run that reaches it has tested anything. */
+import type { RunView } from "./run-view";
+
+/** A situation that a test aims for. Missing it costs no points: the test tries another seed, and then says "not exercised". */
+export interface Goal {
+  /** The situation as a clause: `a voter restarts, and another candidate of the same term asks it`. */
+  name: string;
+  isReached(run: RunView): boolean;
+  /** Whether the situation can arise in this program at all. A goal about snapshots in chunks needs a program that has them. */
+  appliesTo?(run: RunView): boolean;
+}
+
+/** Whether a run reached a goal that applies to its program. */
+export interface GoalResult {
+  name: string;
+  isReached: boolean;
+}
+
+export const GOALS_MAX = 1_000;
+export const GOAL_CHARS_MAX = 300;
+
+/**
+ * Defines a goal.
+ * @param isReached reads the finished run. Without it, the goal is that the scenario reaches the mark of this name, and never
+ * misses it.
+ */
+export function goal(name: string, isReached?: Goal["isReached"], appliesTo?: Goal["appliesTo"]): Goal {
+  const isMarked = ({ marks }: RunView): boolean => marks.some((mark) => mark.name === name && mark.missed === 0);
+  return { name, isReached: isReached ?? isMarked, ...(appliesTo && { appliesTo }) };
+}
+
+export function resultsOfGoals(goals: readonly Goal[], run: RunView): GoalResult[] {
+  return goals.slice(0, GOALS_MAX).flatMap((each) => {
+    const isReached = Boolean(each.isReached(run));
+    return isReached || (each.appliesTo?.(run) ?? true)
+      ? [{ name: each.name.slice(0, GOAL_CHARS_MAX), isReached }]
+      : [];
+  });
+}
+
+/** Returns each goal once. It counts as reached if any of the results says so. */
+export function mergeGoals(results: readonly GoalResult[]): GoalResult[] {
+  const merged = new Map<string, boolean>();
+  for (const { name, isReached } of results) merged.set(name, isReached || merged.get(name) === true);
+  return [...merged].map(([name, isReached]) => ({ name, isReached }));
+}
+
+export function missedGoals(results: readonly GoalResult[]): string[] {
+  return mergeGoals(results).flatMap(({ name, isReached }) => (isReached ? [] : [name]));
+}

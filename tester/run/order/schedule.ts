@@ -1,0 +1,34 @@
+/** Decides from a test's runs so far whether it needs another. The answer doesn't depend on timing or on other tests. */
+import type { Schedule } from "../../course/tiers";
+import { missedGoals } from "../../laws/goals/goal";
+import type { RunOutcome } from "../outcome";
+import { isFailure } from "../points";
+
+type Goals = Pick<RunOutcome, "goals" | "auditGoals">;
+
+/** Whether the test itself has a goal that none of these runs reached. Its audits do their own retrying. */
+export function hasOpenGoal(runs: readonly Goals[]): boolean {
+  return missedGoals(runs.flatMap(({ goals = [] }) => goals)).length > 0;
+}
+
+/** Returns the goals of a test and of its audits that none of these runs reached. */
+export function notExercisedIn(runs: readonly Goals[]): string[] {
+  return missedGoals(runs.flatMap(({ goals = [], auditGoals = [] }) => [...goals, ...auditGoals]));
+}
+
+/**
+ * Returns the seed of the next run, or undefined if the test is over.
+ * @param runs the outcomes of all of `schedule.seeds`, and of the seeds that this function has returned
+ * @param isLost whether a run has cost the test its points
+ */
+export function nextSeed(
+  { seeds, retries = [], afterFailure }: Schedule,
+  runs: readonly RunOutcome[],
+  isLost: boolean,
+): number | undefined {
+  const last = runs.at(-1)!;
+  if (last.verdict === "unknown" || last.seed === afterFailure) return undefined;
+  const deciding = runs.slice(seeds.length - 1);
+  const retry = isLost || !hasOpenGoal(deciding) ? undefined : retries.at(deciding.length - 1);
+  return retry ?? (runs.some(isFailure) ? afterFailure : undefined);
+}
