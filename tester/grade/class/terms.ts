@@ -88,7 +88,7 @@ function recallFor(typed: TermsAsked, listener: Listener): { past: Past; recall:
 
 function testsFrom(options: TermsAsked & Defaults, { asked }: Assignment, listener: Listener): Plan {
   const { labs, seeds = "grade", credit, safetyCap, runAll = false, salt = options.env.RAFTLAB_SALT } = options;
-  const { hiddenTests } = options;
+  const { hiddenTests = "visible" } = options;
   return planFrom({ labs: asked.labs ?? labs, seeds, credit, safetyCap, runAll, salt, hiddenTests }, listener);
 }
 
