@@ -7,15 +7,15 @@ import { UsageError } from "../../../tester/base/usage-error";
 import { EXIT } from "../../../tester/run/outcome";
 import { say, sayReplaced } from "../commands";
 import { type Bench, type Figure } from "./figure";
-import { oneGrade } from "./grading";
+import { gradeInGo, oneGrade } from "./grading";
 import { firstFailure, labInGo, labParts } from "./rows";
 import { comparedLine, headLine, pageTable } from "./tables";
 import { finished } from "./timed";
 
 /** The baseline commit for the speed targets. */
-const BEFORE = "fb025b1c";
+const BEFORE = "7326c468";
 
-const ROWS = { lab: labParts, failure: firstFailure, go: labInGo, grade: oneGrade };
+const ROWS = { lab: labParts, failure: firstFailure, go: labInGo, grade: oneGrade, "go-grade": gradeInGo };
 type RowName = keyof typeof ROWS;
 
 /** Maps the row names of earlier versions to their closest current equivalents. */

@@ -49,7 +49,7 @@ export async function* labParts(bench: Bench): AsyncGenerator<Figure> {
   for (const lab of ["2a", "3a"]) {
     const { impl, ...measured } = await ofReference(bench, lab);
     const floorS = await floorOf(bench.kits[1], bench.scratch, [lab, "--impl", impl]);
-    yield { what: `make test-${lab}`, unit: "s", target: 0.7, floorS, ...measured };
+    yield { what: `make test-${lab}`, unit: "s", target: 0.65, floorS, ...measured };
   }
 }
 
@@ -100,7 +100,7 @@ export async function* labInGo({ kits, scratch, go }: Bench): AsyncGenerator<Fig
   yield {
     what,
     unit: "CPU s",
-    target: 0.6,
+    target: 1,
     values: [before.cpuS, now.cpuS],
     wallS: now.s,
     floorS,
